@@ -77,7 +77,8 @@ public:
                             7;
         const double top = chartTextLine * static_cast<double>(title_.size()) + 10 +
                            (chart.bands.empty() ? 0 : bandStripHeight);
-        plot_ = {area.x + left, area.y + top, area.width - left - nameWidth_ - 14,
+        plot_ = {area.x + left, area.y + top,
+                 area.width - left - nameWidth_ - (nameWidth_ > 0 ? 28 : 12),
                  area.height - top - (chart.bars ? 18 : chartAxisHeight)};
         const double first = position(chart.from);
         const double last = position(chart.until);
@@ -171,6 +172,7 @@ private:
     void addLines() {
         std::vector<const ChartLine*> named;
         std::vector<Point> ends;
+        std::vector<Style> styles;
         std::vector<LabelSlot> slots;
         double height = 0;
         std::size_t drawn = 0;
@@ -180,9 +182,8 @@ private:
             Mark& mark = addMark(figure_, {"chart-line", chart_.id, line.number}, Role::link,
                                  Layer::nodes, {}, line.name + '.');
             const Dash dashes[] = {Dash::solid, Dash::dashed, Dash::dotted};
-            if (!line.dots)
-                mark.add("line", path,
-                         stroked(line.ink, drawn % 6 < 3 ? 1.8 : 1, dashes[drawn % 3]));
+            const Style style = stroked(line.ink, drawn % 6 < 3 ? 1.8 : 1, dashes[drawn % 3]);
+            if (!line.dots) mark.add("line", path, style);
             for (std::size_t i = 0; line.dots && i < path.steps.size(); ++i)
                 mark.add("dot" + std::to_string(i), Circle{path.steps[i].to, 3},
                          outlined(line.ink.soft(), line.ink, 1.4));
@@ -193,23 +194,28 @@ private:
             named.push_back(&line);
             ends.push_back(path.steps.back().to);
             slots.push_back(slot);
+            styles.push_back(style);
         }
         if (chart_.lines.size() < 2) return;
         spreadApart(slots, plot_.y - 6, plot_.bottom() + 6);
         for (std::size_t i = 0; i < named.size(); ++i)
-            addName(*named[i], ends[i], slots[i]);
+            addName(*named[i], ends[i], slots[i], styles[i]);
         if (named.size() == drawn) return;
         addMuted(addMark(figure_, {"chart", chart_.id, "unnamed"}, Role::decoration, Layer::labels),
                  "text", fmt::format("{} more", drawn - named.size()),
                  {area_.right(), area_.bottom() - 7}, Anchor::end);
     }
 
-    void addName(const ChartLine& line, Point end, const LabelSlot& slot) {
+    // A sample of the line tells apart those that end close together.
+    void addName(const ChartLine& line, Point end, const LabelSlot& slot, const Style& style) {
         Mark& mark = addMark(figure_, {"chart-name", chart_.id, line.number}, Role::note,
                              Layer::labels, {}, line.name + '.');
-        mark.add("leader", segment(end + Point{2, 0}, {end.x + 11, slot.middle}),
-                 stroked(line.ink, 0.7));
-        Point at{end.x + 13, slot.middle - (slot.length - 2 - chartTextLine) / 2};
+        const Point sample{end.x + 15, slot.middle};
+        if (line.dots)
+            mark.add("sample", Circle{sample, 3}, outlined(line.ink.soft(), line.ink, 1.4));
+        else
+            mark.add("sample", segment(sample - Point{8, 0}, sample + Point{8, 0}), style);
+        Point at{end.x + 27, slot.middle - (slot.length - 2 - chartTextLine) / 2};
         for (const std::string& row : nameRows(line)) {
             mark.label(std::to_string(mark.parts.size()), row, at, size::small, Weight::medium,
                        line.ink, Anchor::start);

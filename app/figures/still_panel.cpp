@@ -36,7 +36,9 @@ DrawPanel withoutFacts(DrawPanel draw) {
         hideFacts(own, {everyFact});
         for (Mark& mark : own.marks) {
             // A node's state, such as "idle", would be a wrong answer.
-            std::erase_if(mark.parts, [](const Part& one) { return one.key.starts_with("state"); });
+            std::erase_if(mark.parts, [](const Part& one) {
+                return one.key.starts_with("state") || one.key == "idle";
+            });
             figure.marks.push_back(std::move(mark));
         }
     };

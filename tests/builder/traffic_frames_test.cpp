@@ -63,7 +63,7 @@ TEST(TrafficFrames, RunsWithDifferentAnswersHaveTheSameBlanks) {
         {"breaker", "trip consecutive 2", "trip consecutive 4", "fail\nfail\nsucceed"},
         {"retry\nlayers 2", "factor 2", "factor 3", "down\ncall\nrun 1 s"},
         {"scale\nworkers 2", "seed 1", "seed 2", "job\njob\njob\njob\nrun 100 ms"},
-        {"queue", "service 100 ms", "service 900 ms", "publish\npublish\npublish\nrun 500 ms"},
+        {"queue\npublish\npublish\npublish", "run 50 ms", "run 450 ms", "publish"},
     };
     for (const auto& pair : cases) {
         SCOPED_TRACE(pair.header);

@@ -46,7 +46,9 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
     const char* caption = isSetUp ? "This is the starting state." : "No calls have been made yet.";
     if (view.isFrame)
         return {caption, describe(scene.after), framePanels(scene, view),
-                "at " + shortTime(moment.time)};
+                moment.time.count() > 0
+                    ? "at " + shortTime(moment.time)
+                    : text::count(scene.after.passed + scene.after.rejected, "call")};
     return {
         caption,
         describe(scene.after),

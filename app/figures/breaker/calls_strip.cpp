@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The calls so far, the newest to the right: how each went, why one was refused, and the state in
 // which the breaker was asked.
+#include <cmath>
 #include <map>
 #include <optional>
 #include <vector>
@@ -197,16 +198,14 @@ void addCalls(Figure& figure, const Scene& scene, const Rect& area) {
 }
 
 constexpr std::size_t maxFrameCalls = 10;
+constexpr double callRowHeight = 88;
 
 std::string callTime(const Seen& seen) {
     return text::decimal(static_cast<double>(seen.began.count()) / 1e6, 2) + " s";
 }
 
-void addFrameCalls(Figure& figure, const Calls& calls, const Rect& area, bool isBlank) {
-    std::vector<Calls::const_iterator> shown;
-    for (auto one = calls.begin(); one != calls.end(); ++one)
-        shown.push_back(one);
-    keepNewest(shown, area.width + 1, cellWidth);
+void addCallRow(Figure& figure, const std::vector<Calls::const_iterator>& shown, const Rect& area,
+                bool isBlank) {
     Point at{area.x + cellWidth / 2, area.y};
     for (const auto& call : shown) {
         const Seen& seen = call->second;
@@ -223,6 +222,21 @@ void addFrameCalls(Figure& figure, const Calls& calls, const Rect& area, bool is
         }
     }
     if (!isBlank) addBand(figure, shown, {area.x + 1.5, area.y + 63});
+}
+
+void addFrameCalls(Figure& figure, const Calls& calls, Rect area, bool isBlank) {
+    if (!calls.empty() && calls.begin()->first > 1) {
+        addOmitted(figure, static_cast<std::uint64_t>(calls.begin()->first - 1), "earlier call",
+                   {area.x, area.y + 7}, Anchor::start);
+        area.y += minTableRow;
+    }
+    const auto columns = static_cast<std::size_t>(std::max(1.0, (area.width + 1) / cellWidth));
+    for (auto call = calls.begin(); call != calls.end(); area.y += callRowHeight) {
+        std::vector<Calls::const_iterator> row;
+        while (call != calls.end() && row.size() < columns)
+            row.push_back(call++);
+        addCallRow(figure, row, area, isBlank);
+    }
 }
 
 Calls frameCalls(const Scene& scene) {
@@ -242,13 +256,18 @@ Panel callsPanel(const Scene& scene) {
 
 Panel callsFramePanel(const Scene& scene, bool isBlank) {
     const Calls calls = frameCalls(scene);
-    const double width = cellWidth * static_cast<double>(std::max<std::size_t>(2, calls.size()));
-    Panel panel{"calls",
-                {{Dock::center, {std::min(width, 5 * cellWidth), 84}, {width, 84}}},
-                [calls, isBlank](Figure& figure, const Rect& area) {
-                    addFrameCalls(figure, calls, area, isBlank);
-                },
-                PanelKind::optional};
+    const auto count = static_cast<double>(std::max<std::size_t>(4, calls.size()));
+    const double top = !calls.empty() && calls.begin()->first > 1 ? minTableRow : 0;
+    const Size oneRow{cellWidth * count, top + callRowHeight};
+    // Its preferred width is larger, so that the layout chooses one row whenever that fits.
+    const Size twoRows{cellWidth * std::ceil(count / 2), top + 2 * callRowHeight};
+    Panel panel{
+        "calls",
+        {{Dock::center, oneRow}, {Dock::center, twoRows, {1.2 * oneRow.width, twoRows.height}}},
+        [calls, isBlank](Figure& figure, const Rect& area) {
+            addFrameCalls(figure, calls, area, isBlank);
+        },
+        PanelKind::optional};
     for (const auto& call : calls)
         if (!isBlank) panel.frame.legend.push_back(signLegend(call.second.sign));
     return panel;
@@ -265,7 +284,7 @@ Panel tracePanel(const Scene& scene, const ViewState& view) {
                                : isSent                     ? "pass"
                                : seen.sign == Sign::refused ? "reject"
                                                             : "no thread";
-        std::string name = std::to_string(number) + " at " + callTime(seen);
+        std::string name = '#' + std::to_string(number) + " at " + callTime(seen);
         if (*seen.given) name += std::string(" (") + seen.given + ')';
         table.rows.push_back(
             {{"trace", number},

@@ -66,9 +66,11 @@ public:
         StateMachine machine;
         for (const State place : places) {
             const State shown = showsRun ? shownAt(place) : place;
+            const Phrase detail =
+                scene_.many() ? text::count(countIn(place), "breaker") : wordsOf(shown);
             machine.states.push_back({{"state", idOf(place)},
                                       core::stateText(shown),
-                                      wordsOf(shown),
+                                      detail,
                                       inkOf(place),
                                       showsRun && countIn(place) > 0});
         }

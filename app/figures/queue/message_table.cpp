@@ -40,7 +40,7 @@ std::vector<core::Number> waitingNumbers(const core::World& world, const core::L
 
 Panel messagesPanel(const core::World& world, const ViewState& view) {
     const core::Queue& queue = world.queue;
-    FrameTable table{.hasBadges = true};
+    FrameTable table;
     const std::string widest =
         (world.asked > messageColumns ? "+" : "") + std::to_string(world.asked);
     table.columns.assign(messageColumns, {"", cellTextWidth(widest)});
@@ -63,7 +63,9 @@ Panel messagesPanel(const core::World& world, const ViewState& view) {
             messageRow(world, {"consumer", world.setup->name(id)}, world.setup->label(id),
                        std::vector<core::Number>(held == 0 ? 0 : 1, held), Ink::leader);
         row.cells.resize(1);
-        if (!world.cluster.up(id)) row.badge = crashedBadge();
+        if (!world.cluster.up(id))
+            row.cells[0] = {row.cells[0].id, "crashed",     Ink::muted, "",
+                            Dash::solid,     messageColumns};
         table.rows.push_back(std::move(row));
     }
     if (world.settings.receives) {

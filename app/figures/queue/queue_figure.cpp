@@ -155,6 +155,7 @@ void addTo(FigureCatalog& catalog) {
                  .stateFacts = {"waiting", "in-flight", "blocked", "dead", "calls.waiting",
                                 "SERVER.message", "SERVER.threads"},
                  .editor = {.addLabel = "Add a consumer", .countSetting = "consumers"},
+                 .framePanels = {"queue"},
                  .drawsBlanks = true});
 }
 

@@ -82,11 +82,13 @@ DrawPanel withoutCalls(const core::World& world, std::size_t panel) {
         core::World empty;
         empty.cluster = world.cluster;
         empty.settings = world.settings;
+        empty.health = world.health;
         empty.setup = world.setup;
         const auto scene = std::make_shared<const Scene>(Scene{{}, empty});
         const Panel drawn = panelsOf(scene)[panel];
         drawn.name == "timeline" ? addBlankTimeline(figure, *scene, area)
                                  : drawn.draw(figure, area);
+        std::erase_if(figure.marks, [](const Mark& mark) { return mark.id == "status"; });
     });
 }
 

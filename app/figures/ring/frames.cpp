@@ -39,7 +39,7 @@ Panel ownersPanel(const Scene& scene, const FrameSizes& sizes, bool isBlank) {
     const Size cell{std::max(28.0, sizes.keyName + 10), keyTilePitch};
     const double rows = std::clamp<double>(sizes.servers, 1, maxOwnerRows);
     const auto draw = [=](Figure& figure, const Rect& area) {
-        const double pitch = area.height / rows;
+        const double pitch = std::min(area.height / rows, 2 * keyTilePitch + 7);
         const std::size_t shown = scene.size() > maxOwnerRows ? maxOwnerRows - 1 : scene.size();
         Rect box{area.x + left, area.y, area.width - left, pitch - 4};
         for (protocol::ServerIndex server = 0; server < shown; ++server, box.y += pitch) {

@@ -25,7 +25,7 @@ double ownerWidth(const FrameSizes& sizes) { return std::max(sizes.serverName, 1
 // The space for labels on each side of the ring.
 double sideWidth(const FrameSizes& sizes, bool hasOwners) {
     const double server = sizes.serverName + (sizes.lookups > 0 ? 2 * badgeRadius + 4 : 0);
-    const double key = sizes.keyName + (hasOwners ? ownerArrowWidth + ownerWidth(sizes) : 0);
+    const double key = sizes.keyName + ownerArrowWidth + (hasOwners ? ownerWidth(sizes) : 0);
     return rimGap + 3 +
            (sizes.keys <= mostNames || sizes.lookups > 0 ? std::max(server, key) : server);
 }
@@ -36,6 +36,23 @@ void addKeyDiamond(Mark& mark, Point at, Ink ink) {
              polygon({at + Point{0, -half}, at + Point{half, 0}, at + Point{0, half},
                       at + Point{-half, 0}}),
              outlined(ink, Ink::text, 1.2));
+}
+
+// The height of the labels on the half of the ring that has more of them.
+double rimLabelsHeight(const Scene& scene, std::size_t linesPerKey) {
+    const protocol::Placement& placement = scene.placement();
+    std::size_t halves[2] = {};
+    std::size_t anywhere = scene.isLookup ? linesPerKey : 0;
+    if (placement.keys->size() <= mostNames)
+        for (const protocol::Position position : placement.keys->places)
+            halves[position >> 63] += linesPerKey;
+    if (placement.ring.size() <= maxNamedPoints) {
+        for (const protocol::Point& point : placement.ring.points())
+            ++halves[point.position >> 63];
+    } else {
+        anywhere += scene.size() <= maxNamedPoints ? scene.size() : scene.after.dials.replicas;
+    }
+    return rimLine * static_cast<double>(std::max(halves[0], halves[1]) + anywhere);
 }
 
 class RingFrame {
@@ -74,6 +91,7 @@ private:
         Mark mark;
         double degrees = 0;
         double width = 0;
+        double height = rimLine;
     };
 
     Point at(double degrees, double out = 0) const {
@@ -93,16 +111,18 @@ private:
                 bandPiece({}, radius_ + inner, radius_ + outer, from, std::min(to, from + 359.9)),
                 style);
         };
-        if (scene_.isChange && !isBlank_) {
-            constexpr std::size_t maxMovedArcs = 24;
-            const auto& arcs = scene_.after.change->arcs;
-            for (std::size_t i = 0; arcs.size() <= maxMovedArcs && i < arcs.size(); ++i)
-                addArc(degreesOf(arcs[i].from), degreesOf(arcs[i].to), -7, 7, movedStyle());
+        if (scene_.isChange && !isBlank_ && namesPoints_) {
+            for (const auto& arc : scene_.after.change->arcs)
+                addArc(degreesOf(arc.from), degreesOf(arc.to), -7, 7, movedStyle());
         }
-        mark.add("line", Circle{{}, radius_}, stroked(Ink::muted, 1.4));
-        const double half = namesPoints_ ? 2 : 5;
+        const bool hasTracks = !namesPoints_ && !isBlank_;
+        mark.add("line", Circle{{}, radius_ - (hasTracks ? 4.5 : 0)},
+                 hasTracks ? stroked(Ink::follower.soft(), 13) : stroked(Ink::muted, 1.4));
+        // Arcs without a named point are on a track for their server, for grayscale.
+        const double step = namesPoints_ ? 0 : 3;
         for (const Sector& sector : isBlank_ ? std::vector<Sector>() : sectorsOf(placement_, 180))
-            addArc(sector.from, sector.to, -half, half, filled(scene_.ink(sector.server)));
+            addArc(sector.from, sector.to, -2 - step * (sector.server % 4),
+                   2 - step * (sector.server % 4), filled(scene_.ink(sector.server)));
         mark.add("zero", segment({0, -radius_ - 6}, {0, -radius_ + 6}), stroked(Ink::text, 1.2));
         if (namesPoints_) {
             mark.add("clockwise", Arc{{}, 10, 30, 290}, stroked(Ink::muted, 1.2));
@@ -243,19 +263,28 @@ private:
             isBlank_ ? ownerWidth(sizes_) : textWidth(answer, size::small, Weight::semibold);
         RimLabel& label = labels_.emplace_back();
         label.degrees = degrees;
-        label.width = nameEnd + (hasOwners_ ? ownerArrowWidth + answerWidth : 0);
+        const bool isStacked = !hasOwners_ && rimLabelsHeight(scene_, 2) <= area_.height;
+        const bool hasAnswer = hasOwners_ || isStacked;
+        const Point answerAt = isStacked ? Point{0, 7} : Point{nameEnd + ownerArrowWidth, 0};
+        label.width =
+            hasAnswer ? std::max(nameEnd + ownerArrowWidth, answerAt.x + answerWidth) : nameEnd;
+        label.height += 2 * answerAt.y;
         label.mark = markAt({"key", key}, Role::entry, Layer::labels, {},
                             isBlank_ ? Phrase() : describeKey(scene_, key, owner));
         Mark& mark = label.mark;
         if (isMoved && !isBlank_)
-            mark.add("moved", Box{{-3, -7.3, label.width + 6, 14.6}, 4}, movedStyle());
-        mark.label("name", hasOwners_ ? name + " →" : name, {}, size::small, Weight::regular,
-                   Ink::text, Anchor::start);
-        if (!hasOwners_) return;
-        const double x = nameEnd + ownerArrowWidth;
-        if (isBlank_) return addBlank(mark, "owner", {x, -7.3, answerWidth, 14.6});
-        mark.label("owner", answer, {x, 0}, size::small, Weight::semibold,
-                   isMoved ? Ink::text : scene_.ink(owner), Anchor::start);
+            mark.add("moved",
+                     Box{around({label.width / 2, 0}, {label.width + 6, label.height - 1.4}), 4},
+                     movedStyle());
+        mark.label("name", hasAnswer ? name + " →" : name, {0, -answerAt.y}, size::small,
+                   Weight::regular, Ink::text, Anchor::start);
+        if (!hasAnswer) return;
+        if (isBlank_)
+            return addBlank(mark, "owner", {answerAt.x, answerAt.y - 7.3, answerWidth, 14.6});
+        // On a line of its own, a bold owner would look like the name of a point.
+        mark.label("owner", answer, answerAt, size::small,
+                   isStacked ? Weight::regular : Weight::semibold,
+                   isMoved || isStacked ? Ink::text : scene_.ink(owner), Anchor::start);
     }
 
     // Clockwise from the key, with an arrowhead at each server that stores it.
@@ -287,16 +316,17 @@ private:
         for (RimLabel& label : labels_) {
             if ((label.degrees < 180) != (side > 0)) continue;
             labels.push_back(&label);
-            slots.push_back({onCircle({}, reach, label.degrees).y, rimLine});
+            slots.push_back({onCircle({}, reach, label.degrees).y, label.height});
         }
         spreadApart(slots, -area_.height / 2, area_.height / 2);
         for (std::size_t i = 0; i < labels.size(); ++i) {
             RimLabel& label = *labels[i];
             const double y = slots[i].middle;
-            const double nearY = std::max(0.0, std::abs(y) - 2);
-            const Point edge =
-                area_.center() +
-                Point{side * std::sqrt(std::max(25.0, reach * reach - nearY * nearY)), y};
+            const double nearY = std::max(0.0, std::abs(y) - 2 - (label.height - rimLine) / 2);
+            // A label that has moved along the ring stays beside its leader.
+            const double x = std::max(std::sqrt(std::max(25.0, reach * reach - nearY * nearY)),
+                                      std::abs(onCircle({}, radius_, label.degrees).x));
+            const Point edge = area_.center() + Point{side * x, y};
             if (!namesPoints_ || distance(edge, at(label.degrees, rimGap)) > 6)
                 addMark(figure_, label.mark.id.child("leader"), Role::decoration, Layer::backdrop)
                     .add("line", segment(at(label.degrees), edge - Point{2 * side, 0}),
@@ -312,7 +342,7 @@ private:
     const protocol::Placement& placement_;
     Rect area_;
     bool isBlank_;
-    bool hasOwners_;  // after the names of the keys
+    bool hasOwners_;  // on the same line as the names of the keys
     bool namesPoints_;
     double radius_;
     std::vector<protocol::Stop> holders_;
@@ -320,29 +350,12 @@ private:
     std::vector<Rect> numbers_;
 };
 
-// The height of the labels on the half of the ring that has more of them.
-double rimLabelsHeight(const Scene& scene) {
-    const protocol::Placement& placement = scene.placement();
-    std::size_t halves[2] = {};
-    std::size_t anywhere = scene.isLookup ? 1 : 0;
-    if (placement.keys->size() <= mostNames)
-        for (const protocol::Position position : placement.keys->places)
-            ++halves[position >> 63];
-    if (placement.ring.size() <= maxNamedPoints) {
-        for (const protocol::Point& point : placement.ring.points())
-            ++halves[point.position >> 63];
-    } else {
-        anywhere += scene.size() <= maxNamedPoints ? scene.size() : scene.after.dials.replicas;
-    }
-    return rimLine * static_cast<double>(std::max(halves[0], halves[1]) + anywhere);
-}
-
 }  // namespace
 
 Panel ringFramePanel(const Scene& scene, const FrameSizes& sizes, bool isBlank) {
     const auto sizeFor = [&](double radius, bool hasOwners) {
         return Size{2 * (radius + sideWidth(sizes, hasOwners)),
-                    std::max(2 * (radius + rimMargin), rimLabelsHeight(scene))};
+                    std::max(2 * (radius + rimMargin), rimLabelsHeight(scene, 1))};
     };
     Panel panel{"ring",
                 {{Dock::center, sizeFor(minFrameRadius, false), sizeFor(bestFrameRadius, true)}},

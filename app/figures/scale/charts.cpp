@@ -77,8 +77,8 @@ WorldChart percentileChart(const AnyWorld& any) {
 }  // namespace
 
 std::vector<ChartSpec> charts() {
-    return {worldChart("law", "Throughput vs. load", lawChart),
-            worldChart("waits", "Mean wait vs. utilization", waitChart),
+    return {worldChart("law", "Throughput", lawChart),
+            worldChart("waits", "Mean wait", waitChart),
             worldChart("percentiles", "Latency percentiles", percentileChart),
             {"queue", "Waiting jobs and busy workers", {"working", "waiting"}}};
 }
