@@ -81,13 +81,13 @@ public:
 private:
     static constexpr double lineHeight = 17;
     static constexpr double titleY = 7;
-    static constexpr double gap = 3.5;
+    static constexpr double gap = 4;
     static constexpr double badgeWidth = 16;
     static constexpr double minTextWidth = 12;
     static constexpr double maxNameWidth = 120;
 
     static double textSize(double slack) { return std::lerp(size::small, size::label, slack); }
-    static double cellHeight(double slack) { return std::lerp(16.0, 23.0, slack); }
+    static double cellHeight(double slack) { return std::lerp(15.5, 23.0, slack); }
     double top(std::size_t row, double slack) const {
         return header_ + (cellHeight(slack) + gap) * static_cast<double>(row);
     }
@@ -199,6 +199,8 @@ Panel tablePanel(std::string name, FrameTable table, const ViewState& view, Pane
         };
     }
     panel.placements = {placement};
+    placement.dock = Dock::right;
+    if (!view.isFrame) panel.placements.push_back(placement);
     return panel;
 }
 

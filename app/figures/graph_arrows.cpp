@@ -44,7 +44,9 @@ struct MessageArrow {
     Phrase text() const {
         Phrase all = message.label;
         if (isLost()) all = all.empty() ? "lost" : "lost: " + all;
-        if (count > 1) all += (all.empty() ? "×" : " ×") + std::to_string(count);
+        if (count > 1)
+            all += all.empty() ? text::count(count, "message")
+                               : " (" + text::count(count, "time") + ")";
         return all;
     }
 };

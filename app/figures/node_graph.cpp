@@ -52,13 +52,24 @@ public:
         drawNodes();
         for (std::size_t i = firstNode; i < figure_.marks.size(); ++i)
             keepClearOf(figure_.marks[i]);
+        const std::size_t firstDivider = figure_.marks.size();
         for (std::size_t i = 1; i < graph_.groups.size(); ++i)
             addDivider(i);
         for (std::size_t i = 0; i < graph_.groups.size(); ++i)
             addGroupTitle(figure_.marks[firstBox + i], graph_.groups[i]);
-        if (graph_.isBlank) return;
-        (graph_.isFrame ? addGraphArrows : addGraphTraffic)(figure_, graph_, std::move(traffic),
-                                                            clear_);
+        if (!graph_.isFrame) return addGraphTraffic(figure_, graph_, std::move(traffic), clear_);
+        // Still labels have no plate, so a partition's line would strike them through.
+        KeepClear withDividers = clear_;
+        const std::size_t firstArrow = figure_.marks.size();
+        for (std::size_t i = firstDivider; i < firstArrow; ++i)
+            withDividers.rects.push_back(boundsOf(figure_.marks[i]));
+        if (!graph_.isBlank)
+            addGraphArrows(figure_, graph_, std::move(traffic), std::move(withDividers));
+        if (graph_.groups.size() < 2) return;
+        // A frame is small, so the partition's name gives way to everything else.
+        for (std::size_t i = firstArrow; i < figure_.marks.size(); ++i)
+            keepClearOf(figure_.marks[i]);
+        addPartitionName();
     }
 
 private:
@@ -118,21 +129,29 @@ private:
         }
     }
 
-    void addDivider(std::size_t index) {
+    std::pair<Point, Point> dividerEnds(std::size_t index) const {
         const Rect& box = graph_.groups[index].box;
         const bool isLevel = graph_.areGroupsStacked;
         const Point from =
             box.corner() - (isLevel ? Point{0, 1} : Point{1, 0}) * (partitionGap / 2);
         const Point to = from + (isLevel ? Point{box.width, 0} : Point{0, box.height});
+        return {from, to};
+    }
+
+    void addDivider(std::size_t index) {
+        const auto [from, to] = dividerEnds(index);
         addZigzag(addMark(figure_, {"partition", index}, Role::decoration, Layer::links), from, to);
-        if (index > 1) return;
+        if (index == 1 && !graph_.isFrame) addPartitionName();
+    }
+
+    void addPartitionName() {
+        const auto [from, to] = dividerEnds(1);
         const Size pill = pillSize("partition");
         std::vector<Point> spots;
         for (int offset = 12; offset < distance(from, to); offset += 8)
             spots.push_back(from + unit(to - from) * offset);
         // In a small frame, the top is needed for the titles.
-        if (graph_.isFrame)
-            std::rotate(spots.begin(), spots.begin() + std::ssize(spots) / 2, spots.end());
+        if (graph_.isFrame) std::reverse(spots.begin(), spots.end());
         if (const auto spot = reserve(pill, std::move(spots))) {
             addPill(addMark(figure_, "partition", Role::note, Layer::labels, *spot,
                             "No messages cross the network partition."),

@@ -42,9 +42,10 @@ void declareAcceptorAnswers(Mark& cell) {
 }  // namespace
 
 FrameTable acceptorTable(const protocol::World& world, const Extent& extent) {
-    const double suffix = world.dials.multi
-                              ? cellTextWidth(" in slot " + text::decimal(extent.slots, 0))
-                              : inCell(extent.ballotWidth) + cellTextWidth(" ()");
+    const double suffix =
+        world.dials.multi
+            ? cellTextWidth(" in slot " + std::string(text::decimal(extent.slots, 0).size(), '0'))
+            : inCell(extent.ballotWidth) + cellTextWidth(" ()");
     FrameTable table{.columns = {{"promised", inCell(extent.ballotWidth)},
                                  {"accepted", inCell(extent.valueWidth) + suffix}},
                      .hasBadges = true,

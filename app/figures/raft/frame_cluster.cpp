@@ -34,7 +34,7 @@ NodeGraph plainGraph(const Scene& scene) {
     const double rim = plainRadius(scene.room) + 1.5;
     NodeGraph graph = graphOf(scene.after, {}, rim);
     graph.isFrame = true;
-    graph.spacing = scene.after.cluster.partitioned ? 22 : 30;
+    graph.spacing = scene.after.cluster.partitioned ? 16 : 22;
     // Servers that join in a later frame have their places already.
     if (!scene.after.cluster.partitioned)
         graph.nodes.resize(scene.room.servers, graph.nodes.front());
@@ -182,7 +182,8 @@ Panel plainClusterPanel(const Moment& moment, const Scene& scene, const ViewStat
     Panel panel{"cluster", {}, draw};
     const NodeGraph graph = plainGraph(scene);
     const double margins = 2 * noteMargin(scene);
-    const double low = 2 * plainRadius(scene.room) + (servers > 3 || margins == 0 ? 150 : 110);
+    const double radius = plainRadius(scene.room);
+    const double low = servers > 3 || margins == 0 ? 5 * radius + 85 : 4 * radius + 64;
     // A large ring is flat on a slide, and round where there is more height.
     for (const double height : {low, low + 90}) {
         const Size ring = smallestArea(graph, height - margins);
@@ -190,7 +191,7 @@ Panel plainClusterPanel(const Moment& moment, const Scene& scene, const ViewStat
         panel.placements.push_back(
             {Dock::center,
              minimum,
-             {minimum.width + (margins == 0 ? 100 : 60), minimum.height + 25}});
+             {minimum.width + (margins == 0 ? 100 : 75), minimum.height + 25}});
         if (servers <= 5) break;
     }
     panel.frame.legend = roleLegend(scene.after);

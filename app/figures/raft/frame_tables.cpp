@@ -2,6 +2,8 @@
 // The logs and the servers' variables as plain tables.
 #include <fmt/format.h>
 
+#include <cmath>
+
 #include "figures/raft/frames.h"
 #include "figures/raft/log_grid.h"
 
@@ -94,7 +96,7 @@ std::vector<LegendItem> logLegend(const FrameTable& table, bool showsCommands) {
         }
     }
     std::vector<LegendItem> legend{
-        {showsCommands ? "Each entry shows its term and command." : "Each entry shows its term."}};
+        {showsCommands ? "Entries show term and command." : "Each entry shows its term."}};
     if (hasShortSnapshot) legend.push_back({"S is a snapshot."});
     if (hasCommitted) legend.push_back(cellLegend("committed", Dash::solid));
     if (hasUncommitted) legend.push_back(cellLegend("not committed", Dash::dashed));
@@ -118,8 +120,10 @@ FrameTable logTable(const Scene& scene, bool showsCommands) {
 
     FrameTable table = serverRows(scene, "log");
     table.corner = "index";
+    // In coarse steps, so that the width of a blank says little about its entry.
+    const double commandWidth = 12 * std::floor(scene.room.cell / 12);
     const double width = std::max({digitsWidth(scene.room.term), digitsWidth(scene.room.last) - 6,
-                                   showsCommands ? scene.room.cell - 12 : 0});
+                                   showsCommands ? commandWidth : 0});
     for (protocol::Index index = shown.first; index <= shown.end(); ++index)
         table.columns.push_back({std::to_string(index), width});
     for (const protocol::Server& server : scene.after.servers)
@@ -150,8 +154,9 @@ std::string describeLogs(const Scene& scene) {
 
 FrameTable variablesTable(const Scene& scene) {
     FrameTable table = serverRows(scene, "variables");
-    table.columns = {
-        {"currentTerm"}, {"votedFor", std::min(scene.room.name, 120.0)}, {"commitIndex"}};
+    table.columns = {{"term", digitsWidth(scene.room.term)},
+                     {"voted for", std::min(scene.room.name, 120.0)},
+                     {"commit", digitsWidth(scene.room.last)}};
     for (const protocol::Server& server : scene.after.servers) {
         const std::string& name = scene.name(server.id);
         table.rows[server.id.index].cells = {

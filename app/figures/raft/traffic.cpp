@@ -160,6 +160,8 @@ GraphTraffic stillTraffic(const Moment& moment, const Scene& scene) {
             message.label = labelOf(scene.after, packet.body);
             message.rank = rankOf(packet.body);
             message.description = wordsOf(scene.after, packet).sentence();
+            const auto* reply = std::get_if<protocol::AppendReply>(&packet.body);
+            if (reply && reply->success) message.label = "ack";
             if (const auto* request = std::get_if<protocol::RequestVote>(&packet.body)) {
                 message.label = request->preVote ? "PreVote" : "RequestVote";
                 message.ink = Ink::candidate;
