@@ -73,7 +73,7 @@ drawing::Point TimelineLayout::pointOf(const lesson::RunPosition& at) const {
 double TimelineLayout::startOf(const Lane& lane) const {
     if (lane.info.parent < 0) return xOf(0);
     const double fork = xOf(lane.info.fork);
-    return fork + std::clamp(xOf(lane.info.tip) - fork, 12.0, 64.0);
+    return fork + std::clamp((xOf(lane.info.tip) - fork) / 2, 12.0, 64.0);
 }
 
 Step TimelineLayout::stepAt(const Lane& lane, double x) const {

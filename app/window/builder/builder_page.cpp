@@ -160,7 +160,7 @@ void BuilderPage::buildSide(QWidget* parent) {
 
 void BuilderPage::applyLook() {
     side_->setFixedWidth(look_.pixels(260) + 48);
-    widget()->setMinimumSize(look_.pixels(900), look_.pixels(480));
+    widget()->setMinimumSize(look_.pixels(790), look_.pixels(480));
 }
 
 void BuilderPage::refresh() {

@@ -10,6 +10,7 @@
 #include "builder/frame_text.h"
 #include "theme/figure_painter.h"
 #include "window/builder/popups.h"
+#include "window/call_later.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/menu_button.h"
 #include "window/widgets/roles.h"
@@ -68,6 +69,7 @@ void FramesPanel::refresh() {
     zoomIn_->setEnabled(layout.canZoomIn());
     zoomOut_->setEnabled(layout.canZoomOut());
     showHint();
+    hint_->setVisible(canvas_->width() >= look_.pixels(600));
     canvas_->update();
 }
 
@@ -88,6 +90,12 @@ void FramesPanel::showSelection() {
     frame_->setAccessibleName(frame_->text());
     canvas_->setAccessibleDescription(QString::fromStdString(timeline_.describeFrame(frame)));
     refresh();
+    if (!canvas_->underMouse() && !timeline_.isDragging()) revealSelection();
+}
+
+void FramesPanel::revealSelection() {
+    const double y = timeline_.layout().laneOf(controller_.selectedFrame().at).y;
+    area_->ensureVisible(0, look_.pixels(y));
 }
 
 void FramesPanel::paintTimeline() {
@@ -132,6 +140,7 @@ bool FramesPanel::eventFilter(QObject*, QEvent* event) {
             if (!timeline_.isDragging()) timeline_.cancel();
             canvas_->update();
             return false;
+        case QEvent::Show: callQueued(this, [this] { revealSelection(); }); break;
         case QEvent::Resize: break;
         default: return false;
     }
@@ -208,8 +217,7 @@ bool FramesPanel::handleKey(const QKeyEvent& event) {
             controller_.select(static_cast<std::size_t>(key - Qt::Key_A));
     }
     usesKeyboard_ = true;
-    area_->ensureVisible(0,
-                         look_.pixels(timeline_.layout().laneOf(controller_.selectedFrame().at).y));
+    revealSelection();
     announce(*this, canvas_->accessibleDescription());
     return true;
 }

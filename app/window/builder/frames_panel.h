@@ -30,6 +30,7 @@ private:
     void refresh();
     void showHint();
     void showSelection();
+    void revealSelection();
     void paintTimeline();
     drawing::Point toTimeline(QPointF point) const;
     void handleMouse(const QMouseEvent& event);
