@@ -181,7 +181,9 @@ void NextCard::addResult() {
     // What comes is told below, with its reason, if it has one.
     const bool isTold =
         feedbackOf(right).toStdString() == session::narrate(session_.timeline().moment()).why;
-    if (!isTold) words->addWidget(makeLabel(feedbackOf(right), "body", content_));
+    const bool replacesNarration = session_.lesson().isPresenting();
+    if (!isTold || replacesNarration)
+        words->addWidget(makeLabel(feedbackOf(right), "body", content_));
     on_ = new QPushButton(tr("Continue"), content_);
     setRole(on_, "primary");
     connect(on_, &QPushButton::clicked, this, [this] { session_.playback().play(); });

@@ -178,6 +178,8 @@ void PresentationWindow::placeWidgets() {
 QRect PresentationWindow::menuArea() const {
     QRect area = words_->toWidget(slides::bodyArea(drawing::slideSize));
     if (words_->hasDiagram()) area.setLeft(view_->geometry().right());
+    // A wide diagram leaves only the corner beside the title.
+    if (area.isEmpty()) area.setTop(0);
     area.setRight(words_->width());
     return area.translated(words_->mapToGlobal(QPoint()));
 }

@@ -59,11 +59,12 @@ void PresentationText::refresh(const Options& options) {
     const slides::Placement standard = slides::standardPlacement(drawing::slideSize);
     placement_ =
         lacksDiagram || options.needsColumn ? standard : slide_.placement.value_or(standard);
+    const double labelPoints = placement_.labelPoints * options.zoom;
     if (options.zoom > 1 && hasDiagram() && !placement_.hasFullHeightColumn())
         placement_ = standard;
     if (options.needsWidth && !options.needsColumn)
         placement_ = slides::widePlacement(drawing::slideSize, 0);
-    placement_.labelPoints *= options.zoom;
+    placement_.labelPoints = labelPoints;
     if (options.needsColumn || options.needsWidth)
         slide_.blocks = blocksOfKind(slide_.blocks, slides::Block::Kind::heading);
     pages_ = renderer_.pages().layOut(slide_, placement_, options.zoom);
