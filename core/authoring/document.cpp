@@ -349,7 +349,7 @@ void Document::removeId() {
 
 Document::Error Document::setStopTitle(std::string_view title) {
     const Span heading = source().trimmed(page().heading);
-    const std::string line = escapedLiteral(title);
+    const std::string line = escapedLiteral(title, true);
     return edit({{heading, "## " + (line.empty() ? "Untitled stop" : line)}},
                 "heading");
 }

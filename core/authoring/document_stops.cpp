@@ -198,11 +198,14 @@ Document::Error Document::restructure(std::string text,
 
 std::size_t Document::positionFor(const RunPath& added) const {
     if (size() == 0) return 0;
-    if (isStatic(selected_)) return selected_ + 1;
     const auto isBefore = [&](std::size_t index) {
         return added.continues(moment(index));
     };
     std::size_t index = selected_;
+    if (isStatic(index)) {
+        index = nextLiveStop();
+        if (index == size() || !isBefore(index)) return selected_ + 1;
+    }
     if (isBefore(index)) {
         while (index + 1 < size() && isBefore(index + 1) &&
                moment(index + 1) != moment(index) &&

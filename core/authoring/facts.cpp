@@ -166,6 +166,12 @@ std::optional<int> rankOf(const Contrast& change) {
     if (fact.kind == FactKind::list &&
         change.right.find('.') != std::string::npos)
         return std::nullopt;
+    // A count that appears with the value 0 has not really changed.
+    if (change.left == "none" && numberIn(change.right) == 0.0)
+        return std::nullopt;
+    // Longer text, such as a history, is in script notation.
+    if (fact.kind == FactKind::text && wordsIn(change.right).size() > 2)
+        return std::nullopt;
     const int penalty = fact.meaning.label.size() > longLabel ? 2 : 0;
     if (fact.kind == FactKind::word || namesServers(fact)) return penalty;
     if (fact.kind == FactKind::number) return penalty + 1;

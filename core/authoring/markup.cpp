@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "kernel/characters.h"
+#include "lesson/math_spans.h"
 #include "script/text.h"
 
 namespace lockstep::authoring {
@@ -54,7 +55,11 @@ bool isInFenceMark(std::string_view line, std::size_t at) {
     return std::min(line.find_first_not_of(c, at), line.size()) - begin >= 3;
 }
 
-std::string escapedLine(std::string_view line, Escaping escaping) {
+// Formulas stay as they were typed, so their punctuation is masked meanwhile.
+std::string escapedLine(std::string_view typed, Escaping escaping) {
+    const std::string masked = lesson::maskMath(typed);
+    const std::string_view line =
+        escaping == Escaping::everything ? typed : masked;
     const std::size_t first = line.find_first_not_of(" \t");
     std::string result;
     for (std::size_t at = 0; at < line.size(); ++at) {
@@ -69,16 +74,16 @@ std::string escapedLine(std::string_view line, Escaping escaping) {
             result += '\\';
         result += c;
     }
-    return result;
+    return lesson::unmaskMath(result);
 }
 
 }  // namespace
 
 std::string unescaped(std::string_view markdown) {
+    const std::string masked = lesson::maskMath(markdown);
     std::string shown;
     for (std::size_t at = 0; at < markdown.size(); ++at) {
-        const bool isEscape = markdown[at] == '\\' &&
-                              at + 1 < markdown.size() &&
+        const bool isEscape = masked[at] == '\\' && at + 1 < markdown.size() &&
                               escapable.find(markdown[at + 1]) != npos;
         if (isEscape) ++at;
         if (markdown[at] != '\r') shown += markdown[at];
@@ -143,13 +148,16 @@ std::string escapedInline(std::string_view typed, Escaping escaping) {
     return line;
 }
 
-std::string escapedLiteral(std::string_view typed) {
+std::string escapedLiteral(std::string_view typed, bool keepsMath) {
+    const std::string line = singleLine(typed);
+    const std::string masked = lesson::maskMath(line);
     std::string result;
-    for (const char c : singleLine(typed)) {
+    for (const char c : keepsMath ? masked : line) {
+        if (c == '$' && !keepsMath && masked != line) result += '\\';
         if (std::string_view("\\`*_[<#&").find(c) != npos) result += '\\';
         result += c;
     }
-    return result;
+    return lesson::unmaskMath(result);
 }
 
 std::string yamlScalar(std::string_view line, bool inFlow) {

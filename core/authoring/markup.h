@@ -29,7 +29,7 @@ std::string escapedLines(std::string_view typed, Escaping escaping);
 // One paragraph, as in a question or a choice.
 std::string escapedInline(std::string_view typed, Escaping escaping);
 // Text in which nothing is markup, as in a heading.
-std::string escapedLiteral(std::string_view typed);
+std::string escapedLiteral(std::string_view typed, bool keepsMath = false);
 
 // Trims the text, and replaces line breaks and control characters.
 std::string singleLine(std::string_view typed);

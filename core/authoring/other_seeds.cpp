@@ -82,7 +82,9 @@ void playToEnd(AnyWorld& world, const Premise& premise) {
     if (premise.until == Until::elapsed)
         return playUntil(world, world.now() + premise.length);
     for (Step step = 0; step < maxStepsToWait && hasMessages(world); ++step) {
-        if (premise.until == Until::quiet) {
+        const bool isMessageNext = world.next()->action.verb == Verb::deliver;
+        if (premise.until == Until::quiet ||
+            (premise.until == Until::undisturbed && isMessageNext)) {
             playNext(world);
         } else {
             world.play(world.pending().front(), nullptr);

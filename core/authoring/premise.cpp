@@ -4,6 +4,7 @@
 #include <cctype>
 #include <chrono>
 
+#include "base/text.h"
 #include "kernel/short_text.h"
 #include "kernel/step_words.h"
 
@@ -61,6 +62,11 @@ std::string Premise::ask(const std::string& question) const {
         last[0] = static_cast<char>(std::toupper(last[0]));
     } else if (until == Until::elapsed) {
         last = "After another " + toShortText(length) + ", " + question;
+    } else if (until == Until::undisturbed) {
+        last =
+            "If all messages and replies arrive before another timer "
+            "expires, " +
+            question;
     } else {
         last = "Once all messages have arrived, " + question;
     }
@@ -78,9 +84,17 @@ std::optional<Premise> premiseOf(const RunPath& moment, const RunPath& outcome,
     Step last = moment.steps();
     Time start = moment.time;
     for (const Step step : givenSteps(moment, outcome, run)) {
-        const std::string sentence = sentenceFor(run, step);
+        std::string sentence = sentenceFor(run, step);
         if (sentence.empty() || premise.givens.size() == maxGivens)
             return std::nullopt;
+        const Duration gap = run.timeAt(step) - start;
+        if (step > last + 1) {
+            sentence.insert(
+                0, gap < std::chrono::milliseconds(1)
+                       ? "The simulation takes " +
+                             text::count(step - last - 1, "step") + ". "
+                       : "The simulation runs for " + toShortText(gap) + ". ");
+        }
         start = run.timeAt(step);
         premise.givens.push_back(
             {step, {run.actionAt(step), start}, step > last + 1, sentence});
@@ -94,6 +108,7 @@ std::optional<Premise> premiseOf(const RunPath& moment, const RunPath& outcome,
     bool onlyDelivers = true;
     for (Step step = last + 1; step <= outcome.steps(); ++step)
         onlyDelivers = onlyDelivers && run.actionAt(step).verb == Verb::deliver;
+    premise.onlyDelivers = onlyDelivers;
     if (onlyDelivers && !hasMessages(run.world())) {
         premise.until =
             isByHand ? Premise::Until::delivered : Premise::Until::quiet;

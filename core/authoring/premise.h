@@ -21,8 +21,9 @@ struct Premise {
     // When the answer is read, counting from the last given step.
     enum class Until {
         now,
-        delivered,  // all messages, by hand, while no time passes
-        quiet,      // no message is in flight
+        delivered,    // all messages, by hand, while no time passes
+        quiet,        // no message is in flight
+        undisturbed,  // the same, and no timer expires before that
         elapsed,
         changed,  // the fact's next change
     };
@@ -30,6 +31,7 @@ struct Premise {
     std::vector<Given> givens;
     Until until = Until::now;
     Duration length{};
+    bool onlyDelivers = false;  // no timer expires after the given steps
 
     // Takes a question without a capital letter or question mark.
     std::string ask(const std::string& question) const;

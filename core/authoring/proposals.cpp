@@ -92,8 +92,13 @@ public:
     void askAboutFacts() {
         outcome_ = pathOf(after_);
         const auto premise = premiseOf(moment_, outcome_, after_);
-        if (!premise || proposals_.size() >= maxProposals) return;
-        seeds_.suppose(*premise);
+        if (!premise) return;
+        askAboutFacts(*premise);
+    }
+
+    void askAboutFacts(const Premise& premise) {
+        if (proposals_.size() >= maxProposals) return;
+        seeds_.suppose(premise);
         std::set<std::string> kinds;
         std::size_t strong = 0;
         for (const Contrast& change : rankedChanges()) {
@@ -106,7 +111,7 @@ public:
             if (asked_.contains(factName(change) + '=' + change.right))
                 continue;
             kinds.insert(change.fact.name);
-            if (askAbout(change, *premise)) ++strong;
+            if (askAbout(change, premise)) ++strong;
         }
     }
 
@@ -114,7 +119,7 @@ public:
     // time well after it.
     void askAboutStep(Step step) {
         after_.seek(step);
-        const auto premise = premiseOf(moment_, pathOf(after_), after_);
+        auto premise = premiseOf(moment_, pathOf(after_), after_);
         if (premise && premise->until == Premise::Until::elapsed) {
             const Time end = after_.time() - premise->length +
                              roundedUp(premise->length * 3 / 2);
@@ -127,6 +132,13 @@ public:
             }
         }
         askAboutFacts();
+        if (!premise || !premise->onlyDelivers) return;
+        // A race with a random timer is predictable once the question says
+        // that the messages win it.
+        after_.seek(step);
+        outcome_ = pathOf(after_);
+        premise->until = Premise::Until::undisturbed;
+        askAboutFacts(*premise);
     }
 
     // The correct choice is tied to a fact that the next milestone changes.

@@ -40,6 +40,7 @@ constexpr Rewrite countRewrites[] = {
     {"* that the ~ ~ed *", "how many $1 will the $2 have $3 $4"},
     {"times * has *", "how many times will $1 have $2"},
     {"~ waiting *", "how many $1 will be waiting $2"},
+    {"~ who ~ed", "how many $1 will have $2"},
     {"~ awaiting *", "how many $1 will be awaiting $2"},
     {"~ sent *", "how many $1 will have been sent $2"},
     {"~ let through", "how many $1 will have been let through"},
@@ -63,6 +64,7 @@ constexpr Rewrite labelRewrites[] = {
     {"how far * was *", "how far will $1 have been $2"},
     {"what the * node *", "what will the $1 node have $2"},
     {"why * cannot *", "why will $1 be unable to $2"},
+    {"whether the * is * or *", "what will the state of the $1 be"},
     {"whether SERVER ~s *", "will SERVER $1 $2"},
     {"whether the * were *", "will the $1 have been $2"},
     {"whether the * is *", "will the $1 be $2"},
@@ -89,7 +91,9 @@ constexpr Rewrite labelRewrites[] = {
     {"the ~ in the cluster", "which $1 will be in the cluster"},
     {"the ~ ~ed on *", "which $1 will be $2 on $3"},
     {"the ~ ~ed by *", "which $1 will have been $2 by $3"},
-    {"the ~ ~ed so far, *", "which $1 will have been $2 $3"},
+    {"the ~ ~ed so far, *", "which $1 will have been $2"},
+    {"the steps of * so far", "which steps will $1 have taken"},
+    {"SERVER's NAME", "what will the value of NAME be at SERVER"},
     {"the tokens left *", "how many tokens will be left $1"},
     {"the attempts per *", "how many attempts per $1 will there be"},
     {"the requests per *", "how many requests per $1 will there be"},
@@ -196,7 +200,9 @@ std::string questionAbout(const lesson::Contrast& change, const Setup& setup) {
     const Glob form(change.fact.name);
     for (const std::string& part : form.written()) {
         if (!isPlaceholder(part) || name == change.of.end()) continue;
-        const std::string shown = setup.label(*name++);
+        std::string shown = setup.label(*name++);
+        // An event's label is often a phrase, such as "receives $10".
+        if (part == "EVENT") shown = "event “" + shown + "”";
         const std::size_t at = question.find(part);
         if (at != std::string::npos) question.replace(at, part.size(), shown);
     }

@@ -78,6 +78,16 @@ TEST_F(Authoring, TextFromAPdfStaysText) {
     EXPECT_THAT(document.images(), ::testing::ElementsAre("my page.png"));
 }
 
+TEST_F(Authoring, FormulasAreSavedAsTheyWereTyped) {
+    const std::string typed = R"(Both \(a_1 < b\) and $x \# y$ hold.)";
+    Document document = open(handWritten);
+    ASSERT_EQ(document.setText(0, typed), "");
+    EXPECT_EQ(countOf(document.bytes(), typed), 1U);
+    EXPECT_EQ(document.stop(0).texts[0].text, typed);
+    ASSERT_EQ(document.setStopTitle(R"(The $\alpha$ rule)"), "");
+    EXPECT_EQ(document.stop(0).title, "The α rule");
+}
+
 TEST_F(Authoring, TheDurationIsEstimatedUntilTheAuthorSetsIt) {
     Document document = open(handWritten);
     EXPECT_EQ(document.lesson().meta.minutes, 5) << "three pages and a poll";

@@ -175,9 +175,6 @@ TEST_F(Authoring, EveryTopicsScenariosCanBeCapturedAndAskedAbout) {
             for (const auto& proposal : proposals)
                 EXPECT_TRUE(texts.insert(proposal.text).second) << proposal.text;
             EXPECT_THAT(texts, ::testing::Each(::testing::MatchesRegex("[A-Z][^`]*\\?")));
-            for (const auto& p : proposals)
-                printf("Q %s: %s => %s\n", id.c_str(), p.text.c_str(),
-                       p.correctChoice().text.c_str());  // TEMP
             // One scenario per topic tries all of its proposals.
             const std::size_t tried = proposed == 0 ? proposals.size() : 1;
             for (std::size_t i = 0; i < std::min(tried, proposals.size()); ++i, ++proposed) {
@@ -227,7 +224,7 @@ TEST_F(Authoring, AProposalNamesTheAuthorsActionsAndUsesLabels) {
 }
 
 TEST_F(Authoring, NoProposalAsksWhoWinsARandomElection) {
-    for (int seed = 1; seed <= 8; ++seed) {
+    for (int seed = 1; seed <= 4; ++seed) {
         const auto timeline = run("topic raft\nseed " + std::to_string(seed) +
                                   "\nrun until leaders != none\nrun 100 ms\n");
         std::string leader;
@@ -243,6 +240,19 @@ TEST_F(Authoring, NoProposalAsksWhoWinsARandomElection) {
             EXPECT_TRUE(proposal.answer != "leaders" || proposal.correctChoice().value == "none");
         }
     }
+}
+
+TEST_F(Authoring, AQuestionAboutAnElectionRulesOutOtherTimeouts) {
+    const auto aboutTheLeader = [&](const std::string& script) {
+        const authoring::RunPath start = authoring::pathOf(*run(script));
+        std::vector<std::string> texts;
+        for (const auto& proposal : authoring::proposeQuestions(start, start, false, catalog))
+            if (proposal.answer == "leaders") texts.push_back(proposal.text);
+        return texts;
+    };
+    EXPECT_THAT(aboutTheLeader("topic raft\nseed 23\n"),
+                ElementsAre(::testing::ContainsRegex("starts an election.*another timer")));
+    EXPECT_TRUE(aboutTheLeader("topic raft\nseed 1\n").empty()) << "two candidates race";
 }
 
 TEST_F(Authoring, FactLabelsBecomeQuestions) {

@@ -85,7 +85,7 @@ PdfDialog::PdfDialog(const QString& path, QString imageFolder, const Look& look,
     auto* bottom = rowIn(nullptr, {}, 8);
     addToBox(bottom, {{status_, 1}, cancel, insert_});
     addToBox(columnIn(this, {16, 16, 16, 16}, 12), {top, {list_, 1}, bottom});
-    resize(QSize(look_.pixels(900), look_.pixels(620)).boundedTo(parent->size()));
+    resize(QSize(look_.pixels(870), look_.pixels(620)).boundedTo(parent->size()));
     range_->setFocus();
 
     connect(range_, &QLineEdit::textEdited, this, &PdfDialog::selectTyped);
