@@ -62,6 +62,6 @@ add_library(lockstep_cli_files OBJECT
     zip_files.cpp)
 target_link_libraries(lockstep_cli_files
     PUBLIC lockstep_cli
-    PRIVATE lockstep_catalog lockstep_script lockstep_lesson lockstep_figures lockstep_charts
+    PRIVATE lockstep_catalog lockstep_script lockstep_lesson lockstep_figures lockstep_figures_tables
             lockstep_exporting lockstep_publish lockstep_resources lockstep_qt lockstep_rows
             lockstep_quiz lockstep_practice lockstep_packs)
