@@ -26,7 +26,7 @@ add_library(lockstep_lesson STATIC
   lesson.cpp lesson.h
   limits.h
   link.cpp link.h
-  markdown.cpp markdown.h
+  markdown.cpp markdown.h cmark_tree.cpp cmark_tree.h
   math.cpp math.h
   math_spans.cpp math_spans.h
   math_symbols.cpp math_symbols.h

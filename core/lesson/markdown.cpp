@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lesson/markdown.h"
 
-#include <cmark-gfm.h>
-
 #include <algorithm>
 #include <array>
-#include <memory>
 #include <utility>
 
 #include "base/message.h"
+#include "lesson/cmark_tree.h"
 #include "lesson/link.h"
 #include "lesson/math_spans.h"
 #include "script/text.h"
@@ -22,50 +20,6 @@ constexpr std::string_view tooDeep =
     "lists or quotes are nested more than {max} levels deep; flatten them";
 constexpr std::string_view nestedBlock =
     "the '{name}' block is inside a list or quote; move it to the left margin";
-
-struct FreeNode {
-    void operator()(cmark_node* node) const { cmark_node_free(node); }
-};
-using Document = std::unique_ptr<cmark_node, FreeNode>;
-
-// Markdown ends a link's target at a space, but a lesson's actions have
-// spaces: [crash S3](do:crash S3). They are covered while cmark reads, by a
-// character that cannot be in a lesson, and take no more room.
-constexpr char coveredSpace = '\x7f';
-
-std::string withSpacesCovered(std::string_view markdown) {
-    std::string covered(markdown);
-    for (const std::string_view scheme :
-         {"](show:", "](do:", "](term:", "](code:"}) {
-        std::size_t at = covered.find(scheme);
-        while (at != std::string::npos) {
-            const std::size_t end = covered.find_first_of(")\n", at);
-            if (end == std::string::npos) break;
-            if (covered[end] == ')') {
-                std::replace(covered.begin() + static_cast<long>(at),
-                             covered.begin() + static_cast<long>(end), ' ',
-                             coveredSpace);
-            }
-            at = covered.find(scheme, end);
-        }
-    }
-    return covered;
-}
-
-Document parseMarkdown(std::string_view markdown) {
-    const std::string covered = withSpacesCovered(maskMath(markdown));
-    return Document(cmark_parse_document(covered.data(), covered.size(),
-                                         CMARK_OPT_DEFAULT));
-}
-
-// A text of cmark's; empty for null.
-std::string maskedTextOf(const char* text) {
-    std::string copy = text ? text : "";
-    std::replace(copy.begin(), copy.end(), coveredSpace, ' ');
-    return copy;
-}
-
-std::string textOf(const char* text) { return unmaskMath(maskedTextOf(text)); }
 
 // Turns cmark's tree into ours. cmark's columns of links are unreliable in
 // paragraphs of several lines, so targets are looked for in the source, each
@@ -137,7 +91,7 @@ public:
     void checkFences(cmark_node* from) {
         const int start = cmark_node_get_start_line(from);
         if (!isFence(start)) return;
-        const std::string name = textOf(cmark_node_get_fence_info(from));
+        const std::string name = sourceText(cmark_node_get_fence_info(from));
         const int end = cmark_node_get_end_line(from);
         if (end <= start || !isFence(end)) {
             faults_.add(place(from),
@@ -208,7 +162,7 @@ private:
             cmark_node_get_list_type(from) == CMARK_ORDERED_LIST) {
             node.kind = NodeKind::numbers;
         }
-        const std::string text = maskedTextOf(cmark_node_get_literal(from));
+        const std::string text = maskedText(cmark_node_get_literal(from));
         if (type == CMARK_NODE_HTML_BLOCK) {
             Node inner;
             inner.place = node.place;
@@ -223,8 +177,8 @@ private:
 
     void takeListing(cmark_node* from, Node& node) {
         node.kind = NodeKind::listing;
-        node.text = textOf(cmark_node_get_literal(from));
-        const std::string name = textOf(cmark_node_get_fence_info(from));
+        node.text = sourceText(cmark_node_get_literal(from));
+        const std::string name = sourceText(cmark_node_get_fence_info(from));
         if (name == "math") {
             node = mathNode(node.text, true);
             node.place = place(from);
@@ -234,7 +188,7 @@ private:
     }
 
     void takeLink(cmark_node* from, Node& node) {
-        const std::string url = textOf(cmark_node_get_url(from));
+        const std::string url = sourceText(cmark_node_get_url(from));
         node.place = placeOfTarget(url, node.place);
         node.kind = NodeKind::link;
         if (const auto link = readLink(url, node.place, faults_)) {
@@ -245,7 +199,7 @@ private:
 
     void takeImage(cmark_node* from, Node& node) {
         node.kind = NodeKind::image;
-        node.target = textOf(cmark_node_get_url(from));
+        node.target = sourceText(cmark_node_get_url(from));
         node.place = placeOfTarget(node.target, node.place);
         node.text = plainText(children(from, 1));
         checkImagePath(node.target, node.place, faults_);
@@ -300,14 +254,9 @@ private:
 
 }  // namespace
 
-bool isLessonFence(std::string_view name) {
-    return name == "lockstep" || name == "do" || name == "ask" ||
-           name == "goal" || name == "notes" || name == "view";
-}
-
 std::vector<Block> readMarkdown(std::string_view markdown, int firstLine,
                                 Faults& faults) {
-    const Document document = parseMarkdown(markdown);
+    const CmarkTree document = parseMarkdown(markdown);
     TreeReader reader(markdown, {firstLine, 1}, faults);
     std::vector<Block> blocks;
     for (cmark_node* node = cmark_node_first_child(document.get()); node;
@@ -316,12 +265,12 @@ std::vector<Block> readMarkdown(std::string_view markdown, int firstLine,
         if (type == CMARK_NODE_CODE_BLOCK) reader.checkFences(node);
         Block block;
         block.place = reader.place(node);
-        const std::string name = textOf(cmark_node_get_fence_info(node));
+        const std::string name = sourceText(cmark_node_get_fence_info(node));
         const int level = cmark_node_get_heading_level(node);  // 0: none
         if (isLessonFence(name)) {
             block.kind = Block::Kind::fence;
             block.name = name;
-            block.text = textOf(cmark_node_get_literal(node));
+            block.text = sourceText(cmark_node_get_literal(node));
             // cmark takes as many spaces off each line as the fence has.
             block.body = {block.place.line + 1, block.place.column};
         } else if (level == 1 || level == 2) {
@@ -341,7 +290,7 @@ std::vector<Block> readMarkdown(std::string_view markdown, int firstLine,
 
 std::vector<Node> readInline(std::string_view markdown, Origin origin,
                              Faults& faults) {
-    const Document document = parseMarkdown(markdown);
+    const CmarkTree document = parseMarkdown(markdown);
     TreeReader reader(markdown, origin, faults);
     std::vector<Node> nodes = reader.children(document.get(), 0);
     if (nodes.size() == 1 && nodes.front().kind == NodeKind::paragraph) {

@@ -24,7 +24,10 @@ struct Block {
 };
 
 // The fences that are ours; any other is a listing, and prose.
-bool isLessonFence(std::string_view name);
+inline bool isLessonFence(std::string_view name) {
+    return name == "lockstep" || name == "do" || name == "ask" ||
+           name == "goal" || name == "notes" || name == "view";
+}
 
 // Splits a lesson's Markdown, which begins at line `firstLine` of its file.
 // Markdown has no errors of its own; the faults are what a lesson may not

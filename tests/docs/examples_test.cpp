@@ -8,6 +8,7 @@
 //   core/topics/WORD/…  paths, which each topic has
 //   { …             output of --json: the program writes the same keys
 //   ---, a scenario a lesson: it plays, and all that it claims is true
+//   ---, frames:    a figure file, which can be exported
 //   a vary block    a practice file, which passes the strict check
 //   id:, panels:, able: or ##  part of a lesson, course or glossary; see lesson_reference_test.cpp
 //   anything else   commands of a script, which some topic has to understand
@@ -192,6 +193,12 @@ TEST_P(Example, DoesWhatThePageSays) {
     const std::string& first = block.lines.front();
     if (first == "---" && block.hasLine("```lockstep")) {
         checkLesson(block);
+    } else if (first == "---" && block.hasLine("frames:")) {
+        const Folder folder;
+        folder.write("a.lockstep-figure", block.text());
+        const Ended ended =
+            lockstep({"export", folder.path("a.lockstep-figure"), "-o", folder.path("a.svg")});
+        EXPECT_EQ(ended.status, 0) << ended.errors;
     } else if (block.hasLine("```vary")) {
         checkPractice(block);
     } else if (block.hasLine("topic ")) {

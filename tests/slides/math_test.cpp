@@ -3,10 +3,9 @@
 
 #include <gmock/gmock.h>
 
-#include <random>
-
 #include "drawing/bounds.h"
 #include "drawing/text_width.h"
+#include "kernel/random.h"
 #include "lesson/markdown.h"
 #include "lesson/math_spans.h"
 #include "lesson/math_symbols.h"
@@ -127,11 +126,11 @@ TEST(MathLayout, AnySequenceOfTokensStaysWithinItsLimit) {
                                           "\\text",
                                           "\\begin{cases}",
                                           "\\end{cases}"};
-    std::mt19937 random(1);
+    Random random(1);
     for (int round = 0; round < 2000; ++round) {
         std::string latex;
         for (int i = 0; i <= round % 8; ++i)
-            latex += tokens[random() % tokens.size()];
+            latex += tokens[random.below(tokens.size())];
         const auto figure = drawFormula(lesson::mathNode(latex, true), 20, {80, 40});
         EXPECT_TRUE(contains({-2, -2, 84, 44}, boundsOf(figure.marks.at(0)))) << latex;
     }
