@@ -2,9 +2,13 @@
 #include "builder/renaming.h"
 
 #include <algorithm>
+#include <set>
 
+#include "builder/stock_text.h"
 #include "figures/header_edits.h"
 #include "kernel/characters.h"
+#include "kernel/glob.h"
+#include "kernel/step_words.h"
 #include "kernel/unicode.h"
 
 namespace lockstep::builder {
@@ -54,8 +58,11 @@ bool replaceNames(Document& document, const Labels& replacements) {
             texts.push_back(&callout.text);
     }
     bool isComplete = true;
-    for (std::string* prose : texts)
+    for (std::string* prose : texts) {
+        const bool wasStock = isStock(document, *prose);
         isComplete = replaceNames(*prose, replacements) && isComplete;
+        if (wasStock && !isStock(document, *prose)) document.stockText.push_back(*prose);
+    }
     return isComplete;
 }
 
@@ -78,18 +85,64 @@ std::vector<std::string> namesOfItems(const BuilderController& controller) {
     }
     // A blank frame has no items.
     const Composition solution = compose(controller.document(), controller.topic(), {true});
-    for (const PlacedFrame& frame : solution.frames)
-        for (const FrameItem& item : frame.items)
-            addUniqueName(names, editableName(item.id));
-    std::stable_partition(names.begin(), names.end(), [&](const std::string& name) {
-        return run.setup().find(name).has_value();
-    });
+    for (const bool isServer : {true, false}) {
+        for (const PlacedFrame& frame : solution.frames)
+            for (const FrameItem& item : frame.items)
+                if ((item.id.kind() == "server") == isServer)
+                    addUniqueName(names, editableName(item.id));
+    }
     for (const auto& entry : run.setup().scenario.labels)
         addUniqueName(names, entry.first);
     return names;
 }
 
+// a to z, then aa, ab and so on.
+std::string eventLetters(std::size_t index) {
+    return (index < 26 ? "" : eventLetters(index / 26 - 1)) + static_cast<char>('a' + index % 26);
+}
+
 }  // namespace
+
+void letterEvents(Document& document) {
+    constexpr std::size_t maxLettered = 100;
+    Timeline& run = *document.run;
+    const Scenario& scenario = run.setup().scenario;
+    if (scenario.topic != "clocks") return;
+    std::set<std::string> facts;
+    for (const Frame& frame : document.frames) {
+        lesson::moveTo(run, frame.at);
+        run.world().visitFacts(Glob("lamport.*"),
+                               [&](std::string_view fact, const Value&) { facts.emplace(fact); });
+        if (facts.size() > maxLettered) return;
+    }
+    std::set<std::string> taken;
+    for (const auto& entry : scenario.labels)
+        taken.insert(entry.second);
+    // Letters go process by process, so that they suggest no order between concurrent events.
+    Labels letters;
+    std::size_t next = 0;
+    for (const ScenarioServer& process : scenario.servers) {
+        for (std::size_t number = 1;; ++number) {
+            const std::string name = process.name + '-' + std::to_string(number);
+            if (!facts.contains("lamport." + quotedPart(name))) break;
+            if (scenario.labels.contains(name)) continue;
+            while (taken.contains(eventLetters(next)) || run.setup().find(eventLetters(next)))
+                ++next;
+            letters[name] = eventLetters(next++);
+            run.relabel(name, letters[name]);
+        }
+    }
+    replaceNames(document, letters);
+}
+
+std::string withEventLabel(std::string narration, const Moment& moment) {
+    const Event* event = moment.events ? mainEvent(*moment.events) : nullptr;
+    const Setup& setup = moment.after->setup();
+    if (!event || std::string_view(event->kind->id) != "clocks.event") return narration;
+    const std::string name =
+        setup.name(event->where) + '-' + std::to_string(event->fields[0].value);
+    return "Event " + setup.label(name) + " occurs locally at " + setup.label(event->where) + '.';
+}
 
 std::string editableName(const drawing::ItemId& item) {
     const std::string_view kind = item.kind();

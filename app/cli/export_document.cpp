@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "builder/document_file.h"
 #include "builder/gallery.h"
+#include "builder/renaming.h"
 #include "builder/strip.h"
 #include "cli/console.h"
 #include "cli/export_order.h"
@@ -60,6 +61,7 @@ int writeDocumentFiles(const Arguments& arguments, const publish::Order& order,
     const figures::FigureCatalog catalog = figures::allFigures();
     const figures::TopicFigures& topic = *catalog.find(document.run->topic().info().id);
     if (!choosePanels(arguments, document, topic)) return unreadable;
+    builder::letterEvents(document);
     document.size = order.use.value_or(document.size);
     document.showsCaptions = document.showsCaptions && order.text;
     document.isWorksheet = document.isWorksheet || arguments.has("--worksheet");

@@ -5,11 +5,13 @@
 #include <charconv>
 
 #include "base/message.h"
+#include "base/text.h"
 #include "kernel/characters.h"
 #include "kernel/label.h"
 #include "kernel/number.h"
 #include "kernel/suggestion.h"
 #include "kernel/topic.h"
+#include "kernel/words.h"
 
 namespace lockstep::figures {
 namespace {
@@ -60,6 +62,23 @@ std::string nameAfter(const std::string& name) {
     std::string next = std::to_string(number + 1);
     next.insert(0, name.size() - digits - std::min(name.size() - digits, next.size()), '0');
     return name.substr(0, digits) + next;
+}
+
+// Key ranges need one boundary fewer than there are shards. Returns nothing for even ranges.
+std::vector<std::string> rangeBounds(const Scenario& scenario) {
+    std::vector<std::string> bounds;
+    std::optional<Fault> ignored;
+    for (const Setting& setting : scenario.dials) {
+        if (setting.name != "bounds" || setting.value == "even") continue;
+        for (const Word& group : splitWords(setting.value, ignored))
+            for (const Word& word : splitWords(group.text, ignored))
+                bounds.push_back(word.text);
+    }
+    return bounds;
+}
+
+void setRangeBounds(Scenario& scenario, const std::vector<std::string>& bounds) {
+    setSetting(scenario, "bounds", bounds.empty() ? "" : quotedWord(text::join(bounds, " ")));
 }
 
 std::string labelError(const std::string& label, const std::vector<std::string>& taken) {
@@ -139,6 +158,10 @@ void addNode(Scenario& scenario) {
         taken.push_back(name);
         name = nextName(taken);
     }
+    if (auto bounds = rangeBounds(scenario); !bounds.empty()) {
+        bounds.push_back(std::max(nameAfter(bounds.back()), bounds.back() + 'm'));
+        setRangeBounds(scenario, bounds);
+    }
     scenario.servers.push_back({name});
     scenario.derivedServers = false;
 }
@@ -149,6 +172,10 @@ void removeNode(Scenario& scenario, const std::string& name, const TopicInfo& to
         std::erase_if(scenario.dials, [&](const Setting& setting) {
             return isSettingFor(setting, *node, topic, setup);
         });
+        if (auto bounds = rangeBounds(scenario); !bounds.empty() && node->index <= bounds.size()) {
+            bounds.erase(bounds.begin() + std::max(node->index - 1, 0));
+            setRangeBounds(scenario, bounds);
+        }
     }
     for (Given& given : scenario.givens) {
         for (Setting& option : given.settings) {

@@ -23,14 +23,17 @@ struct ArrowCurve {
     Point from;
     Point to;
     Point bulge = {};
+    Point twist = {};  // makes an S that is steepest in the middle
 
-    Point at(double t) const { return between(from, to, t) + bulge * (3 * t * (1 - t)); }
+    Point at(double t) const {
+        return between(from, to, t) + (bulge + twist * (1 - 2 * t)) * (3 * t * (1 - t));
+    }
     Point direction() const { return unit(to - at(0.95)); }
     Path path(double shortenedBy) const {
         const Point end = to - direction() * shortenedBy;
-        if (bulge == Point{}) return segment(from, end);
-        return Path().moveTo(from).curveTo(between(from, to, 1.0 / 3) + bulge,
-                                           between(from, to, 2.0 / 3) + bulge, end);
+        if (bulge == Point{} && twist == Point{}) return segment(from, end);
+        return Path().moveTo(from).curveTo(between(from, to, 1.0 / 3) + bulge + twist,
+                                           between(from, to, 2.0 / 3) + bulge - twist, end);
     }
     std::optional<Point> crossing(double y) const {
         if ((y - from.y) * (y - to.y) >= 0) return std::nullopt;
@@ -214,29 +217,54 @@ private:
                                    std::copysign(node.size.height / 2 - 1, delta.y)};
     }
 
-    // The bend at which the least of an arrow is hidden by other events and by labels.
-    ArrowCurve clearestCurve(ArrowCurve curve, const SequenceMessage& message) const {
-        constexpr int samples = 24;
-        double lowest = 1e9;
-        for (const double bulge : {0, -20, 20, -35, 35, -55, 55, -80, 80}) {
-            const ArrowCurve bent{curve.from, curve.to, {bulge, 0}};
-            double cost = std::abs(bulge) / 18;
-            for (int i = 1; i < samples && cost < lowest; ++i) {
-                const Point point = bent.at(static_cast<double>(i) / samples);
-                // An arrow must not seem to go back in time.
-                if (point.x < curve.from.x - 6 || point.x > curve.to.x + 6) cost += 1;
-                for (const Node& node : layout_.nodes) {
-                    const bool isOther =
-                        node.event && node.lane != message.from && node.lane != message.to;
-                    if (isOther &&
-                        contains(grown(around(node.center, node.size), node.isBox ? -1 : 3), point))
-                        cost += node.isBox ? 1 : 4;
-                    for (const SequenceLayout::Label& label : node.labels)
-                        if (contains(grown(label.rect, -2), point - node.center)) cost += 1;
-                }
+    // How much a piece of an arrow is hidden by boxes and labels, or seems to touch other events.
+    double clutterAlong(Point from, Point to, const SequenceMessage& message) const {
+        const double clearance = sequence_.eventRadius > 0 ? 12 : 5;
+        double cost = 0;
+        for (const Node& node : layout_.nodes) {
+            for (const SequenceLayout::Label& label : node.labels)
+                if (contains(grown(label.rect, -2), to - node.center)) cost += 1;
+            if (!node.event || node.event->number == message.sentAt ||
+                node.event->number == message.endedAt)
+                continue;
+            // Replies converge on neighboring dots, so only circles count on the arrow's own lanes.
+            if (sequence_.eventRadius == 0 &&
+                (node.lane == message.from || node.lane == message.to))
+                continue;
+            const double reach = node.size.width / 2 + clearance;
+            if (node.isBox) {
+                if (contains(grown(around(node.center, node.size), -1), to)) cost += 1;
+            } else if (std::abs(node.center.x - to.x) < reach + std::abs(to.x - from.x)) {
+                const double depth =
+                    std::max(0.0, reach - distanceToSegment(node.center, from, to)) / clearance;
+                cost += 4 * depth * depth;
             }
-            if (cost < lowest) curve = bent;
-            lowest = std::min(lowest, cost);
+        }
+        return cost;
+    }
+
+    // A long arrow is so flat that it needs a twist to pass between two events of another lane.
+    ArrowCurve clearestCurve(ArrowCurve curve, const SequenceMessage& message) const {
+        constexpr double step = 1.0 / 24;
+        const double width = curve.to.x - curve.from.x;
+        double lowest = 1e9;
+        for (const double twist : {0.0, 0.25, 0.5}) {
+            if (twist > 0 && width < 100) break;
+            for (const double bulge : {0, -10, 10, -20, 20, -35, 35, -55, 55, -80, 80}) {
+                const ArrowCurve bent{curve.from,
+                                      curve.to,
+                                      {bulge * std::max(1.0, width / 240), 0},
+                                      {twist * width, 0}};
+                double cost = std::abs(bulge) / 18 + (bulge == 0 ? 0 : 0.5) + 6 * twist;
+                for (int i = 1; i * step < 1 && cost < lowest; ++i) {
+                    const Point point = bent.at(i * step);
+                    // An arrow must not seem to go back in time.
+                    if (point.x < curve.from.x - 6 || point.x > curve.to.x + 6) cost += 1;
+                    cost += clutterAlong(bent.at((i - 1) * step), point, message);
+                }
+                if (cost < lowest) curve = bent;
+                lowest = std::min(lowest, cost);
+            }
         }
         return curve;
     }
@@ -257,6 +285,8 @@ private:
         const bool isUndecided = receiver && message.status == Status::inFlight &&
                                  message.packet > 0 && message.due <= message.sent;
         if (isUndecided) curve.to = layout_.undecidedEnd(arrow);
+        if (sequence_.still && receiver && message.from != message.to)
+            return clearestCurve(curve, message);
         if (message.status != Status::delivered && !isUndecided) return curve;
         if (message.from == message.to) return {curve.from, curve.to, {0, 16}};
         if (sequence_.still) return clearestCurve(curve, message);

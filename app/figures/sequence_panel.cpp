@@ -14,16 +14,44 @@ namespace {
 
 constexpr double stillHeadRadius = 14;
 
+// The boxes must not tell which messages had an effect. Every request gets one, and replies that
+// arrive in a row share one, at the last of them or where their receiver next sends.
+void blankStates(Sequence& sequence) {
+    std::set<EventNumber> requests;
+    std::set<EventNumber> replies;
+    std::set<EventNumber> sends;
+    for (const SequenceMessage& message : sequence.messages) {
+        sends.insert(message.sentAt);
+        if (message.status == SequenceMessage::Status::delivered)
+            (message.isReply ? replies : requests).insert(message.endedAt);
+    }
+    std::vector<bool> hasState(sequence.lanes.size());
+    for (const SequenceEvent& event : sequence.events)
+        if (!event.isGiven && !event.state.empty()) hasState[event.lane] = true;
+    std::vector<bool> isReplyNext(sequence.lanes.size());
+    for (std::size_t i = sequence.events.size(); i-- > 0;) {
+        SequenceEvent& event = sequence.events[i];
+        const bool isReply = replies.contains(event.number);
+        const bool hasBox =
+            isReply
+                ? hasState[event.lane] && (sends.contains(event.number) || !isReplyNext[event.lane])
+                : !event.state.empty() ||
+                      (requests.contains(event.number) && event.request.empty());
+        if (event.kind == SequenceEvent::Kind::normal) isReplyNext[event.lane] = isReply;
+        if (event.isGiven) continue;
+        event.state.assign(hasBox ? 1 : 0, blankText());
+        event.ink = Ink::follower;
+    }
+}
+
 void blankAnswers(Sequence& sequence) {
     // Where each event's message was sent. One from before the diagram may be a reply too.
     std::map<EventNumber, EventNumber> causes{{0, 0}};
     for (const SequenceEvent& event : sequence.events)
         if (event.received > 0) causes[event.number] = 0;
-    std::set<EventNumber> asked;
     for (const SequenceMessage& message : sequence.messages) {
         if (message.status != SequenceMessage::Status::delivered) continue;
         causes[message.endedAt] = message.sentAt;
-        if (!message.isReply) asked.insert(message.endedAt);
     }
     for (SequenceMessage& message : sequence.messages) {
         message.isBlank = !message.name.empty() &&
@@ -36,13 +64,7 @@ void blankAnswers(Sequence& sequence) {
         message.ink = Ink::follower;
         message.isRejection = false;
     }
-    for (SequenceEvent& event : sequence.events) {
-        if (event.isGiven) continue;
-        // Every request gets a box, or the boxes would tell which requests had an effect.
-        if (!event.state.empty() || (asked.contains(event.number) && event.request.empty()))
-            event.state = {blankText()};
-        event.ink = Ink::follower;
-    }
+    blankStates(sequence);
     for (SequenceLane& lane : sequence.lanes) {
         lane.ink = Ink::follower;
         lane.card.clear();

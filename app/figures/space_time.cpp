@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "figures/clocks/frame.h"
 #include "figures/sequence_layout.h"
 #include "figures/sequence_panel.h"
 #include "figures/sequence_story.h"
@@ -96,7 +97,10 @@ Figure spaceTime(const Moment& moment, const SpaceTimeOptions& options) {
 }
 
 Panel spaceTimePanel(const Moment& moment, Step first, const ViewState& view) {
-    const SequenceStyle style = storyStyle(moment.after->setup().scenario.topic);
+    const std::string& topic = moment.after->setup().scenario.topic;
+    // The clock events in a script's header are not steps, so a story would leave them out.
+    if (topic == "clocks" && view.isFrame) return clocks::spaceTimeFrame(moment, first, view);
+    const SequenceStyle style = storyStyle(topic);
     return sequencePanel("space-time", readStory(moment, first, style), view);
 }
 

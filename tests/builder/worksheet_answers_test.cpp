@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Two runs that pose the same question but have different answers must give the same worksheet.
+// A worksheet must also give what the question needs, in a diagram that cannot be misread.
 #include <gmock/gmock.h>
 
 #include "builder/compose.h"
 #include "builder/document_file.h"
+#include "builder/renaming.h"
+#include "drawing/bounds.h"
+#include "figures/header_edits.h"
 #include "figures/space_time.h"
+#include "script/recording.h"
 
 namespace lockstep::builder {
 namespace {
@@ -84,6 +89,10 @@ TEST(WorksheetAnswers, DoNotAffectTheBlankFrame) {
          "given S2 term=1 voted=S3\ngiven S3 term=1 voted=S3",
          "timeout S1\ndeliver 1\ndeliver 2",
          {"space-time"}},
+        {"topic raft\nservers 5\ngiven S3 term=5",
+         "given S2 term=5",
+         "timeout S1\ndeliver 1\ndeliver 2\ndeliver vote S2->S1\ndeliver vote S3->S1",
+         {"space-time"}},
         {"topic system\narrivals 20", "seed 5", "run 1 s", {"cluster", "requests"}},
     };
     for (const Case& one : cases) {
@@ -119,10 +128,64 @@ TEST(WorksheetAnswers, NoTimestampOrVerdictIsAnywhereInAClockWorksheet) {
     document.isWorksheet = true;
     const std::string blank = allTextOf(compose(document, figuresOfRun(document)).figure);
     const std::string solved = allTextOf(compose(document, figuresOfRun(document), {true}).figure);
-    for (const char* answer : {"987", "654", "consistent"}) {
+    EXPECT_THAT(blank, ::testing::HasSubstr("A's Lamport clock starts at 9870."));
+    EXPECT_THAT(blank, ::testing::HasSubstr("A's vector clock starts at [6540, 0, 0]."));
+    for (const char* answer : {"9871", "9872", "9873", "6541", "consistent"}) {
         EXPECT_THAT(solved, ::testing::HasSubstr(answer));
         EXPECT_THAT(blank, ::testing::Not(::testing::HasSubstr(answer)));
     }
+}
+
+std::string composedText(const Document& document) {
+    return allTextOf(compose(document, figuresOfRun(document)).figure);
+}
+
+TEST(StoryFrames, UnnamedEventsGetFreeLettersInDiagramAndCaptions) {
+    Document document = endOfScript(
+        "topic clocks\nlabel B-1 \"a\"\ngiven A events=local\nevent B\nevent A", "space-time");
+    document.frames[0].question = "Does A-1 precede A-2?";
+    letterEvents(document);
+    EXPECT_EQ(document.frames[0].question, "Does b precede c?");
+    EXPECT_THAT(composedText(document), ::testing::HasSubstr("Event c occurs"));
+    document.isWorksheet = true;
+    EXPECT_THAT(composedText(document), ::testing::Not(::testing::HasSubstr("A-1")));
+}
+
+TEST(StoryFrames, ALongMessageStaysClearOfOtherEvents) {
+    drawing::Figure figure;
+    figure.marks =
+        paintedPanel("topic clocks\nsend A C\nsend A B\ndeliver 2\nsend B C\ndeliver 3\ndeliver 1",
+                     "vector", false);
+    for (const char* event : {"event/A-2", "event/B-1", "event/B-2", "event/C-1"})
+        EXPECT_GT(distanceTo(*findMark(figure, "message/1"), findMark(figure, event)->place), 10)
+            << event;
+}
+
+TEST(StoryFrames, ALostReplySaysSo) {
+    const std::string voted =
+        "topic shard\ndirectory slots\nput-both foo=1 hello=2\ndeliver prepare R->S1\n";
+    EXPECT_THAT(composedText(endOfScript(voted + "drop vote S1->R", "space-time")),
+                ::testing::HasSubstr("(lost)"));
+    EXPECT_THAT(composedText(endOfScript(voted + "deliver vote S1->R", "space-time")),
+                ::testing::Not(::testing::HasSubstr("(lost)")));
+}
+
+TEST(StoryFrames, KeyRangesFollowTheShardsAndLabels) {
+    const Document document = endOfScript(
+        "topic shard\nservers 2\ndirectory range\nbounds y\nlabel y \"seat\"\nlabel R \"Travel "
+        "agent\"",
+        "details");
+    EXPECT_THAT(composedText(document), ::testing::HasSubstr("\nTravel\nagent"));
+    Scenario header = document.run->setup().scenario;
+    const auto expectRange = [&](const char* range) {
+        const Document edited = endOfScript(script::writeHead(header), "details");
+        ASSERT_TRUE(edited.run);
+        EXPECT_THAT(composedText(edited), ::testing::HasSubstr(range));
+    };
+    figures::addNode(header);
+    expectRange("seat ≤ key < z");
+    figures::removeNode(header, "S1", document.run->topic().info());
+    expectRange("S2 owns key < z");
 }
 
 }  // namespace

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The events as a frame or a worksheet. A timestamp takes the same space as its blank.
+#include "figures/clocks/frame.h"
+
 #include <algorithm>
 
+#include "base/message.h"
 #include "figures/clocks/diagram.h"
 #include "figures/clocks/event_labels.h"
 #include "figures/clocks/gestures.h"
@@ -40,6 +43,30 @@ void addFrameTimestamps(SequenceEvent& event, const World& world, const ShownClo
     event.tip = {};
 }
 
+// A worksheet cannot be solved without the clocks that do not start at zero.
+void addInitialClocks(std::vector<LegendItem>& legend, const Setup& setup,
+                      const ShownClocks& clocks) {
+    for (const Given& given : setup.scenario.givens) {
+        for (const Setting& option : given.settings) {
+            if (option.value.find_first_not_of("0,.") == std::string::npos) continue;
+            const auto add = [&](const char* clock, const std::string& value) {
+                legend.push_back({text::message(
+                    "{process}'s {clock} clock starts at {value}.",
+                    {{"process", setup.label(given.server)}, {"clock", clock}, {"value", value}})});
+            };
+            if (option.name == "lamport" && clocks.lamport) add("Lamport", option.value);
+            if (option.name == "hybrid" && clocks.hybrid) add("hybrid", option.value);
+            if (option.name == "clock" && (clocks.hybrid || clocks.physical))
+                add("physical", option.value + (option.value.ends_with('s') ? "" : " ms"));
+            if (option.name != "vector" || !clocks.vector) continue;
+            std::string entries;
+            for (const char c : option.value)
+                entries += c == ',' ? ", " : std::string(1, c);
+            add("vector", '[' + entries + ']');
+        }
+    }
+}
+
 std::vector<LegendItem> clockLegend(const World& world, const ShownClocks& clocks) {
     std::vector<LegendItem> legend;
     if (clocks.lamport) {
@@ -54,17 +81,20 @@ std::vector<LegendItem> clockLegend(const World& world, const ShownClocks& clock
                                     text::join(processLabels(*world.setup), ", ") + '.'});
     }
     if (clocks.hybrid) legend.push_back({"A hybrid timestamp is a time in ms and a counter."});
+    addInitialClocks(legend, *world.setup, clocks);
     return legend;
 }
 
 Panel eventsFrame(const std::string& name, const Moment& moment, const ViewState& state,
-                  ShownClocks clocks) {
+                  ShownClocks clocks, EventNumber skipped = 0) {
     const auto& world = moment.after->as<World>();
     const std::vector<LegendItem> legend = clockLegend(world, clocks);
     clocks.vector = clocks.vector && world.processes.size() <= maxFrameVector;
     Sequence sequence = bareSequence(moment, state, clocks.physical);
     sequence.eventRadius = clocks.lamport ? 11 : 5;
-    sequence.earlierEvents = world.eventCount - sequence.events.size();
+    std::erase_if(sequence.events, [&](const SequenceEvent& one) { return one.number <= skipped; });
+    if (skipped > 0) sequence.columns = static_cast<double>(sequence.events.size() + 1);
+    sequence.earlierEvents = world.eventCount - skipped - sequence.events.size();
     sequence.hidesCutVerdict = state.isBlank;
     for (SequenceEvent& event : sequence.events)
         addFrameTimestamps(event, world, clocks, state.isBlank);
@@ -84,6 +114,17 @@ Panel eventsFrame(const std::string& name, const Moment& moment, const ViewState
 }
 
 }  // namespace
+
+Panel spaceTimeFrame(const Moment& moment, Step first, const ViewState& state) {
+    EventNumber skipped = 0;
+    if (moment.history && first > 1 && first <= moment.step + 1) {
+        moment.history->visitSteps(
+            first - 1, first - 1, [&](Step, const AnyWorld&, const AnyWorld& after, const Events&) {
+                skipped = after.as<World>().eventCount;
+            });
+    }
+    return eventsFrame("space-time", moment, state, {true, true}, skipped);
+}
 
 std::vector<Panel> framePanels(const Moment& moment, const ViewState& state) {
     std::vector<std::string> names{"events", "lamport", "vector"};

@@ -76,7 +76,7 @@ std::vector<DecisionLine> routingSteps(const core::World& world, const core::Dir
                 owner("next point on the ring")};
     }
     if (world.dials.scheme == core::Scheme::range)
-        return {{"Find its range", revealing(routeFact, keyRange(span, key), key)},
+        return {{"Find its range", revealing(routeFact, keyRange(*world.setup, span, key), key)},
                 owner("owner of that range")};
     const auto modulus = modulusOf(directory.areaOf(shard));
     return {{"Read the key", "n for \"" + key + "\" =", number},

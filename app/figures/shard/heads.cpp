@@ -22,12 +22,10 @@ void addHeadNote(Figure& figure, const Scene& scene, ItemId id, ServerId head, c
 void addHead(Figure& figure, const Scene& scene, ServerId id, const std::string& role,
              const core::Directory& directory, bool isLit) {
     GraphNode node = scene.nodeOf(id);
-    node.name =
-        scene.names.shortened(scene.label(id), 2 * node.radius - 8, size::small, Weight::bold);
     node.isDown = !scene.after.up(id);
     node.state = node.isDown ? "down" : role;
-    Mark& mark = addNode(figure, {"server", scene.name(id)}, node,
-                         scene.label(id) + ", a " + role + (node.isDown ? ", is down." : "."));
+    Mark& mark = addNamedNode(figure, scene, id, node,
+                              scene.label(id) + ", a " + role + (node.isDown ? ", is down." : "."));
     mark.lit = isLit;
     const auto stale = staleEntries(scene.after, directory);
     mark.tip =
@@ -47,6 +45,22 @@ void addHead(Figure& figure, const Scene& scene, ServerId id, const std::string&
 }
 
 }  // namespace
+
+Mark& addNamedNode(Figure& figure, const Scene& scene, ServerId id, GraphNode node,
+                   Phrase description) {
+    const std::string label = scene.label(id);
+    const double width = 2 * node.radius - 7;
+    const auto lines = wrapped(label, width, size::small, Weight::bold, 2);
+    const bool wraps = lines.size() == 2 && text::join(lines, " ") == label && !scene.isCutOff(id);
+    node.name = scene.names.shortened(label, width, size::small, Weight::bold);
+    if (wraps) node.state = {};
+    Mark& mark = addNode(figure, {"server", scene.name(id)}, node, std::move(description));
+    if (!wraps) return mark;
+    std::erase_if(mark.parts, [](const Part& one) { return one.key == "name"; });
+    mark.label("name", lines[0], {0, -6}, size::small, Weight::bold, Ink::text);
+    mark.label("name-2", lines[1], {0, 7}, size::small, Weight::bold, Ink::text);
+    return mark;
+}
 
 void addCutOff(Figure& figure, const Scene& scene, ServerId id, Point center) {
     Mark& mark = addMark(figure, {"cut-off", scene.name(id)}, Role::note, center,

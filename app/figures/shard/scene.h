@@ -85,6 +85,9 @@ void addLoad(Figure& figure, const core::World& world, const Rect& area);
 void makeFrame(Diagram& diagram, const Moment& moment, const ViewState& view);
 void styleMessage(const AnyWorld& any, const MessageView& view, GraphMessage& message);
 
+// A name that is too wide takes two lines, in place of the node's state, or else is shortened.
+Mark& addNamedNode(Figure& figure, const Scene& scene, ServerId id, GraphNode node,
+                   Phrase description);
 // Marks a node that a partition separates from the router.
 void addCutOff(Figure& figure, const Scene& scene, ServerId id, Point center);
 void addPrimaryBadge(Mark& mark, Point center);
@@ -120,7 +123,7 @@ std::optional<std::string> staleEntries(const core::World& world, const core::Di
 // "5461–10922".
 std::string slotRange(const core::Span& span);
 // "i ≤ key < r", with `key` in the middle.
-std::string keyRange(const core::Span& span, const std::string& key);
+std::string keyRange(const Setup& setup, const core::Span& span, const std::string& key);
 // A position on the hash ring, from 0 to 1.
 double ringFraction(const core::Place& place);
 // The N of a modulo area that holds exactly the numbers with one remainder mod N.

@@ -27,7 +27,6 @@ void addShardNode(Figure& figure, const Scene& scene, const core::Shard& shard, 
     const std::string label = scene.label(shard.server);
     const std::string role = roleName(world, shard);
     GraphNode node = scene.nodeOf(shard.server);
-    node.name = scene.names.shortened(label, 2 * node.radius - 7, size::small, Weight::bold);
     node.ink = inkOf(world, shard.server);
     node.isDown = !world.up(shard.server) || shard.gone;
     if (!scene.hasReplicas()) node.state = role;
@@ -37,7 +36,7 @@ void addShardNode(Figure& figure, const Scene& scene, const core::Shard& shard, 
         description += revealing("role.SERVER", ", " + role + " in " + scene.label(shard.id) + ',');
     description += " owns " + ownedWords(world, shard).front() +
                    revealing("rows.SERVER", " and holds " + text::count(shard.store.live(), "row"));
-    Mark& mark = addNode(figure, {"server", scene.name(shard.server)}, node, description + '.');
+    Mark& mark = addNamedNode(figure, scene, shard.server, node, description + '.');
     const core::Shard* was = scene.before.shardOn(shard.server);
     mark.lit = !was || !(*was == shard) || scene.before.up(shard.server) != world.up(shard.server);
 

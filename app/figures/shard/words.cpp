@@ -106,11 +106,11 @@ std::vector<std::string> ownedSlots(const Area& area) {
             text::count(area.slots(), "slot")};
 }
 
-std::vector<std::string> ownedKeys(const Area& area) {
+std::vector<std::string> ownedKeys(const Setup& setup, const Area& area) {
     std::vector<std::string> ranges;
     ranges.reserve(area.spans().size());
     for (const Span& span : area.spans())
-        ranges.push_back(keyRange(span, "key"));
+        ranges.push_back(keyRange(setup, span, "key"));
     return {text::join(ranges, " or "), text::count(ranges.size(), "range")};
 }
 
@@ -220,10 +220,12 @@ std::string slotRange(const Span& span) {
     return fmt::format("{}–{}", span.first.number, last);
 }
 
-std::string keyRange(const Span& span, const std::string& key) {
-    if (span.first.key.empty()) return span.end.end ? "any key" : key + " < " + span.end.key;
-    if (span.end.end) return key + " ≥ " + span.first.key;
-    return span.first.key + " ≤ " + key + " < " + span.end.key;
+std::string keyRange(const Setup& setup, const Span& span, const std::string& key) {
+    const std::string first = setup.label(span.first.key);
+    const std::string end = setup.label(span.end.key);
+    if (span.first.key.empty()) return span.end.end ? "any key" : key + " < " + end;
+    if (span.end.end) return key + " ≥ " + first;
+    return first + " ≤ " + key + " < " + end;
 }
 
 double ringFraction(const core::Place& place) {
@@ -247,7 +249,7 @@ std::vector<std::string> ownedWords(const World& world, const Shard& shard) {
     const Area area = shard.directory.areaOf(shard.id);
     if (area.empty()) return {"no keys"};
     if (world.dials.scheme == Scheme::slots) return ownedSlots(area);
-    if (world.dials.scheme == Scheme::range) return ownedKeys(area);
+    if (world.dials.scheme == Scheme::range) return ownedKeys(*world.setup, area);
     const bool isRing = world.dials.scheme == Scheme::ring;
     if (const auto modulus = isRing ? std::nullopt : modulusOf(area))
         return {fmt::format("n mod {} = {}", *modulus, area.spans().front().first.number)};
