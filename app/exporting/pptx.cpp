@@ -69,6 +69,15 @@ Mark figureTitleMark(const std::string& title) {
     return mark;
 }
 
+bool showsNumber(const Figure& slide, std::size_t number) {
+    for (const Mark& mark : slide.marks) {
+        if (mark.textBox.role != drawing::TextRole::number || mark.parts.empty()) continue;
+        const auto* text = std::get_if<drawing::Text>(&mark.parts.front().shape);
+        return text && text->words == std::to_string(number);
+    }
+    return false;
+}
+
 class Pptx final : public Series {
 public:
     explicit Pptx(const SeriesOptions& options)
@@ -78,6 +87,7 @@ public:
         if (options_.goesOn && !options_.goesOn(0)) return false;
         if (!frame.isStop) return true;
         ++count_;
+        startsAtZero_ = startsAtZero_ || showsNumber(frame.figure, count_ - 1);
         Figure figure = placedOnSlide(frame);
         const Placeholders& text = placeholders_.emplace_back(Placeholders::takeFrom(figure.marks));
         const ShapeWriter shapes =
@@ -94,7 +104,8 @@ public:
 
     QByteArray finish() override {
         const SlideMaster master(placeholders_, theme_);
-        std::vector<ZipEntry> parts = packageParts(theme_, master, options_.title, count_);
+        std::vector<ZipEntry> parts =
+            packageParts(theme_, master, options_.title, count_, startsAtZero_);
         for (std::size_t i = 0; i < count_; ++i) {
             // The title comes first, for screen readers. Other text may lie on top of shapes.
             parts.push_back(
@@ -160,6 +171,7 @@ private:
     SeriesOptions options_;
     theme::Theme theme_;
     std::size_t count_ = 0;
+    bool startsAtZero_ = false;
     std::vector<Placeholders> placeholders_;
     std::vector<std::string> shapes_;
     std::vector<ZipEntry> slides_;

@@ -76,8 +76,9 @@ std::string contentTypes(std::size_t slides) {
 // PowerPoint takes the slides' order from here; its master comes first.
 constexpr std::size_t relationsBeforeSlides = 6;
 
-std::string presentation(std::size_t slides) {
+std::string presentation(std::size_t slides, bool startsAtZero) {
     std::string xml = std::string(xmlHead) + "<p:presentation" + namespaces +
+                      (startsAtZero ? R"( firstSlideNum="0")" : "") +
                       " saveSubsetFonts=\"1\"><p:sldMasterIdLst><p:sldMasterId id=\"2147483648\" "
                       "r:id=\"rId1\"/></p:sldMasterIdLst><p:notesMasterIdLst><p:notesMasterId "
                       "r:id=\"rId2\"/></p:notesMasterIdLst><p:sldIdLst>";
@@ -199,7 +200,8 @@ ZipEntry notesRelations(std::size_t number) {
 }
 
 std::vector<ZipEntry> packageParts(const theme::Theme& theme, const SlideMaster& master,
-                                   const std::string& title, std::size_t slides) {
+                                   const std::string& title, std::size_t slides,
+                                   bool startsAtZero) {
     const std::string coreRelation =
         "http://schemas.openxmlformats.org/package/2006/relationships/metadata/core-properties";
     // Notes are printed, on white.
@@ -214,7 +216,7 @@ std::vector<ZipEntry> packageParts(const theme::Theme& theme, const SlideMaster&
                                  "<Properties xmlns=\"http://schemas.openxmlformats.org/"
                                  "officeDocument/2006/extended-properties\"><Application>Lockstep"
                                  "</Application></Properties>"},
-        {"ppt/presentation.xml", presentation(slides)},
+        {"ppt/presentation.xml", presentation(slides, startsAtZero)},
         {"ppt/_rels/presentation.xml.rels", presentationRelations(slides)},
         {"ppt/presProps.xml", emptyPart("p:presentationPr")},
         {"ppt/viewProps.xml", emptyPart("p:viewPr")},

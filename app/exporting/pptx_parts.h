@@ -15,7 +15,7 @@ namespace lockstep::exporting {
 
 // All of it for this many slides. The slides and their notes, which the list names, come after.
 std::vector<ZipEntry> packageParts(const theme::Theme& theme, const SlideMaster& master,
-                                   const std::string& title, std::size_t slides);
+                                   const std::string& title, std::size_t slides, bool startsAtZero);
 
 // The relations of slide `number`, from 1, and of its notes.
 ZipEntry slideRelations(std::size_t number, MasterLayout layout,

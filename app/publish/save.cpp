@@ -253,7 +253,7 @@ drawing::Figure preview(const Order& order, const std::vector<Slide>& slides,
     Slide first = slides.front();
     if (slides.size() > 1) {
         first.footer = order.title;
-        first.number = needsTitleSlide(order, slides) ? 2 : 1;
+        first.number = 1;
     }
     return renderer.draw(first).front();
 }

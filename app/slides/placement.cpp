@@ -21,6 +21,8 @@ constexpr double footerHeight = 44;
 constexpr double diagramBleed = 10;
 constexpr double gapBesideDiagram = 26;
 constexpr double gapBetweenRows = 14;
+// How far content may extend into the empty edges of the title's and the footer's bands.
+constexpr double bandOverlap = 8;
 
 Placement besideText(drawing::Size page, double diagramShare) {
     const drawing::Rect body = bodyArea(page);
@@ -59,7 +61,12 @@ drawing::Rect footerArea(drawing::Size page) {
 
 Placement standardPlacement(drawing::Size page) { return besideText(page, 630.0 / 1280); }
 
-Placement shortTextPlacement(drawing::Size page) { return besideText(page, 770.0 / 1280); }
+Placement shortTextPlacement(drawing::Size page) {
+    Placement placement = besideText(page, 770.0 / 1280);
+    placement.diagram.y -= bandOverlap;
+    placement.diagram.height += 2 * bandOverlap;
+    return placement;
+}
 
 Placement widePlacement(drawing::Size page, double textHeight) {
     const drawing::Rect body = bodyArea(page);
@@ -72,8 +79,9 @@ Placement pollPlacement(drawing::Size page, double questionHeight) {
     Placement placement = standardPlacement(page);
     placement.question = bodyArea(page);
     placement.question.height = questionHeight;
+    placement.question.y -= bandOverlap;
     for (drawing::Rect* area : {&placement.diagram, &placement.text}) {
-        area->y += questionHeight + gapBetweenRows;
+        area->y += questionHeight + gapBetweenRows + bandOverlap;
         area->height -= questionHeight + gapBetweenRows;
     }
     return placement;

@@ -2,6 +2,7 @@
 #include "slides/placement_search.h"
 
 #include <algorithm>
+#include <optional>
 #include <variant>
 
 #include "drawing/legibility.h"
@@ -75,6 +76,27 @@ std::vector<Placement> placementsForText(std::span<const Slide> slides, PageLayo
     return allowed;
 }
 
+// Topics are designed to fit this width with 16 pt labels. It leaves a column for brief prose only.
+std::optional<Placement> widestBesideText(std::span<const Slide> slides, PageLayout& pages) {
+    constexpr double extraWidth = 72;
+    constexpr double takenFromText = 60;
+    Placement placement = shortTextPlacement(pages.size());
+    placement.diagram.width += extraWidth;
+    placement.text.x += takenFromText;
+    placement.text.width -= takenFromText;
+    const auto isParagraph = [](const lesson::Node& node) {
+        return node.kind == lesson::NodeKind::paragraph;
+    };
+    for (const Slide& slide : slides) {
+        if (slide.layout == lesson::SlideLayout::wide || pages.questionHeight(slide) > 0 ||
+            pages.bodyHeight(slide, placement.text.width) > 0.85 * placement.text.height)
+            return {};
+        for (const Block& block : blocksOfKind(slide.blocks, Block::Kind::text))
+            if (!std::all_of(block.nodes.begin(), block.nodes.end(), isParagraph)) return {};
+    }
+    return placement;
+}
+
 }  // namespace
 
 bool sharePlacement(const Slide& first, const Slide& second) {
@@ -104,13 +126,17 @@ Placement choosePlacement(std::span<const Slide> slides, PageLayout& pages,
         return true;
     };
     const std::vector<Placement> allowed = placementsForText(slides, pages);
-    for (const double points : {18.0, 15.75, standardLabelPoints}) {
+    std::optional<Placement> widest = widestBesideText(slides, pages);
+    for (const double points : {18.0, 16.0, standardLabelPoints}) {
         for (Placement placement : allowed) {
             placement.labelPoints = points;
             const bool lacksPanels =
                 !references.empty() && references[0].panels.size() < slides[0].view.panels.size();
             if ((placement == standard && !lacksPanels) || suitsAll(placement)) return placement;
         }
+        if (!widest || points == standardLabelPoints) continue;
+        widest->labelPoints = points;
+        if (suitsAll(*widest)) return *widest;
     }
     return allowed.back();
 }

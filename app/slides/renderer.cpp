@@ -66,7 +66,8 @@ Placement Renderer::placementOf(std::span<const Slide> slides) {
 
 std::vector<Slide> Renderer::arrange(std::vector<Slide> slides, const std::string& footer) {
     if (!showsText()) return slides;
-    std::size_t number = slides.size() > 1 ? 1 : 0;
+    // The title slide that an export adds has no run. It is 0, because the projector omits it.
+    std::size_t number = slides.size() > 1 && slides.front().run ? 1 : 0;
     for (std::size_t first = 0, end = 0; first < slides.size(); first = end) {
         end = first + 1;
         while (end < slides.size() && sharePlacement(slides[first], slides[end]))

@@ -38,7 +38,8 @@ add_library(lockstep_window STATIC
     widgets/announce.cpp widgets/banner.cpp widgets/button_frame.cpp widgets/choice_box.cpp
     widgets/dial_editor.cpp widgets/entry_button.cpp widgets/icons.cpp widgets/plain_text.cpp
     widgets/grouped_grid.cpp widgets/menu_button.cpp widgets/picture_menu.cpp
-    widgets/roles.cpp widgets/sheet.cpp widgets/toggle_switch.cpp widgets/topic_picker.cpp)
+    widgets/roles.cpp widgets/sheet.cpp widgets/toggle_switch.cpp widgets/topic_picker.cpp
+    presenting/menu_margin.cpp)
 target_link_libraries(lockstep_window
     PUBLIC lockstep_builder lockstep_publish lockstep_session lockstep_theme
            lockstep_stage lockstep_charts lockstep_figures lockstep_qt

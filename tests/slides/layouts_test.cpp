@@ -108,6 +108,19 @@ TEST_F(SlideLayouts, APollKeepsItsDiagramInPlaceAndShowsBothRoundsOfVotes) {
     }
 }
 
+TEST_F(SlideLayouts, AnAddedTitleSlideDoesNotChangeTheNumbers) {
+    auto deck = deckOf(pageWith("layout: text", "One.") + pageWith("layout: text", "Another."));
+    EXPECT_EQ(deck.back().number, 2U);
+    deck.insert(deck.begin(), titleSlide("Consensus", "Week 3"));
+    EXPECT_EQ(renderer.arrange(deck, {}).back().number, 2U);
+}
+
+TEST_F(SlideLayouts, PollChoicesStandApartFromTheQuestion) {
+    const Placement poll = pollPlacement(drawing::slideSize, 80);
+    EXPECT_GE(poll.text.y - poll.question.bottom(), bodyPoints);
+    EXPECT_LE(poll.text.bottom(), footerArea(drawing::slideSize).y);
+}
+
 TEST_F(SlideLayouts, AnImageFillsItsSlideAndATitleSlideHasNoNumber) {
     auto deck = deckOf(pageWith("layout: title", "Week 3") +
                        pageWith("layout: image", "![A rack](rack.png)"));

@@ -197,15 +197,22 @@ TEST_F(Presenting, ASettingChangesOnlyTheWhatIf) {
 TEST_F(Presenting, ToolsLeaveTheDiagramAloneAndTheSlideCanBeCopied) {
     presentRun("balance");
     const QRect diagram = wall().view().geometry();
-    for (const Qt::Key key : {Qt::Key_Q, Qt::Key_Q, Qt::Key_G, Qt::Key_Escape, Qt::Key_W}) {
+    for (const Qt::Key key : {Qt::Key_Q, Qt::Key_Q, Qt::Key_G, Qt::Key_Escape}) {
         press(key);
         settle();
         EXPECT_EQ(wall().view().geometry(), diagram);
         EXPECT_EQ(wall().words().chart().marks.empty(), key != Qt::Key_G);
     }
+    const slides::Placement placement = wall().words().placement();
+    press(Qt::Key_W);
     ASSERT_NE(wall().forms().widget(), nullptr);
-    EXPECT_GE(wall().mapFromGlobal(wall().forms().widget()->pos()).x(), diagram.right());
+    const int menuLeft = wall().mapFromGlobal(wall().forms().widget()->pos()).x();
+    EXPECT_GE(menuLeft, wall().view().geometry().right());
+    EXPECT_GE(menuLeft, wall().words().toWidget(placement.text).right());
+    EXPECT_GE(wall().view().x(), 0);
+    EXPECT_EQ(wall().words().placement(), placement);
     QTest::keyClick(wall().forms().widget(), Qt::Key_Escape);
+    EXPECT_EQ(wall().view().geometry(), diagram);
     QGuiApplication::clipboard()->setText(u"old"_s);
     wall().commands().find(u"copySlide"_s)->trigger();
     EXPECT_TRUE(QGuiApplication::clipboard()->mimeData()->hasImage());

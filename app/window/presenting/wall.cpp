@@ -21,6 +21,7 @@
 #include "window/panels/set_up_bars.h"
 #include "window/panels/settings_panel.h"
 #include "window/panels/space_time_view.h"
+#include "window/presenting/menu_margin.h"
 #include "window/presenting/wall_commands.h"
 #include "window/presenting/wall_cover.h"
 #include "window/presenting/wall_words.h"
@@ -60,6 +61,10 @@ PresentationWindow::PresentationWindow(Session& session, const Look& windowLook,
     forms_ = std::make_unique<FormView>(session_, look_, this);
     sheets_ = std::make_unique<Sheets>(look_, this);
     build(asker);
+    menuMargin_ = std::make_unique<MenuMargin>(*this, session_, [this](int menuWidth) {
+        words_->setMenuWidth(menuWidth);
+        placeWidgets();
+    });
     cover_ = new PresentationOverlay(look_, this);
     commands_ = new PresentationCommands(*this, session_, asker, figures_);
     connect(player_, &StopPlayer::changed, this, &PresentationWindow::refresh);
@@ -99,6 +104,7 @@ void PresentationWindow::explainKeys() {
 }
 
 PresentationWindow::~PresentationWindow() {
+    menuMargin_.reset();
     forms_.reset();
     session_.setInputWindow(nullptr);
 }
@@ -177,9 +183,7 @@ void PresentationWindow::placeWidgets() {
 
 QRect PresentationWindow::menuArea() const {
     QRect area = words_->toWidget(slides::bodyArea(drawing::slideSize));
-    if (words_->hasDiagram()) area.setLeft(view_->geometry().right());
-    // A wide diagram leaves only the corner beside the title.
-    if (area.isEmpty()) area.setTop(0);
+    area.setLeft(area.right());
     area.setRight(words_->width());
     return area.translated(words_->mapToGlobal(QPoint()));
 }
@@ -297,6 +301,8 @@ void PresentationWindow::openSlideMenu(QPoint globalPosition, QWidget* parent) {
     if (session_.isSettingUp()) return;
     auto* menu = new QMenu(parent);
     menu->setAttribute(Qt::WA_DeleteOnClose);
+    if (parent == this)
+        menu->setStyleSheet(theme::styleSheet(look_.theme(), std::max(1.0, slideScale())));
     addSlideActions(*menu, parent);
     menu->addAction(commands_->find(u"startOver"_s));
     menu->popup(globalPosition);

@@ -19,6 +19,7 @@ namespace lockstep::window {
 
 class ActionLine;
 class FormView;
+class MenuMargin;
 class SettingsPanel;
 class NextAsker;
 class NextCard;
@@ -55,7 +56,7 @@ public:
     // Offers to copy or save the slide. `parent` is the window that the presenter has clicked in.
     void openSlideMenu(QPoint globalPosition, QWidget* parent);
     void copySlide();
-    // Beside the diagram, in global coordinates.
+    // The right margin, in global coordinates.
     QRect menuArea() const;
 
     void toggleSpaceTime();
@@ -98,6 +99,7 @@ private:
     Look panelLook_;  // for the panels beside the diagram; its scale matches the style sheet
     std::unique_ptr<FormView> forms_;
     std::unique_ptr<Sheets> sheets_;
+    std::unique_ptr<MenuMargin> menuMargin_;
     StopPlayer* player_;
     PresentationCommands* commands_ = nullptr;
     QWidget* content_;

@@ -148,11 +148,21 @@ std::optional<drawing::Figure> PresentationText::drawNext() {
     return renderer_.draw(deck_[next]).front();
 }
 
+void PresentationText::setMenuWidth(int pixels) {
+    menuWidth_ = std::min(pixels, width() * 3 / 4);
+    update();
+}
+
 // The slide keeps its shape on any screen, so that it has the same pages as its export.
 QTransform PresentationText::slideTransform() const {
     const drawing::Size page = drawing::slideSize;
-    const double scale = std::min(width() / page.width, height() / page.height);
-    return QTransform::fromTranslate((width() - page.width * scale) / 2,
+    // A menu takes most of the empty side margins before the slide has to scale down.
+    const bool usesMargins = menuWidth_ > 0 && slide_.layout != lesson::SlideLayout::image;
+    const double needed = page.width - (usesMargins ? 1.5 * slides::bodyArea(page).x : 0);
+    const double available = width() - menuWidth_;
+    const double scale =
+        std::min({available / needed, width() / page.width, height() / page.height});
+    return QTransform::fromTranslate((available - page.width * scale) / 2,
                                      (height() - page.height * scale) / 2)
         .scale(scale, scale);
 }

@@ -32,6 +32,8 @@ public:
     bool hasDiagram() const { return slide_.hasDiagram(); }
     const slides::Placement& placement() const { return placement_; }
     QRect toWidget(const drawing::Rect& area) const;
+    // Moves the slide out of this many pixels at the right edge, without changing its layout.
+    void setMenuWidth(int pixels);
 
     // A long text has several pages. False if there is no page in that direction.
     bool turnPage(int by);
@@ -69,6 +71,7 @@ private:
     slides::Placement placement_;
     drawing::Figure chart_;
     std::vector<drawing::Figure> pages_;
+    int menuWidth_ = 0;
     std::size_t page_ = 0;
 };
 
