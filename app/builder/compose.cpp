@@ -10,6 +10,7 @@
 #include "builder/forks.h"
 #include "builder/frame_panels.h"
 #include "builder/frame_text.h"
+#include "builder/renaming.h"
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
 #include "drawing/transform.h"
@@ -65,22 +66,6 @@ std::vector<drawing::Part> gutterParts(const figures::Panel& panel) {
     for (const drawing::Mark& mark : sample.marks)
         parts.insert(parts.end(), mark.parts.begin(), mark.parts.end());
     return parts;
-}
-
-// A cell's outline has a meaning of its own, so cells get a background, which joins their
-// neighbors'.
-void highlightInFrame(Figure& figure, const std::string& item) {
-    const drawing::Mark* target = figures::findItem(figure, item);
-    if (!target || target->id.kind() != "cell") return figures::addHighlight(figure, item);
-    const drawing::ItemId id = target->id.child("highlight");
-    if (findMark(figure, id.key())) return;
-    const drawing::Box box{grown(boundsOf(*target), 2), 5};
-    // The outline lies below every background, so it surrounds them all. It shows in grayscale.
-    figures::addMark(figure, id.child("outline"), drawing::Role::decoration,
-                     drawing::Layer::backdrop)
-        .add("outline", box, stroked(drawing::Ink::text, 2));
-    figures::addMark(figure, id, drawing::Role::decoration, drawing::Layer::links)
-        .add("glow", box, filled(drawing::Ink::lit));
 }
 
 // Names and descriptions end up in the exported file, where they would give the answers away.
@@ -224,7 +209,7 @@ private:
             const Timeline& run = *document_.run;
             const auto step = figures::captionOf(run.moment(), run.setup(), diagram.initialCaption);
             texts_.push_back({frame.heading.value_or(diagram.heading), "",
-                              frame.caption.value_or(step.what),
+                              frame.caption.value_or(withEventLabel(step.what, run.moment())),
                               hasBlanks(i) ? frame.question : ""});
         }
         if (sharesGutter) std::swap(needs_.gutter, gutters_.front());
@@ -304,7 +289,7 @@ private:
 
     void emphasize(Figure& figure, const Frame& frame, PlacedFrame& placed) {
         for (const std::string& item : frame.highlights)
-            highlightInFrame(figure, item);
+            figures::addHighlight(figure, item);
         for (std::size_t i = 0; i < frame.callouts.size(); ++i) {
             const std::size_t before = figure.marks.size();
             calloutsFit_ = addCallout(figure, frame.callouts[i], grid_.body) && calloutsFit_;

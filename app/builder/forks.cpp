@@ -7,17 +7,13 @@
 #include "figures/marks.h"
 
 namespace lockstep::builder {
-namespace {
 
 using lesson::RunPosition;
 
-// Whether a run passes through `earlier` on its way to `later`.
 bool leadsTo(const Timeline& run, const RunPosition& earlier, const RunPosition& later) {
     return earlier.step <= later.step &&
            owningBranch(run, earlier) == owningBranch(run, {later.branch, earlier.step});
 }
-
-}  // namespace
 
 std::vector<Fork> forksOf(const Document& document) {
     const auto precedes = [&](std::size_t a, std::size_t b) {

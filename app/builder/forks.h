@@ -7,6 +7,10 @@
 
 namespace lockstep::builder {
 
+// Whether a run passes through `earlier` on its way to `later`.
+bool leadsTo(const Timeline& run, const lesson::RunPosition& earlier,
+             const lesson::RunPosition& later);
+
 struct Fork {
     std::size_t frame = 0;
     std::vector<std::size_t> outcomes;  // at least two, each on a different branch

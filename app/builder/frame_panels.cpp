@@ -3,7 +3,9 @@
 
 #include <algorithm>
 
+#include "builder/forks.h"
 #include "figures/chart_panel.h"
+#include "figures/previous_frame.h"
 #include "figures/space_time.h"
 #include "figures/view.h"
 
@@ -67,7 +69,7 @@ void FramePanels::listOptions() {
         for (const figures::Panel& panel : topic_.diagram(moment, state_).panels)
             add(panel.name, panel.kind == figures::PanelKind::essential);
     }
-    add(std::string(spaceTimePanelName), false);
+    if (document_.run->topic().info().network) add(std::string(spaceTimePanelName), false);
 }
 
 // The frames share their axes, so that they can be compared.
@@ -91,6 +93,11 @@ void FramePanels::readCharts(const figures::ChartSpec& spec, const std::string& 
 
 figures::Diagram FramePanels::diagramOf(std::size_t frame, bool isBlank) {
     state_.isBlank = isBlank;
+    setPreviousFrame(state_, std::nullopt);
+    for (std::size_t i = 0; i < frame; ++i) {
+        if (leadsTo(*document_.run, document_.frames[i].at, document_.frames[frame].at))
+            setPreviousFrame(state_, document_.frames[i].at.step);
+    }
     moment_ = momentOf(frame);
     figures::Diagram diagram = topic_.diagram(moment_, state_);
     std::vector<figures::Panel> shown;

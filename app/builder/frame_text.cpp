@@ -99,9 +99,11 @@ TextBlock captionBlock(const std::string& caption, double width) {
             block.size.height = top += frameLineHeight;
         }
     }
+    // An office program may substitute a wider font, which must not wrap into the legend.
+    const double spare = std::max(frameTextSize, 0.15 * block.size.width);
     block.mark.textBox = {
         drawing::TextRole::plain,
-        {0, frameTextGap, std::min(width, block.size.width + frameTextSize), top - frameTextGap}};
+        {0, frameTextGap, std::min(width, block.size.width + spare), top - frameTextGap}};
     return block;
 }
 

@@ -3,9 +3,11 @@
 
 #include <algorithm>
 
+#include "builder/forks.h"
 #include "drawing/motion.h"
 #include "drawing/spoilers.h"
 #include "figures/picture.h"
+#include "figures/previous_frame.h"
 #include "slides/lesson_view.h"
 
 namespace lockstep::builder {
@@ -99,6 +101,10 @@ std::vector<StripFrame> stripFrames(const std::vector<slides::Slide>& slides,
         frame.view.state.isFrame = true;
         frame.view.shownFacts = frame.topic->stateFacts;
         slides::applyLessonView(frame.view, slide.view, info);
+        for (const StripFrame& earlier : frames) {
+            if (earlier.slide->run == slide.run && leadsTo(*slide.run, earlier.slide->at, slide.at))
+                setPreviousFrame(frame.view.state, earlier.slide->at.step);
+        }
         frames.push_back(std::move(frame));
     }
     for (StripFrame& frame : frames) {

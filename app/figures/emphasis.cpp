@@ -176,6 +176,18 @@ const Mark* partitionNear(const Figure& figure, Point point) {
     return nearest;
 }
 
+// A cell's outline has a meaning of its own, so cells get a background, which joins their
+// neighbors'.
+void highlightCell(Figure& figure, Mark& cell) {
+    std::erase_if(cell.parts, [](const Part& part) { return part.key == "lit"; });
+    const ItemId id = cell.id.child("highlight");
+    const Box box{grown(boundsOf(cell), 2), 5};
+    // The outline lies below every background, so it surrounds them all. It shows in grayscale.
+    addMark(figure, id.child("outline"), Role::decoration, Layer::backdrop)
+        .add("outline", box, stroked(Ink::text, 2));
+    addMark(figure, id, Role::decoration, Layer::links).add("glow", box, filled(Ink::lit));
+}
+
 }  // namespace
 
 const Mark* findItem(const Figure& figure, const std::string& item) {
@@ -195,6 +207,8 @@ const Mark* findItem(const Figure& figure, const std::string& item) {
 void addHighlight(Figure& figure, const std::string& item) {
     const Mark* target = findItem(figure, item);
     if (!target || findMark(figure, target->id.child("highlight").key())) return;
+    const auto position = figure.marks.begin() + (target - figure.marks.data());
+    if (target->id.kind() == "cell") return highlightCell(figure, *position);
     Mark halo =
         markAt(target->id.child("highlight"), Role::decoration, target->layer, target->place);
     halo.flight = target->flight;
@@ -204,7 +218,6 @@ void addHighlight(Figure& figure, const std::string& item) {
     halo.add("glow", shape, stroked(Ink::lit, isLine ? 14 : 8)).style.opacity =
         0.7;  // text shows through
     halo.add("outline", shape, stroked(Ink::candidate, isLine ? 4 : 2));
-    const auto position = figure.marks.begin() + (target - figure.marks.data());
     // The highlight replaces the glow of a node that has just changed.
     std::erase_if(position->parts, [](const Part& part) { return part.key == "halo"; });
     figure.marks.insert(position, std::move(halo));

@@ -141,12 +141,16 @@ private:
 }  // namespace
 
 void addTableCell(Mark& mark, const FrameTable::Cell& cell, const Rect& rect, double size) {
-    const bool isNeutral = cell.text.empty() || cell.ink == Ink::text || cell.ink == Ink::muted;
+    if (cell.text.empty()) {
+        // An outline would make an empty slot look like an entry.
+        mark.add("cell", Box{rect, 4}, filled(Ink::line)).style.opacity = 0.16;
+        return;
+    }
+    const bool isNeutral = cell.ink == Ink::text || cell.ink == Ink::muted;
     mark.add("cell", Box{rect, 4},
              isNeutral ? stroked(Ink::line, 0.8, cell.dash)
                        : outlined(cell.ink.soft(), cell.ink, cell.dash == Dash::solid ? 1.4 : 1,
                                   cell.dash));
-    if (cell.text.empty()) return;
     const Weight weight = cell.ink == Ink::muted ? Weight::regular : Weight::bold;
     const double space = rect.width - 3;
     const std::string text = elided(cell.text, space, size, weight);
@@ -212,7 +216,8 @@ LegendItem crashedBadge() {
 LegendItem cellLegend(std::string text, Dash dash) {
     return {std::move(text), [dash](Mark& mark) {
                 mark.add("cell", Box{around({}, {16, 12}), 3},
-                         stroked(Ink::follower, dash == Dash::solid ? 1.4 : 1, dash));
+                         outlined(Ink::follower.soft(), Ink::follower,
+                                  dash == Dash::solid ? 1.4 : 1, dash));
             }};
 }
 

@@ -191,5 +191,31 @@ TEST(ConsensusFrames, AQuestionHidesThePlainLogs) {
     }
 }
 
+TEST(FramePanels, LogsWithCommandsAreDrawnOnceAndEmptySlotsHaveNoOutline) {
+    Document document = play("topic raft\nservers 3\n");
+    document.panels = {"logs", "commands"};
+    const Figure figure = compose(document, topicOf(document), {}).figure;
+    EXPECT_THAT(textsOf(figure), Contains("index").Times(1));
+    EXPECT_FALSE(findMark(figure, "moment/1/cell/S1/1")->parts.front().style.stroke);
+}
+
+TEST(FramePanels, ACellsHighlightLiesBehindItOnSlidesToo) {
+    const Document document = play("topic raft\n");
+    figures::View view;
+    view.panels = {"terms"};
+    view.highlights = {"cell/S1/1"};
+    const Figure figure = buildFigure(topicOf(document), document.run->moment(), view);
+    EXPECT_LT(findMark(figure, "cell/S1/1/highlight")->layer, findMark(figure, "cell/S1/1")->layer);
+}
+
+TEST(FramePanels, OnlyTopicsWithMessagesOfferASpaceTimeDiagram) {
+    for (const std::string topic : {"raft", "ring"}) {
+        const Document document = play("topic " + topic + '\n');
+        EXPECT_THAT(panelOptions(document, topicOf(document)),
+                    Contains(::testing::Field(&PanelOption::name, "space-time"))
+                        .Times(topic == "raft" ? 1 : 0));
+    }
+}
+
 }  // namespace
 }  // namespace lockstep::builder::consensus_test

@@ -22,14 +22,15 @@ TEST(Strip, FourRunsAreNumberedCaptionedAndLegible) {
     std::vector<slides::Slide> four;
     for (const std::string server : {"S1", "S2", "S3", "S4"}) {
         std::vector<Fault> errors;
-        const auto document = readDocument(
-            "---\nframes: [{at: end}]\n---\ntopic raft\ntimeout " + server, catalog, errors);
+        const auto document =
+            readDocument("---\nframes: [{at: end}]\n---\ntopic raft\ntimeout " + server +
+                             (server == "S4" ? "\npartition S1 S2 | S3 S4 S5" : ""),
+                         catalog, errors);
         ASSERT_TRUE(document);
         four.emplace_back(slides::slideOf(document->run)).title = server + " asks.";
     }
     for (const slides::Use use : {slides::Use::slide, slides::Use::column}) {
-        // Four clusters of five servers fill a slide before their text reaches its preset size.
-        const double minPoints = use == slides::Use::slide ? 10 : 6.5;
+        const double minPoints = use == slides::Use::slide ? 13 : 6.5;
         const slides::Room room = roomFor(use);
         const drawing::Figure page =
             stripOf(four, figures::allFigures(), {use, {room.size.width, room.pageHeight}});

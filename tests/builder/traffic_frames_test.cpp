@@ -132,6 +132,37 @@ TEST(TrafficFrames, AChartShowsNothingAfterItsPresentAndABlankOneOnlyItsAxes) {
     EXPECT_TRUE(draw(2, 5, true) == draw(3, 5, true));
 }
 
+TEST(TrafficFrames, ARingMarksTheKeysThatMovedSinceThePreviousFrameOfItsBranch) {
+    const Catalog topics = allTopics();
+    const figures::FigureCatalog all = figures::allFigures();
+    std::vector<Fault> errors;
+    const auto document = readDocument(R"(---
+frames: [{at: start}, {at: other}, {at: joined}]
+---
+topic ring
+servers A
+key-positions x=10 y=30 z=50
+given A at=90
+add B 20
+add C 40
+add D 60
+remove D
+note "joined"
+go 0
+branch other
+add E 15
+note "other"
+)",
+                                       topics, errors);
+    ASSERT_TRUE(document);
+    const Figure figure = compose(*document, *all.find("ring"), {}).figure;
+    std::vector<std::string> marked;
+    for (const drawing::Mark& mark : figure.marks)
+        if (!mark.parts.empty() && mark.parts.front().key == "moved")
+            marked.push_back(mark.id.key());
+    EXPECT_THAT(marked, ElementsAre("moment/2/key/x", "moment/3/key/x", "moment/3/key/y"));
+}
+
 TEST(TrafficFrames, OnlyCrowdedLabelsMove) {
     std::vector<figures::LabelSlot> slots{{50, 10}, {99, 10}, {20, 10}, {50, 10}, {90, 10}};
     spreadApart(slots, 0, 100);

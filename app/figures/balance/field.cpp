@@ -200,6 +200,23 @@ void addRowNames(Figure& figure, const Scene& scene) {
     }
 }
 
+// The link lies on top of the grid. Among tiles, it follows the gap between two rows.
+void addPickLink(Figure& figure, const Scene& scene, ServerId id) {
+    const Flight route = scene.routeTo(id);
+    const Style style = stroked(Ink::request, 1.6);
+    Mark& link = addEdge(figure, {"link", "the pick"}, route, style);
+    link.layer = Layer::packets;
+    if (scene.hasCells()) return;
+    const Rect tile = scene.tileOf(id);
+    const double y = tile.bottom() + 1;
+    link.add("gap",
+             Path{}
+                 .moveTo(route.to - link.place)
+                 .lineTo(Point{scene.servers.x - 4, y} - link.place)
+                 .lineTo(Point{tile.center().x, y} - link.place),
+             style);
+}
+
 // Around the cell that was picked, with its name: above all others, so that those need not change.
 void addPicked(Figure& figure, const Scene& scene) {
     if (scene.picks.empty()) return;
@@ -228,12 +245,7 @@ void addPicked(Figure& figure, const Scene& scene) {
 
 void addField(Figure& figure, const Scene& scene) {
     addHeading(figure, scene);
-    if (!scene.picks.empty()) {
-        // The link lies on top of the tiles, where it can be seen.
-        addEdge(figure, {"link", "the pick"}, scene.routeTo(scene.picks.back().server),
-                stroked(Ink::request, 1.6))
-            .layer = Layer::packets;
-    }
+    if (!scene.picks.empty()) addPickLink(figure, scene, scene.picks.back().server);
     const Shade shade(scene.after);
     figure.marks.reserve(figure.marks.size() + scene.size() + 64);
     for (std::size_t i = 0; i < scene.size(); ++i)

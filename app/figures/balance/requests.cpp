@@ -100,8 +100,8 @@ void addForwardedRequests(Figure& figure, const Scene& scene) {
         const Flight route = scene.routeTo(server);
         const double x = scene.servers.x - scene.linkWidth() * 0.68;
         Mark& arrow = addRequestArrow(figure, request, route, pointAtX(route, x));
-        if (scene.travel > 0)
-            arrow.flight = Flight{route.from, scene.centerOf(server), sent, sent + scene.travel};
+        const Point end = scene.hasRows() || scene.hasCells() ? scene.centerOf(server) : route.to;
+        if (scene.travel > 0) arrow.flight = Flight{route.from, end, sent, sent + scene.travel};
     };
     if (!scene.picks.empty())
         add(scene.picks.back().request, scene.picks.back().server, scene.time);

@@ -125,6 +125,9 @@ Point Scene::centerOf(ServerId id) const {
 }
 
 Flight Scene::routeTo(ServerId id) const {
+    // A straight line would cross the labels of other tiles, so it ends at the gap below the row.
+    if (!hasRows() && !hasCells())
+        return routeBetween(balancer, {{servers.x - 4, tileOf(id).bottom() + 1}, 0, {}});
     return routeBetween(balancer, {centerOf(id), serverRadius, {}});
 }
 

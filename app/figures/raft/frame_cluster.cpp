@@ -140,6 +140,17 @@ void drawPlainCluster(Figure& figure, const Moment& moment, const Scene& scene, 
     });
 }
 
+// In a row of narrow frames, the groups of a partition fit only above each other.
+void addStackedPlacement(Panel& panel, NodeGraph graph, double radius) {
+    for (const double height : {220, 245, 270, 295}) {
+        const Size size{5 * radius + 52, 4 * radius + height};
+        graph.area = {0, 0, size.width, size.height};
+        if (tryLayOut(graph))
+            return panel.placements.push_back(
+                {Dock::center, size, {size.width + 60, size.height + 25}});
+    }
+}
+
 std::vector<LegendItem> roleLegend(const protocol::World& world) {
     std::vector<LegendItem> legend;
     for (const Look look :
@@ -194,6 +205,7 @@ Panel plainClusterPanel(const Moment& moment, const Scene& scene, const ViewStat
              {minimum.width + (margins == 0 ? 100 : 75), minimum.height + 25}});
         if (servers <= 5) break;
     }
+    if (servers <= 5 && scene.after.cluster.partitioned) addStackedPlacement(panel, graph, radius);
     panel.frame.legend = roleLegend(scene.after);
     if (view.isBlank)
         panel.frame.legend = {{"Fill in each term (small box) and role (large box)."}};

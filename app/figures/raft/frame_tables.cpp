@@ -79,7 +79,7 @@ void declareCellAnswers(Mark& cell) {
     }
     plain.key = "blank";
     plain.standsInFor = commitFact;
-    plain.style = outlined(plain.style.fill, Ink::line, 0.8);
+    if (plain.style.stroke) plain.style = outlined(plain.style.fill, Ink::line, 0.8);
     addCovers(cell, std::get<Box>(plain.shape).rect);
     cell.parts.insert(cell.parts.begin(), std::move(plain));
 }

@@ -100,6 +100,9 @@ Diagram raftFrame(const Moment& moment, const Scene& scene, const ViewState& vie
                       tablePanel("progress", progressTable(scene), view),
                       statesPanel(scene, view),
                       electionQuorumsPanel(scene, view)};
+    // The commands panel includes everything in the logs panel.
+    if (std::count(view.framePanels.begin(), view.framePanels.end(), "commands") > 0)
+        diagram.panels[1].draw = {};
     // A new figure shows the logs, or the cluster if they are all empty.
     if (scene.room.last > 0) {
         diagram.panels[0].kind = PanelKind::optional;

@@ -80,8 +80,8 @@ void addRingSettings(Figure& figure, const Scene& scene, const RingEdits& edits,
     };
     widgets.stepper(titled("replicas", "Replicas"), std::to_string(dials.replicas),
                     {dials.replicas, 1, 100, setReplicas});
-    widgets.button({"clear", next, "Clear"}, {edits.clear()}).hint =
-        "Start over with one server and no keys.";
+    widgets.button({"clear", next, "Start over"}, {edits.clear()}).hint =
+        "Start over with only server A and no keys.";
 }
 
 class RingTables {

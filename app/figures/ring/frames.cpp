@@ -3,7 +3,9 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 
+#include "figures/previous_frame.h"
 #include "figures/still_panel.h"
 
 namespace lockstep::figures::ring {
@@ -93,17 +95,64 @@ ValueTable movedKeysTable(const Scene& scene) {
     return table;
 }
 
+// The net effect of any number of changes: a key that is back with its old owner has not moved.
+protocol::Change movesBetween(const protocol::World& before, const protocol::World& after) {
+    if (after.changes == before.changes) return {};
+    if (after.changes == before.changes + 1) return *after.change;
+    const protocol::Placement& was = *before.placement;
+    const protocol::Placement& now = *after.placement;
+    const bool hasSameKeys = was.keys->text == now.keys->text;
+    std::map<std::string, protocol::KeyIndex> oldKeys;
+    for (protocol::KeyIndex key = 0; !hasSameKeys && key < was.keys->size(); ++key)
+        oldKeys[was.keys->names.name(key)] = key;
+    protocol::Change moves;
+    for (protocol::KeyIndex key = 0; key < now.keys->size(); ++key) {
+        const auto old = hasSameKeys ? oldKeys.end() : oldKeys.find(now.keys->names.name(key));
+        if (!hasSameKeys && old == oldKeys.end()) continue;
+        const Symbol from = protocol::nameOf(before, was.owners[hasSameKeys ? key : old->second]);
+        const Symbol to = protocol::nameOf(after, now.owners[key]);
+        if (from != to) moves.moved.push_back({key, from, to});
+    }
+    const auto hasArcs = [](const protocol::Placement& one) {
+        return one.plan.scheme == protocol::Scheme::ring && one.ring.sorted() &&
+               !one.ring.points().empty();
+    };
+    if (!hasArcs(was) || !hasArcs(now)) return moves;
+    std::vector<protocol::ServerIndex> newIndices;
+    for (const auto& member : before.members)
+        newIndices.push_back(protocol::memberNamed(after, member.name));
+    for (const protocol::MovedArc& arc : movedArcs(was.ring, now.ring, newIndices))
+        moves.arcs.push_back({arc.from, arc.to});
+    return moves;
+}
+
+Scene frameScene(const Moment& moment, const ViewState& view) {
+    Scene scene = sceneOf(moment, {});
+    const auto moves = std::make_shared<protocol::Change>();
+    const std::optional<Step> previous = previousFrame(view);
+    if (!previous || !moment.history) {
+        *moves = movesBetween(scene.before, scene.after);
+    } else if (*previous < moment.step) {
+        moment.history->visitSteps(
+            *previous + 1, *previous + 1,
+            [&](Step, const AnyWorld& before, const AnyWorld&, const Events&) {
+                *moves = movesBetween(before.as<protocol::World>(), scene.after);
+            });
+    }
+    scene.moves = moves;
+    return scene;
+}
+
 }  // namespace
 
 bool hasMoved(const Scene& scene, protocol::KeyIndex key) {
-    const auto& keys = scene.after.change->moved;
-    return scene.isChange &&
-           std::any_of(keys.begin(), keys.end(), [&](const auto& one) { return one.key == key; });
+    const auto& keys = scene.moves->moved;
+    return std::any_of(keys.begin(), keys.end(), [&](const auto& one) { return one.key == key; });
 }
 
 std::vector<LegendItem> movedLegend(const Scene& scene) {
-    if (!scene.isChange || scene.after.change->moved.empty()) return {};
-    return {{"moved in the last change", [](Mark& mark) {
+    if (scene.moves->moved.empty()) return {};
+    return {{"changed owner", [](Mark& mark) {
                  mark.add("box", Box{{-8, -5, 16, 10}, 3}, movedStyle());
              }}};
 }
@@ -121,7 +170,7 @@ std::vector<double> measureFrame(const Moment& moment) {
 }
 
 Diagram frameDiagram(const Moment& moment, const ViewState& view) {
-    const Scene scene = sceneOf(moment, {});
+    const Scene scene = frameScene(moment, view);
     const std::vector<double> own = measureFrame(moment);
     const auto sizeAt = [&](std::size_t i) { return reservedOr(view, i, own[i]); };
     const FrameSizes sizes{sizeAt(0), sizeAt(1), sizeAt(2), sizeAt(3), sizeAt(4)};

@@ -21,10 +21,10 @@ Diagram frameDiagram(const Moment& moment, const ViewState& view);
 // A ring as in a textbook: names outside it, and positions inside.
 Panel ringFramePanel(const Scene& scene, const FrameSizes& sizes, bool isBlank);
 
-// Whether this step gave the key a new owner.
+// Whether the key has a new owner since the previous frame, or else since the previous step.
 bool hasMoved(const Scene& scene, protocol::KeyIndex key);
 inline Style movedStyle() { return outlined(Ink::lit, Ink::text, 1.3); }
-// Empty if this step moved no keys.
+// Empty if no keys have moved.
 std::vector<LegendItem> movedLegend(const Scene& scene);
 
 }  // namespace lockstep::figures::ring

@@ -111,8 +111,8 @@ private:
                 bandPiece({}, radius_ + inner, radius_ + outer, from, std::min(to, from + 359.9)),
                 style);
         };
-        if (scene_.isChange && !isBlank_ && namesPoints_) {
-            for (const auto& arc : scene_.after.change->arcs)
+        if (!isBlank_ && namesPoints_) {
+            for (const auto& arc : scene_.moves->arcs)
                 addArc(degreesOf(arc.from), degreesOf(arc.to), -7, 7, movedStyle());
         }
         const bool hasTracks = !namesPoints_ && !isBlank_;

@@ -2,6 +2,7 @@
 // What the parts of the ring's picture share: the moment, and where things are.
 #pragma once
 
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -23,6 +24,8 @@ struct Scene {
     Names names = Names({});
     protocol::ServerIndex picked = protocol::noServer;
     bool isSetUp = false;
+    // In a frame, the keys and arcs that have moved since the previous frame.
+    std::shared_ptr<const protocol::Change> moves = {};
     // Set by the ring panel when it is drawn.
     Rect circle = {};
     Point center = {};

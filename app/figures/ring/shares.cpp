@@ -102,6 +102,7 @@ public:
             spread = {"max / mean " + imbalanceText(protocol::spreadOf(placement))};
         addHeading(figure_, "shares", area_.width >= 210 ? "Keys per server" : "Keys", "spread",
                    spread, area_);
+        addBackground(figure_.marks.back());
         for (std::size_t row = 0; row < rows_.size(); ++row)
             figure_.marks.push_back(serverRow(rows_[row], placeOf(row)));
         for (std::size_t row = 0; row < rows_.size(); ++row)
@@ -115,6 +116,31 @@ public:
     }
 
 private:
+    // Extends the heading behind the rows, so that its highlight surrounds the whole panel.
+    void addBackground(Mark& title) const {
+        if (rows_.empty()) return;
+        const double bottom = placeOf(std::min(rows_.size(), scene_.size() - 1)).y + 16;
+        title.layer = Layer::backdrop;
+        title.parts.insert(title.parts.begin(),
+                           part("ground", Box{{-6, 0, area_.width + 12, bottom - area_.y}, 6},
+                                filled(Ink::ground)));
+    }
+
+    bool hasNewLoad(ServerIndex server) const {
+        const auto was = protocol::memberNamed(scene_.before, scene_.after.members[server].name);
+        return was == protocol::noServer ||
+               scene_.before.placement->loads[was] != scene_.placement().loads[server];
+    }
+
+    // Tinting most of the rows would single out nothing, so then only the cause is tinted.
+    bool standsOut(ServerIndex server) const {
+        if (!hasNewLoad(server)) return false;
+        const auto changed = std::count_if(rows_.begin(), rows_.end(),
+                                           [&](ServerIndex row) { return hasNewLoad(row); });
+        return 2 * changed <= std::ssize(rows_) ||
+               scene_.after.members[server].name == scene_.after.change->server;
+    }
+
     void countFlows() {
         for (const auto& key : scene_.after.change->moved) {
             ++gained_[key.to][key.from];
@@ -198,17 +224,14 @@ private:
 
     Mark serverRow(ServerIndex server, Point at) {
         const auto& placement = scene_.placement();
-        const auto& member = scene_.after.members[server];
         const double width = cellWidth_;
         Mark mark = markAt({"server", scene_.name(server)}, Role::node, Layer::nodes, at,
                            describeServer(scene_.after, server));
-        const auto was = protocol::memberNamed(scene_.before, member.name);
         const unsigned holder = holderNumber(server);
-        mark.lit = holder != 0 || was == protocol::noServer ||
-                   scene_.before.placement->loads[was] != placement.loads[server];
+        mark.lit = holder != 0 || hasNewLoad(server);
         // Every row has this background, so that a highlight surrounds the whole row.
         mark.add("halo", Box{{-6, -14, width + 12, rowLeast}, 6},
-                 filled(mark.lit ? Ink::lit : Ink::ground));
+                 filled(holder != 0 || standsOut(server) ? Ink::lit : Ink::ground));
         const Ink ink = scene_.ink(server);
         const double nameRoom = width - textWidth(shortLoadText(scene_, server), size::small) - 7;
         const std::string name =
