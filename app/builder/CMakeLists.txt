@@ -11,6 +11,7 @@ add_library(lockstep_builder STATIC
     controller.cpp
     positions.cpp
     renaming.cpp
+    stock_text.cpp
     targets.cpp
     text_forms.cpp
     timeline_figure.cpp

@@ -2,12 +2,15 @@
 #include "builder/controller.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "base/message.h"
 #include "base/text.h"
 #include "builder/frame_text.h"
 #include "builder/positions.h"
+#include "builder/renaming.h"
+#include "builder/stock_text.h"
 
 namespace lockstep::builder {
 namespace {
@@ -25,10 +28,19 @@ void startAfterEarlierFrames(Document& document) {
     }
 }
 
+// Equal for two positions, even of different runs, if the same text describes both.
+auto shownState(Timeline& run, const lesson::RunPosition& at) {
+    lesson::moveTo(run, at);
+    const Scenario& scenario = run.setup().scenario;
+    return std::tuple(at.step, run.world().digest(), scenario.servers, scenario.flaws,
+                      scenario.labels);
+}
+
 }  // namespace
 
 BuilderController::BuilderController(Document document, const figures::TopicFigures& topic)
     : topic_(topic), state_{std::move(document)} {
+    letterEvents(state_.document);
     state_.labels = state_.document.run->setup().scenario.labels;
     markSaved();
 }
@@ -49,6 +61,30 @@ bool BuilderController::showsSpaceTime() const {
     });
 }
 
+std::string BuilderController::reminder() const {
+    std::vector<std::string> sentences;
+    if (state_.hasReplacedText)
+        sentences.emplace_back(
+            "Text that described the previous state was removed. Undo restores it.");
+    if (!state_.textToCheck.empty()) {
+        sentences.push_back(text::message("Check that what you wrote in {places} is still true.",
+                                          {{"places", text::list(state_.textToCheck)}}));
+    }
+    return text::join(sentences, " ");
+}
+
+void BuilderController::reviewText(const std::vector<std::size_t>& frames) {
+    Document& next = state_.document;
+    state_.textToCheck.clear();
+    for (const std::size_t frame : frames) {
+        if (removeStockText(next, frame)) state_.hasReplacedText = true;
+        if (!writtenText(next.frames[frame]).empty())
+            state_.textToCheck.push_back("frame " + frameLabel(frame));
+    }
+    if (isStock(next, next.altText)) next.altText.clear();
+    if (!next.altText.empty()) state_.textToCheck.emplace_back("the alt text");
+}
+
 void BuilderController::invalidate() {
     showsSolution_ = showsSolution_ && document().isWorksheet;
     composition_.reset();
@@ -60,10 +96,19 @@ void BuilderController::invalidate() {
 bool BuilderController::edit(const std::function<void(Document&)>& change, Undo undo) {
     constexpr std::size_t maxUndoSteps = 200;
     State before = state_;
+    if (undo == Undo::newStep) {
+        state_.hasReplacedText = false;
+        state_.textToCheck.clear();
+    }
     change(state_.document);
+    letterEvents(state_.document);
     state_.labels = document().run->setup().scenario.labels;
     state_.selected = std::min(selected(), document().frames.size() - 1);
-    if (state_.hasContentOf(before)) return false;
+    if (state_.hasContentOf(before)) {
+        before.selected = selected();
+        state_ = std::move(before);
+        return false;
+    }
     if (undo == Undo::newStep) undo_.push_back(std::move(before));
     if (undo_.size() > maxUndoSteps) undo_.erase(undo_.begin());
     redo_.clear();
@@ -90,6 +135,7 @@ void BuilderController::showPanel(const std::string& name, bool isShown) {
         if (panel.name == name ? isShown : panel.isShown) shown.push_back(panel.name);
     if (shown.empty()) return tell("A figure needs at least one panel. Turn on another one first.");
     edit([&](Document& next) {
+        if (next.panels != shown) reviewText();
         next.panels = shown;
         if (isShown && name == spaceTimePanelName) startAfterEarlierFrames(next);
     });
@@ -98,15 +144,18 @@ void BuilderController::showPanel(const std::string& name, bool isShown) {
 void BuilderController::replaceRun(std::shared_ptr<Timeline> run) {
     std::vector<std::string> moved;
     edit([&](Document& next) {
+        std::vector<std::size_t> outdated;
         for (std::size_t i = 0; i < next.frames.size(); ++i) {
             Frame& frame = next.frames[i];
             const lesson::RunPosition at = matchingPosition(*next.run, frame.at, *run);
             if (at.step != frame.at.step || at.branch != owningBranch(*next.run, frame.at))
                 moved.push_back(frameLabel(i));
+            if (shownState(*next.run, frame.at) != shownState(*run, at)) outdated.push_back(i);
             frame.at = at;
             frame.firstStep = std::min(frame.firstStep, at.step);
         }
         next.run = std::move(run);
+        if (!outdated.empty()) reviewText(outdated);
     });
     if (moved.empty()) return;
     tell(text::message(
@@ -137,7 +186,12 @@ void BuilderController::insertInOrder(const Frame& frame) {
 }
 
 bool BuilderController::addFrame(const lesson::RunPosition& at) {
-    if (document().frames.size() < maxFrames) return edit([&](Document&) { insertInOrder({at}); });
+    if (document().frames.size() < maxFrames) {
+        return edit([&](Document&) {
+            insertInOrder({at});
+            reviewText();
+        });
+    }
     tell(text::message("A figure can have at most {count} frames.", {{"count", maxFrames}}));
     return false;
 }
@@ -150,12 +204,17 @@ bool BuilderController::moveFrame(const lesson::RunPosition& to, Undo undo) {
         };
         const bool wasInOrder = isInOrder();
         Frame frame = selectedFrame();
+        const bool isSameStep = to.step == frame.at.step &&
+                                owningBranch(*next.run, to) == owningBranch(*next.run, frame.at);
+        const bool isSameState = isSameStep && to.time == frame.at.time;
         frame.at = to;
         frame.firstStep = std::min(frame.firstStep, to.step);
         next.frames[selected()] = frame;
-        if (!wasInOrder || isInOrder()) return;
-        next.frames.erase(next.frames.begin() + static_cast<std::ptrdiff_t>(selected()));
-        insertInOrder(frame);
+        if (wasInOrder && !isInOrder()) {
+            next.frames.erase(next.frames.begin() + static_cast<std::ptrdiff_t>(selected()));
+            insertInOrder(frame);
+        }
+        if (!isSameState) reviewText({selected()});
     };
     return edit(move, undo);
 }
@@ -168,14 +227,17 @@ bool BuilderController::setFirstStep(Step step, Undo undo) {
 void BuilderController::removeFrame() {
     if (document().frames.size() == 1) return tell("A figure needs at least one frame.");
     const auto index = static_cast<std::ptrdiff_t>(selected());
-    edit([&](Document& next) { next.frames.erase(next.frames.begin() + index); });
+    edit([&](Document& next) {
+        next.frames.erase(next.frames.begin() + index);
+        reviewText();
+    });
 }
 
 void BuilderController::swapWithFrame(std::size_t other) {
     if (other >= document().frames.size()) return;
     edit([&](Document& next) {
         std::swap(next.frames[selected()], next.frames[other]);
-        state_.selected = other;
+        if (std::exchange(state_.selected, other) != other) reviewText();
     });
 }
 

@@ -24,6 +24,8 @@ public:
     const Composition& composition() const;
     const std::vector<PanelOption>& panels() const;
     bool showsSpaceTime() const;
+    // Says which text the last edit replaced or may have made false. Empty if there is none.
+    std::string reminder() const;
 
     // Returns false, and adds no undo step, if the document and its run's labels stay the same.
     bool edit(const std::function<void(Document&)>& change, Undo undo = Undo::newStep);
@@ -63,6 +65,8 @@ private:
         Document document;
         Labels labels = {};  // states share their run, so each has a copy of its labels
         std::size_t selected = 0;
+        bool hasReplacedText = false;
+        std::vector<std::string> textToCheck = {};
 
         bool hasContentOf(const State& other) const {
             return document == other.document && labels == other.labels;
@@ -71,6 +75,8 @@ private:
 
     bool precedes(const Frame& a, const Frame& b) const;
     void insertInOrder(const Frame& frame);
+    // Called during an edit that changes the picture, with the frames that show a new state.
+    void reviewText(const std::vector<std::size_t>& frames = {});
     void restore(std::vector<State>& from, std::vector<State>& to);
     void invalidate();
 

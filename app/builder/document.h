@@ -41,6 +41,8 @@ struct Document {
     bool isWorksheet = false;   // blanks the frames after the first, or a single frame
     slides::Use size = slides::Use::slide;
     theme::Kind theme = theme::Kind::projector;  // has a white background, like most slides
+    // The texts and highlights that the user did not write; see stock_text.h.
+    std::vector<std::string> stockText = {};
 
     bool operator==(const Document&) const = default;
 };

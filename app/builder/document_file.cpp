@@ -8,6 +8,7 @@
 #include <map>
 
 #include "base/text.h"
+#include "builder/stock_text.h"
 #include "lesson/front_matter.h"
 #include "script/lines.h"
 #include "script/player.h"
@@ -80,6 +81,8 @@ private:
         fields.texts("keywords");  // only the gallery uses them
         for (const lesson::YamlNode& panel : fields.texts("panels"))
             document_.panels.push_back(panel.text);
+        for (const lesson::YamlNode& stock : fields.texts("stock-text"))
+            document_.stockText.push_back(stock.text);
         for (const auto& [name, member] : figureSwitches)
             if (!fields.textIfAny(name).empty()) document_.*member = fields.yesNo(name);
         if (!fields.textIfAny("size").empty()) {
@@ -267,6 +270,8 @@ std::string writeDocument(const Document& document) {
     text += "frames:\n";
     for (const Frame& frame : document.frames)
         text += frameYaml(frame, *document.run);
+    if (const auto stock = stockTextInUse(document); !stock.empty())
+        text += "stock-text: " + yamlList(stock) + '\n';
     return text + "---\n" + figureScript(*document.run);
 }
 

@@ -16,13 +16,12 @@ namespace {
 
 using lesson::SearchWord;
 
-GalleryEntry galleryEntryOf(const EmbeddedFile& file) {
+GalleryEntry galleryEntryOf(std::string_view path, std::string_view text) {
     GalleryEntry entry;
-    entry.id = file.path.substr(0, file.path.rfind('.'));
-    entry.topic = file.path.substr(0, file.path.find('/'));
-    entry.text = file.bytes;
+    entry.id = path.substr(0, path.rfind('.'));
+    entry.topic = path.substr(0, path.find('/'));
+    entry.text = text;
     lesson::Faults ignored;  // readDocument() reports them
-    std::string_view text = file.bytes;
     const auto header = lesson::cutFrontMatter(text, {}, ignored);
     if (!header || !header->fields) return entry;
     lesson::Fields fields(*header->fields, {}, ignored);
@@ -96,13 +95,27 @@ private:
     std::vector<std::vector<SearchWord>> fields_;
 };
 
+std::vector<std::size_t> rankedMatches(const std::vector<GalleryWords>& index,
+                                       std::span<const SearchWord> words, bool allowsTypos) {
+    std::vector<std::size_t> found;
+    std::vector<std::size_t> scores;
+    for (std::size_t i = 0; i < index.size(); ++i) {
+        const std::size_t score = words.empty() ? 1 : index[i].score(words, allowsTypos);
+        if (score == 0) continue;
+        const auto place = std::upper_bound(scores.begin(), scores.end(), score, std::greater<>());
+        found.insert(found.begin() + (place - scores.begin()), i);
+        scores.insert(place, score);
+    }
+    return found;
+}
+
 }  // namespace
 
 const std::vector<GalleryEntry>& gallery() {
     static const std::vector<GalleryEntry> all = [] {
         std::vector<GalleryEntry> entries;
         for (const EmbeddedFile& file : embeddedGallery())
-            entries.push_back(galleryEntryOf(file));
+            entries.push_back(galleryEntryOf(file.path, file.bytes));
         std::stable_sort(entries.begin(), entries.end(), [](const auto& a, const auto& b) {
             return galleryCourseOf(a) < galleryCourseOf(b);
         });
@@ -117,23 +130,34 @@ const GalleryEntry* findFigure(std::string_view id) {
     return nullptr;
 }
 
-std::vector<const GalleryEntry*> searchGallery(std::string_view query) {
-    static const std::vector<GalleryWords> index(gallery().begin(), gallery().end());
-    const std::vector<SearchWord> words = lesson::splitSearchWords(query);
-    std::vector<const GalleryEntry*> found;
-    std::vector<std::size_t> scores;
-    for (const bool allowsTypos : {false, true}) {
-        for (std::size_t i = 0; i < index.size(); ++i) {
-            const std::size_t score = words.empty() ? 1 : index[i].score(words, allowsTypos);
-            if (score == 0) continue;
-            const auto place =
-                std::upper_bound(scores.begin(), scores.end(), score, std::greater<>());
-            found.insert(found.begin() + (place - scores.begin()), &gallery()[i]);
-            scores.insert(place, score);
-        }
-        if (!found.empty()) break;
+GalleryEntry savedEntry(const std::string& name, std::string_view text) {
+    constexpr std::string_view topicLine = "\ntopic ";
+    GalleryEntry entry = galleryEntryOf({}, text);
+    if (const std::size_t start = text.find(topicLine); start != std::string_view::npos) {
+        text.remove_prefix(start + topicLine.size());
+        entry.id = entry.topic = text.substr(0, text.find_first_of(" \r\n"));
     }
-    return found;
+    for (const GalleryEntry& original : gallery()) {
+        if (original.topic != entry.topic || original.title != entry.title) continue;
+        entry.id = original.id;
+        entry.keywords = original.keywords;
+        entry.altText += ' ' + original.altText;
+    }
+    entry.keywords += ", " + name;
+    return entry;
+}
+
+GalleryMatches searchGallery(std::string_view query, const std::vector<GalleryEntry>& saved) {
+    static const std::vector<GalleryWords> index(gallery().begin(), gallery().end());
+    const std::vector<GalleryWords> savedIndex(saved.begin(), saved.end());
+    const std::vector<SearchWord> words = lesson::splitSearchWords(query);
+    for (const bool allowsTypos : {false, true}) {
+        GalleryMatches found{{}, rankedMatches(savedIndex, words, allowsTypos), allowsTypos};
+        for (const std::size_t i : rankedMatches(index, words, allowsTypos))
+            found.standard.push_back(&gallery()[i]);
+        if (!found.standard.empty() || !found.saved.empty()) return found;
+    }
+    return {};
 }
 
 }  // namespace lockstep::builder

@@ -20,7 +20,16 @@ struct GalleryEntry {
 // In the order of the courses. Plays no script.
 const std::vector<GalleryEntry>& gallery();
 const GalleryEntry* findFigure(std::string_view id);
+
+// The entry for a user's figure. An edited copy keeps the search terms of its original.
+GalleryEntry savedEntry(const std::string& name, std::string_view text);
+
 // The best matches first; everything for an empty query.
-std::vector<const GalleryEntry*> searchGallery(std::string_view query);
+struct GalleryMatches {
+    std::vector<const GalleryEntry*> standard;
+    std::vector<std::size_t> saved;  // indexes
+    bool isApproximate = false;      // nothing matched, so these have words with a similar spelling
+};
+GalleryMatches searchGallery(std::string_view query, const std::vector<GalleryEntry>& saved = {});
 
 }  // namespace lockstep::builder

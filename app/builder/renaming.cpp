@@ -66,6 +66,11 @@ bool replaceNames(Document& document, const Labels& replacements) {
     return isComplete;
 }
 
+// A hash ring draws a server as its points.
+bool isServerItem(const drawing::ItemId& item) {
+    return item.kind() == "server" || item.kind() == "point";
+}
+
 void addUniqueName(std::vector<std::string>& names, const std::string& name) {
     if (!name.empty() && std::find(names.begin(), names.end(), name) == names.end())
         names.push_back(name);
@@ -88,8 +93,7 @@ std::vector<std::string> namesOfItems(const BuilderController& controller) {
     for (const bool isServer : {true, false}) {
         for (const PlacedFrame& frame : solution.frames)
             for (const FrameItem& item : frame.items)
-                if ((item.id.kind() == "server") == isServer)
-                    addUniqueName(names, editableName(item.id));
+                if (isServerItem(item.id) == isServer) addUniqueName(names, editableName(item.id));
     }
     for (const auto& entry : run.setup().scenario.labels)
         addUniqueName(names, entry.first);
@@ -146,7 +150,7 @@ std::string withEventLabel(std::string narration, const Moment& moment) {
 
 std::string editableName(const drawing::ItemId& item) {
     const std::string_view kind = item.kind();
-    return std::string(kind == "server" || kind == "key" || kind == "event" ? item.name() : "");
+    return std::string(isServerItem(item) || kind == "key" || kind == "event" ? item.name() : "");
 }
 
 // Only some topics label their values, so a value is offered if a label would change the diagram.

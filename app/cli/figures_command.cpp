@@ -55,10 +55,13 @@ int listFigures(const Words& words) {
     }
     const bool asJson = arguments->has("--json");
     std::string text;
-    for (const builder::GalleryEntry* entry : builder::searchGallery(query.value_or(""))) {
+    const builder::GalleryMatches matches = builder::searchGallery(query.value_or(""));
+    for (const builder::GalleryEntry* entry : matches.standard) {
         if (topics.empty() || std::count(topics.begin(), topics.end(), entry->topic) > 0)
             text += formatFigure(*entry, asJson);
     }
+    if (!text.empty() && matches.isApproximate)
+        complain("No exact results. These figures have a word with a similar spelling.");
     if (text.empty() && query) {
         const std::string message = fmt::format("No results for \"{}\".", *query);
         if (asJson) {

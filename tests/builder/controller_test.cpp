@@ -4,8 +4,10 @@
 
 #include "builder/branch_timeline.h"
 #include "builder/document_file.h"
+#include "builder/gallery.h"
 #include "builder/positions.h"
 #include "builder/renaming.h"
+#include "builder/stock_text.h"
 #include "builder/targets.h"
 #include "drawing/bounds.h"
 
@@ -32,6 +34,13 @@ protected:
         editor.emplace(opened, *drawn.find(opened.run->topic().info().id));
         editor->message.subscribe([this](const std::string& message) { told = message; });
         timeline.emplace(*editor);
+    }
+    void openStandard(const std::string& id) {
+        std::vector<Fault> errors;
+        Document opened = readDocument(findFigure(id)->text, topics, errors).value();
+        markAsStock(opened);
+        timeline.reset();
+        editor.emplace(opened, *drawn.find(opened.run->topic().info().id));
     }
     const Document& document() { return editor->document(); }
     drawing::Point at(int branch, Step step) {
@@ -208,6 +217,42 @@ TEST_F(FigureEditing, AChangedRunKeepsTheFrames) {
     editor->undo();
     EXPECT_THAT(steps(), ElementsAre(10, 70));
     EXPECT_EQ(timeline->layout().lanes().size(), 2U);
+}
+
+TEST_F(FigureEditing, StockTextGivesWayToAChangedRunEvenAfterRenamingAndSaving) {
+    openStandard("clocks/vector-timestamps");
+    EXPECT_EQ(applyLabels(*editor, {{"P1-3", "x"}}), "");
+    std::string saved = writeDocument(document());
+    std::vector<Fault> errors;
+    editor.emplace(readDocument(saved, topics, errors).value(), *drawn.find("clocks"));
+    editor->replaceRun(copyOfRun(*document().run));
+    EXPECT_EQ(writeDocument(document()), saved);
+    const std::string events = "local,send:m1";
+    saved.replace(saved.find(events), events.size(), "send:m1,local");
+    editor->replaceRun(readDocument(saved, topics, errors).value().run);
+    EXPECT_THAT(writtenText(editor->selectedFrame()), ElementsAre());
+    EXPECT_EQ(document().altText, "");
+    EXPECT_NE(editor->reminder(), "");
+    editor->undo();
+    EXPECT_THAT(editor->selectedFrame().caption.value(), ::testing::HasSubstr("x and h"));
+    EXPECT_EQ(editor->reminder(), "");
+}
+
+TEST_F(FigureEditing, AMovedFrameKeepsOnlyWhatTheUserWrote) {
+    openStandard("ring/join");
+    const Frame first = document().frames[0];
+    editor->select(1);
+    EXPECT_FALSE(editor->moveFrame(editor->selectedFrame().at));
+    headingForm(*editor).submit({"Mine"});
+    editor->moveFrame(first.at);
+    EXPECT_TRUE(document().frames[0] == first);
+    EXPECT_THAT(writtenText(document().frames[1]), ElementsAre("Mine"));
+    EXPECT_THAT(editor->reminder(), ::testing::HasSubstr("frame (b)"));
+}
+
+TEST_F(FigureEditing, AServerThatJoinsIsListedBeforeTheKeys) {
+    openStandard("ring/join");
+    EXPECT_EQ(editableNames(*editor).at(3), "D");
 }
 
 }  // namespace

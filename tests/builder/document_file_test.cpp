@@ -88,12 +88,24 @@ TEST_F(FigureFile, ErrorsNameTheirLineInTheFile) {
 TEST(GallerySearch, ForgivesAbbreviationsTyposAndWordOrder) {
     for (const char* query :
          {"Figure 8", "fig. 8", "8 raft", "raft figrue 8", "raft/figure-8-logs"}) {
-        const auto found = searchGallery(query);
+        const auto found = searchGallery(query).standard;
         ASSERT_FALSE(found.empty()) << query;
         EXPECT_EQ(found.front()->id, "raft/figure-8-logs") << query;
     }
-    EXPECT_EQ(searchGallery(" ").size(), gallery().size());
-    EXPECT_TRUE(searchGallery("raft xylophone").empty());
+    EXPECT_EQ(searchGallery(" ").standard.size(), gallery().size());
+    EXPECT_TRUE(searchGallery("raft xylophone").standard.empty());
+    EXPECT_TRUE(searchGallery("raft electoin").isApproximate);
+    EXPECT_FALSE(searchGallery("raft elect").isApproximate);
+}
+
+TEST(GallerySearch, FindsSavedFiguresByTopicAndByTheKeywordsOfTheirOriginal) {
+    const std::vector<GalleryEntry> saved{
+        savedEntry("A partition", "---\nformat: 1\n---\ntopic raft\n"),
+        savedEntry("Copy", "---\ntitle: Vector clocks\n---\ntopic clocks\n"),
+        savedEntry("Damaged", "")};
+    EXPECT_THAT(searchGallery("raft partition", saved).saved, ::testing::ElementsAre(0));
+    EXPECT_THAT(searchGallery("causality", saved).saved, ::testing::ElementsAre(1));
+    EXPECT_THAT(searchGallery("", saved).saved, ::testing::ElementsAre(0, 1, 2));
 }
 
 }  // namespace

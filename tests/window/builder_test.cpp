@@ -110,6 +110,24 @@ TEST_F(MakingAFigure, EditsSurviveQuittingAndCanBeSavedAndReopened) {
     EXPECT_TRUE(page().controller().composition().figure == saved);
 }
 
+TEST_F(MakingAFigure, ANewFigureIsKeptOnceItIsExported) {
+    startFigure();
+    ASSERT_TRUE(page().files().saveAs(home.filePath(u"mine.svg"_s)));
+    press(u"Close"_s);
+    EXPECT_EQ(window::autosavedFigures().size(), 1);
+}
+
+TEST_F(MakingAFigure, ClocksAreEditedInSetUpAndCloseToTheGallery) {
+    ASSERT_TRUE(screens().open({"clocks/vector-timestamps"}));
+    settle();
+    press(u"Edit the run"_s);
+    EXPECT_TRUE(session().isSettingUp());
+    press(u"Back to figure"_s);
+    EXPECT_TRUE(document().frames[0].caption);
+    press(u"Close"_s);
+    EXPECT_TRUE(screens().galleryPage() && screens().galleryPage()->isVisible());
+}
+
 TEST_F(MakingAFigure, AWorksheetComesWithItsSolution) {
     ASSERT_TRUE(screens().open({"raft/figure-8-logs"}));
     page().controller().edit([](builder::Document& next) { next.isWorksheet = true; });

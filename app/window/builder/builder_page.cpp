@@ -167,6 +167,7 @@ void BuilderPage::refresh() {
     QString warning = QString::fromStdString(controller_.composition().warning);
     if (!warning.isEmpty() && controller_.showsSpaceTime())
         warning += tr(" To show fewer steps, drag the triangle on the timeline.");
+    warning = (QString::fromStdString(controller_.reminder()) + u'\n' + warning).trimmed();
     if (!warning.isEmpty() && warning != warning_->text()) announce(*warning_, warning);
     warning_->setText(warning);
     warning_->setVisible(!warning.isEmpty());
@@ -187,6 +188,7 @@ void BuilderPage::showStatus(const QString& message) {
 }
 
 void BuilderPage::copy() {
+    files_.markExported();
     copyPicture({controller_.composition().figure, controller_.document().theme});
     showStatus(controller_.showsSolution()          ? tr("Solution copied to the clipboard.")
                : controller_.document().isWorksheet ? tr("Worksheet copied to the clipboard.")
@@ -194,6 +196,7 @@ void BuilderPage::copy() {
 }
 
 QMimeData* BuilderPage::dragData() {
+    files_.markExported();
     const drawing::Figure& figure = controller_.composition().figure;
     exporting::ExportOptions file;
     file.theme = controller_.document().theme;

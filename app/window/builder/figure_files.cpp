@@ -8,6 +8,7 @@
 
 #include "builder/document_file.h"
 #include "builder/gallery.h"
+#include "builder/stock_text.h"
 #include "publish/save_document.h"
 #include "window/call_later.h"
 #include "window/folder_lock.h"
@@ -65,7 +66,10 @@ std::optional<builder::Document> loadFigure(const FigureSource& source, const Ca
         entry ? entry->text : readRunFile(source.path, error).toStdString();
     if (error.isEmpty()) {
         std::vector<Fault> errors;
-        if (auto document = builder::readDocument(contents, catalog, errors)) return document;
+        if (auto document = builder::readDocument(contents, catalog, errors)) {
+            if (entry) builder::markAsStock(*document);
+            return document;
+        }
         const Place place = errors.front().place;
         if (place.line > 0) where += u":%1:%2"_s.arg(place.line).arg(place.column);
         error = QString::fromStdString(errors.front().message);
@@ -145,6 +149,12 @@ QString FigureFiles::autosave() {
     return {};
 }
 
+void FigureFiles::markExported() {
+    if (!isNew_ || !file_.path.isEmpty()) return;
+    isOnlyAutosaved_ = needsAutosave_ = true;
+    delay_.start();
+}
+
 bool FigureFiles::keep() {
     const QString error = autosave();
     needsAutosave_ =
@@ -173,6 +183,7 @@ bool FigureFiles::saveAs(const QString& path) {
         controller_.markSaved();
         settings_.addRecentFile(path);
     } else {
+        markExported();
         settings_.setLastPicture(path);
         if (controller_.document().isWorksheet)
             message = tr("Saved as %1 and %2.").arg(name, publish::solutionPath(name));

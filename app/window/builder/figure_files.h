@@ -47,6 +47,10 @@ public:
     // Asks for a name unless the figure's file can be replaced without losing anything.
     void saveEditable();
 
+    // A new figure exists nowhere else, so copying or exporting it autosaves it even without edits.
+    void markNew() { isNew_ = true; }
+    void markExported();
+
     // Autosaves now. If that fails, returns whether the user agrees to lose the changes.
     bool keep();
     const QString& autosavePath() const { return autosave_.path; }
@@ -71,6 +75,7 @@ private:
     KnownFile autosave_;
     QString autosaveTitle_;
     bool isOnlyAutosaved_ = false;  // so undoing every change must not remove the autosave
+    bool isNew_ = false;
     bool needsAutosave_ = false;
     QTimer delay_;
     session::Lifetime lifetime_;

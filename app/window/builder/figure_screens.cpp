@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "builder/document_file.h"
+#include "builder/stock_text.h"
 #include "slides/lesson_view.h"
 #include "window/builder/builder_page.h"
 #include "window/builder/frames_panel.h"
@@ -99,6 +100,7 @@ bool FigureScreens::start(builder::Document document, const QString& path, const
     if (!topic || !keep()) return false;
     dropBuilder();
     origin_ = origin;
+    startedInWorkspace_ = false;
     builder_ = new BuilderPage(std::move(document), *topic, path, parts_.look, parts_.settings,
                                parts_.banner);
     parts_.pages.addWidget(builder_);
@@ -116,7 +118,7 @@ void FigureScreens::showBuilder() {
 
 void FigureScreens::closeBuilder() {
     if (!keep()) return;
-    link_ == Link::none ? showGallery() : Q_EMIT workspaceRequested();
+    link_ == Link::none || !startedInWorkspace_ ? showGallery() : Q_EMIT workspaceRequested();
     if (!builder_->files().autosavePath().isEmpty())
         parts_.banner.inform(
             tr("Your figure is saved in the gallery, under Your figures (Ctrl+G)."));
@@ -158,6 +160,7 @@ void FigureScreens::startFromView() {
         slides::applyLessonView(view, session.lesson().view(), session.topic());
         document->frames.front().highlights = view.highlights;
         document->frames.front().callouts = view.callouts;
+        builder::markAsStock(*document);
         const StageView& stage = parts_.workspace.stage();
         if (parts_.workspace.isSpaceTimeShown()) {
             document->panels.emplace_back(builder::spaceTimePanelName);
@@ -169,7 +172,10 @@ void FigureScreens::startFromView() {
     const QString origin = session.isSettingUp()         ? tr("Set up")
                            : session.lesson().isOnPage() ? tr("Lesson")
                                                          : tr("Sandbox");
-    if (start(std::move(*document), {}, origin)) setLink(Link::source);
+    if (!start(std::move(*document), {}, origin)) return;
+    setLink(Link::source);
+    startedInWorkspace_ = true;
+    builder_->files().markNew();
 }
 
 void FigureScreens::resumeWithRun() {
@@ -191,6 +197,16 @@ void FigureScreens::editRun() {
     Q_EMIT workspaceRequested();
     parts_.workspace.setLeftShown(false);
     parts_.workspace.showPicture();
+    // A run without steps, such as a clock diagram, is drawn entirely in Set up.
+    const Timeline& run = *copy->run;
+    if (run.branches().size() > 1 || run.stepCount() > 0 || run.setup().scenario.givens.empty())
+        return;
+    session::SetUpController& setUp = parts_.session.setUp();
+    setUp.open(controller.topic());
+    // Set up resumes any earlier draft of this run, but editing must start from what the figure
+    // shows.
+    while (setUp.view().canUndo)
+        setUp.undo();
 }
 
 }  // namespace lockstep::window

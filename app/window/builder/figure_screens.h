@@ -85,6 +85,7 @@ private:
     GalleryPage* gallery_ = nullptr;
     QString origin_;  // for the breadcrumb
     Link link_ = Link::none;
+    bool startedInWorkspace_ = false;
     bool isRestarting_ = false;
     session::Lifetime lifetime_;
 };

@@ -75,7 +75,7 @@ void FramesPanel::refresh() {
 
 void FramesPanel::showHint() {
     if (timeline_.layout().lanes().front().info.tip == 0)
-        return hint_->setText(tr("This run has no steps yet. To add some, choose Edit the run."));
+        return hint_->setText(tr("This run has no steps. To change it, choose Edit the run."));
     hint_->setText(
         usesKeyboard_
             ? tr("Arrow keys move the frame. Its letter selects it, Enter adds one, and Delete "

@@ -9,9 +9,9 @@
 #include <QScrollBar>
 #include <algorithm>
 
-#include "builder/gallery.h"
 #include "window/builder/figure_preview.h"
 #include "window/call_later.h"
+#include "window/runs/run_files.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/banner.h"
 #include "window/widgets/button_frame.h"
@@ -116,6 +116,13 @@ void GalleryPage::refresh() {
     for (const QFileInfo& file : autosaved_)
         pictures_.erase(file.absoluteFilePath());
     autosaved_ = autosavedFigures();
+    autosavedEntries_.clear();
+    for (const QFileInfo& file : autosaved_) {
+        QString ignored;  // the card shows the error
+        autosavedEntries_.push_back(
+            builder::savedEntry(file.completeBaseName().toStdString(),
+                                readRunFile(file.absoluteFilePath(), ignored).toStdString()));
+    }
     const int position = area_->verticalScrollBar()->value();
     showCards();
     callQueued(this, [this, position] { area_->verticalScrollBar()->setValue(position); });
@@ -126,9 +133,10 @@ void GalleryPage::showCards() {
     auto* content = new QWidget;
     auto* grid = new GroupedGrid(look_, {300, 5, 14}, content);
     cards_.clear();
-    addAutosaved(*grid, query);
+    const auto matches = builder::searchGallery(query.toStdString(), autosavedEntries_);
+    addAutosaved(*grid, matches.saved);
     QString group;
-    for (const builder::GalleryEntry* entry : builder::searchGallery(query.toStdString())) {
+    for (const builder::GalleryEntry* entry : matches.standard) {
         const TopicInterface* topic = catalog_.find(entry->topic);
         if (!topic) continue;
         const QString heading =
@@ -138,13 +146,16 @@ void GalleryPage::showCards() {
             ->setAccessibleDescription(QString::fromStdString(entry->altText));
     }
     const QString note =
-        cards_.empty()
-            ? tr("No results for “%1”. To make your own, choose New figure.").arg(query)
+        cards_.empty() ? tr("No results for “%1”. To make your own, choose New figure.").arg(query)
+        : matches.isApproximate
+            ? tr("No exact results for “%1”. These figures have a word with a similar spelling.")
+                  .arg(query)
             : tr("Copy a figure into your slides, or click it to change its frames, names and "
                  "captions.");
-    if (cards_.empty()) announce(*this, note);
+    if (cards_.empty() || matches.isApproximate) announce(*this, note);
     addToBox(columnIn(content, {32, 0, 32, 24}, 10),
-             {plainLabel(note, "muted", nullptr, content), grid, flexibleSpace});
+             {plainLabel(note, matches.isApproximate ? "body" : "muted", nullptr, content), grid,
+              flexibleSpace});
     // One of the old cards may still be handling its click.
     QWidget* old = area_->takeWidget();
     old->setParent(this);
@@ -176,9 +187,9 @@ GalleryPage::Card* GalleryPage::addCard(GroupedGrid& grid, const FigureSource& s
     return card;
 }
 
-void GalleryPage::addAutosaved(GroupedGrid& grid, const QString& query) {
-    for (const QFileInfo& file : autosaved_) {
-        if (!file.completeBaseName().contains(query, Qt::CaseInsensitive)) continue;
+void GalleryPage::addAutosaved(GroupedGrid& grid, const std::vector<std::size_t>& matches) {
+    for (const std::size_t index : matches) {
+        const QFileInfo& file = autosaved_.at(static_cast<qsizetype>(index));
         if (cards_.empty()) grid.beginGroup(tr("Your figures"));
         const QString when = QLocale().toString(file.lastModified(), QLocale::ShortFormat);
         addCard(grid, {{}, file.absoluteFilePath()}, file.completeBaseName())

@@ -7,6 +7,7 @@
 #include <QScrollArea>
 #include <map>
 
+#include "builder/gallery.h"
 #include "window/builder/figure_files.h"
 #include "window/look.h"
 #include "window/widgets/picture_menu.h"
@@ -45,7 +46,7 @@ private:
 
     void showCards();
     Card* addCard(GroupedGrid& grid, const FigureSource& source, const QString& title);
-    void addAutosaved(GroupedGrid& grid, const QString& query);
+    void addAutosaved(GroupedGrid& grid, const std::vector<std::size_t>& matches);
     void confirmDelete(const QFileInfo& file);
     const Drawn& draw(const Card& card);
     void drawNextVisible();
@@ -57,6 +58,7 @@ private:
     QLineEdit* search_;
     QScrollArea* area_ = nullptr;
     QFileInfoList autosaved_;
+    std::vector<builder::GalleryEntry> autosavedEntries_;  // in the same order
     std::vector<Card*> cards_;
     std::map<QString, Drawn> pictures_;  // by the card's object name: an id or a path
     QTimer drawTimer_;
