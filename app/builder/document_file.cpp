@@ -288,7 +288,7 @@ std::shared_ptr<Timeline> copyOfRun(const Timeline& run) {
     return copy;
 }
 
-std::optional<Document> documentOf(const Timeline& run, const Catalog&) {
+std::optional<Document> documentOf(const Timeline& run) {
     const std::shared_ptr<Timeline> copy = copyOfRun(run);
     if (!copy || copy->branch() != run.branch() || copy->step() != run.step()) return std::nullopt;
     return Document{copy, {Frame{lesson::positionOf(run)}}};

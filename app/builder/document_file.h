@@ -17,6 +17,6 @@ std::string writeDocument(const Document& document);
 // executes a user's program.
 std::shared_ptr<Timeline> copyOfRun(const Timeline& run);
 // A copy of the run with all its branches, and one frame at its current position.
-std::optional<Document> documentOf(const Timeline& run, const Catalog& catalog);
+std::optional<Document> documentOf(const Timeline& run);
 
 }  // namespace lockstep::builder

@@ -5,7 +5,6 @@
 
 #include "builder/forks.h"
 #include "figures/chart_panel.h"
-#include "figures/previous_frame.h"
 #include "figures/space_time.h"
 #include "figures/view.h"
 
@@ -93,10 +92,10 @@ void FramePanels::readCharts(const figures::ChartSpec& spec, const std::string& 
 
 figures::Diagram FramePanels::diagramOf(std::size_t frame, bool isBlank) {
     state_.isBlank = isBlank;
-    setPreviousFrame(state_, std::nullopt);
+    state_.previousFrame = std::nullopt;
     for (std::size_t i = 0; i < frame; ++i) {
         if (leadsTo(*document_.run, document_.frames[i].at, document_.frames[frame].at))
-            setPreviousFrame(state_, document_.frames[i].at.step);
+            state_.previousFrame = document_.frames[i].at.step;
     }
     moment_ = momentOf(frame);
     figures::Diagram diagram = topic_.diagram(moment_, state_);

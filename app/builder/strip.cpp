@@ -7,7 +7,6 @@
 #include "drawing/motion.h"
 #include "drawing/spoilers.h"
 #include "figures/picture.h"
-#include "figures/previous_frame.h"
 #include "slides/lesson_view.h"
 
 namespace lockstep::builder {
@@ -103,7 +102,7 @@ std::vector<StripFrame> stripFrames(const std::vector<slides::Slide>& slides,
         slides::applyLessonView(frame.view, slide.view, info);
         for (const StripFrame& earlier : frames) {
             if (earlier.slide->run == slide.run && leadsTo(*slide.run, earlier.slide->at, slide.at))
-                setPreviousFrame(frame.view.state, earlier.slide->at.step);
+                frame.view.state.previousFrame = earlier.slide->at.step;
         }
         frames.push_back(std::move(frame));
     }

@@ -83,6 +83,8 @@ struct ViewState {
     bool isBlank = false;
     // The panels that a frame shows. One that only adds to another panel needs no `draw`.
     std::vector<std::string> framePanels = {};
+    // The step of the earlier frame that leads to this one, for marking what has changed since.
+    std::optional<std::uint32_t> previousFrame = {};
 };
 
 }  // namespace lockstep::figures

@@ -37,11 +37,13 @@ add_executable(engine EXCLUDE_FROM_ALL engine/main.cpp)
 target_link_libraries(engine PRIVATE lockstep_web)
 if(EMSCRIPTEN)
   # Every step spends most of its time in these. Everything else is optimized for size.
-  foreach(library base drawing figures_catalog figures_tables palette svg)
+  foreach(library base drawing palette svg)
     target_compile_options(lockstep_${library} PRIVATE -O2)
   endforeach()
   # These do little work per step, so they trade more speed for size.
-  foreach(library grading practice script session slides)
+  lockstep_folders_with(topicFigures "${PROJECT_SOURCE_DIR}/app/figures" CMakeLists.txt)
+  list(TRANSFORM topicFigures PREPEND figures_)
+  foreach(library grading lesson practice script session slides ${topicFigures})
     target_compile_options(lockstep_${library} PRIVATE -Oz)
   endforeach()
   target_link_options(engine PRIVATE --no-entry "-Wl,--compress-relocations"

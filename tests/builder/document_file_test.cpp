@@ -55,7 +55,7 @@ TEST_F(FigureFile, KeepsBranchesTimesNamesAndAnyText) {
         lesson::moveTo(*copy->run, frame.at);
         EXPECT_EQ(copy->run->world().digest(), original->run->world().digest());
         EXPECT_EQ(writeDocument(*copy), text);
-        const auto opened = documentOf(*original->run, catalog_);
+        const auto opened = documentOf(*original->run);
         ASSERT_TRUE(opened);
         EXPECT_EQ(opened->frames.at(0).at, frame.at);
         EXPECT_EQ(opened->run->branches().size(), 2U);

@@ -5,7 +5,6 @@
 #include <cmath>
 #include <map>
 
-#include "figures/previous_frame.h"
 #include "figures/still_panel.h"
 
 namespace lockstep::figures::ring {
@@ -129,7 +128,7 @@ protocol::Change movesBetween(const protocol::World& before, const protocol::Wor
 Scene frameScene(const Moment& moment, const ViewState& view) {
     Scene scene = sceneOf(moment, {});
     const auto moves = std::make_shared<protocol::Change>();
-    const std::optional<Step> previous = previousFrame(view);
+    const std::optional<Step> previous = view.previousFrame;
     if (!previous || !moment.history) {
         *moves = movesBetween(scene.before, scene.after);
     } else if (*previous < moment.step) {

@@ -146,7 +146,7 @@ void FigureScreens::makeFigure() {
 std::optional<builder::Document> FigureScreens::copyRunOnScreen() {
     std::shared_ptr<Timeline> run = parts_.session.shownTimeline();
     if (hasProgramAttached(*run)) run = recordedCopyOf(*run);
-    auto document = builder::documentOf(*run, parts_.session.catalog());
+    auto document = builder::documentOf(*run);
     if (!document) parts_.banner.complain(tr("Could not copy this run. Try a shorter one."));
     return document;
 }
@@ -188,7 +188,7 @@ void FigureScreens::resumeWithRun() {
 
 void FigureScreens::editRun() {
     const builder::BuilderController& controller = builder_->controller();
-    const auto copy = builder::documentOf(*controller.document().run, parts_.session.catalog());
+    const auto copy = builder::documentOf(*controller.document().run);
     if (!copy) return parts_.banner.complain(tr("Could not copy this run."));
     lesson::moveTo(*copy->run, controller.selectedFrame().at);
     parts_.session.setUp().cancel();

@@ -109,7 +109,7 @@ void ChartsPanel::copy(std::size_t index) const {
     constexpr drawing::Size size{640, 320};
     const auto chart =
         figures::chartOf(session_.timeline(), specs_[index], static_cast<std::size_t>(size.width));
-        copyPicture({figures::chartFigure(chart, size)});
+    copyPicture({figures::chartFigure(chart, size)});
 }
 
 void ChartsPanel::askAndSave(std::size_t index) {
