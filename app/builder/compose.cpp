@@ -262,7 +262,8 @@ private:
         needs_.captionHeight = [this](double width) {
             const auto [known, isNew] = captionHeights_.try_emplace(width);
             if (isNew) known->second = captionSize(width).height;
-            return known->second;
+            // The builder's "Add a caption" needs a line above the legend.
+            return std::max(known->second, document_.showsCaptions && !legend_.empty() ? 13.0 : 0);
         };
         needs_.legendHeight = [this](double width) { return legendHeight(legend_, width); };
     }
