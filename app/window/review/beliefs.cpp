@@ -3,10 +3,10 @@
 
 #include <QPushButton>
 #include <QScrollArea>
-#include <QTimer>
 #include <algorithm>
 
 #include "lesson/misconceptions.h"
+#include "window/call_later.h"
 #include "window/lesson/text.h"
 #include "window/runs/run_files.h"
 #include "window/widgets/banner.h"
@@ -45,7 +45,7 @@ void BeliefsPage::show(const QString& id) {
     auto* entry = findChild<QWidget*>(id);
     if (!entry || id.isEmpty()) return;
     // Once everything has found its place.
-    QTimer::singleShot(0, entry, [entry] {
+    callAfter(0, entry, [entry] {
         QWidget* area = entry->parentWidget();
         while (area && !qobject_cast<QScrollArea*>(area))
             area = area->parentWidget();
