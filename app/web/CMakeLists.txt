@@ -37,7 +37,7 @@ add_executable(engine EXCLUDE_FROM_ALL engine/main.cpp)
 target_link_libraries(engine PRIVATE lockstep_web)
 if(EMSCRIPTEN)
   # Every step spends most of its time in these. Everything else is optimized for size.
-  foreach(library base drawing palette svg)
+  foreach(library base drawing figures_catalog palette svg)
     target_compile_options(lockstep_${library} PRIVATE -O2)
   endforeach()
   # These do little work per step, so they trade more speed for size.
