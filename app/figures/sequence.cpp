@@ -5,6 +5,8 @@
 #include <cmath>
 #include <map>
 
+#include "figures/sequence_layout.h"
+
 namespace lockstep::figures {
 
 void Sequence::addLane(SequenceLane lane) {
@@ -61,6 +63,22 @@ EventNumber eventsToList(double width) {
 Ink sequenceInk(std::size_t index) {
     static constexpr unsigned colors[] = {0, 1, 3, 5, 2};
     return Ink::series(colors[index % std::size(colors)]);
+}
+
+SequenceLines SequenceLayout::fitted(SequenceLines lines) const {
+    for (; isCompact && lines.size() > 1; lines.erase(lines.begin() + 1))
+        lines[0].text += " " + lines[1].text;
+    return lines;
+}
+
+Size sizeOfLines(const SequenceLines& lines) {
+    Size size{0, SequenceLayout::lineGap};
+    for (const SequenceText& line : lines) {
+        const double width = textWidth(line.text.text, line.size, Weight::semibold);
+        size.width = std::max(size.width, std::max(width, line.minWidth) + 8);
+        size.height += line.size + SequenceLayout::lineGap;
+    }
+    return size;
 }
 
 }  // namespace lockstep::figures

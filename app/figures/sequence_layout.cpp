@@ -320,6 +320,23 @@ private:
         if (node.incoming.empty()) barrier_ = node.center.x;
     }
 
+    // A message that the node's own message overtakes passes the node on its sender's side.
+    Sides overtakenSides(const Node& node) const {
+        Sides sides{};
+        if (!sequence_.still || sequence_.eventRadius == 0) return sides;
+        for (const std::size_t arrow : node.outgoing) {
+            const SequenceMessage& fast = messageOf(arrow);
+            for (const SequenceMessage& slow : sequence_.messages) {
+                const double from = layout_.laneY[slow.from] - node.center.y;
+                if (slow.to == fast.to && slow.sentAt < fast.sentAt && fast.endedAt > 0 &&
+                    slow.endedAt > fast.endedAt &&
+                    from * (layout_.laneY[slow.to] - node.center.y) < 0)
+                    sides[from < 0 ? 0 : 1] = true;
+            }
+        }
+        return sides;
+    }
+
     // Takes the cheapest spot above or below the node. Costs are in units of added width.
     void placeLabel(Node& node, Label& label, Sides incoming, Sides outgoing) const {
         constexpr double forbidden = 1e4;
@@ -329,9 +346,11 @@ private:
         Size size = sizeOfLines(label.lines);
         if (label.message && label.message->isRejection) size.width += SequenceLayout::badgeWidth;
         const double w = size.width;
+        const Sides overtaken = overtakenSides(node);
+        const double reach = overtaken == Sides{} ? sequence_.eventRadius + 2 : 7;
         // An event's label stays over its circle, so that it cannot seem to belong to a neighbor.
-        const double overhang = label.message ? 0 : std::min(w / 2, sequence_.eventRadius + 2);
-        const bool isCentered = !label.message || !node.event;
+        const double overhang = label.message ? 0 : std::min(w / 2, reach);
+        const bool isCentered = (!label.message || !node.event) && overtaken == Sides{};
         const double preferred = isCentered ? -w / 2 : label.isAtSender ? -10 : 6 - w;
         const std::size_t outward = node.center.y > layout_.size.height / 2 + 10 ? 1 : 0;
         const double gap = sequence_.still && node.isLoss ? 18 : node.size.height / 2 + 3;
@@ -348,6 +367,7 @@ private:
                 if (sequence_.isPinned)
                     cost += coversLabel * std::max(0.0, labels_.shiftFor(onLane) - start - 6);
                 if (side != outward) cost += facesInward;
+                if (overtaken[side]) cost += 2 * coversArrow;
                 if (incoming[side] && left < 0) cost += coversArrow - 2 * left;
                 if (outgoing[side] && rect.right() > 0) cost += coversArrow + 2 * rect.right();
                 if (onLane.y < (sequence_.hasHeader() ? SequenceLayout::headerHeight : 0) - 2 ||
@@ -397,12 +417,6 @@ SequenceLayout shrinkToFit(const Sequence& sequence, std::span<const SequenceEve
 
 }  // namespace
 
-SequenceLines SequenceLayout::fitted(SequenceLines lines) const {
-    for (; isCompact && lines.size() > 1; lines.erase(lines.begin() + 1))
-        lines[0].text += " " + lines[1].text;
-    return lines;
-}
-
 SequenceExtent SequenceLayout::extent(Point corner, double columns) const {
     SequenceExtent result{first, last, corner.x + left * scale, columnWidth(columns) * scale};
     for (const double y : laneY)
@@ -421,16 +435,6 @@ Point SequenceLayout::undecidedEnd(const Arrow& arrow) const {
     }
     const double towardSender = laneY[arrow.message->from] - laneY[lane];
     return {x, laneY[lane] + std::copysign(std::min(gap, 0.55 * pitch), towardSender)};
-}
-
-Size sizeOfLines(const SequenceLines& lines) {
-    Size size{0, SequenceLayout::lineGap};
-    for (const SequenceText& line : lines) {
-        const double width = textWidth(line.text.text, line.size, Weight::semibold);
-        size.width = std::max(size.width, std::max(width, line.minWidth) + 8);
-        size.height += line.size + SequenceLayout::lineGap;
-    }
-    return size;
 }
 
 SequenceLayout layOutSequence(const Sequence& sequence, Size size) {

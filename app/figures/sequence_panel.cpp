@@ -87,6 +87,16 @@ Size stillSize(Sequence& sequence, StillLanes lanes, double pitch, double spacin
     return {minWidth + std::max(0.0, std::ceil(overflow) + 1), height};
 }
 
+// Such an arrow is so flat that it grazes the events it passes, unless the lanes are far apart.
+bool hasLongArrow(const SequenceLayout& layout) {
+    constexpr std::size_t manyEvents = 4;
+    return std::any_of(layout.arrows.begin(), layout.arrows.end(), [&](const auto& arrow) {
+        return arrow.from && arrow.to && *arrow.to > *arrow.from + manyEvents &&
+               std::abs(layout.laneY[arrow.message->from] - layout.laneY[arrow.message->to]) >
+                   1.5 * layout.pitch;
+    });
+}
+
 // Lays the diagram out with space to spare, to see how far its labels reach from their lanes.
 StillShape measureStill(Sequence& sequence, bool isCompact) {
     constexpr double spare = 120;
@@ -118,7 +128,8 @@ StillShape measureStill(Sequence& sequence, bool isCompact) {
     const Size minimum = stillSize(sequence, lanes, pitch, spacing);
     // A small diagram spreads out, and a large one stays dense so that its text can be larger.
     constexpr double roomyWidth = 600;
-    pitch = std::max(pitch + 8, sequence.rows.size() > 2 ? 52.0 : 76.0);
+    const bool isTall = sequence.rows.size() <= 2 || (hasColumns && hasLongArrow(trial));
+    pitch = std::max(pitch + 8, isTall ? 76.0 : 52.0);
     Size preferred = stillSize(sequence, lanes, pitch, 57);
     preferred.width = std::max(1.1 * minimum.width, std::min(preferred.width, roomyWidth));
     return {lanes, {Dock::center, minimum, preferred}};

@@ -111,8 +111,14 @@ Slide slideOf(const std::shared_ptr<Timeline>& run, const lesson::View& view) {
 std::vector<Slide> slidesOf(const std::vector<Stop>& stops) {
     std::vector<Slide> slides;
     slides.reserve(stops.size());
-    for (const Stop& stop : stops)
+    const Stop* question = nullptr;
+    for (const Stop& stop : stops) {
         slides.push_back(slideOf(stop));
+        if (stop.kind == Stop::Kind::question) question = &stop;
+        // An answer's own title can give it away.
+        if (stop.kind == Stop::Kind::answer && question && question->page == stop.page)
+            slides.back().blocksOnTheWay = headingAndQuestion(*question, nullptr);
+    }
     return slides;
 }
 

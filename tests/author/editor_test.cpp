@@ -380,6 +380,16 @@ TEST_F(LessonEditor, ATextSlideIsPreviewedAndHasNoDiagramForStudents) {
     EXPECT_TRUE(diagram.isVisible());
 }
 
+TEST_F(LessonEditor, ALineAfterABulletStartsAParagraph) {
+    startLecture();
+    typeInto(u"text"_s, u"- One"_s);
+    for (const QString& line : {u"- Two"_s, u"Three"_s}) {
+        QTest::keyClick(find(u"text"_s), Qt::Key_Return);
+        QTest::keyClicks(find(u"text"_s), line);
+    }
+    EXPECT_EQ(document().stop(document().selected()).texts.at(0).text, "- One\n- Two\n\nThree");
+}
+
 TEST_F(LessonEditor, InsertsChosenPdfPagesBetweenStopsAndRefusesADamagedFile) {
     const QString deck = home.filePath(u"deck.pdf"_s);
     {

@@ -4,6 +4,7 @@
 
 #include "builder/compose.h"
 #include "builder/document_file.h"
+#include "drawing/bounds.h"
 #include "drawing/legibility.h"
 #include "figures/axis.h"
 #include "figures/chart_panel.h"
@@ -161,6 +162,19 @@ note "other"
         if (!mark.parts.empty() && mark.parts.front().key == "moved")
             marked.push_back(mark.id.key());
     EXPECT_THAT(marked, ElementsAre("moment/2/key/x", "moment/3/key/x", "moment/3/key/y"));
+}
+
+TEST(TrafficFrames, ASmallRingNumbersNeighboringPositions) {
+    const Figure ring = panelsAfter(
+        "topic ring\nservers A B C\nhash number\nkey-positions a=8 b=29 c=38 d=54 e=72 f=92\n"
+        "given A at=33\ngiven B at=63\ngiven C at=82\n",
+        false)["ring"];
+    for (const int position : {0, 8, 29, 33, 38, 54, 63, 72, 82, 92}) {
+        const drawing::Mark* number = findMark(ring, "position/" + std::to_string(position));
+        ASSERT_TRUE(number) << position;
+        const drawing::Mark* arrow = findMark(ring, "clockwise");
+        EXPECT_TRUE(!arrow || distanceToRect(arrow->place, boundsOf(*number)) > 9) << position;
+    }
 }
 
 TEST(TrafficFrames, OnlyCrowdedLabelsMove) {

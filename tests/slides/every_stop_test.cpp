@@ -151,6 +151,17 @@ TEST(SlideDiagram, ShowsWhatItsTextRefersTo) {
     EXPECT_THAT(labelsBeside("breaker/per-host", "Host B is still down"), Contains("down"));
 }
 
+TEST(AnswerSlide, KeepsTheTitleOfItsQuestionOnTheWay) {
+    std::vector<lesson::Stop> stops(2);
+    stops[0].kind = lesson::Stop::Kind::question;
+    stops[0].title = "Two candidates";
+    stops[1].kind = lesson::Stop::Kind::answer;
+    stops[1].title = "Neither wins";
+    const Slide answer = slidesOf(stops).back();
+    EXPECT_EQ(plainText(answer.blocksOnTheWay), "Two candidates");
+    EXPECT_EQ(plainText(answer.blocks), "Neither wins");
+}
+
 TEST(TextColumn, BreaksAVeryLongWordAndKeepsEveryLetter) {
     lesson::Node word;
     word.text = std::string(3000, 'W');

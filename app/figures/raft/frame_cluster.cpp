@@ -75,8 +75,8 @@ Phrase serverNote(const Scene& scene, const protocol::Server& server, double max
 void addServerNotes(GraphTraffic& traffic, const Scene& scene, const NodeGraph& graph) {
     for (const NodeGraph::Node& node : graph.nodes) {
         const Rect box = grown(graph.boxOf(node.server.index), -2);
-        const Phrase note =
-            serverNote(scene, scene.after.server(node.server), std::min(box.width, 110.0));
+        const protocol::Server& server = scene.after.server(node.server);
+        const Phrase note = serverNote(scene, server, std::min(box.width, 110.0));
         if (note.empty()) continue;
         Label label = labelBeside(node, note.text);
         label.wish.size = {textWidth(note.text, size::small, Weight::medium), 12};
@@ -88,8 +88,11 @@ void addServerNotes(GraphTraffic& traffic, const Scene& scene, const NodeGraph& 
             {x, y}, {x, -y}, {node.radius + half + 4, 0}, {-node.radius - half - 4, 0}};
         label.mark.parts.clear();
         label.mark.reveals = note.spoilers.front().fact;
+        const Look look = lookOf(scene.after, node.server);
+        const bool isPending =
+            look == Look::leader && !isCommitted(scene.after, server, server.log.lastIndex());
         label.mark.label("words", note, {}, size::small, Weight::medium,
-                         inkOf(lookOf(scene.after, node.server)));
+                         isPending ? Ink::muted : inkOf(look));
         traffic.labels.push_back(std::move(label));
     }
 }

@@ -81,6 +81,8 @@ public:
         addKeyMarks();
         if (!holders_.empty() && placement_.ring.sorted()) addWalk();
         addPosition(0);
+        spreadNumbers();
+        addNumbers();
         placeSide(1);
         placeSide(-1);
     }
@@ -92,6 +94,14 @@ private:
         double degrees = 0;
         double width = 0;
         double height = rimLine;
+    };
+
+    // A position, written inside the ring.
+    struct Number {
+        std::string text;
+        Size size;
+        double degrees = 0;
+        double shift = 0;  // clockwise, as a length along the ring
     };
 
     Point at(double degrees, double out = 0) const {
@@ -124,38 +134,69 @@ private:
             addArc(sector.from, sector.to, -2 - step * (sector.server % 4),
                    2 - step * (sector.server % 4), filled(scene_.ink(sector.server)));
         mark.add("zero", segment({0, -radius_ - 6}, {0, -radius_ + 6}), stroked(Ink::text, 1.2));
-        if (namesPoints_) {
-            mark.add("clockwise", Arc{{}, 10, 30, 290}, stroked(Ink::muted, 1.2));
-            mark.add("head", arrowHead(onCircle({}, 10, 325), onCircle({}, 1, 55), 7, 6),
-                     filled(Ink::muted));
-        } else {
-            addMuted(mark, "points", counted(placement_.ring.size(), "point"), {});
-        }
+        if (!namesPoints_) addMuted(mark, "points", counted(placement_.ring.size(), "point"), {});
     }
 
-    // A number inside the ring, which moves aside or inward to clear the others.
     void addPosition(protocol::Position position) {
         const bool isShown = position == 0 || (namesPoints_ && isNumbered(placement_.plan.points));
         const std::string number =
             position == 0 ? "0" : positionText(position, placement_.plan.points);
-        const ItemId id{"position", number};
-        if (!isShown || findMark(figure_, id.key())) return;
-        const Size box{textWidth(number, size::small) + 2, 13};
-        const double degrees = degreesOf(position);
+        const auto isSame = [&](const Number& other) { return other.text == number; };
+        if (isShown && std::none_of(numbers_.begin(), numbers_.end(), isSame))
+            numbers_.push_back(
+                {number, {textWidth(number, size::small) + 3, 13}, degreesOf(position)});
+    }
+
+    Rect rectOf(const Number& number, double inward = 0) const {
+        const double degrees = number.degrees + degreesFor(number.shift);
         const Point outward = onCircle({}, 1, degrees);
         const double depth =
-            (scene_.isLookup ? 19 : 12) +
-            (std::abs(outward.x) * box.width + std::abs(outward.y) * box.height) / 2;
-        for (const double inward : {0, 14}) {
-            for (const double shift : {0, 4, -4, 8, -8}) {
-                const Rect rect = around(at(degrees + degreesFor(shift), -depth - inward), box);
-                const auto covers = [&](const Rect& other) { return overlap(rect, other); };
-                if (std::any_of(numbers_.begin(), numbers_.end(), covers)) continue;
-                numbers_.push_back(rect);
-                addMuted(addMark(figure_, id, Role::decoration, rect.center()), "text", number, {});
-                return;
+            (scene_.isLookup ? 19 : 11) +
+            (std::abs(outward.x) * number.size.width + std::abs(outward.y) * number.size.height) /
+                2;
+        return around(at(degrees, -depth - inward), number.size);
+    }
+
+    // Neighbors push each other along the ring, so that they stay in clockwise order.
+    void spreadNumbers() {
+        constexpr double maxShift = 18;
+        constexpr int rounds = 80;
+        std::sort(numbers_.begin(), numbers_.end(),
+                  [](const Number& a, const Number& b) { return a.degrees < b.degrees; });
+        for (int round = 0; round < rounds && numbers_.size() > 1; ++round) {
+            for (std::size_t i = 0; i < numbers_.size(); ++i) {
+                Number& one = numbers_[i];
+                Number& next = numbers_[(i + 1) % numbers_.size()];
+                if (!overlap(rectOf(one), rectOf(next))) continue;
+                one.shift = std::max(one.shift - 0.5, -maxShift);
+                next.shift = std::min(next.shift + 0.5, maxShift);
             }
         }
+    }
+
+    // A number that is still crowded moves inward, where it can displace the clockwise arrow.
+    void addNumbers() {
+        std::vector<Rect> taken;
+        const auto isFree = [&](const Rect& rect) {
+            return std::none_of(taken.begin(), taken.end(),
+                                [&](const Rect& other) { return overlap(rect, other); });
+        };
+        for (const Number& number : numbers_) {
+            for (const double inward : {0, 7, 14, 21, 28}) {
+                const Rect rect = rectOf(number, inward);
+                if (!isFree(rect)) continue;
+                taken.push_back(rect);
+                addMuted(
+                    addMark(figure_, {"position", number.text}, Role::decoration, rect.center()),
+                    "text", number.text, {});
+                break;
+            }
+        }
+        if (!namesPoints_ || !isFree(around(area_.center(), {18, 18}))) return;
+        Mark& mark = addMark(figure_, "clockwise", Role::decoration, Layer::links, area_.center());
+        mark.add("arc", Arc{{}, 10, 30, 290}, stroked(Ink::muted, 1.2));
+        mark.add("head", arrowHead(onCircle({}, 10, 325), onCircle({}, 1, 55), 7, 6),
+                 filled(Ink::muted));
     }
 
     // Short names go on the ring, unless their discs would cover each other or a key.
@@ -347,7 +388,7 @@ private:
     double radius_;
     std::vector<protocol::Stop> holders_;
     std::vector<RimLabel> labels_;
-    std::vector<Rect> numbers_;
+    std::vector<Number> numbers_;
 };
 
 }  // namespace

@@ -3,10 +3,32 @@
 
 #include <QAbstractTextDocumentLayout>
 #include <QKeyEvent>
+#include <QRegularExpression>
 #include <QtMath>
 #include <algorithm>
 
 namespace lockstep::window::author {
+namespace {
+
+// Markdown joins an unindented line to the list item above it, unless a blank line comes between.
+QString withListsEnded(const QString& text) {
+    static const QRegularExpression marker(QStringLiteral(R"(^\s*([-+*]|\d+[.)])(\s|$))"));
+    QStringList lines = text.split(u'\n');
+    bool isInItem = false;
+    bool isInFormula = false;
+    for (QString& line : lines) {
+        if (!isInFormula && marker.match(line).hasMatch()) {
+            isInItem = true;
+        } else if (!isInFormula && (line.trimmed().isEmpty() || !line.front().isSpace())) {
+            if (isInItem && !line.trimmed().isEmpty()) line.prepend(u'\n');
+            isInItem = false;
+        }
+        if (line.count(QStringLiteral("$$")) % 2 == 1) isInFormula = !isInFormula;
+    }
+    return lines.join(u'\n');
+}
+
+}  // namespace
 
 TextField::TextField(const QString& accessibleName, int minLines, QWidget* parent)
     : QTextEdit(parent), minLines_(minLines) {
@@ -25,12 +47,12 @@ TextField::TextField(const QString& accessibleName, int minLines, QWidget* paren
         // Unlike toPlainText(), the raw text keeps no-break spaces.
         QString text = document()->toRawText();
         text.replace(QChar::ParagraphSeparator, u'\n').replace(QChar::LineSeparator, u'\n');
-        Q_EMIT edited(text.toStdString());
+        Q_EMIT edited((minLines_ > 1 ? withListsEnded(text) : text).toStdString());
     });
 }
 
 void TextField::load(const QString& text) {
-    if (text == toPlainText()) return;
+    if (text == toPlainText() || text == withListsEnded(toPlainText())) return;
     isLoading_ = true;
     setPlainText(text);
     isLoading_ = false;
