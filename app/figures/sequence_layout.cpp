@@ -350,7 +350,7 @@ private:
         const double reach = overtaken == Sides{} ? sequence_.eventRadius + 2 : 7;
         // An event's label stays over its circle, so that it cannot seem to belong to a neighbor.
         const double overhang = label.message ? 0 : std::min(w / 2, reach);
-        const bool isCentered = (!label.message || !node.event) && overtaken == Sides{};
+        const bool isCentered = !label.message || !node.event;
         const double preferred = isCentered ? -w / 2 : label.isAtSender ? -10 : 6 - w;
         const std::size_t outward = node.center.y > layout_.size.height / 2 + 10 ? 1 : 0;
         const double gap = sequence_.still && node.isLoss ? 18 : node.size.height / 2 + 3;
