@@ -23,5 +23,8 @@ add_library(lockstep_builder STATIC
     frame_text.cpp
     document_file.cpp
     strip.cpp
-    gallery.cpp)
+    gallery.cpp
+    replay.cpp
+    run_edits.cpp
+    settings_form.cpp)
 target_link_libraries(lockstep_builder PUBLIC lockstep_slides lockstep_palette)

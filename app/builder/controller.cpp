@@ -10,6 +10,7 @@
 #include "builder/frame_text.h"
 #include "builder/positions.h"
 #include "builder/renaming.h"
+#include "builder/run_edits.h"
 #include "builder/stock_text.h"
 
 namespace lockstep::builder {
@@ -36,6 +37,34 @@ auto shownState(Timeline& run, const lesson::RunPosition& at) {
                       scenario.labels);
 }
 
+// Headings such as "before" and "full jitter" name the actions, which a replay keeps. Those with
+// numbers are likely to be outdated. Returns whether any heading was restored.
+bool restoreHeadings(std::vector<Frame>& frames, const std::vector<Frame>& originals) {
+    bool hasRestored = false;
+    for (std::size_t i = 0; i < frames.size(); ++i) {
+        const auto& heading = originals[i].heading;
+        if (frames[i].heading || !heading ||
+            heading->find_first_of("0123456789") != std::string::npos)
+            continue;
+        frames[i].heading = heading;
+        hasRestored = true;
+    }
+    return hasRestored;
+}
+
+// The clocks topic's `events` panel is itself a space-time diagram.
+void offerOneSpaceTimeDiagram(std::vector<PanelOption>& panels) {
+    const auto named = [&](std::string_view name) {
+        return std::find_if(panels.begin(), panels.end(),
+                            [&](const PanelOption& panel) { return panel.name == name; });
+    };
+    const auto own = named("events");
+    const auto general = named(spaceTimePanelName);
+    if (own == panels.end() || general == panels.end() || general->isShown) return;
+    own->title = general->title;
+    panels.erase(general);
+}
+
 }  // namespace
 
 BuilderController::BuilderController(Document document, const figures::TopicFigures& topic)
@@ -51,7 +80,9 @@ const Composition& BuilderController::composition() const {
 }
 
 const std::vector<PanelOption>& BuilderController::panels() const {
-    if (panels_.empty()) panels_ = panelOptions(document(), topic_);
+    if (!panels_.empty()) return panels_;
+    panels_ = panelOptions(document(), topic_);
+    if (topic_.topic == "clocks") offerOneSpaceTimeDiagram(panels_);
     return panels_;
 }
 
@@ -63,6 +94,7 @@ bool BuilderController::showsSpaceTime() const {
 
 std::string BuilderController::reminder() const {
     std::vector<std::string> sentences;
+    if (!state_.runNotice.empty()) sentences.push_back(state_.runNotice);
     if (state_.hasReplacedText)
         sentences.emplace_back(
             "Text that described the previous state was removed. Undo restores it.");
@@ -98,6 +130,7 @@ bool BuilderController::edit(const std::function<void(Document&)>& change, Undo 
     State before = state_;
     if (undo == Undo::newStep) {
         state_.hasReplacedText = false;
+        state_.runNotice.clear();
         state_.textToCheck.clear();
     }
     change(state_.document);
@@ -120,6 +153,7 @@ void BuilderController::restore(std::vector<State>& from, std::vector<State>& to
     if (from.empty()) return;
     to.push_back(std::exchange(state_, std::move(from.back())));
     from.pop_back();
+    state_.runNotice.clear();
     Timeline& run = *document().run;
     Labels labels = state_.labels;
     for (const auto& entry : run.setup().scenario.labels)
@@ -141,21 +175,75 @@ void BuilderController::showPanel(const std::string& name, bool isShown) {
     });
 }
 
+bool BuilderController::setRun(std::shared_ptr<Timeline> run, std::vector<Frame> frames) {
+    Document& next = state_.document;
+    std::vector<std::size_t> outdated;
+    for (std::size_t i = 0; i < frames.size(); ++i) {
+        if (shownState(*next.run, next.frames[i].at) != shownState(*run, frames[i].at))
+            outdated.push_back(i);
+    }
+    next.run = std::move(run);
+    next.frames = std::move(frames);
+    if (outdated.empty()) {
+        state_.runNotice =
+            "No frame changed. To show new steps, click them on the timeline or drag a marker "
+            "there. To use other numbers from the start, choose Settings.";
+        return false;
+    }
+    reviewText(outdated);
+    return true;
+}
+
 void BuilderController::replaceRun(std::shared_ptr<Timeline> run) {
+    const auto change = replayEdit(document(), *run);
+    if (!change) return adoptRun(std::move(run));
+    if (!change->replayed.run) {
+        adoptRun(std::move(run));
+        return tell("Could not replay the figure. " + change->replayed.error);
+    }
+    if (!change->movesSettings)
+        return adoptReplay(change->replayed, "The run was replayed from the new starting state.");
+    // The user may have meant to change a setting midway, so that run gets its own undo step.
+    adoptRun(std::move(run));
+    adoptReplay(change->replayed,
+                "The run was replayed from the start with your settings. To keep them as a later "
+                "step instead, choose Undo.");
+}
+
+std::string BuilderController::restartWith(const Scenario& header) {
+    const ReplayedRun replayed = replayFigure(document(), {header});
+    if (replayed.run) adoptReplay(replayed, "The run was replayed with the new settings.");
+    return replayed.error;
+}
+
+void BuilderController::adoptReplay(const ReplayedRun& replayed, const std::string& notice) {
+    edit([&](Document& next) {
+        if (setRun(replayed.run, replayed.frames)) state_.runNotice = notice;
+        if (const std::size_t count = replayed.skipped.size(); count > 0) {
+            state_.runNotice +=
+                text::message(" Skipped {actions} that became impossible{separator} {first}.",
+                              {{"actions", text::count(count, "action")},
+                               {"separator", count == 1 ? ":" : ", starting with"},
+                               {"first", replayed.skipped.front()}});
+        } else if (restoreHeadings(next.frames, replayed.frames)) {
+            state_.runNotice += " Check that the headings still apply.";
+        }
+    });
+}
+
+void BuilderController::adoptRun(std::shared_ptr<Timeline> run) {
     std::vector<std::string> moved;
     edit([&](Document& next) {
-        std::vector<std::size_t> outdated;
-        for (std::size_t i = 0; i < next.frames.size(); ++i) {
-            Frame& frame = next.frames[i];
+        std::vector<Frame> frames = next.frames;
+        for (std::size_t i = 0; i < frames.size(); ++i) {
+            Frame& frame = frames[i];
             const lesson::RunPosition at = matchingPosition(*next.run, frame.at, *run);
             if (at.step != frame.at.step || at.branch != owningBranch(*next.run, frame.at))
                 moved.push_back(frameLabel(i));
-            if (shownState(*next.run, frame.at) != shownState(*run, at)) outdated.push_back(i);
             frame.at = at;
             frame.firstStep = std::min(frame.firstStep, at.step);
         }
-        next.run = std::move(run);
-        if (!outdated.empty()) reviewText(outdated);
+        setRun(std::move(run), std::move(frames));
     });
     if (moved.empty()) return;
     tell(text::message(

@@ -7,6 +7,8 @@
 
 namespace lockstep::builder {
 
+struct ReplayedRun;
+
 using Labels = decltype(Scenario::labels);
 
 // A command that is not possible changes nothing, and `message` says why.
@@ -24,14 +26,17 @@ public:
     const Composition& composition() const;
     const std::vector<PanelOption>& panels() const;
     bool showsSpaceTime() const;
-    // Says which text the last edit replaced or may have made false. Empty if there is none.
+    // Says what the last edit did to the run, and which text it replaced or may have made false.
     std::string reminder() const;
 
     // Returns false, and adds no undo step, if the document and its run's labels stay the same.
     bool edit(const std::function<void(Document&)>& change, Undo undo = Undo::newStep);
     void showPanel(const std::string& name, bool isShown);
-    // Keeps the frames, each as close to its step as the new run allows. Requires the same topic.
+    // If only the starting state or settings differ, replays the figure with them. Otherwise, keeps
+    // each frame as close to its step as the new run allows. Requires the same topic.
     void replaceRun(std::shared_ptr<Timeline> run);
+    // Replays the figure from another starting state. Returns an error, or nothing.
+    std::string restartWith(const Scenario& header);
 
     std::size_t selected() const { return state_.selected; }
     const Frame& selectedFrame() const { return document().frames[selected()]; }
@@ -67,12 +72,17 @@ private:
         std::size_t selected = 0;
         bool hasReplacedText = false;
         std::vector<std::string> textToCheck = {};
+        std::string runNotice = {};
 
         bool hasContentOf(const State& other) const {
             return document == other.document && labels == other.labels;
         }
     };
 
+    // Called during an edit. Returns whether any frame shows a new state.
+    bool setRun(std::shared_ptr<Timeline> run, std::vector<Frame> frames);
+    void adoptRun(std::shared_ptr<Timeline> run);
+    void adoptReplay(const ReplayedRun& replayed, const std::string& notice);
     bool precedes(const Frame& a, const Frame& b) const;
     void insertInOrder(const Frame& frame);
     // Called during an edit that changes the picture, with the frames that show a new state.

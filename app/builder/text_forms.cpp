@@ -131,7 +131,8 @@ TextForm altTextForm(BuilderController& controller) {
                 return error;
             },
             "Screen readers read the alt text. If you leave it empty, Lockstep describes the "
-            "frames. On a worksheet, your text goes only into the solution."};
+            "frames. On a worksheet, your text goes only into the solution.",
+            true};
 }
 
 TextForm namesForm(BuilderController& controller, const std::string& only) {

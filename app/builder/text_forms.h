@@ -7,11 +7,16 @@
 namespace lockstep::builder {
 
 struct TextForm {
+    struct Choice {
+        std::string value;
+        std::string label;
+    };
     struct Field {
         std::string label;
         std::string value;
         bool isLong = false;
         std::string placeholder = {};
+        std::vector<Choice> choices = {};  // if there are any, the field is a list
     };
     using Values = std::vector<std::string>;  // one line for each field, without outer spaces
 
@@ -19,6 +24,7 @@ struct TextForm {
     std::vector<Field> fields;
     std::function<std::string(const Values&)> submit;  // returns an error, or nothing
     std::string hint = {};
+    bool isWide = false;
 };
 
 // These edit the selected frame. A blank frame's caption is its question.
@@ -28,6 +34,7 @@ TextForm newCalloutForm(BuilderController& controller, const std::string& item);
 TextForm calloutForm(BuilderController& controller, std::size_t callout);
 TextForm stepForm(BuilderController& controller);
 
+TextForm settingsForm(BuilderController& controller);
 TextForm altTextForm(BuilderController& controller);
 // For one name, or else for all that can be changed.
 TextForm namesForm(BuilderController& controller, const std::string& only = {});

@@ -166,6 +166,10 @@ void MainWindow::buildFigureScreens() {
     connect(screens, &FigureScreens::newRunRequested, this, [this] {
         chooseTopic(tr("Choose a topic for your figure"), [this](const TopicInterface& topic) {
             startTopic(topic, false);
+            // These topics' figures are drawn by hand rather than played.
+            const std::string& id = topic.info().id;
+            if (session_.hasRun() && (id == "clocks" || id == "ring"))
+                session_.setUp().open(*figures_.find(id));
             banner_->inform(tr("Set up or play what you want to show, then choose Make a figure."));
         });
     });

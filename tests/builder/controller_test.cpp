@@ -7,9 +7,12 @@
 #include "builder/gallery.h"
 #include "builder/positions.h"
 #include "builder/renaming.h"
+#include "builder/replay.h"
 #include "builder/stock_text.h"
 #include "builder/targets.h"
 #include "drawing/bounds.h"
+#include "script/expression.h"
+#include "session/timed_replay.h"
 
 namespace lockstep::builder {
 namespace {
@@ -43,6 +46,16 @@ protected:
         editor.emplace(opened, *drawn.find(opened.run->topic().info().id));
     }
     const Document& document() { return editor->document(); }
+    std::string factAt(std::size_t frame, const char* name) {
+        lesson::moveTo(*document().run, document().frames[frame].at);
+        return script::readFacts(*document().run, Glob(name)).at(0).second;
+    }
+    void actInSandbox(std::size_t frame, const std::string& commands) {
+        const auto run = copyOfRun(*document().run);
+        lesson::moveTo(*run, document().frames[frame].at);
+        EXPECT_EQ(session::replayCommands(commands, *run, std::chrono::minutes(1)), "");
+        editor->replaceRun(run);
+    }
     drawing::Point at(int branch, Step step) {
         return timeline->layout().pointOf({branch, step, {}});
     }
@@ -217,6 +230,55 @@ TEST_F(FigureEditing, AChangedRunKeepsTheFrames) {
     editor->undo();
     EXPECT_THAT(steps(), ElementsAre(10, 70));
     EXPECT_EQ(timeline->layout().lanes().size(), 2U);
+}
+
+TEST_F(FigureEditing, ReplayingWithoutAChangeKeepsEveryGalleryFigure) {
+    for (const GalleryEntry& entry : gallery()) {
+        openStandard(entry.id);
+        const ReplayedRun same = replayFigure(document(), {document().run->setup().scenario});
+        EXPECT_THAT(same.skipped, ElementsAre()) << entry.id;
+        EXPECT_TRUE(same.frames == document().frames) << entry.id;
+    }
+}
+
+TEST_F(FigureEditing, ANewStartingStateKeepsTheActionsThatAreStillPossible) {
+    openStandard("ring/join");
+    editor->replaceRun(read("topic ring\nservers A B\nhash number\nkey-positions bob=29 carol=38\n"
+                            "given A at=33\ngiven B at=63\n")
+                           .run);
+    EXPECT_EQ(factAt(1, "moved.keys"), "carol");
+    editor->replaceRun(read("topic ring\nservers A D\n").run);
+    EXPECT_THAT(editor->reminder(), ::testing::HasSubstr("add D 46"));
+    editor->undo();
+    EXPECT_THAT(steps(), ElementsAre(0, 1));
+}
+
+TEST_F(FigureEditing, NewSettingsKeepBothSidesOfAComparison) {
+    openStandard("retry/jitter");
+    actInSandbox(0, "clients 200");
+    EXPECT_EQ(factAt(0, "attempts"), "600");
+    EXPECT_EQ(factAt(1, "attempts"), "600");
+    actInSandbox(1, "jitter equal");
+    editor->replaceRun(read("topic retry\nclients 5\njitter equal\n").run);
+    EXPECT_EQ(factAt(0, "dial.jitter"), "none");
+    EXPECT_EQ(factAt(1, "dial.jitter"), "equal");
+    EXPECT_EQ(factAt(1, "dial.clients"), "5");
+    actInSandbox(0, "up");
+    EXPECT_THAT(editor->reminder(), ::testing::HasSubstr("No frame changed"));
+}
+
+TEST_F(FigureEditing, WeightsChangeInTheSandboxOrTheSettingsForm) {
+    openStandard("balance/smooth-weighted");
+    actInSandbox(0, "weight B 2");
+    const TextForm form = settingsForm(*editor);
+    TextForm::Values values;
+    for (const TextForm::Field& field : form.fields)
+        values.push_back(field.value);
+    values[0] = "many";
+    EXPECT_NE(form.submit(values), "");
+    values[0] = "4";
+    EXPECT_EQ(form.submit(values), "");
+    EXPECT_EQ(factAt(0, "picks"), "A B A C A B A");
 }
 
 TEST_F(FigureEditing, StockTextGivesWayToAChangedRunEvenAfterRenamingAndSaving) {

@@ -35,6 +35,12 @@ FramesPanel::FramesPanel(builder::BuilderController& controller, const Look& loo
     canvas_->setAccessibleName(tr("Timeline"));
     canvas_->setFocusPolicy(Qt::StrongFocus);
     canvas_->setMouseTracking(true);
+    auto* settings = makeButton(tr("Settings…"), nullptr, this,
+                                tr("Make the same figure with your own numbers"));
+    connect(settings, &QPushButton::clicked, this, [this, settings] {
+        openTextForm(settingsForm(controller_),
+                     settings->rect().translated(settings->mapToGlobal(QPoint())), look_, this);
+    });
     auto* editRun =
         makeButton(tr("Edit the run"), nullptr, this,
                    tr("Change or continue this run in the sandbox, and keep the frames"));
@@ -50,9 +56,13 @@ FramesPanel::FramesPanel(builder::BuilderController& controller, const Look& loo
     connect(frame_->menu(), &QMenu::aboutToShow, this, [this] { fillMenu(*frame_->menu()); });
     hint_->setContentsMargins(6, 0, 0, 0);
     auto* row = rowIn(nullptr, {24, 10, 24, 0}, 6);
-    addToBox(
-        row,
-        {makeLabel(tr("Frames"), "heading", this), {hint_, 1}, zoomOut_, zoomIn_, frame_, editRun});
+    addToBox(row, {makeLabel(tr("Frames"), "heading", this),
+                   {hint_, 1},
+                   zoomOut_,
+                   zoomIn_,
+                   frame_,
+                   settings,
+                   editRun});
     addToBox(columnIn(this), {row, area_});
     controller.selectionChanged.subscribe(lifetime_, [this] { showSelection(); });
     connect(&look, &Look::changed, this, &FramesPanel::refresh);
@@ -75,7 +85,8 @@ void FramesPanel::refresh() {
 
 void FramesPanel::showHint() {
     if (timeline_.layout().lanes().front().info.tip == 0)
-        return hint_->setText(tr("This run has no steps. To change it, choose Edit the run."));
+        return hint_->setText(
+            tr("This run has no steps. To change it, choose Settings or Edit the run."));
     hint_->setText(
         usesKeyboard_
             ? tr("Arrow keys move the frame. Its letter selects it, Enter adds one, and Delete "

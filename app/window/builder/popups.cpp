@@ -9,6 +9,7 @@
 
 #include "window/forms/form_widget.h"
 #include "window/widgets/announce.h"
+#include "window/widgets/choice_box.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -30,7 +31,10 @@ public:
         auto* grid = new QFormLayout(rows);
         grid->setContentsMargins({});
         for (const builder::TextForm::Field& field : form.fields) {
-            QWidget* editor = makeEditor(field, look.pixels(form.fields.size() > 1 ? 170 : 80));
+            QWidget* editor =
+                !field.choices.empty()
+                    ? makeList(field, look)
+                    : makeEditor(field, look.pixels(form.fields.size() > 1 ? 170 : 80));
             editor->setAccessibleName(QString::fromStdString(field.label));
             editor->installEventFilter(this);
             editors_.push_back(editor);
@@ -81,6 +85,10 @@ protected:
         if (!submit_) return;
         builder::TextForm::Values values;
         for (const QWidget* editor : editors_) {
+            if (const auto* list = qobject_cast<const QComboBox*>(editor)) {
+                values.push_back(list->currentData().toString().toStdString());
+                continue;
+            }
             const auto* line = qobject_cast<const QLineEdit*>(editor);
             QString typed =
                 line ? line->text() : static_cast<const QPlainTextEdit*>(editor)->toPlainText();
@@ -103,6 +111,17 @@ protected:
 private:
     static bool isEnter(const QKeyEvent& key) {
         return key.key() == Qt::Key_Return || key.key() == Qt::Key_Enter;
+    }
+
+    QWidget* makeList(const builder::TextForm::Field& field, const Look& look) {
+        auto* list = new ChoiceBox(look, this);
+        for (const builder::TextForm::Choice& choice : field.choices)
+            list->addItem(QString::fromStdString(choice.label),
+                          QString::fromStdString(choice.value));
+        const QString value = QString::fromStdString(field.value);
+        if (list->findData(value) < 0) list->addItem(value, value);
+        list->setCurrentIndex(list->findData(value));
+        return list;
     }
 
     static QWidget* makeEditor(const builder::TextForm::Field& field, int longHeight) {
@@ -132,7 +151,7 @@ private:
 
 void openTextForm(const builder::TextForm& form, const QRect& over, const Look& look,
                   QWidget* parent) {
-    const bool isWide = form.fields.size() > 1 && form.fields.back().isLong;
+    const bool isWide = form.isWide;
     (new TextFormPopup(form, look, parent))->openOver(over, look.pixels(isWide ? 520 : 310));
 }
 

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Repeats a figure's actions, on all of its branches, from a different starting state.
+#pragma once
+
+#include <map>
+
+#include "builder/document.h"
+
+namespace lockstep::builder {
+
+struct RunChange {
+    Scenario header;
+    std::map<std::string, std::string> replacedActions = {};  // script lines, old to new
+};
+
+struct ReplayedRun {
+    std::shared_ptr<Timeline> run;  // null after an error
+    std::vector<Frame> frames = {};
+    std::vector<std::string> skipped = {};  // each refused action, with the reason
+    std::string error = {};
+};
+
+// Actions keep their times, and each frame keeps its time and its place among the actions.
+ReplayedRun replayFigure(const Document& document, const RunChange& change);
+
+// A step that the simulation would not have taken by itself.
+struct ManualStep {
+    Step step = 0;
+    Action action;
+    std::string line;
+};
+
+// Includes the steps that the branch shares with its ancestors.
+std::vector<ManualStep> manualSteps(const Timeline& run, int branch);
+
+}  // namespace lockstep::builder
