@@ -168,7 +168,10 @@ bool FigureFiles::keep() {
 }
 
 bool FigureFiles::saveAs(const QString& path) {
-    const auto result = publish::saveDocument(controller_.document(), controller_.topic(), {path});
+    // Office programs replace an SVG's fonts, which can cut off its captions.
+    publish::DocumentOutput output{path};
+    output.outlines = exporting::formatOf(path) == exporting::Format::svg;
+    const auto result = publish::saveDocument(controller_.document(), controller_.topic(), output);
     if (!result) {
         banner_.complain(result.error);
         return false;
