@@ -27,6 +27,17 @@ void showOnly(std::vector<PanelOption>& options, const std::vector<std::string>&
 
 }  // namespace
 
+std::vector<double> frameSizes(const figures::TopicFigures& topic, const Moment& moment) {
+    if (topic.measureFrame) return topic.measureFrame(moment);
+    return topic.measure ? topic.measure(*moment.after) : std::vector<double>();
+}
+
+void reserve(figures::ViewState& state, const std::vector<double>& sizes) {
+    state.reserved.resize(std::max(state.reserved.size(), sizes.size()));
+    for (std::size_t i = 0; i < sizes.size(); ++i)
+        state.reserved[i] = std::max(state.reserved[i], sizes[i]);
+}
+
 FramePanels::FramePanels(const Document& document, const figures::TopicFigures& topic)
     : document_(document), topic_(topic) {
     state_.isFrame = true;
@@ -54,15 +65,8 @@ void FramePanels::listOptions() {
         if (std::none_of(options_.begin(), options_.end(), isSame))
             options_.push_back({name, figures::panelTitle(name), isShown});
     };
-    for (std::size_t frame = 0; frame < document_.frames.size(); ++frame) {
-        const Moment moment = momentOf(frame);
-        const auto sizes = topic_.measureFrame ? topic_.measureFrame(moment)
-                           : topic_.measure    ? topic_.measure(*moment.after)
-                                               : std::vector<double>();
-        state_.reserved.resize(std::max(state_.reserved.size(), sizes.size()));
-        for (std::size_t i = 0; i < sizes.size(); ++i)
-            state_.reserved[i] = std::max(state_.reserved[i], sizes[i]);
-    }
+    for (std::size_t frame = 0; frame < document_.frames.size(); ++frame)
+        reserve(state_, frameSizes(topic_, momentOf(frame)));
     for (std::size_t frame = 0; frame < document_.frames.size(); ++frame) {
         const Moment moment = momentOf(frame);
         for (const figures::Panel& panel : topic_.diagram(moment, state_).panels)

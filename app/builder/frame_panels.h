@@ -8,6 +8,10 @@
 
 namespace lockstep::builder {
 
+// The space that one frame needs. Frames line up if each reserves what all of them need.
+std::vector<double> frameSizes(const figures::TopicFigures& topic, const Moment& moment);
+void reserve(figures::ViewState& state, const std::vector<double>& sizes);
+
 class FramePanels {
 public:
     FramePanels(const Document& document, const figures::TopicFigures& topic);

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "builder/forks.h"
+#include "builder/frame_panels.h"
 #include "drawing/motion.h"
 #include "drawing/spoilers.h"
 #include "figures/picture.h"
@@ -107,18 +108,10 @@ std::vector<StripFrame> stripFrames(const std::vector<slides::Slide>& slides,
         frames.push_back(std::move(frame));
     }
     for (StripFrame& frame : frames) {
-        const figures::TopicFigures& topic = *frame.topic;
-        if (!topic.measure && !topic.measureFrame) continue;
         frame.visit();
-        const std::vector<double> sizes = topic.measureFrame ? topic.measureFrame(frame.moment)
-                                                             : topic.measure(*frame.moment.after);
-        for (StripFrame& other : frames) {
-            if (other.slide->run != frame.slide->run) continue;
-            std::vector<double>& reserved = other.view.state.reserved;
-            reserved.resize(std::max(reserved.size(), sizes.size()));
-            for (std::size_t i = 0; i < sizes.size(); ++i)
-                reserved[i] = std::max(reserved[i], sizes[i]);
-        }
+        const std::vector<double> sizes = frameSizes(*frame.topic, frame.moment);
+        for (StripFrame& other : frames)
+            if (other.slide->run == frame.slide->run) reserve(other.view.state, sizes);
     }
     return frames;
 }

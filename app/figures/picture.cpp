@@ -38,7 +38,7 @@ void removeEditingMarks(drawing::Figure& figure, const Controls& controls) {
         if (isEditorCard(mark)) mark.parts.front().style.opacity = 0;
         const auto control = controls.items.find(mark.id.key());
         if (control == controls.items.end() || !control->second.isButton) continue;
-        // A plus sign that Tab visits stands in an empty cell of a table.
+        // A plus sign in the tab order marks an empty table cell.
         if (!control->second.tabForm) {
             mark.parts.clear();
         } else if (remove("sign")) {
