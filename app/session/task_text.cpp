@@ -48,6 +48,8 @@ void addOrderRows(const lesson::PagePlayer::Question& question, const lesson::An
 
 std::string instructionFor(lesson::AskKind kind) {
     switch (kind) {
+        case lesson::AskKind::fill: return "Fill in the blanks in the diagram.";
+        case lesson::AskKind::mark: return "Select all that apply in the diagram.";
         case lesson::AskKind::order: return "Select the items in the correct order.";
         case lesson::AskKind::some: return "Select all that apply.";
         case lesson::AskKind::click: return "Select your answer here or in the diagram.";

@@ -49,6 +49,8 @@ add_library(lockstep_lesson STATIC
   search.cpp search.h
   search_document.cpp search_document.h
   search_words.cpp search_words.h
+  sheet_builder.cpp sheet_builder.h
+  sheet_reader.cpp sheet_reader.h
   side_by_side.cpp side_by_side.h
   stops.cpp stops.h
   stopwatch.cpp stopwatch.h
@@ -70,6 +72,6 @@ else()
   set(yaml yaml-cpp)
 endif()
 target_link_libraries(lockstep_lesson
-  PUBLIC lockstep_script lockstep_catalog lockstep_kernel lockstep_options
+  PUBLIC lockstep_exercises lockstep_script lockstep_catalog lockstep_kernel lockstep_options
   PRIVATE lockstep_io ${yaml} "${LOCKSTEP_CMARK_LIBRARY}")
 lockstep_enable_exceptions(lockstep_lesson yaml.cpp)

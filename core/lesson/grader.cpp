@@ -6,8 +6,10 @@
 #include <sstream>
 
 #include "base/message.h"
+#include "base/text.h"
 #include "kernel/hash.h"
 #include "lesson/run.h"
+#include "lesson/sheet_builder.h"
 #include "script/action_text.h"
 #include "script/compare.h"
 
@@ -71,6 +73,10 @@ public:
                                  !choice.hasWrongReason);
         }
         if (ask_.kind == AskKind::order) findOrder();
+        if (hasSheet(ask_.kind))
+            key_.sheet = buildSheet(ask_, after_, before_, faults_);
+        if (const auto& sheet = key_.sheet)
+            key_.value = text::join(describe(*sheet, solutionOf(*sheet)), "; ");
         if (faults_.size() != known) return {};
         return key_;
     }
@@ -208,7 +214,8 @@ std::string toText(const Answer& answer) {
 }
 
 Answer answerFrom(const Ask& ask, const std::string& text) {
-    if (ask.kind == AskKind::number || ask.kind == AskKind::click) {
+    if (ask.kind == AskKind::number || ask.kind == AskKind::click ||
+        hasSheet(ask.kind)) {
         return {{}, text};
     }
     Answer answer;
@@ -234,6 +241,14 @@ Grade grade(const Ask& ask, const AnswerKey& key, const Answer& answer) {
         case AskKind::some: grade = gradeSome(ask, key, answer); break;
         case AskKind::number:
         case AskKind::click: return gradeTyped(ask, key, answer);
+        case AskKind::fill:
+        case AskKind::mark:
+            grade.right =
+                key.sheet &&
+                exercises::check(*key.sheet, decode(*key.sheet, answer.typed))
+                    .isCorrect();
+            addOtherwise(ask, grade);
+            return grade;
         case AskKind::order:
             grade.right = answer.picked == key.order;
             addOtherwise(ask, grade);

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "exercises/checking.h"
 #include "kernel/timeline.h"
 #include "lesson/lesson.h"
 
@@ -20,6 +22,7 @@ struct AnswerKey {
     std::string value;               // of `answer:`, if there is one
     std::vector<std::size_t> order;  // of `order`: choices as they belong
     std::vector<bool> comesTrue;     // by choice, whatever its reason
+    std::shared_ptr<const exercises::Sheet> sheet = {};  // `fill` and `mark`
 };
 
 // Reads it off. `before` is the step at which the outcome began. Nothing, and
@@ -28,7 +31,8 @@ std::optional<AnswerKey> findKey(const Ask& ask, const Timeline& after,
                                  Step before, std::vector<Fault>& faults);
 
 // What a learner answers: choices by their places in the file, in the order
-// of picking, or something typed or clicked.
+// of picking, or something typed or clicked. The values of a sheet are typed
+// text too; see exercises::encode.
 struct Answer {
     std::vector<std::size_t> picked;
     std::string typed;

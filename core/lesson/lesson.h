@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -51,11 +52,15 @@ struct Play {
     Place place;
 };
 
-enum class AskKind { one, some, number, click, order, next };
-inline const std::vector<std::string> askKinds{"one",   "some",  "number",
-                                               "click", "order", "next"};
+enum class AskKind { one, some, number, click, order, next, fill, mark };
+inline const std::vector<std::string> askKinds{
+    "one", "some", "number", "click", "order", "next", "fill", "mark"};
 inline const std::string& wordOf(AskKind kind) {
     return askKinds[static_cast<std::size_t>(kind)];
+}
+
+constexpr bool hasSheet(AskKind kind) {
+    return kind == AskKind::fill || kind == AskKind::mark;
 }
 
 // When a question is asked: before an event, after it, or about it all.
@@ -77,6 +82,32 @@ struct Choice {
     std::string mark;             // what is clicked, if no server: "worker/2"
 };
 
+// A blank, or an item to mark, that a lesson defines with a fact.
+struct SheetItem {
+    std::string id;
+    std::string label;
+    std::string row;
+    std::string column;
+    std::string anchor;  // the diagram item that it sits on
+    std::string text;
+    Code answer;
+    std::string note;  // the answer is read at the note with this text
+    bool isGiven = false;
+    bool isUnordered = false;
+    std::vector<std::string> options;
+    std::vector<std::size_t> follows;  // earlier items that it copies or adds
+    std::string feedback;
+    Place place;
+};
+
+// What a `fill` or `mark` question asks for: a topic's exercise, or items.
+struct SheetSource {
+    Code exercise;
+    std::vector<SheetItem> items;
+    std::vector<Reference> givens;
+    std::optional<bool> showsDiagram;
+};
+
 // ```ask
 struct Ask {
     AskKind kind = AskKind::one;
@@ -93,6 +124,8 @@ struct Ask {
     Emphasis cause = {};  // shown with the feedback
     std::vector<Reference> hiddenFacts = {};  // while the question is open
     std::vector<Reference> shownFacts = {};
+    SheetSource sheet = {};
+    bool keepsOrder = false;  // `shuffle: no`
 };
 
 // One line of a goal's checklist.
@@ -115,6 +148,8 @@ struct Goal {
     std::string id = {};  // as a question's
     // If the lesson lists them, `when` is their conjunction.
     std::vector<Condition> conditions = {};
+    Code distractors = {};  // plausible wrong moves, which also get buttons
+    std::vector<Node> explain = {};  // why the solution works
 };
 
 // ```notes: for the teacher.

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "lesson/run.h"
+#include "lesson/sheet_builder.h"
 
 namespace lockstep::lesson {
 
@@ -57,6 +58,10 @@ const Piece* PagePlayer::next() {
 void PagePlayer::ask(const Ask& ask, std::size_t piece) {
     Question question{piece, &ask, {}, {}, {}};
     if (ask.role != AskRole::predict) question.recording = now_.watched;
+    if (hasSheet(ask.kind)) {
+        goHome();
+        question.sheet = previewSheet(page_, piece, *run_, faults_);
+    }
     now_.questions.push_back(std::move(question));
     now_.state = State::asking;
     const auto given = before_.answers.find({number_, piece});
@@ -83,6 +88,8 @@ bool PagePlayer::playsLater() const {
 
 void PagePlayer::readAnswer(Question& question, Step before) {
     const Ask& ask = *question.ask;
+    // Its errors have been reported.
+    if (hasSheet(ask.kind) && !question.sheet) return;
     question.key = findKey(ask, *run_, before, faults_);
     if (!question.key || question.given.state == AnswerState::skipped) return;
     const Answer answer = answerFrom(ask, question.given.given);

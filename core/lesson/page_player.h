@@ -68,6 +68,8 @@ public:
         GivenAnswer given;             // right or wrong, once there is a key
         std::optional<AnswerKey> key;  // once the answer was read
         std::optional<Recording> recording;  // what can be watched again
+        // Of `fill` and `mark`, from the start. Null if the lesson is wrong.
+        std::shared_ptr<const exercises::Sheet> sheet = {};
     };
 
     struct OpenGoal {

@@ -93,6 +93,7 @@ private:
             checkLinks(goal->text);
             for (const auto& hint : goal->hints)
                 checkLinks(hint);
+            checkLinks(goal->explain);
             checkGoal(*goal, player.goals());
         }
     }
@@ -242,6 +243,7 @@ private:
                 readQuestion(condition.value, *run_, found);
             faults_.addAll(found);
         }
+        faults_.addAll(checkCommands(goal.distractors, *run_));
         const auto& when = goals.back().when;
         if (!when || goal.solution.empty()) return;
         const Place place = goal.when.body.place({1, 1});

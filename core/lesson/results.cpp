@@ -80,6 +80,7 @@ std::string wordsOf(const Choice& choice) {
 }
 
 std::vector<std::string> rightWords(const Ask& ask, const AnswerKey& key) {
+    if (key.sheet) return describe(*key.sheet, solutionOf(*key.sheet));
     if (ask.kind == AskKind::order) return wordsOfAll(ask, key.order);
     if (ask.kind == AskKind::number) return {key.value};
     std::vector<std::size_t> right;

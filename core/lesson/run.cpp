@@ -82,6 +82,14 @@ std::optional<script::Expression> readOne(const Code& code,
 
 }  // namespace
 
+std::vector<Fault> checkCommands(const Code& code, const Timeline& timeline) {
+    std::vector<Fault> errors;
+    std::vector<Fault> found;
+    script::readCommands(code.text, timeline, found);
+    addFrom(code, found, errors);
+    return errors;
+}
+
 std::vector<Fault> play(const Code& code, Timeline& timeline) {
     std::vector<Fault> faults;
     std::vector<Fault> found;

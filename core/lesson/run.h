@@ -17,6 +17,9 @@ namespace lockstep::lesson {
 // and so is a command that the state did not allow.
 std::vector<Fault> play(const Code& code, Timeline& timeline);
 
+// Reads commands without playing them.
+std::vector<Fault> checkCommands(const Code& code, const Timeline& timeline);
+
 // Plays what a choice has tried out, and after nothing but flaws and dials the
 // question's outcome, if there is one.
 std::vector<Fault> playTrial(const Code& trial, const Code* outcome,

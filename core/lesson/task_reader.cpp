@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/message.h"
+#include "lesson/sheet_reader.h"
 #include "lesson/view_reader.h"
 #include "lesson/yaml.h"
 #include "script/text.h"
@@ -194,8 +195,11 @@ Ask readAsk(const Block& block, bool needsFeedback, Faults& faults) {
     ask.cause = readEmphasis(fields, faults);
     ask.hiddenFacts = readReferences(fields, "hide");
     ask.shownFacts = readReferences(fields, "show");
+    ask.keepsOrder = !fields.yesNo("shuffle") && fields.has("shuffle");
+    if (hasSheet(ask.kind)) readSheetFields(fields, ask, faults);
     fields.finish();
-    if (node->kind != YamlNode::Kind::map || !kind) return ask;
+    if (node->kind != YamlNode::Kind::map || !kind || hasSheet(ask.kind))
+        return ask;
     checkChoices(ask, needsFeedback, faults);
     checkOneWay(ask, faults);
     return ask;
@@ -216,6 +220,8 @@ Goal readGoal(const Block& block, Faults& faults) {
     faults.require(goal.hints.size() <= 3, fields.placeOf("hints"),
                    "the goal has more than three hints; keep the best three");
     goal.solution = fields.code("solution", true);
+    goal.distractors = fields.code("distractors", false);
+    goal.explain = inlineOf(fields, "explain", false, faults);
     fields.finish();
     return goal;
 }

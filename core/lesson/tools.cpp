@@ -51,6 +51,8 @@ public:
     void read(const Goal& goal) {
         for (const auto line : script::linesOf(goal.solution.text))
             read(line);
+        for (const auto line : script::linesOf(goal.distractors.text))
+            read(line);
         const auto readLinks = [this](const std::vector<Node>& nodes) {
             visitLinks(nodes, [this](const Node& node) {
                 if (node.link == LinkKind::act) read(node.target);

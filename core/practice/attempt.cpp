@@ -114,7 +114,10 @@ Variant Attempt::build() {
     auto& ask = std::get<lesson::Ask>(page.pieces[variant.piece]);
     std::vector<Fault> faults;
     auto key = lesson::findKey(ask, *timeline_, questionStep_, faults);
-    throwIfAny(faults, variant.sourceMap);
+    // An exercise may not suit every run.
+    throwIfAny(faults, variant.sourceMap,
+               ask.sheet.exercise.empty() ? Failure::Kind::error
+                                          : Failure::Kind::rejection);
     if (key) variant.key = std::move(*key);
     try {
         settleChoices(ask, variant.key, *timeline_);
@@ -308,6 +311,17 @@ std::uint64_t Attempt::fingerprint(const Variant& variant) {
     }
     const lesson::Ask& ask = variant.ask();
     digest.add(lesson::plainText(ask.text));
+    if (const auto& sheet = variant.key.sheet) {
+        digest.add(sheet->note);
+        for (const std::string& column : sheet->columns)
+            digest.add(column);
+        for (const exercises::Item& item : sheet->items) {
+            digest.add(item.label).add(item.text).add(item.caption);
+            if (item.isGiven) digest.add(item.answer);
+        }
+        for (const exercises::Arrow& arrow : sheet->arrows)
+            digest.add(std::uint64_t{arrow.from}).add(std::uint64_t{arrow.to});
+    }
     // A sum does not depend on the order of the choices.
     std::uint64_t choices = 0;
     for (const lesson::Choice& choice : ask.choices) {

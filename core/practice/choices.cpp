@@ -142,6 +142,7 @@ bool refersToOtherChoices(const Choice& choice) {
 }  // namespace
 
 void settleChoices(Ask& ask, AnswerKey& key, const Timeline& timeline) {
+    if (key.sheet) return;
     const bool isServerClick = ask.kind == AskKind::click &&
                                !ask.answer.empty() && !ask.choices.empty() &&
                                ask.choices.front().mark.empty();
