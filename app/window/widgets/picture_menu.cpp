@@ -30,8 +30,9 @@ void writePicture(const Picture& picture, const QString& path, QWidget* parent) 
         QMenu::tr("Could not save %1. Use the file extension .png, .svg, .pdf or .pptx.").arg(path);
     if (format && (exporting::isPicture(*format) || format == Format::pptx)) {
         const double scale = format == Format::png ? resolutionFor(picture.figure) : 1;
-        error =
-            exporting::exportFigure(picture.figure, {path, *format, picture.theme, scale}).error;
+        exporting::ExportOptions options{path, *format, picture.theme, scale};
+        options.outlines = format == Format::svg;  // office programs ignore embedded fonts
+        error = exporting::exportFigure(picture.figure, options).error;
     }
     if (error.isEmpty()) return Settings().setLastPicture(path);
     auto* box = new QMessageBox(QMessageBox::Warning, QMenu::tr("Save image"), error,
