@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What every role of "You are the node" must do.
+#include <gmock/gmock.h>
+
+#include <algorithm>
+#include <set>
+
+#include "asked.h"
+#include "exercises/registry.h"
+#include "exercises/runs.h"
+#include "lesson/files.h"
+
+namespace lockstep::exercises::roles_test {
+namespace {
+
+class Roles : public ::testing::TestWithParam<std::size_t> {
+protected:
+    testing::AskedSheet ask(std::size_t rule) {
+        for (int attempt = 0; attempt < 20; ++attempt) {
+            if (const auto round = role.generate(rule, random, testing::catalog())) {
+                situations.insert(round->header + round->setup + round->outcome);
+                return testing::askSheet(round->header, round->setup,
+                                         "kind: fill\nexercise: " + round->exercise,
+                                         round->outcome);
+            }
+        }
+        return {nullptr, nullptr, "no round was generated"};
+    }
+
+    Role role = allExercises().roles[GetParam()];
+    Random random{52};
+    std::set<std::string> situations;
+};
+
+void expectAnswerable(const Sheet& sheet) {
+    EXPECT_EQ(sheet.layout, Sheet::Layout::node);
+    for (const Item& item : sheet.items) {
+        EXPECT_GE(item.options.size(), 2U) << item.id;
+        EXPECT_EQ(std::count_if(item.options.begin(), item.options.end(),
+                                [&](const Option& option) { return option.value == item.answer; }),
+                  1)
+            << item.id;
+        EXPECT_NE(item.reason, "") << item.id;
+    }
+}
+
+// Returns whether it is harmful.
+bool playConsequence(const testing::AskedSheet& asked, const Values& values) {
+    const auto copy = [&] { return copyRun(*asked.run, asked.run->step(), asked.run->time()); };
+    const Consequence result = asked.sheet->consequence(*copy(), values, testing::catalog());
+    EXPECT_NE(result.summary, "");
+    EXPECT_NE(result.script, result.correctScript);
+    EXPECT_TRUE(runCommands(result.script, *copy())) << result.script;
+    const auto correct = copy();
+    EXPECT_TRUE(runCommands(result.correctScript, *correct)) << result.correctScript;
+    EXPECT_EQ(correct->brokenSoFar(), 0U) << result.correctScript;
+    return result.isHarmful;
+}
+
+TEST_P(Roles, EveryRuleHasVariedRounds) {
+    for (std::size_t rule = 0; rule < role.rules.size(); ++rule) {
+        SCOPED_TRACE(role.rules[rule].id);
+        EXPECT_TRUE(lesson::embeddedLessonFile(role.rules[rule].lesson));
+        situations.clear();
+        for (int round = 0; round < 10; ++round) {
+            const auto asked = ask(rule);
+            ASSERT_TRUE(asked.sheet) << asked.error;
+            EXPECT_EQ(asked.run->brokenSoFar(), 0U);
+            expectAnswerable(*asked.sheet);
+        }
+        EXPECT_GE(situations.size(), 5U);
+    }
+}
+
+TEST_P(Roles, EveryWrongOptionCanBePlayedOut) {
+    std::size_t harmfulRules = 0;
+    for (std::size_t rule = 0; rule < role.rules.size(); ++rule) {
+        const auto asked = ask(rule);
+        ASSERT_TRUE(asked.sheet) << asked.error;
+        bool isHarmful = false;
+        for (std::size_t at = 0; at < asked.sheet->items.size(); ++at) {
+            const Item& item = asked.sheet->items[at];
+            Values values = solutionOf(*asked.sheet);
+            for (const Option& option : item.options) {
+                SCOPED_TRACE(role.rules[rule].id + (' ' + item.id + '=' + option.value));
+                values[at] = option.value;
+                if (option.value != item.answer) isHarmful |= playConsequence(asked, values);
+            }
+        }
+        harmfulRules += isHarmful ? 1 : 0;
+    }
+    EXPECT_GT(2 * harmfulRules, role.rules.size());
+}
+
+INSTANTIATE_TEST_SUITE_P(, Roles, ::testing::Range(std::size_t{0}, allExercises().roles.size()),
+                         [](const auto& test) {
+                             const Role role = allExercises().roles[test.param];
+                             std::string name = std::string(role.topic) + '_' + role.id;
+                             std::replace(name.begin(), name.end(), '-', '_');
+                             return name;
+                         });
+
+}  // namespace
+}  // namespace lockstep::exercises::roles_test
