@@ -22,6 +22,7 @@ std::string durationOf(const ShelfLesson& lesson) {
 
 std::string lineOf(const ShelfLesson& lesson, const lesson::Progress& progress) {
     const std::size_t pages = lesson.lesson.pages.size();
+    if (pages == 0) return durationOf(lesson);  // only its front matter is known
     const std::string status = progress.done ? "Completed"
                                : progress.started()
                                    ? text::message("Page {page} of {pages}",

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Bundles the site: node build.js BUILD_FOLDER
 // Reads the engine from that folder, and writes player/site and player/standalone.html into it.
+import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -127,6 +128,19 @@ async function addFonts() {
             .join('');
 }
 
+/** Returns the path of each course's lessons. */
+function addCourses() {
+    /** @type {unknown} */
+    const courses = JSON.parse(readFileSync(join(buildFolder, 'split/courses.json'), 'utf8'));
+    return Object.fromEntries(
+        Object.entries(courses ?? {}).map(([name, lessons]) => {
+            const options = ['--check=crc32', '--lzma2=preset=9,dict=512KiB,pb=0'];
+            const packed = execFileSync('xz', options, { input: JSON.stringify(lessons) });
+            return [name, addAsset(`${name}.bin`, packed)];
+        }),
+    );
+}
+
 /** @param {Record<string, string>} parts */
 function page(parts) {
     return readFileSync(join(here, 'index.html'), 'utf8').replace(
@@ -146,7 +160,8 @@ const assets = {
     worker: addAsset('worker.js', (await bundle('src/worker.ts')).js),
     licenses: addAsset('licenses.txt', readFileSync(join(buildFolder, 'licenses.txt'))),
 };
-const { js, css } = await bundle('src/main.tsx', { ASSETS: assets });
+const courses = addCourses();
+const { js, css } = await bundle('src/main.tsx', { ASSETS: { ...assets, courses } });
 const noLessons = '{"files":[]}';
 
 site.set('lessons.json', Buffer.from(noLessons));
@@ -186,7 +201,7 @@ const standalone = page({
     head: `<link rel="icon" href="data:image/svg+xml;base64,${base64Of(icon)}">\n<style>${inlineCss}</style>`,
     body: [
         `<script type="application/json" id="lessons.json">${noLessons}</script>`,
-        ...Object.values(assets).map(
+        ...[...Object.values(assets), ...Object.values(courses)].map(
             (path) => `<script type="text/plain" id="${path}">${base64Of(path)}</script>`,
         ),
         `<script>${js}</script>`,

@@ -33,8 +33,24 @@ lockstep_embed_files("${CMAKE_CURRENT_BINARY_DIR}/embedded_sources.cpp"
 file(GLOB_RECURSE lessons CONFIGURE_DEPENDS
      "${root}/lessons/*.md" "${root}/lessons/*.png" "${root}/lessons/*.svg"
      "${root}/lessons/*.jpg" "${root}/lessons/*.lockstep" "${root}/lessons/*.yaml")
+set(lessonRoot "${root}")
+if(EMSCRIPTEN)
+  # The browser downloads the lessons' pages separately.
+  set(splitter "${root}/app/web/split_lessons.js")
+  set(lessonRoot "${PROJECT_BINARY_DIR}/split")
+  string(REPLACE "${root}/" "" paths "${lessons}")
+  list(TRANSFORM paths PREPEND "${lessonRoot}/" OUTPUT_VARIABLE excerpts)
+  add_custom_command(
+    OUTPUT "${lessonRoot}/courses.json" ${excerpts}
+    COMMAND ${CMAKE_CROSSCOMPILING_EMULATOR} "${splitter}" "${root}"
+            "${lessonRoot}" ${paths}
+    DEPENDS "${splitter}" ${lessons}
+    COMMENT "Splitting the lessons"
+    VERBATIM)
+  set(lessons ${excerpts})
+endif()
 lockstep_embed_files("${CMAKE_CURRENT_BINARY_DIR}/embedded_lessons.cpp"
-  FUNCTION embeddedLessons ROOT "${root}" FILES ${lessons})
+  FUNCTION embeddedLessons ROOT "${lessonRoot}" FILES ${lessons})
 
 # What the lessons of release 0.2.0 asked: its users' progress names their
 # questions by place. Later releases keep them by question, so it never grows.

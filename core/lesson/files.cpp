@@ -209,13 +209,24 @@ fs::path storedPath(fs::path path, const fs::path& relative) {
     return path;
 }
 
+std::string builtInText(const EmbeddedFile& file) {
+#ifdef __EMSCRIPTEN__
+    // Until the page has downloaded a lesson, it has only its front matter.
+    std::string why;
+    if (auto text =
+            readAll(fs::path("/built-in") / file.path, longestImage, why))
+        return std::move(*text);
+#endif
+    return std::string(file.bytes);
+}
+
 std::vector<LessonFile> embeddedThat(bool (*fits)(const fs::path&)) {
     std::vector<LessonFile> files;
     for (const EmbeddedFile& file : embeddedLessons()) {
         const fs::path path(file.path);
         if (!fits(path)) continue;
         files.push_back(
-            {path.string(), std::string(file.bytes), true, path.parent_path()});
+            {path.string(), builtInText(file), true, path.parent_path()});
     }
     return files;
 }
@@ -249,7 +260,7 @@ std::optional<LessonFile> embeddedLessonFile(const std::string& id) {
     const std::string name = "lessons/" + id + ".md";
     const std::string_view text = embeddedLesson(name);
     if (text.data() == nullptr || !isLesson(name)) return std::nullopt;
-    return LessonFile{name, std::string(text), true,
+    return LessonFile{name, builtInText({name, text}), true,
                       fs::path(name).parent_path()};
 }
 

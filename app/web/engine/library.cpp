@@ -70,8 +70,11 @@ Json Library::emblem(const std::string& topic) const {
     return marksOf(figure, context_.palette);
 }
 
-Json Library::lessonCard(const std::string& id) const {
-    const auto found = context_.shelf.find(id);
+Json Library::lessonCard(const session::ShelfLesson& listed) const {
+    const std::string& id = listed.lesson.meta.id;
+    // On a first visit, its pages may not have been downloaded yet.
+    const auto complete = context_.shelf.find(id);
+    const session::ShelfLesson* found = complete ? complete.get() : &listed;
     const lesson::Progress progress = context_.shelf.progressOf(*found);
     const lesson::Meta& meta = found->lesson.meta;
     return {{"id", id},
@@ -86,7 +89,7 @@ Json Library::lessonCard(const std::string& id) const {
 Json Library::lessonCards(const session::ShelfLessons& lessons) const {
     Json cards = Json::array();
     for (const auto& lesson : lessons)
-        cards.push_back(lessonCard(lesson->lesson.meta.id));
+        cards.push_back(lessonCard(*lesson));
     return cards;
 }
 
@@ -106,7 +109,7 @@ Json Library::courseCard(const session::ShelfCourse& course) const {
 Json Library::nextLesson(const session::ShelfLessons& lessons) const {
     const session::WayOn next = session::findWayOn(context_.shelf, lessons);
     if (!next.lesson) return nullptr;
-    return {{"lesson", lessonCard(next.lesson->lesson.meta.id)},
+    return {{"lesson", lessonCard(*next.lesson)},
             {"emblem", emblem(next.lesson->lesson.meta.topic)},
             {"isBeginning", next.isBeginning}};
 }

@@ -19,7 +19,7 @@ private:
     Json search(const std::string& query) const;
     Json courseCard(const session::ShelfCourse& course) const;
     Json lessonCards(const session::ShelfLessons& lessons) const;
-    Json lessonCard(const std::string& id) const;
+    Json lessonCard(const session::ShelfLesson& listed) const;
     Json nextLesson(const session::ShelfLessons& lessons) const;
     Json emblem(const std::string& topic) const;
 

@@ -130,7 +130,9 @@ export function App({ store }: { store: Store }) {
         let latest = 0;
         const open = async () => {
             const visit = ++latest;
-            const route = await routeOf(location.hash);
+            const link = location.hash;
+            const message = visit > 1 ? await store.loadCourses() : '';
+            const route: Route = message ? { page: 'error', message } : await routeOf(link);
             if (visit !== latest) return;
             if (visit > 1) store.tell('');
             store.hasCrashed = false;

@@ -8,22 +8,21 @@ const embedded = (path: string) => document.getElementById(path)?.textContent;
 export const isSingleFile = embedded(ASSETS.engine) !== undefined;
 
 async function download(path: string): Promise<Response> {
-    const response = await fetch(path, { cache: path === ASSETS.engine ? 'default' : 'no-cache' });
+    const response = await fetch(path, { cache: path.endsWith('.bin') ? 'default' : 'no-cache' });
     if (!response.ok) throw new Error(`${path} could not be loaded (error ${response.status}).`);
     return response;
 }
 
 /** The file is compressed with xz, which is a third smaller than gzip and needs no server support. */
-export async function loadEngineCode(): Promise<WebAssembly.Module> {
-    const inline = embedded(ASSETS.engine);
-    const { body } = inline ? new Response(fromBase64(inline)) : await download(ASSETS.engine);
-    if (!body) throw new Error(`${ASSETS.engine} is empty.`);
-    return WebAssembly.compileStreaming(
-        new Response(new XzReadableStream(body), {
-            headers: { 'content-type': 'application/wasm' },
-        }),
-    );
+export async function loadCompressed(path: string, type: string): Promise<Response> {
+    const inline = embedded(path);
+    const { body } = inline ? new Response(fromBase64(inline)) : await download(path);
+    if (!body) throw new Error(`${path} is empty.`);
+    return new Response(new XzReadableStream(body), { headers: { 'content-type': type } });
 }
+
+export const loadEngineCode = () =>
+    WebAssembly.compileStreaming(loadCompressed(ASSETS.engine, 'application/wasm'));
 
 /** What a teacher has added with `lockstep publish`. */
 export interface Published {

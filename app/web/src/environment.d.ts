@@ -31,4 +31,9 @@ declare module 'lockstep-engine' {
 declare module '*.css';
 
 /** The paths of the files whose names contain a hash of their contents. */
-declare const ASSETS: { engine: string; worker: string; licenses: string };
+declare const ASSETS: {
+    engine: string;
+    worker: string;
+    licenses: string;
+    courses: Record<string, string>;
+};

@@ -3,16 +3,21 @@ import { render } from 'preact';
 import { App } from './app';
 import { isSingleFile, loadEngineCode, loadPublished, type Published } from './assets';
 import { fromBase64 } from './bytes';
+import { allCourses, coursesForFirstVisit, downloadCourse, installCourses } from './courses';
 import { Engine } from './engine';
 import { fitToPlatformFrame } from './platform_frame';
 import { links, showInAddressBar } from './routes';
 import { ScormStorage } from './scorm';
+import { hasSavedProgress } from './storage';
 import { Store } from './store';
 import './styles/base.css';
 import './styles/library.css';
 import './styles/player.css';
 import './styles/sandbox.css';
 import './styles/editing.css';
+
+// The first screen and its fonts come before the other courses.
+const PREFETCH_DELAY_MS = 1500;
 
 function addPublished(store: Store, engine: Engine, { files, courses = [] }: Published) {
     const folder = '/lessons';
@@ -35,14 +40,23 @@ function resumeFromPlatform(store: Store) {
 }
 
 async function start() {
-    const [code, published] = await Promise.all([loadEngineCode(), loadPublished()]);
+    const courses = hasSavedProgress() ? allCourses : coursesForFirstVisit(location.hash);
+    const [code, published] = await Promise.all([
+        loadEngineCode(),
+        loadPublished(),
+        ...courses.map(downloadCourse),
+    ]);
     const engine = await Engine.start(code);
+    // A teacher's course can refer to any built-in lesson.
+    const needsAll = published.files.length > 0 || !!published.courses?.length || published.isScorm;
+    await installCourses(engine.files, needsAll ? allCourses : courses);
     const store = new Store(engine, code, published.isScorm ? ScormStorage.connect() : null);
     addPublished(store, engine, published);
     resumeFromPlatform(store);
     if (store.platform) fitToPlatformFrame();
     document.getElementById('loading')?.remove();
     render(<App store={store} />, document.body.appendChild(document.createElement('div')));
+    setTimeout(() => void store.loadCourses(), PREFETCH_DELAY_MS);
     if (isSingleFile || !('serviceWorker' in navigator)) return;
     // Without a service worker, the site still works online.
     navigator.serviceWorker.register('sw.js').catch(() => undefined);

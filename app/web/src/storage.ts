@@ -27,6 +27,14 @@ export function writePreference(name: string, value: string): void {
     }
 }
 
+export function hasSavedProgress(): boolean {
+    try {
+        return Object.keys(localStorage).some((key) => key.startsWith(PREFIX));
+    } catch {
+        return false;
+    }
+}
+
 /** Where the engine's progress folder is kept between visits. */
 export interface ProgressStorage {
     /** Why progress cannot be saved; empty if it can. */

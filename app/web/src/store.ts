@@ -2,6 +2,7 @@
 // Connects the page to the engine: it sends commands, holds the latest view, and runs the animation.
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
+import { allCourses, installCourses } from './courses';
 import type { Engine } from './engine';
 import type { Command, DiagramUpdate, Form, Queries, Reply, View } from './protocol';
 import type { ScormStorage } from './scorm';
@@ -123,6 +124,14 @@ export class Store {
         const error = this.query('loadRunFile', { path, name });
         this.engine.files.unlink(path);
         return error;
+    }
+
+    /** Waits for all built-in lessons. Returns an error message, which is empty on success. */
+    loadCourses(): Promise<string> {
+        return installCourses(this.engine.files, allCourses).then(
+            () => '',
+            () => 'The lessons could not be loaded. Check your connection and try again.',
+        );
     }
 
     tell(text: string): void {

@@ -31,7 +31,10 @@ function ProgressEntries() {
         const text = await input.files?.[0]?.slice(0, MAX_IMPORT_BYTES).text();
         if (text === undefined) return;
         input.value = '';
-        setResult(store.query('importProgress', { text }));
+        const message = await store.loadCourses();
+        setResult(
+            message ? { succeeded: false, message } : store.query('importProgress', { text }),
+        );
         store.refresh();
     };
     return (
