@@ -61,11 +61,11 @@ std::unique_ptr<Timeline> runAtNote(const Timeline& run, Step start,
 }
 
 std::size_t indexOfHeading(std::vector<std::string>& headings,
-                           const std::string& heading) {
+                           const std::string& title) {
     const auto index = static_cast<std::size_t>(
-        std::find(headings.begin(), headings.end(), heading) -
+        std::find(headings.begin(), headings.end(), title) -
         headings.begin());
-    if (index == headings.size()) headings.push_back(heading);
+    if (index == headings.size()) headings.push_back(title);
     return index;
 }
 
