@@ -9,6 +9,7 @@
 #include "ring/lookup.h"
 #include "ring/positions.h"
 #include "ring/schemes.h"
+#include "ring/write.h"
 
 namespace lockstep::figures::ring {
 namespace {
@@ -313,7 +314,31 @@ void addRoute(Figure& figure, const Scene& scene, const Rect& area) {
     }
 }
 
+namespace {
+
+// Where the latest write is, and whether this step's lookup found it.
+void addWriteStatus(Figure& figure, const Scene& scene) {
+    const protocol::World& world = scene.after;
+    const bool isRead =
+        scene.isLookup && world.lookedUp == world.write.key && !world.trace.next.running;
+    const bool isHit = ownerHasWrite(world);
+    const std::string key = scene.label(world.write.key);
+    const std::string place = "on " + writeHolders(world);
+    Mark& mark = addMark(figure, "scheme", Role::note, Layer::labels, scene.center,
+                         key + " is stored " + place + '.');
+    const std::string title = !isRead ? key : isHit ? "Hit" : "Miss";
+    mark.write("title", elided(title, scene.radius, size::heading, Weight::bold), {0, -8},
+               size::heading, Weight::bold, isRead && !isHit ? Ink::no : Ink::text, Anchor::middle);
+    mark.write("stored", "stored", {0, 10}, size::label, Weight::regular, Ink::text,
+               Anchor::middle);
+    mark.write("holders", elided(place, 1.4 * scene.radius, size::label), {0, 26}, size::label,
+               Weight::regular, Ink::text, Anchor::middle);
+}
+
+}  // namespace
+
 void addMiddle(Figure& figure, const Scene& scene) {
+    if (scene.after.write.key != Symbol::none) return addWriteStatus(figure, scene);
     Mark& mark =
         addMark(figure, "scheme", Role::note, Layer::labels, scene.center, describe(scene.after));
     mark.write("title", schemeTitle(scene.after), {0, -8},

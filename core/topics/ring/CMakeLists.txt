@@ -27,6 +27,7 @@ add_library(lockstep_ring STATIC
   topic.cpp
   verbs.cpp
   wrapping.cpp
+  write.cpp
   world.cpp)
 target_include_directories(lockstep_ring SYSTEM PRIVATE
   "${LOCKSTEP_LIBMD_HEADERS}" "${LOCKSTEP_XXHASH_HEADERS}")

@@ -176,6 +176,7 @@ void remove(World& world, Symbol name, const Playing& playing) {
     const ServerIndex leaver = memberNamed(world, name);
     world.members.erase(world.members.begin() + leaver);
     world.departed.push_back(name);
+    std::erase(world.write.servers, name);
     const Placement& before = *past.placement;
     replace(world, past,
             changesLocally(before.plan)

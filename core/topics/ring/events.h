@@ -26,6 +26,9 @@ struct EventKinds {
     EventKind pointsCollide{"ring.points_collide"};
     EventKind pointMoved{"ring.point_moved"};
     EventKind positionWrapped{"ring.position_wrapped"};
+    EventKind written{"ring.written", Weight::milestone, Glyph::pencil};
+    EventKind hit{"ring.hit", Weight::milestone, Glyph::check};
+    EventKind missed{"ring.missed", Weight::milestone, Glyph::warning};
 
     // Only with a flaw.
     EventKind virtualNodesIgnored{"ring.virtual_nodes_ignored"};

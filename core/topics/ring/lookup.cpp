@@ -4,6 +4,7 @@
 #include "ring/events.h"
 #include "ring/lookup_narration.h"
 #include "ring/schemes.h"
+#include "ring/write.h"
 
 namespace lockstep::ring {
 namespace {
@@ -62,7 +63,8 @@ std::vector<Stop> wholeRoute(const World& world) {
                    world.dials.replicas);
 }
 
-void countAnswer(World& world, ServerIndex owner) {
+void countAnswer(World& world, ServerIndex owner, const Playing& playing) {
+    if (playing.events) reportRead(world, owner, playing);
     ++world.lookups;
     ++world.members[owner].lookups;
 }
@@ -132,7 +134,8 @@ void lookUp(World& world, Symbol key, const Playing& playing) {
     }
     if (playing.events) narrateRoute(world, route, playing);
     for (const Stop& stop : route) {
-        if (stop.kind == StopKind::owner) countAnswer(world, stop.server);
+        if (stop.kind == StopKind::owner)
+            countAnswer(world, stop.server, playing);
     }
 }
 // [look-up]
@@ -154,7 +157,7 @@ void advanceTrace(World& world, const Playing& playing) {
     const auto route = wholeRoute(world);
     const Stop& stop = route[trace.stops++];
     if (playing.events) narrateStop(world, stop, playing);
-    if (stop.kind == StopKind::owner) countAnswer(world, stop.server);
+    if (stop.kind == StopKind::owner) countAnswer(world, stop.server, playing);
     trace.next.stop();
     if (trace.stops == route.size()) return;
     trace.next = world.cluster.after(stopTime);

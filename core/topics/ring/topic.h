@@ -14,7 +14,8 @@ enum class RingVerb : std::uint16_t {
     trace,
     advance,
     addAt,
-    move
+    move,
+    write
 };
 
 std::vector<DeclaredVerb<World>> verbs();

@@ -5,6 +5,7 @@
 #include "ring/lookup.h"
 #include "ring/positions.h"
 #include "ring/topic.h"
+#include "ring/write.h"
 
 namespace lockstep::ring {
 namespace {
@@ -283,6 +284,7 @@ std::vector<DeclaredVerb<World>> verbs() {
              if (world.trace.next.running) return {};
              return "no lookup is in progress";
          }},
+        writeVerb(),
     };
 }
 

@@ -107,6 +107,14 @@ struct Trace {
     bool operator==(const Trace&) const = default;
 };
 
+// The latest write, and the servers that still have it.
+struct Write {
+    Symbol key{};
+    std::vector<Symbol> servers;
+
+    bool operator==(const Write&) const = default;
+};
+
 // Servers, keys and who holds which at one moment.
 struct World {
     Cluster<NoMessage> cluster;
@@ -122,6 +130,7 @@ struct World {
     bool ranPastTheEnd = false;  // by the flaw empty-ring
     Shared<Change> change;
     Derived<Placement> placement;
+    Write write;
 
     bool has(Flaw flaw) const { return flaws.has(flaw); }
 
