@@ -2,7 +2,6 @@
 #include "session/action_form.h"
 
 #include <algorithm>
-#include <cctype>
 #include <set>
 #include <utility>
 
@@ -26,16 +25,6 @@ std::size_t firstFormArgument(const Action& action, const TopicInfo& topic) {
     if (!isTopicVerb(action.verb)) return 1;
     const VerbSpec& verb = topic.verbs[topicVerbIndex(action.verb)];
     return !verb.shape.empty() && verb.shape[0] == Argument::server && !verb.introduces ? 1 : 0;
-}
-
-bool statesWord(const std::string& text, const std::string& word) {
-    if (word.empty() || word == "a") return false;  // the article, not a server
-    const auto isLetter = [&](std::size_t at) {
-        return at < text.size() && std::isalnum(static_cast<unsigned char>(text[at])) != 0;
-    };
-    for (auto at = text.find(word); at != std::string::npos; at = text.find(word, at + 1))
-        if (!isLetter(at - 1) && !isLetter(at + word.size())) return true;
-    return false;
 }
 
 void preferValue(Input& input, const std::string& value) {
@@ -209,43 +198,12 @@ private:
     void recallEarlierValues() {
         const auto isKey = [](const Input& input) { return input.kind == Input::Kind::key; };
         if (std::none_of(inputs_.begin(), inputs_.end(), isKey)) return;
-        const bool isGoal = !guide_.text.empty();
+        const bool isGoal = guide_.effectOf != nullptr;
         const Step now = timeline_.step();
         for (Step step = now; step > 0 && now - step < maxStepsRecalled; --step)
             if (recall(timeline_.actionAt(step), isGoal)) return;
         for (const std::string& line : guide_.story)
             if (const auto action = parse(line); action && recall(*action, isGoal)) return;
-    }
-
-    // The inputs, limited to those values of a solution line that the goal states. Empty if it
-    // states none.
-    std::vector<Input> withStatedValues(const std::string& line) const {
-        std::vector<Input> inputs = inputs_;
-        const InputValues values = readInputs(inputs, line, first_);
-        bool isStated = false;
-        for (std::size_t i = 0; i < inputs.size(); ++i) {
-            const bool isNamed = statesWord(guide_.text, values[i]) ||
-                                 statesWord(guide_.text, timeline_.setup().label(values[i]));
-            if (!isNamed || inputs[i].kind == Input::Kind::toggle) continue;
-            preferValue(inputs[i], values[i]);
-            inputs[i].values.resize(std::min<std::size_t>(1, inputs[i].values.size()));
-            isStated = true;
-        }
-        if (!isStated) inputs.clear();
-        return inputs;
-    }
-
-    // The solution's lines for this server, or else for any, so that no server stands out.
-    std::vector<std::string> solutionLines() const {
-        std::vector<std::string> own;
-        std::vector<std::string> all;
-        for (const std::string& line : guide_.solution) {
-            const auto action = parse(line);
-            if (!action || action->verb != action_.verb) continue;
-            all.push_back(line);
-            if (first_ > 0 && action->a == action_.a) own.push_back(line);
-        }
-        return own.empty() ? all : own;
     }
 
     // A goal's text does not spell out a toggle, so turn on any that the goal would fail without.
@@ -267,24 +225,17 @@ private:
         using Effect = FormGuide::Effect;
         std::optional<InputValues> best;
         Effect bestEffect = Effect::fails;
-        bool isStated = true;
         int trials = 0;
         const auto consider = [&](const InputValues& values, const std::string& line) {
-            // What the goal asks for is always a suitable default.
-            const Effect effect =
-                !isStated && guide_.effectOf ? guide_.effectOf(line) : Effect::none;
+            const Effect effect = guide_.effectOf ? guide_.effectOf(line) : Effect::none;
             if (!best || effect < bestEffect) {
                 best = values;
                 bestEffect = effect;
             }
             return effect == Effect::none || ++trials == maxGoalTrials;
         };
-        for (const std::string& line : solutionLines()) {
-            const std::vector<Input> stated = withStatedValues(line);
-            if (!stated.empty() && search(stated, consider)) return withRequiredToggles(*best);
-        }
-        isStated = false;
         search(inputs_, consider);
+        if (best && bestEffect == Effect::fails) return withRequiredToggles(*best);
         return best;
     }
 

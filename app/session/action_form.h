@@ -13,13 +13,10 @@
 
 namespace lockstep::session {
 
-// How a goal affects the defaults of a form.
+// How a goal affects the defaults of a form. They never come from its solution.
 struct FormGuide {
     enum class Effect : std::uint8_t { none, reaches, fails };
 
-    // A value from the solution is a default only if the goal's text states it.
-    std::string text = {};
-    std::vector<std::string> solution = {};
     std::vector<std::string> story = {};  // the script lines before the goal, latest first
     std::function<Effect(const std::string& line)> effectOf = {};
 };

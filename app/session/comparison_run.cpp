@@ -5,8 +5,10 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "exercises/checking.h"
+#include "figures/view.h"
 #include "lesson/results.h"
-#include "session/contrast_text.h"
+#include "session/drawn_contrast.h"
 #include "session/sandbox_settings.h"
 
 namespace lockstep::session {
@@ -42,6 +44,19 @@ const char* violatedOnlyIn(const Timeline& run, const Timeline& other) {
     return nullptr;
 }
 
+// "votedFor: S5"
+std::string describeDecision(const exercises::Item& item, std::string value) {
+    for (const exercises::Option& option : item.options) {
+        if (option.value != value || option.label.empty()) continue;
+        value = option.label;
+        break;
+    }
+    return item.label + ": " + value;
+}
+
+// Each run gets half of a laptop's screen.
+constexpr drawing::Size comparedDiagramSize{580, 360};
+
 }  // namespace
 
 std::optional<ComparisonRun> ComparisonRun::start(const lesson::Lesson& lesson,
@@ -59,7 +74,6 @@ std::optional<ComparisonRun> ComparisonRun::start(const lesson::Lesson& lesson,
     comparison.question_ = lesson::plainText(ask.text);
     comparison.remark_ = lesson::plainText(ask.choices[choice].feedback);
     comparison.view_.panels = lesson::viewOfFeedback(lesson, page, piece).panels;
-    comparison.frames_ = lesson::inStep(*original.run, *tested.run, {original.start, tested.start});
     comparison.sides_[0] = {std::move(original), "Original run", rightAnswer, rightAnswer, {}};
     // The comparison run may refute its answer, so the heading must not state it as a fact.
     comparison.sides_[1] = {std::move(tested),
@@ -67,12 +81,107 @@ std::optional<ComparisonRun> ComparisonRun::start(const lesson::Lesson& lesson,
                             answer,
                             text::message("Testing the answer “{answer}”", {{"answer", answer}}),
                             {}};
+    comparison.pairSteps();
+    return comparison;
+}
+
+std::optional<ComparisonRun> ComparisonRun::startConsequence(const lesson::Lesson& lesson,
+                                                             lesson::PieceKey question,
+                                                             const exercises::Sheet& sheet,
+                                                             const exercises::Values& values,
+                                                             const Catalog& catalog) {
+    const auto open = [&] {
+        return lesson::openQuestion(lesson, question.first, question.second, catalog);
+    };
+    const lesson::Trial scratch = open();
+    if (!sheet.consequence || !scratch.run || values.size() != sheet.items.size())
+        return std::nullopt;
+    exercises::Values decided;
+    std::array<std::vector<std::string>, 2> decisions;
+    for (const exercises::Item& item : sheet.items) {
+        decided.push_back(item.isGiven ? item.answer
+                                       : exercises::normalize(item, values[decided.size()]));
+        if (decided.back() == item.answer) continue;
+        decisions[0].push_back(describeDecision(item, item.answer));
+        decisions[1].push_back(describeDecision(item, decided.back()));
+    }
+    const exercises::Consequence consequence = sheet.consequence(*scratch.run, decided, catalog);
+
+    ComparisonRun comparison;
+    comparison.question_ = "What would your decision cause?";
+    comparison.remark_ = consequence.summary;
+    comparison.runNames_ = {"after the correct decision", "after your decision"};
+    if (consequence.panels.empty())
+        comparison.view_.panels =
+            lesson::viewOfFeedback(lesson, question.first, question.second).panels;
+    for (const std::string& panel : consequence.panels)
+        comparison.view_.panels.push_back({panel, {}});
     for (std::size_t index = 0; index < 2; ++index) {
         Side& side = comparison.sides_[index];
-        side.settings =
-            changedSettings(*side.trial.run, side.trial.start, comparison.stepOf(index, 0));
+        side.trial = open();
+        lesson::playInTrial(index == 0 ? consequence.correctScript : consequence.script,
+                            side.trial);
+        // The summary would describe something that does not happen.
+        if (!side.trial.faults.empty()) return std::nullopt;
+        side.title = index == 0 ? "Correct decision" : "Your decision";
+        side.heading = side.answer = text::join(decisions[index], " · ");
     }
+    comparison.pairSteps();
     return comparison;
+}
+
+void ComparisonRun::pairSteps() {
+    const lesson::Trial& left = sides_[0].trial;
+    const lesson::Trial& right = sides_[1].trial;
+    facts_ = right.facts;
+    frames_ = lesson::inStep(*left.run, *right.run, {left.start, right.start});
+    for (std::size_t index = 0; index < 2; ++index) {
+        Side& side = sides_[index];
+        side.settings = changedSettings(*side.trial.run, side.trial.start, stepOf(index, 0));
+    }
+}
+
+std::vector<std::string> ComparisonRun::factsDrawnIn(const std::vector<std::string>& panels,
+                                                     const figures::TopicFigures& topic) const {
+    const Timeline& left = *sides_[0].trial.run;
+    const Timeline& right = *sides_[1].trial.run;
+    const figures::View view{comparedDiagramSize, false, {}, panels};
+    const DrawnDifferences differences(buildFigure(topic, left.moment(), view),
+                                       buildFigure(topic, right.moment(), view));
+    std::vector<std::string> drawn;
+    for (const lesson::Contrast& contrast : lesson::contrastsOf(left, right, facts_)) {
+        if (contrast.isExpected &&
+            differences.show(withLabels(contrast, left.setup(), right.setup())))
+            drawn.push_back(contrast.name);
+    }
+    return drawn;
+}
+
+void ComparisonRun::choosePanels(const figures::FigureCatalog& figures) {
+    const Timeline& run = *sides_[1].trial.run;
+    const figures::TopicFigures* topic = figures.find(run.topic().info().id);
+    if (!topic) return;
+    figures::View wanted{comparedDiagramSize, false};
+    for (const lesson::Reference& panel : view_.panels)
+        wanted.panels.push_back(panel.name);
+    const figures::Diagram diagram = diagramFor(*topic, run.moment(), wanted);
+    std::vector<std::string> panels =
+        wanted.panels.empty() ? panelsShown(diagram, wanted) : wanted.panels;
+    std::vector<std::string> candidates = panels;
+    for (const figures::Panel& panel : diagram.panels)
+        candidates.push_back(panel.name);
+    // A phone may have room for only the first panel.
+    for (const std::string& name : candidates) {
+        if (factsDrawnIn({name}, *topic).empty()) continue;
+        const bool isAdded = std::erase(panels, name) == 0;
+        if (isAdded && panels.size() > 1) panels.pop_back();
+        panels.insert(panels.begin(), name);
+        break;
+    }
+    facts_ = factsDrawnIn(panels, *topic);
+    view_.panels.clear();
+    for (const std::string& name : panels)
+        view_.panels.push_back({name, {}});
 }
 
 // Slow enough to look from one side to the other, but short runs only.
@@ -116,22 +225,17 @@ ComparisonRun::Difference ComparisonRun::difference() const {
     const Timeline& left = *sides_[0].trial.run;
     const Timeline& right = *sides_[1].trial.run;
     std::vector<std::string> sentences;
-    if (const char* onRight = violatedOnlyIn(right, left)) {
-        sentences.push_back(text::message(
-            "The run on the right violates this invariant: {invariant}", {{"invariant", onRight}}));
-    } else if (const char* onLeft = violatedOnlyIn(left, right)) {
-        sentences.push_back(text::message(
-            "The run on the left violates this invariant: {invariant}", {{"invariant", onLeft}}));
+    const char* onRight = violatedOnlyIn(right, left);
+    if (const char* invariant = onRight ? onRight : violatedOnlyIn(left, right)) {
+        sentences.push_back(
+            text::message("Invariant violated {run}: {invariant}",
+                          {{"run", runNames_[onRight ? 1 : 0]}, {"invariant", invariant}}));
     }
     Difference difference;
-    for (const lesson::Contrast& contrast :
-         lesson::contrastsOf(left, right, sides_[1].trial.facts)) {
-        // If the lesson names the facts to compare, those are enough.
-        if (sentences.size() >= maxSentences || (!sentences.empty() && !contrast.isExpected)) break;
-        // Free text about the whole run, such as its history, is too long to compare in a sentence.
-        if (!contrast.isExpected && contrast.fact.kind == FactKind::text && contrast.of.empty())
-            continue;
-        sentences.push_back(describeContrast(withLabels(contrast, left.setup(), right.setup())));
+    for (const lesson::Contrast& contrast : lesson::contrastsOf(left, right, facts_)) {
+        if (sentences.size() >= maxSentences || !contrast.isExpected) break;
+        sentences.push_back(
+            describeContrast(withLabels(contrast, left.setup(), right.setup()), runNames_));
         for (std::size_t side = 0; side < 2; ++side) {
             for (std::string& server : serversIn(contrast, side == 1))
                 difference.servers[side].push_back(std::move(server));

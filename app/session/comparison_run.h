@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // "Test my answer": a question's original run beside a run in which a wrong choice is tried out.
+// "See what that would cause": a node's correct decision beside the student's.
 #pragma once
 
 #include <array>
@@ -7,9 +8,12 @@
 #include <string>
 #include <vector>
 
+#include "exercises/sheet.h"
+#include "figures/catalog.h"
 #include "lesson/outline.h"
 #include "lesson/side_by_side.h"
 #include "lesson/trial.h"
+#include "session/contrast_text.h"
 #include "session/lesson_flow.h"
 
 namespace lockstep::session {
@@ -33,11 +37,22 @@ public:
                                               lesson::PieceKey question, std::size_t choice,
                                               const std::string& rightAnswer,
                                               const Catalog& catalog);
+    // Plays the sheet's consequence for the student's decisions, which may take a second. Returns
+    // nothing if the sheet has none, or if it cannot be played.
+    static std::optional<ComparisonRun> startConsequence(const lesson::Lesson& lesson,
+                                                         lesson::PieceKey question,
+                                                         const exercises::Sheet& sheet,
+                                                         const exercises::Values& values,
+                                                         const Catalog& catalog);
 
     const Side& side(std::size_t index) const { return sides_[index]; }
     const std::string& question() const { return question_; }
-    const std::string& remark() const { return remark_; }  // the choice's feedback
-    // Shows a side's run with the panels of the question.
+    const std::string& remark() const { return remark_; }  // feedback, or the summary
+    // Gives priority to a panel that draws how the runs differ, and stops reporting values that are
+    // not drawn. Call it first, while both runs are at their ends.
+    void choosePanels(const figures::FigureCatalog& figures);
+    const lesson::View& view() const { return view_; }
+    // Shows a side's run with those panels.
     void open(std::size_t side, LessonFlow& flow) const;
 
     // A frame is a pair of steps that are shown together.
@@ -55,9 +70,16 @@ public:
     static std::string describeAgreement(bool diagramsDiffer, bool isAtEnd);
 
 private:
+    void pairSteps();
+    // Those of `facts_` that differ now, and that these panels draw.
+    std::vector<std::string> factsDrawnIn(const std::vector<std::string>& panels,
+                                          const figures::TopicFigures& topic) const;
+
     std::array<Side, 2> sides_;
     std::string question_;
     std::string remark_;
+    RunNames runNames_{"in the original run", "in the comparison run"};
+    std::vector<std::string> facts_;  // to report
     lesson::View view_;
     std::vector<lesson::StepPair> frames_;
 };

@@ -149,13 +149,17 @@ std::string labeledValue(const FactSpec& fact, const std::string& value, const S
 
 }  // namespace
 
-std::string describeContrast(const lesson::Contrast& contrast) {
+std::string describeContrast(const lesson::Contrast& contrast, const RunNames& runs) {
     const std::string left = describeValue(contrast.fact, contrast.left, contrast.right);
     const std::string right = describeValue(contrast.fact, contrast.right, contrast.left);
     const bool hasCommas = (left + right).find(',') != std::string::npos;
-    return text::message(hasCommas ? "{fact}: {left} on the left; {right} on the right."
-                                   : "{fact}: {left} on the left, {right} on the right.",
-                         {{"fact", subjectOf(contrast)}, {"left", left}, {"right", right}});
+    return text::message(hasCommas ? "{fact}: {left} {first}; {right} {second}."
+                                   : "{fact}: {left} {first}, {right} {second}.",
+                         {{"fact", subjectOf(contrast)},
+                          {"left", left},
+                          {"right", right},
+                          {"first", runs[0]},
+                          {"second", runs[1]}});
 }
 
 lesson::Contrast withLabels(lesson::Contrast contrast, const Setup& left, const Setup& right) {

@@ -2,6 +2,7 @@
 // Describes a fact that differs between two runs.
 #pragma once
 
+#include <array>
 #include <string>
 #include <vector>
 
@@ -9,8 +10,11 @@
 
 namespace lockstep::session {
 
-// "The newest term that S3 knows: 1 on the left, 2 on the right."
-std::string describeContrast(const lesson::Contrast& contrast);
+// How a sentence refers to each run. A phone shows one at a time, so neither is "on the left".
+using RunNames = std::array<const char*, 2>;
+
+// "S3's term: 1 in the original run, 2 in the comparison run."
+std::string describeContrast(const lesson::Contrast& contrast, const RunNames& runs);
 
 // Replaces names with those that the diagrams show, which come from the lesson's `label` lines.
 lesson::Contrast withLabels(lesson::Contrast contrast, const Setup& left, const Setup& right);

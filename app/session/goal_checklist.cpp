@@ -21,7 +21,7 @@ namespace {
 using WordSpan = std::span<const Word>;
 
 // Longer values, such as logs, are left to the diagram.
-constexpr std::size_t maxValueLength = 16;
+constexpr std::size_t maxValueLength = 18;
 constexpr std::size_t maxExpressionLength = 60;
 constexpr std::string_view settingPrefix = "dial.";
 
@@ -148,6 +148,17 @@ std::string labelOfCondition(const std::string& when, bool isComparison, const T
                           {"condition", sourceOf(when, words.subspan(3, close - 3))}});
 }
 
+// "S1, S2" or "88.9, 200 ms"
+std::string formatItems(const std::string& value, const std::string& unit, const Setup& setup) {
+    std::vector<std::string> items;
+    for (const Word& word : expressionWords(value)) {
+        const auto number = quantityOf(word.text);
+        items.push_back(number ? text::decimal(*number, std::abs(*number) < 100 ? 1 : 0)
+                               : setup.label(word.text));
+    }
+    return text::join(items, ", ") + (unit.empty() || unit.front() == '/' ? "" : " ") + unit;
+}
+
 bool isOffered(const AnyWorld& world, const TopicInfo& topic, Verb verb) {
     const auto hasVerb = [verb](const std::vector<Offer>& offers) {
         return std::any_of(offers.begin(), offers.end(), [verb](const Offer& offer) {
@@ -198,6 +209,8 @@ GoalChecklist::GoalChecklist(const lesson::Goal& goal, const Timeline& run)
     };
     for (const lesson::Condition& condition : goal.conditions) {
         add(lesson::plainText(condition.text), oneLine(condition.when.text), condition.deadline);
+        conditions_.back().unit = condition.unit;
+        if (condition.hidesValue) conditions_.back().subject.reset();
         std::vector<Fault> ignored;  // `check` reports them
         if (!condition.value.empty())
             conditions_.back().valueSoFar = lesson::readQuestion(condition.value, run_, ignored);
@@ -241,13 +254,18 @@ void GoalChecklist::readComparison(Condition& condition, const std::string& when
     if (!isCall) condition.fact = words[0].source();
     if (const auto spec = isCall ? std::nullopt : specOf(condition.fact, run_.topic().info())) {
         condition.kind = spec->kind;
-        condition.showsLength =
-            condition.fact == "flaws" || condition.fact == "broken" || condition.fact == "messages";
+        condition.showsLength = condition.fact == "flaws" || condition.fact == "broken" ||
+                                condition.fact == "messages" ||
+                                (spec->words == "NUMBER" && words.back().is("none"));
     }
     // Beside the lesson's own text, a bare count or a "yes" can seem to contradict it.
     const bool isYesOrNo = words.back().is("yes") || words.back().is("no");
+    // Nor does it help to list IDs or log entries that the text does not mention.
+    const bool isRaw = (condition.kind == FactKind::text &&
+                        !condition.fact.starts_with(settingPrefix) && words.back().is("none")) ||
+                       words[1].is("contains");
     if (isLabeled && !isCall &&
-        (isYesOrNo || condition.fact == "flaws" || condition.fact == "broken"))
+        (isYesOrNo || isRaw || condition.fact == "flaws" || condition.fact == "broken"))
         condition.subject.reset();
     if (isCompound) return;
 
@@ -278,6 +296,8 @@ std::string GoalChecklist::format(const Condition& condition, const std::string&
     if (const DialInfo* dial = settingOf(condition.fact, run_.topic().info()))
         return valueLabel(run_.topic().info(), *dial, value);
     const FactKind kind = condition.kind;
+    if (value != "none" && (kind == FactKind::list || !condition.unit.empty()))
+        return formatItems(value, condition.unit, run_.setup());
     const bool isNumeric = kind == FactKind::number || kind == FactKind::ratio ||
                            kind == FactKind::share || kind == FactKind::time;
     const auto number = quantityOf(value);
@@ -310,7 +330,7 @@ ChecklistRow GoalChecklist::rowOf(const Condition& condition) const {
     const std::string operand =
         condition.operandFact ? condition.operandFact->value(run_) : condition.operand;
     const auto threshold = quantityOf(operand);
-    const bool namesValue = !threshold && condition.isEquality;
+    const bool namesValue = condition.isEquality && threshold.value_or(0) == 0;
     const std::string target = operand == "none" ? operand : format(condition, operand);
     row.target = namesValue ? target : condition.relation + ' ' + target;
     row.shortTarget = condition.isEquality ? target : condition.sign + ' ' + target;

@@ -71,6 +71,7 @@ private:
         std::string relation;      // "at least"; empty if there is no target to show
         std::string sign;          // "≥"
         bool isEquality = false;
+        std::string unit;
         std::string operand;
         std::optional<script::Expression> operandFact;
     };

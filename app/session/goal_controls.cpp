@@ -39,6 +39,15 @@ FormGuide::Effect effectOnGoal(const lesson::Goal& goal, const Timeline& run,
     return status.metCount() == status.rows.size() ? Effect::reaches : Effect::none;
 }
 
+// A flaw's title is too long for a button.
+std::string flawButtonLabel(std::size_t flaw, const Timeline& run) {
+    std::string name = run.topic().info().flaws[flaw].name;
+    std::replace(name.begin(), name.end(), '-', ' ');
+    return text::message(
+        run.world().flaws().has(flaw) ? "Turn off the “{name}” flaw" : "Turn on the “{name}” flaw",
+        {{"name", name}});
+}
+
 }  // namespace
 
 std::vector<lesson::Tool> toolsForGoal(const lesson::Goal& goal, const TopicInfo& topic) {
@@ -77,9 +86,7 @@ std::string actionLabel(const TopicInfo& topic, Verb verb) {
 
 FormGuide guideForGoal(const lesson::Lesson& lesson, lesson::PieceKey key, const Timeline& run) {
     const auto& goal = std::get<lesson::Goal>(lesson.pages[key.first].pieces[key.second]);
-    FormGuide guide{lesson::plainText(goal.text)};
-    for (const std::string_view line : script::linesOf(goal.solution.text))
-        guide.solution.emplace_back(line);
+    FormGuide guide;
     for (std::size_t number = 0; number <= key.first; ++number) {
         const std::vector<lesson::Piece>& pieces = lesson.pages[number].pieces;
         for (std::size_t at = 0; at < (number == key.first ? key.second : pieces.size()); ++at) {
@@ -96,14 +103,23 @@ FormGuide guideForGoal(const lesson::Lesson& lesson, lesson::PieceKey key, const
     return guide;
 }
 
+std::vector<lesson::Node> successText(const lesson::Goal& goal, const std::string& result) {
+    if (goal.explain.empty()) return {};
+    std::vector<lesson::Node> nodes(2);
+    nodes[0].kind = lesson::NodeKind::strong;
+    nodes[0].children.emplace_back().text = result;
+    nodes[1].text = " ";
+    nodes.insert(nodes.end(), goal.explain.begin(), goal.explain.end());
+    return nodes;
+}
+
 std::string toolLabel(const lesson::Tool& tool, const Timeline& timeline) {
     using Kind = lesson::Tool::Kind;
     switch (tool.kind) {
         case Kind::rewind: return "Go to start";
         case Kind::action:
             return actionLabel(timeline.topic().info(), tool.verb) + (tool.asksWord ? "…" : "");
-        case Kind::flaw:
-            return timeline.world().flaws().has(tool.index) ? "Restore the rule" : "Break the rule";
+        case Kind::flaw: return flawButtonLabel(tool.index, timeline);
         case Kind::pass: return text::message("Run for {time}", {{"time", toText(tool.time)}});
         case Kind::settle: return "Let all messages arrive";
         case Kind::dial: break;

@@ -21,6 +21,9 @@ std::string actionLabel(const TopicInfo& topic, Verb verb);
 // Requires the key of a goal. The result refers to the lesson and the run.
 FormGuide guideForGoal(const lesson::Lesson& lesson, lesson::PieceKey key, const Timeline& run);
 
+// "Goal reached." and why the solution works. Empty if the goal has no explanation.
+std::vector<lesson::Node> successText(const lesson::Goal& goal, const std::string& result);
+
 // The label of a tool's button. A setting has none.
 std::string toolLabel(const lesson::Tool& tool, const Timeline& timeline);
 // The script command that the button runs. Empty for an action or a setting.

@@ -14,6 +14,7 @@ add_library(lockstep_lesson STATIC
   counterparts.cpp
   course.cpp
   course_checker.cpp course.h
+  distractors.cpp distractors.h
   excellence.cpp excellence.h
   faults.cpp faults.h
   files.cpp files.h

@@ -11,6 +11,7 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "lesson/course_checker.h"
+#include "lesson/distractors.h"
 #include "lesson/excellence.h"
 #include "lesson/images.h"
 #include "lesson/pack.h"
@@ -110,6 +111,7 @@ std::vector<Fault> checkReading(const LessonFile& file, Reading reading,
     checkMeta(lesson, around, faults);
     const Observed observed = rehearse(lesson, around, faults);
     if (options.strict) {
+        checkDistractors(lesson, around.catalog, faults);
         checkExcellence(lesson, observed, around.catalog, faults);
     }
     return faults.sorted();

@@ -134,6 +134,8 @@ struct Condition {
     Code when;
     Code deadline;  // optional: once this holds, `when` can no longer come true
     Code value;     // optional: a fact to show until that of `when` has a value
+    std::string unit = {};    // of a number whose fact has none: "ms"
+    bool hidesValue = false;  // `value: none`
 };
 
 // ```goal: reached as soon as `when` holds after a step of the learner's. The

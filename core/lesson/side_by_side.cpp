@@ -195,7 +195,7 @@ std::vector<Contrast> contrastsOf(const Timeline& left, const Timeline& right,
             Priority{place - expected.begin(), Glob(name).parts(), fact,
                      ranked.size()},
             Contrast{spec, namesIn(Glob(name), spec), valueIn(here, name),
-                     valueIn(there, name), isExpected});
+                     valueIn(there, name), isExpected, name});
     }
     std::vector<Contrast> contrasts;
     for (auto& [rank, contrast] : ranked)

@@ -30,6 +30,7 @@ struct Contrast {
     std::string left;
     std::string right;
     bool isExpected = false;
+    std::string name = {};  // "S1.term"
 };
 
 // All of them, where both runs stand. First come those that are expected, by

@@ -139,7 +139,11 @@ void readConditions(Fields& fields, Goal& goal, Faults& faults) {
         goal.conditions.push_back({inlineOf(condition, "text", true, faults),
                                    condition.code("when", true),
                                    condition.code("deadline", false),
-                                   condition.code("value", false)});
+                                   condition.code("value", false),
+                                   condition.textIfAny("unit")});
+        Condition& added = goal.conditions.back();
+        added.hidesValue = added.value.text == "none";
+        if (added.hidesValue) added.value = {};
         condition.finish();
     }
     goal.when = fields.code("when", goal.conditions.empty());

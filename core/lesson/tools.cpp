@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
 #include <optional>
 
 #include "kernel/words.h"
@@ -51,6 +52,7 @@ public:
     void read(const Goal& goal) {
         for (const auto line : script::linesOf(goal.solution.text))
             read(line);
+        solution_ = tools_;
         for (const auto line : script::linesOf(goal.distractors.text))
             read(line);
         const auto readLinks = [this](const std::vector<Node>& nodes) {
@@ -64,15 +66,38 @@ public:
     }
 
     std::vector<Tool> take() {
-        // Actions first, then what is set, then time.
-        std::stable_sort(
-            tools_.begin(), tools_.end(),
-            [](const Tool& a, const Tool& b) { return a.kind < b.kind; });
+        // Actions come first, then settings, then time.
+        std::stable_sort(tools_.begin(), tools_.end(),
+                         [this](const Tool& a, const Tool& b) {
+                             if (a.kind != b.kind) return a.kind < b.kind;
+                             return nameOf(a) < nameOf(b);
+                         });
+        // Pressing the buttons from left to right must not be the solution.
+        const auto isAction = [](const Tool& tool) {
+            return tool.kind == Kind::action;
+        };
+        std::erase_if(solution_, std::not_fn(isAction));
+        const auto first = std::find_if(tools_.begin(), tools_.end(), isAction);
+        if (solution_.size() > 1 &&
+            std::equal(solution_.begin(), solution_.end(), first)) {
+            std::rotate(first, first + 1,
+                        std::find_if_not(first, tools_.end(), isAction));
+        }
         return std::move(tools_);
     }
 
 private:
     using Kind = Tool::Kind;
+
+    std::string_view nameOf(const Tool& tool) const {
+        if (tool.kind == Kind::dial) return topic_.dials[tool.index].name;
+        if (tool.kind == Kind::flaw) return topic_.flaws[tool.index].name;
+        for (const CommonVerb& common : commonVerbs) {
+            if (common.verb == tool.verb) return common.word;
+        }
+        if (!isTopicVerb(tool.verb)) return {};
+        return topic_.verbs[topicVerbIndex(tool.verb)].name;
+    }
 
     void read(std::string_view line) {
         std::optional<Fault> fault;
@@ -147,6 +172,7 @@ private:
 
     const TopicInfo& topic_;
     std::vector<Tool> tools_;
+    std::vector<Tool> solution_;  // in the order of their first use
 };
 
 }  // namespace

@@ -29,8 +29,8 @@ struct Tool {
     bool operator==(const Tool&) const = default;
 };
 
-// The tools that the solutions, hints and links of the page's goals use.
-// Without a goal there are none.
+// The tools that the solutions, distractors and links of the page's goals use,
+// in an order that does not reveal the solution. Without a goal there are none.
 std::vector<Tool> toolsOf(const Page& page, const TopicInfo& topic);
 
 }  // namespace lockstep::lesson

@@ -9,23 +9,6 @@ namespace lockstep::lesson {
 
 namespace {
 
-// A run of its own that stands where the question is asked.
-Trial openQuestion(const Lesson& lesson, std::size_t page, std::size_t piece,
-                   const Catalog& catalog) {
-    Trial trial;
-    trial.run = openPage(lesson, page, catalog, trial.faults);
-    if (!trial.run) return trial;
-    PagePlayer player(lesson, page, trial.run);
-    const auto isAsked = [&] {
-        return !player.questions().empty() &&
-               player.questions().back().piece == piece;
-    };
-    while (!isAsked() && player.forward()) {
-    }
-    trial.start = trial.run->step();
-    return trial;
-}
-
 const Code* outcomeCode(const Page& page, std::size_t piece) {
     const std::size_t outcome = outcomeOf(page, piece);
     if (outcome == page.pieces.size()) return nullptr;
@@ -49,6 +32,28 @@ std::vector<std::string> expectedFacts(const Code& code,
 }
 
 }  // namespace
+
+Trial openQuestion(const Lesson& lesson, std::size_t page, std::size_t piece,
+                   const Catalog& catalog) {
+    Trial trial;
+    trial.run = openPage(lesson, page, catalog, trial.faults);
+    if (!trial.run) return trial;
+    PagePlayer player(lesson, page, trial.run);
+    const auto isAsked = [&] {
+        return !player.questions().empty() &&
+               player.questions().back().piece == piece;
+    };
+    while (!isAsked() && player.forward()) {
+    }
+    trial.start = trial.run->step();
+    return trial;
+}
+
+void playInTrial(const std::string& commands, Trial& trial) {
+    const Code code{commands, {}};
+    trial.faults = play(code, *trial.run);
+    trial.facts = expectedFacts(code, *trial.run);
+}
 
 Trial tryOut(const Lesson& lesson, std::size_t page, std::size_t piece,
              std::size_t choice, const Catalog& catalog) {

@@ -20,6 +20,13 @@ struct Trial {
     std::vector<std::string> facts = {};  // that the `try:` expects, "leaders"
 };
 
+// A new run, at the moment when the question is asked.
+Trial openQuestion(const Lesson& lesson, std::size_t page, std::size_t piece,
+                   const Catalog& catalog);
+
+// Continues the trial's run, which must exist, and sets its faults and facts.
+void playInTrial(const std::string& commands, Trial& trial);
+
 // Plays the `try:` of a choice of the question at a piece. Where it only sets
 // flaws and dials, the question's outcome follows, as far as that is possible
 // there; what the `try:` expects is read at the end. Requires that the choice

@@ -7,6 +7,7 @@
 #include "lesson/run.h"
 #include "lesson/sandbox.h"
 #include "script/action_text.h"
+#include "script/text.h"
 #include "session/goal_controls.h"
 #include "session/sandbox_actions.h"
 #include "session/shelf.h"
@@ -104,7 +105,8 @@ TEST(ActionForms, AreLabeledAndAcceptTheirDefaultsInEverySandboxScenario) {
 // Plays the solution. Each of its actions must be possible in the form that its button opens.
 int checkGoalForms(const lesson::Goal& goal, const session::FormGuide& guide, Timeline& run) {
     int forms = 0;
-    for (const std::string& line : guide.solution) {
+    for (const std::string_view command : script::linesOf(goal.solution.text)) {
+        const std::string line(command);
         SCOPED_TRACE(line);
         const auto action = acceptedAction(line, run);
         for (const lesson::Tool& tool : session::toolsForGoal(goal, run.topic().info())) {
@@ -159,12 +161,18 @@ TEST(ActionForms, CanSolveEveryGoalAndTheirDefaultsDoNotFailIt) {
     EXPECT_GT(forms, 60);
 }
 
-TEST(ActionForms, UseASolutionsValueOnlyIfTheGoalStatesIt) {
+TEST(ActionForms, DoNotUseTheSolutionsValues) {
     const Driver user("topic ring\nservers a b c");
     const Timeline& run = user.timeline();
-    const session::FormGuide guide{"Give server c half of the 200 keys.", {"weight c 2"}};
+    lesson::Goal goal;
+    goal.text.emplace_back().text = "Give server c 2 times as many keys.";
+    goal.when.text = "weight.c = 2";
+    goal.solution.text = "weight c 2";
+    lesson::Lesson source;
+    source.pages.emplace_back().pieces.emplace_back(goal);
+    const session::FormGuide guide = session::guideForGoal(source, {0, 0}, run);
     const auto form = session::responseTo(sandboxOffers(run, "weight").at(0), run, guide).form;
-    EXPECT_EQ(checkActionForm(*form, run), "weight c 1");
+    EXPECT_EQ(checkActionForm(*form, run), "weight a 1");
 }
 
 TEST(ActionForms, ANewServerCanHaveAnyName) {

@@ -62,9 +62,13 @@ TEST(RetryFigure, AnAttemptThatIsPendingAtTheDeadlineTimesOut) {
 TEST(RetryFigure, JitterBreaksUpTheSpikeOfRetries) {
     const std::string herd = "topic retry\nclients 8\nattempts 2\n";
     const std::string outage = "down\ncall\nrun 1 s";
-    const std::string twoSpikes = "\n8 attempts\n8 attempts\n";
+    const std::string twoSpikes = "\n8 new calls\n8 retries\n";
     EXPECT_THAT(wordsIn(Lab(herd + outage), "crowd"), HasSubstr(twoSpikes));
     EXPECT_THAT(wordsIn(Lab(herd + "jitter full\n" + outage), "crowd"), Not(HasSubstr(twoSpikes)));
+    const Lab secondBatch(
+        "topic retry\nattempts 2\nclients 8\ncall\nfail\nrun 100 ms\nfail\n"
+        "jitter full\ncall\nfail\nrun 200 ms");
+    EXPECT_THAT(wordsIn(secondBatch, "crowd"), HasSubstr("8 new calls"));
 }
 
 TEST(RetryFigure, EachLayerHasItsStoryNameAndItsOwnCount) {
@@ -105,7 +109,7 @@ TEST(RetryFigure, HidesTheCountsButNotTheCallsWhileAQuestionIsOpen) {
     };
     expectHidden(Lab("topic retry\nattempts 3\nbase 10 ms\ndown\ncall\nrun 1 s"), "attempts",
                  "received", "3 attempts");
-    expectHidden(Lab("topic retry\nclients 4\ncall"), "peak", "crowd", "4 attempts");
+    expectHidden(Lab("topic retry\nclients 4\ncall"), "peak", "crowd", "4 new calls");
     expectHidden(Lab("topic retry\nattempts 3\nlayers 2\ndown\ncall\nrun 5 s"), "attempts",
                  "level/3", "9 attempts");
     expectHidden(Lab("topic retry\nattempts 3\ncall\nlose\nrun 100 ms\nsucceed"), "duplicates",

@@ -14,7 +14,7 @@ using Strings = std::vector<std::string>;
 
 std::string said(const FactSpec& fact, std::vector<std::string> of, const char* left,
                  const char* right) {
-    return describeContrast({fact, std::move(of), left, right});
+    return describeContrast({fact, std::move(of), left, right}, {"on the left", "on the right"});
 }
 
 TEST(ContrastText, SayWhatDiffersAsASentence) {

@@ -107,8 +107,8 @@ TEST_F(Trying, AWrongAnswerIsRunBesideTheRightOne) {
     EXPECT_TRUE(view()->isPlaying());
     toEnd();
     const QString difference =
-        u"The running servers that consider themselves the leader: none on the left, "
-        u"Host\u00a0A on the right."_s;
+        u"The running servers that consider themselves the leader: none in the original run, "
+        u"Host\u00a0A in the comparison run."_s;
     EXPECT_EQ(view()->difference().left(difference.size()), difference);
     EXPECT_EQ(view()->stage(1).stage()->selection(), QStringList{u"S1"_s});
     EXPECT_TRUE(view()->accessibleName().contains(u"Yes, two of four are enough"_s));

@@ -335,17 +335,39 @@ private:
         addResult(mark, "result-" + key, attempt.result, to, radius);
     }
 
-    void addHistogram() {
-        constexpr double binWidth = 7;
-        std::map<std::int64_t, std::size_t> bins;
-        std::size_t tallest = 1;
+    struct Bin {
+        std::size_t attempts = 0;
+        std::size_t retries = 0;
+
+        std::string label() const {
+            if (retries == attempts) return text::count(retries, "retry", "retries");
+            return text::count(attempts, retries == 0 ? "new call" : "attempt");
+        }
+    };
+    static constexpr double binWidth = 7;
+
+    std::map<std::int64_t, Bin> countAttempts() const {
+        std::map<std::int64_t, Bin> bins;
         for (const auto& call : scene_.calls) {
-            for (const auto& entry : call.second.attempts) {
-                if (entry.second.sent < scale_.first || entry.second.sent > scale_.last) continue;
-                const double x = scale_.x(entry.second.sent) - scale_.left;
-                tallest = std::max(tallest, ++bins[std::llround(x / binWidth)]);
+            const bool isEarlier = call.second.attempts.begin()->second.sent < scale_.first;
+            for (const auto& [number, attempt] : call.second.attempts) {
+                if (attempt.sent < scale_.first || attempt.sent > scale_.last) continue;
+                // An earlier batch may have ended at the very instant at which the axis starts.
+                if (isEarlier && !call.second.isOpen() && attempt.ended == scale_.first) continue;
+                Bin& bin = bins[std::llround((scale_.x(attempt.sent) - scale_.left) / binWidth)];
+                ++bin.attempts;
+                if (number > 1) ++bin.retries;
             }
         }
+        return bins;
+    }
+
+    // Jitter cannot spread first attempts, so they are paler than retries.
+    void addHistogram() {
+        const std::map<std::int64_t, Bin> bins = countAttempts();
+        std::size_t tallest = 1;
+        for (const auto& bin : bins)
+            tallest = std::max(tallest, bin.second.attempts);
         const double ground = lanes_.bottom();
         Mark& lane = addMark(figure_, {"lane", "server"}, Role::decoration, Layer::links);
         lane.label("name", serverLabel(), {area_.x + 8, ground - 23}, size::label, Weight::bold,
@@ -357,14 +379,16 @@ private:
         const double unitHeight =
             (histogramHeight_ - 6) / static_cast<double>(std::max(tallest, scene_.minPeak));
         double freeFrom = 0;
-        for (const auto& [bin, count] : bins) {
+        for (const auto& [bin, counts] : bins) {
+            const std::size_t count = counts.attempts;
             const double x = scale_.left + binWidth * static_cast<double>(bin);
             const double height = std::max(2.0, unitHeight * static_cast<double>(count));
             const std::string key = std::to_string(bin);
             mark.add("bin-" + key, Box{{x - 3, -height, binWidth - 1, height}, 1.5},
-                     filled(Ink::request));
+                     filled(Ink::request))
+                .style.opacity = counts.retries > 0 ? 1 : 0.4;
             if (count < 3 || 2 * count < tallest || x < freeFrom) continue;
-            std::string label = text::count(count, "attempt");
+            std::string label = counts.label();
             if (x + 7 + textWidth(label, size::small, Weight::semibold) > area_.right())
                 label = std::to_string(count);
             freeFrom = x + 7 + textWidth(label, size::small, Weight::semibold);

@@ -184,6 +184,13 @@ private:
         }
         if (world_.answered() > 0)
             notes.push_back({fmt::format("{} succeeded", world_.answered()), Ink::yes, "goodput"});
+        // Only these two policies are compared by the calls that they favor.
+        using Shed = decltype(world_.settings.shed);
+        const Shed shed = world_.settings.shed;
+        if (world_.answered() > 0 && (shed == Shed::priority || shed == Shed::queue)) {
+            notes.push_back({fmt::format("({} priority)", world_.importantDone), Ink::yes,
+                             "goodput.important"});
+        }
         if (world_.errors() > 0)
             notes.push_back({fmt::format("{} failed", world_.errors()), Ink::no, "gaveup"});
         if (world_.degraded > 0)

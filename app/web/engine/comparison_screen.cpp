@@ -7,6 +7,7 @@ namespace lockstep::web {
 
 ComparisonScreen::ComparisonScreen(Context& context, session::ComparisonRun runs)
     : runs_(std::move(runs)), left_(context, 1), right_(context, 2) {
+    runs_.choosePanels(context.figures);
     runs_.open(0, left_.flow);
     runs_.open(1, right_.flow);
     show(0);

@@ -4,6 +4,7 @@
 #include <QHBoxLayout>
 #include <utility>
 
+#include "session/goal_controls.h"
 #include "session/task_text.h"
 #include "window/lesson/ask_card.h"
 #include "window/lesson/condition_row.h"
@@ -90,11 +91,15 @@ void LessonGoalCard::updateNotice() {
     shownHint_ = page_.task().hint();
     notice_->setText(QString::fromStdString(page_.task().result()));
     setState(notice_, isReached() ? "reached" : "failed");
-    notice_->setVisible(!shownHint_ && !result().isEmpty());
+    std::vector<lesson::Node> note;
+    if (isReached()) note = session::successText(*page_.screens()->goal(), page_.task().result());
+    if (shownHint_) note = *shownHint_;
+    notice_->setVisible(note.empty() && !result().isEmpty());
     if (notice_->isVisible()) announce(*this, result());
-    if (!shownHint_) return;
-    hint_ = lessonLabel(*shownHint_, look_, follow_, this);
+    if (note.empty()) return;
+    hint_ = lessonLabel(note, look_, follow_, this);
     setRole(hint_, "notice");
+    if (!shownHint_) setState(hint_, "explained");
     addShown(*column_, hint_);
     announce(*this, hint_->accessibleName());
 }

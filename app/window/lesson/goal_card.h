@@ -44,7 +44,7 @@ private:
     std::vector<ConditionRow*> rows_;
     QLabel* count_;
     QLabel* notice_;
-    QLabel* hint_ = nullptr;
+    QLabel* hint_ = nullptr;  // or the explanation, once the goal is reached
 };
 
 }  // namespace lockstep::window

@@ -75,6 +75,7 @@ QPushButton[role="target"] { min-height: %6px; min-width: %6px; })"_s.arg(
 QLabel[state="accent"] { color: %1; }
 QLabel[role="notice"] { background: %2; }
 QLabel[role="notice"][state="reached"] { background: %3; font-weight: 600; }
+QLabel[role="notice"][state="explained"] { background: %3; }
 QLabel[role="notice"][state="failed"] { background: %4; }
 QFrame[role="term"] { background: %2; border-top: 1px solid %5; }
 QFrame[role="foot"] { border-top: 1px solid %5; }

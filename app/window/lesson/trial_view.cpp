@@ -15,10 +15,12 @@ TrialView::TrialView(const Catalog& catalog, const figures::FigureCatalog& figur
     : SideBySide(catalog, figures, look,
                  {comparison.side(0).trial.run, comparison.side(1).trial.run}, place),
       comparison_(std::move(comparison)) {
-    setAccessibleName(tr("Two runs side by side. The original run is on the left: %1. The "
-                         "comparison run is on the right and tests this answer: %2.")
-                          .arg(QString::fromStdString(comparison_.side(0).answer),
-                               QString::fromStdString(comparison_.side(1).answer)));
+    comparison_.choosePanels(figures);
+    setAccessibleName(tr("Two runs side by side. %1, on the left: %2. %3, on the right: %4.")
+                          .arg(QString::fromStdString(comparison_.side(0).title),
+                               QString::fromStdString(comparison_.side(0).heading),
+                               QString::fromStdString(comparison_.side(1).title),
+                               QString::fromStdString(comparison_.side(1).heading)));
     buildHeader(0);
     buildHeader(1);
     const QString question = QString::fromStdString(comparison_.question());

@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Goals and comparisons, as students see them. To proofread their text in every lesson, run this
+// program with --gtest_output=json.
+#include <gmock/gmock.h>
+
+#include <set>
+
+#include "lesson/distractors.h"
+#include "lesson/files.h"
+#include "lesson/reader.h"
+#include "lesson/run.h"
+#include "session/comparison_run.h"
+#include "session/goal_checklist.h"
+#include "session/goal_controls.h"
+#include "support/paths.h"
+
+namespace lockstep::session {
+namespace {
+
+using ::testing::ContainsRegex;
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+using ::testing::Not;
+
+class Goals : public ::testing::Test {
+protected:
+    void read(const std::string& header, const std::string& blocks) {
+        lesson_ =
+            lesson::readLesson("sample.md", "---\ntitle: Sample\n---\n## Page\n```lockstep\n" +
+                                                header + "\n```\n" + blocks)
+                .lesson;
+    }
+    const lesson::Goal& readGoal(const std::string& header, const std::string& fields) {
+        read(header, "```goal\ntext: Try.\n" + fields + "\n```\n");
+        return *lesson::goalAt(lesson_.pages.at(0), 0);
+    }
+    std::shared_ptr<Timeline> runAt(lesson::PieceKey key) const {
+        std::vector<Fault> errors;
+        auto run = lesson::openPage(lesson_, key.first, catalog_, errors);
+        for (std::size_t at = 0; at < key.second; ++at) {
+            if (const auto* play = std::get_if<lesson::Play>(&lesson_.pages[key.first].pieces[at]))
+                lesson::play(play->script, *run);
+        }
+        return run;
+    }
+    static std::vector<std::string> buttonsOf(const lesson::Goal& goal, const Timeline& run) {
+        std::vector<std::string> labels;
+        for (const lesson::Tool& tool : toolsForGoal(goal, run.topic().info()))
+            if (tool.kind != lesson::Tool::Kind::dial) labels.push_back(toolLabel(tool, run));
+        return labels;
+    }
+    template <class Task, class Visit>
+    void forEvery(Visit visit) {
+        int count = 0;
+        for (const auto& file :
+             lesson::openPaths({(testing::sourceFolder() / "lessons").string()}).lessons) {
+            lesson_ = lesson::readLesson(file.name, file.text).lesson;
+            for (std::size_t page = 0; page < lesson_.pages.size(); ++page) {
+                for (std::size_t at = 0; at < lesson_.pages[page].pieces.size(); ++at) {
+                    const auto* task = std::get_if<Task>(&lesson_.pages[page].pieces[at]);
+                    if (!task) continue;
+                    visit(*task, lesson::PieceKey{page, at}, lesson_.meta.id + '#' + task->id);
+                    ++count;
+                }
+            }
+        }
+        EXPECT_GT(count, 100);
+    }
+
+    const Catalog catalog_ = allTopics();
+    const figures::FigureCatalog figures_ = figures::allFigures();
+    lesson::Lesson lesson_;
+};
+using Comparisons = Goals;
+
+TEST_F(Goals, ButtonsAreNotInTheOrderOfTheSolution) {
+    const lesson::Goal& goal = readGoal(
+        "topic raft",
+        "when: leaders = S1\nsolution: |\n  crash S1\n  heal\ndistractors: |\n  restart S1\n"
+        "  flaw half-quorum\n  flaw equal-timeouts");
+    EXPECT_THAT(buttonsOf(goal, *runAt({0, 0})),
+                ElementsAre("Heal the network", "Restart a server", "Crash a server",
+                            HasSubstr("equal timeouts"), HasSubstr("half quorum")));
+}
+
+TEST_F(Goals, ADistractorMustNotSolveTheGoal) {
+    readGoal("topic raft",
+             "when: leaders != none\nsolution: |\n  timeout S1\n  settle\n"
+             "distractors: |\n  crash S1\n  timeout S2");
+    lesson::Faults errors;
+    lesson::checkDistractors(lesson_, catalog_, errors);
+    ASSERT_EQ(errors.list().size(), 1U);
+    EXPECT_THAT(errors.list()[0].message, HasSubstr("timeout S2"));
+
+    readGoal("topic raft", "when: leaders != none\nsolution: run 1 s\ndistractors: crash S1");
+    lesson::Faults afterWaiting;
+    lesson::checkDistractors(lesson_, catalog_, afterWaiting);
+    EXPECT_TRUE(afterWaiting.none());
+}
+
+TEST_F(Goals, ValuesAreRoundedAndHaveUnits) {
+    const lesson::Goal& goal =
+        readGoal("topic retry\njitter full",
+                 "conditions:\n  - {text: Delay, when: delays != 100, unit: ms}\n"
+                 "  - {text: Backed off, when: delays != none, value: none}\n"
+                 "solution: |\n  call\n  fail\nexplain: It is random.");
+    const auto run = runAt({0, 0});
+    lesson::play(goal.solution, *run);
+    const GoalStatus status = GoalChecklist(goal, *run).status();
+    EXPECT_THAT(status.rows.at(0).value, ContainsRegex("^[0-9]+(\\.[0-9])? ms$"));
+    EXPECT_EQ(status.rows.at(0).target, "not 100 ms");
+    EXPECT_EQ(status.rows.at(1).value, "");
+    EXPECT_EQ(lesson::plainText(successText(goal, "Done.")), "Done. It is random.");
+}
+
+TEST_F(Goals, EveryChecklistIsReadable) {
+    forEvery<lesson::Goal>([&](const lesson::Goal& goal, lesson::PieceKey key,
+                               const std::string& id) {
+        EXPECT_FALSE(goal.conditions.empty() || goal.explain.empty() || goal.distractors.empty())
+            << id;
+        const auto run = runAt(key);
+        const std::vector<std::string> buttons = buttonsOf(goal, *run);
+        EXPECT_EQ(std::set(buttons.begin(), buttons.end()).size(), buttons.size()) << id;
+        const GoalChecklist checklist(goal, *run);
+        const GoalStatus before = checklist.status();
+        lesson::play(goal.solution, *run);
+        const GoalStatus after = checklist.status();
+        std::string text;
+        for (std::size_t at = 0; at < after.rows.size(); ++at) {
+            const ChecklistRow& row = after.rows[at];
+            const std::string values = before.rows[at].value + " > " + row.value;
+            EXPECT_THAT(values + ' ' + row.target, Not(ContainsRegex("\\.[0-9]{3}|[:|;]|->")))
+                << id;
+            EXPECT_TRUE(row.target.empty() || row.label.find(row.target) == row.label.npos)
+                << id << " repeats its target: " << row.label;
+            text += row.label + " [" + values + "] " + row.target + '\n';
+        }
+        RecordProperty(id, text);
+    });
+}
+
+TEST_F(Comparisons, EveryOneEndsWithADifferenceThatIsDrawn) {
+    forEvery<lesson::Ask>([&](const lesson::Ask& ask, lesson::PieceKey key, const std::string& id) {
+        for (std::size_t choice = 0; choice < ask.choices.size(); ++choice) {
+            if (ask.choices[choice].trial.empty()) continue;
+            auto runs = ComparisonRun::start(lesson_, key, choice, "", catalog_);
+            ASSERT_TRUE(runs) << id;
+            runs->choosePanels(figures_);
+            const std::string sentences = runs->difference().sentences;
+            EXPECT_NE(sentences, "") << id << " expects no value that differs in the diagrams";
+            RecordProperty(id + '.' + std::to_string(choice), sentences);
+        }
+    });
+}
+
+TEST_F(Comparisons, AConsequenceShowsTheStudentsDecisionBesideTheCorrectOne) {
+    read("topic raft", "```ask\nkind: number\ntext: Term?\nanswer: S1.term\n```\n");
+    exercises::Sheet sheet;
+    sheet.items = {{"timer", "Timer", "reset"}, {"who", "Candidate", "S1"}};
+    EXPECT_FALSE(
+        ComparisonRun::startConsequence(lesson_, {0, 0}, sheet, {"reset", "S2"}, catalog_));
+    sheet.items[1].options = {{"S1"}, {"S2", "Server 2"}};
+    sheet.consequence = [](Timeline& run, const exercises::Values& values, const Catalog&) {
+        lesson::play({"crash S2", {}}, run);
+        return exercises::Consequence{"run 77 ms\ntimeout " + values[1] +
+                                          "\nsettle\nexpect time > 0\nexpect S2.role = leader",
+                                      "timeout S1\nsettle", true, "S2 wins."};
+    };
+    auto runs = ComparisonRun::startConsequence(lesson_, {0, 0}, sheet, {"reset", "s2"}, catalog_);
+    ASSERT_TRUE(runs);
+    runs->choosePanels(figures_);
+    EXPECT_EQ(runs->side(0).heading, "Candidate: S1");
+    EXPECT_EQ(runs->side(1).heading, "Candidate: Server 2");
+    EXPECT_EQ(runs->remark(), "S2 wins.");
+    EXPECT_THAT(runs->difference().sentences, HasSubstr("leader after your decision"));
+    EXPECT_THAT(runs->difference().sentences, Not(HasSubstr("time"))) << "it is not drawn";
+    EXPECT_FALSE(
+        ComparisonRun::startConsequence(lesson_, {0, 0}, sheet, {"reset", "S3"}, catalog_));
+}
+
+}  // namespace
+}  // namespace lockstep::session
