@@ -19,6 +19,11 @@ target_link_libraries(lockstep_figures_catalog PUBLIC lockstep_drawing lockstep_
 add_library(lockstep_figures_overlays STATIC drag_marks.cpp free_spot.cpp problem_card.cpp)
 target_link_libraries(lockstep_figures_overlays PUBLIC lockstep_figures_catalog)
 
+# Questions that are answered in the diagram.
+add_library(lockstep_figures_sheets STATIC sheet.cpp sheet_grid.cpp sheet_lanes.cpp sheet_node.cpp
+  sheet_parts.cpp sheet_ring.cpp)
+target_link_libraries(lockstep_figures_sheets PUBLIC lockstep_figures_overlays lockstep_sheets)
+
 add_library(lockstep_figures_tables STATIC axis.cpp card.cpp count.cpp frame_table.cpp
   quorums.cpp table.cpp tokens.cpp)
 target_sources(lockstep_figures_tables PRIVATE chart_panel.cpp state_machine.cpp still_panel.cpp)
@@ -45,4 +50,5 @@ list(TRANSFORM LOCKSTEP_FIGURE_TOPICS PREPEND lockstep_figures_
      OUTPUT_VARIABLE figureLibraries)
 add_library(lockstep_figures STATIC "${CMAKE_CURRENT_BINARY_DIR}/all_figures.cpp"
   picture.cpp view.cpp space_time.cpp space_time_styles.cpp)
-target_link_libraries(lockstep_figures PUBLIC lockstep_figures_catalog PRIVATE ${figureLibraries})
+target_link_libraries(lockstep_figures PUBLIC lockstep_figures_catalog lockstep_figures_sheets
+  PRIVATE ${figureLibraries})

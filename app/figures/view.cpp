@@ -8,6 +8,7 @@
 #include "figures/caption.h"
 #include "figures/controls.h"
 #include "figures/panel_layout.h"
+#include "figures/sheet.h"
 #include "figures/space_time.h"
 #include "kernel/timeline.h"
 
@@ -160,9 +161,33 @@ private:
     std::vector<std::string> shownFacts_;
 };
 
+// The step's own caption could give the answers away, so only a replacement is drawn.
+drawing::Figure buildWithSheet(const TopicFigures& topic, const Moment& moment, const View& view) {
+    CaptionWords caption = captionOf(moment, moment.after->setup(), {});
+    caption.what = view.captionText;
+    caption.why.clear();
+    const bool hasCaption = view.caption && !view.captionText.empty();
+    const double footer = hasCaption ? captionHeightFor(caption, view.size.width) : 0;
+    const drawing::Size space{view.size.width, view.size.height - footer};
+    drawing::Figure figure = sheetFigure(*view.work, space, [&](drawing::Size size) {
+        View part = view;
+        part.size = size;
+        part.caption = false;
+        if (view.panels.empty()) part.minScale = std::max(view.minScale, slideMinScale);
+        return FigureBuilder(topic, moment, part).build();
+    });
+    if (hasCaption)
+        figure.marks.push_back(captionMark(caption, {0, space.height, space.width, footer}));
+    if (!view.captionText.empty()) figure.title = view.captionText;
+    figure.size = view.size;
+    figure.time = moment.time.count();
+    return figure;
+}
+
 }  // namespace
 
 drawing::Figure buildFigure(const TopicFigures& topic, const Moment& moment, const View& view) {
+    if (view.work) return buildWithSheet(topic, moment, view);
     return FigureBuilder(topic, moment, view).build();
 }
 
@@ -177,6 +202,7 @@ Diagram diagramFor(const TopicFigures& topic, const Moment& moment, const View& 
 
 PanelFigure buildPanelAt(const TopicFigures& topic, const Moment& moment, const View& view,
                          drawing::Point point) {
+    if (view.work) return {"question", buildFigure(topic, moment, view)};
     return FigureBuilder(topic, moment, view).buildPanelAt(point);
 }
 

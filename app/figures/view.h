@@ -5,6 +5,10 @@
 #include "figures/catalog.h"
 #include "figures/emphasis.h"
 
+namespace lockstep::exercises {
+struct Work;
+}
+
 namespace lockstep::figures {
 
 struct View {
@@ -24,6 +28,8 @@ struct View {
     std::vector<std::string> highlights = {};  // see findItem()
     // One that finds no free place gets a strip below the panels, if `minScale` allows.
     std::vector<Callout> callouts = {};
+    // A question's sheet, which replaces the topic's panels or joins them.
+    std::shared_ptr<const exercises::Work> work = {};
 };
 
 drawing::Figure buildFigure(const TopicFigures& topic, const Moment& moment, const View& view);

@@ -5,6 +5,7 @@ add_library(lockstep_session STATIC
     autosave.cpp
     comparison_run.cpp
     contrast_text.cpp
+    drawn_contrast.cpp
     fact_table.cpp
     first_run.cpp
     forfeit.cpp
@@ -44,11 +45,16 @@ add_library(lockstep_session STATIC
     partition_gestures.cpp
     run_editor.cpp
     scene_builder.cpp
+    sheet_input.cpp
     # The controllers
     diagram_controller.cpp
     lesson_controller.cpp
     page_controller.cpp
+    page_footer.cpp
     practice_controller.cpp
+    role_controller.cpp
+    rule_progress.cpp
+    sheet_text.cpp
     presentation_controller.cpp
     question_round.cpp
     review_controller.cpp

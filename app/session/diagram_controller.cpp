@@ -6,6 +6,7 @@
 
 #include "drawing/bounds.h"
 #include "figures/header_edits.h"
+#include "figures/sheet.h"
 #include "session/action_form.h"
 #include "session/diagram_drag.h"
 #include "session/form_input.h"
@@ -13,6 +14,7 @@
 #include "session/item_menu.h"
 #include "session/run_editor.h"
 #include "session/scene_builder.h"
+#include "session/sheet_input.h"
 #include "session/simulation.h"
 
 namespace lockstep::session {
@@ -98,7 +100,10 @@ DiagramController::DiagramController(Simulation& simulation)
     : simulation_(simulation), state_(std::make_unique<State>(simulation)) {
     simulation.run.moved.subscribe([this](Move) { noticeChange(false); });
     simulation.run.replaced.subscribe([this] { noticeChange(true); });
-    simulation.flow.viewChanged.subscribe([this] { state_->isStale = true; });
+    simulation.flow.viewChanged.subscribe([this] {
+        state_->isStale = true;
+        if (form() && form()->isBlank && !takesAnswers()) closeForm();
+    });
     simulation.setUp.changed.subscribe([this] {
         if (!simulation_.setUp.isOpen()) {
             state_->builder.firstColumn = 0;
@@ -143,13 +148,24 @@ std::shared_ptr<const drawing::Figure> DiagramController::build(const figures::T
 const figures::View& DiagramController::draftView() const { return state_->builder.draftView; }
 
 std::vector<const drawing::Mark*> DiagramController::focusableMarks() const {
-    return state_->built ? state_->built->focusableMarks() : std::vector<const drawing::Mark*>();
+    if (!state_->built) return {};
+    const exercises::Work* work = simulation_.flow.openWork();
+    if (!work) return state_->built->focusableMarks();
+    std::vector<const drawing::Mark*> blanks;
+    for (std::size_t i = 0; i < work->values.size(); ++i) {
+        if (const auto* mark = findMark(state_->built->figure, figures::blankId(i).key()))
+            blanks.push_back(mark);
+    }
+    return blanks;
 }
+
+bool DiagramController::takesAnswers() const { return simulation_.flow.openWork() != nullptr; }
 
 bool DiagramController::isInteractive() const {
     const LessonFlow& flow = simulation_.flow;
     const bool isAsking = flow.isAsking() && flow.isOnPage() && flow.showsLessonDiagram();
-    return simulation_.run.hasTimeline() && (!isAsking || flow.isPresenting());
+    return allowsActions && simulation_.run.hasTimeline() &&
+           (!(isAsking || flow.showsSheet()) || flow.isPresenting());
 }
 
 void DiagramController::beginInteraction() {
@@ -173,6 +189,8 @@ DiagramController::Hover DiagramController::hover(drawing::Point at, double slop
     const drawing::Mark* mark = scene->markAt(at, state_->time(), slop);
     if (mark) mark = &scene->ownerOf(*mark);
     const std::string item = mark ? mark->id.key() : std::string();
+    if (blankAt(simulation_.flow, item))
+        return {item, isCell(item) ? figures::Cursor::text : figures::Cursor::hand, {}};
     if (!isInteractive()) return {item, figures::Cursor::arrow, {}};
     if (mark && state_->renamesOnClick(*mark, at))
         return {item, figures::Cursor::text, "Click to rename."};
@@ -240,7 +258,20 @@ void DiagramController::clearPreview() {
     if (std::exchange(state_->pending, std::nullopt)) figureChanged.notify();
 }
 
+void DiagramController::activateBlank(std::size_t item) {
+    LessonFlow& flow = simulation_.flow;
+    const exercises::Work& work = *flow.openWork();
+    if (work.sheet->isMarking) return flow.enterValue(item, work.values[item].empty() ? "yes" : "");
+    OpenForm open{blankForm(flow, item), {}, {}, ++state_->formCount, figures::blankId(item).key()};
+    open.isBlank = true;
+    open.takesOnlyDigits = open.form.buttons.empty() && takesOnlyDigits(*work.sheet);
+    state_->form = std::move(open);
+    state_->placeForm();
+    formChanged.notify();
+}
+
 void DiagramController::click(const std::string& item, std::optional<drawing::Point> at) {
+    if (const auto blank = blankAt(simulation_.flow, item)) return activateBlank(*blank);
     if (!isInteractive()) return;
     const ScenePointer scene = state_->scene();
     const drawing::Mark mark = markWithKey(*scene, item);
@@ -285,11 +316,13 @@ void DiagramController::rename(const std::string& item) {
 }
 
 bool DiagramController::isCell(const std::string& item) const {
+    if (blankAt(simulation_.flow, item)) return !simulation_.flow.openWork()->sheet->isMarking;
     return isInteractive() && tabFormAt(*state_->scene(), markWithKey(*state_->scene(), item));
 }
 
 void DiagramController::editCell(const std::string& item) {
     if (!isCell(item)) return;
+    if (takesAnswers()) return click(item);
     respondAt({{}, tabFormAt(*state_->scene(), markWithKey(*state_->scene(), item))}, item, {});
 }
 
@@ -363,6 +396,8 @@ void DiagramController::setField(std::size_t index, const std::string& value, bo
     state.form->error.clear();
     state.changedField = index;
     if (state.form->form.style == figures::Form::Style::live) commitForm(isDragging);
+    // A blank takes its value while it is typed, and reports errors only when it is submitted.
+    if (state.form && state.form->isBlank) editFromForm(state.form->form, index);
     formChanged.notify();
 }
 
@@ -376,6 +411,13 @@ void DiagramController::submitAndMove(int direction) {
     if (!form()) return;
     const std::string item = state_->form->item;
     if (!commitForm()) return formChanged.notify();
+    if (const auto blank = blankAt(simulation_.flow, item)) {
+        if (const auto next = nextBlank(*simulation_.flow.openWork(), *blank, direction))
+            return activateBlank(*next);
+        closeForm();
+        if (direction > 0) lastBlankLeft.notify();
+        return;
+    }
     const ScenePointer scene = state_->scene();
     const std::vector<drawing::Mark>& marks = scene->figure.marks;
     const drawing::Mark* current = findMark(scene->figure, item);
@@ -391,6 +433,10 @@ void DiagramController::submitAndMove(int direction) {
 
 void DiagramController::pressButton(std::size_t index) {
     if (!form() || index >= form()->form.buttons.size()) return;
+    if (const auto blank = blankAt(simulation_.flow, form()->item)) {
+        setField(0, simulation_.flow.openWork()->sheet->items[*blank].options[index].value);
+        return submitAndMove(1);
+    }
     const figures::Form::Button button = form()->form.buttons[index];
     if (!button.refusal.empty() || !button.press) return simulation_.run.tell(button.refusal);
     respondAt(button.press(), std::string(state_->form->item), form()->anchor);

@@ -26,6 +26,8 @@ struct OpenForm {
     std::string error;
     std::size_t id = 0;  // stays the same while only the values and the error change
     std::string item = {};
+    bool isBlank = false;  // of a question, where Enter moves on like Tab
+    bool takesOnlyDigits = false;
 };
 
 // Points are in the figure's coordinates, and items are the keys of marks.
@@ -50,8 +52,10 @@ public:
     const figures::View& draftView() const;
     // The marks of that figure that the keyboard can reach, in order.
     std::vector<const drawing::Mark*> focusableMarks() const;
-    // False while a lesson's question is open.
+    // False while a lesson's question is open, or its sheet is shown.
     bool isInteractive() const;
+    // True while blanks can be filled in or items marked. Nothing else responds then.
+    bool takesAnswers() const;
 
     // --- The pointer. `slop` is how far from a mark still counts, which is more for a finger.
     Hover hover(drawing::Point at, double slop) const;
@@ -94,7 +98,9 @@ public:
     Notifier<DiagramController> figureChanged;  // without a move of the run; call build() again
     Notifier<DiagramController> formChanged;
     Notifier<DiagramController> aboutToInteract;  // before a click, drag or menu reads the run
+    Notifier<DiagramController> lastBlankLeft;    // the focus should move on to the Check button
     std::function<FormGuide()> formGuide;         // may be empty
+    bool allowsActions = true;  // false on a screen with no way back from an experiment
 
 private:
     struct State;
@@ -105,6 +111,8 @@ private:
     // `item` is empty for a form that belongs to a point or to a button.
     void respondAt(const figures::Response& response, const std::string& item,
                    std::optional<drawing::Rect> anchor);
+    // Marks the item or opens its field.
+    void activateBlank(std::size_t item);
     void clearPreview();
     void dismissForm();
     // Returns false after an error, which the form then shows.

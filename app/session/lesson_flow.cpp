@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "exercises/checking.h"
 #include "lesson/run.h"
 #include "session/page_screens.h"
 
@@ -71,7 +72,6 @@ void LessonFlow::follow(const PageScreens& screens) {
     setQuestionWaits(question && !screens.isAnswered() &&
                      question->ask->role == lesson::AskRole::predict);
     setLearnerActs(screens.goal() && screens.isTaskReady());
-    setView(screens.view());
 }
 
 lesson::View LessonFlow::view() const {
@@ -81,7 +81,13 @@ lesson::View LessonFlow::view() const {
         view.panels.clear();
         view.emphasis = {};
     }
+    if (!showsSheet()) view.work.reset();
     return view;
+}
+
+const exercises::Work* LessonFlow::openWork() const {
+    if (!showsSheet() || isPresenting()) return nullptr;
+    return view_.work->showsAnswers || view_.work->values.empty() ? nullptr : view_.work.get();
 }
 
 void LessonFlow::setSandboxOpen(bool open) {
@@ -113,7 +119,9 @@ void LessonFlow::goTo(const Position& position) {
 }
 
 void LessonFlow::setLeft(bool left) {
-    if (isOpen() && std::exchange(left_, left) != left) changed.notify();
+    if (!isOpen() || std::exchange(left_, left) == left) return;
+    changed.notify();
+    if (view_.work) viewChanged.notify();
 }
 
 void LessonFlow::notifyRunLeft(const Timeline* next, LeftRun::Why why) {

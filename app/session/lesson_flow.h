@@ -58,12 +58,18 @@ public:
     // What the page wants its diagram to show. Any other run has the default view.
     void setView(const lesson::View& view);
     lesson::View view() const;
-    // Sets the view, and whether a question waits or the learner acts, for the current screen.
+    // Sets whether a question waits or the learner acts, for the current screen.
     void follow(const PageScreens& screens);
     // The sandbox shows every panel of the page's diagram, without callouts.
     void setSandboxOpen(bool open);
     bool showsLessonDiagram() const { return showsPage() && !sandboxOpen_; }
     bool isAsking() const { return showsPage() && view_.isAsking; }
+    bool showsSheet() const { return view_.work && showsLessonDiagram() && !left_; }
+    // The sheet on screen if the learner can change it, or null. Valid until the view changes.
+    const exercises::Work* openWork() const;
+    void enterValue(std::size_t item, const std::string& value) {
+        valueEntered.notify(item, value);
+    }
 
     // The page played to its end, so that diagrams can reserve space. It is played on first use,
     // and is null unless the page's run is on screen.
@@ -75,6 +81,7 @@ public:
     Notifier<LessonFlow> changed;
     Notifier<LessonFlow> viewChanged;
     Notifier<LessonFlow> heldBack;
+    Notifier<LessonFlow, std::size_t, const std::string&> valueEntered;
     // The user's own work is about to be replaced.
     Notifier<LessonFlow, const LeftRun&> runLeft;
 

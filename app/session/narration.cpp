@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/message.h"
+#include "exercises/checking.h"
 
 namespace lockstep::session {
 
@@ -49,6 +50,18 @@ bool isHidden(const Event* event, const lesson::View& view) {
 }
 
 Narration narrateInLesson(const Timeline& timeline, const lesson::View& view) {
+    if (view.work) {
+        const exercises::Sheet& sheet = *view.work->sheet;
+        if (view.work->showsAnswers) {
+            const bool hasMistakes = view.work->check && !view.work->check->isCorrect();
+            return {"These are the correct answers.",
+                    hasMistakes ? "Your mistakes are noted below their boxes." : ""};
+        }
+        if (sheet.layout == exercises::Sheet::Layout::node)
+            return {sheet.node.caption, "The rest of the system is revealed after you decide."};
+        if (sheet.isMarking) return {"Select an item to mark it.", "Select it again to clear it."};
+        return {"Select a blank to fill it in.", "Tab or Enter moves to the next blank."};
+    }
     if (view.isAsking) return {"The narration is hidden.", "It returns after the question."};
     if (timeline.step() == 0 && timeline.currentBreaks().empty())
         return {"This is the initial state.", "No steps have been taken yet."};

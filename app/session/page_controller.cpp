@@ -6,6 +6,8 @@
 #include <utility>
 
 #include "base/text.h"
+#include "figures/sheet.h"
+#include "lesson/choice_order.h"
 #include "lesson/link.h"
 #include "lesson/results.h"
 #include "lesson/run.h"
@@ -33,8 +35,11 @@ PageController::PageController(Simulation& simulation, std::function<bool()> ani
     simulation_.flow.changed.subscribe(lifetime_, [this] {
         if (!isBusy_ && isWatching() && isHere()) simulation_.playback.playRecording(*watched());
     });
+    simulation_.flow.valueEntered.subscribe(lifetime_, [this](std::size_t item, const auto& value) {
+        if (isHere()) setValue(item, value);
+    });
     simulation_.flow.heldBack.subscribe(lifetime_, [this] {
-        if (screen() == Screen::question && task_->hasAnswer()) return submit();
+        if (screen() == Screen::question && !task_->work() && task_->hasAnswer()) return submit();
         simulation_.run.tell("Answer the question to continue the simulation.");
     });
 }
@@ -103,18 +108,37 @@ void PageController::drive(const std::function<void()>& work) {
     work();
     addErrors(screens_->takeFaults());
     if (screens_->section() != section) ++screenId_;
-    if (!task_ || screens_->section() != section || screens_->isTaskReady() != wasReady) {
-        task_ = std::make_unique<TaskState>(*screens_);
-        comparisonsShown_ = 0;
-        ++taskId_;
-    }
+    if (!task_ || screens_->section() != section || screens_->isTaskReady() != wasReady)
+        startTask();
+    if (screens_->isAnswered()) task_->solveSheet();
     task_->checkGoal();
     simulation_.flow.follow(*screens_);
+    updateDiagram();
     isBusy_ = false;
     owner_->saveProgress();
     changed.notify(Change::screen);
     // This starts whatever is to be watched.
     simulation_.flow.holdPosition();
+}
+
+void PageController::startTask() {
+    task_ = std::make_unique<TaskState>(*screens_);
+    if (screens_->ask()) {
+        task_->setChoiceOrder(lesson::learnerOrder(lesson_->lesson, taskKey(), owner_->choiceSeed(),
+                                                   simulation_.run.catalog()));
+    }
+    comparisonsShown_ = 0;
+    showsSheet_ = true;
+    ++taskId_;
+    if (draftLesson_.lock() != lesson_ || draftKey_ != taskKey()) return;
+    for (std::size_t item = 0; item < draft_.size(); ++item)
+        task_->setValue(item, draft_[item]);
+}
+
+void PageController::updateDiagram() {
+    lesson::View view = screens_->view();
+    if (showsSheet()) view.work = task_->work();
+    simulation_.flow.setView(view);
 }
 
 // --- The view -----------------------------------------------------------------------------------
@@ -128,7 +152,10 @@ PageView PageController::view() const {
     if (screens_->goal()) view.card = PageView::Card::goal;
     if (screens_->ask()) view.card = PageView::Card::question;
     if (const lesson::PagePlayer::Question* question = screens_->question()) {
-        view.canReplay = question->recording && !question->recording->isEmpty();
+        const bool hidesRun =
+            question->sheet && !screens_->isAnswered() && !figures::showsTopic(*question->sheet);
+        view.canReplay = question->recording && !question->recording->isEmpty() && !hidesRun;
+        view.sheetToggle = sheetToggleLabel(*screens_, *task_, showsSheet());
         if (question->key && !screens_->watching()) view.card = PageView::Card::feedback;
     }
     return view;
@@ -137,20 +164,7 @@ PageView PageController::view() const {
 Footer PageController::footer() const {
     const bool isEnd = (!screens_ || screens_->isAtEnd()) && owner_->isLastPage();
     Footer footer{isEnd && !isOnlySection_ ? "Finish" : "Continue"};
-    if (screen() == Screen::question) {
-        footer = {"Check answer", task_->hasAnswer()};
-    } else if (screen() == Screen::feedback && screens_->question()->key) {
-        const lesson::PagePlayer::Question& question = *screens_->question();
-        const Feedback feedback = feedbackOn(*question.ask, *question.key, question.given);
-        if (!feedback.trials.empty())
-            footer.secondary = feedback.testsOwnAnswer ? "Test my answer" : "Test another answer";
-    } else if (screen() == Screen::goal && !task_->isReached()) {
-        if (task_->hasFailed()) footer.primary = "Rewind";
-        footer.isEnabled = task_->hasFailed();
-        footer.canSkip = true;
-        const std::size_t hints = screens_->goal()->hints.size();
-        if (hints > 0) footer.secondary = hints > 1 && task_->hint() ? "Next hint" : "Hint";
-    }
+    if (task_) addTaskButtons(footer, *screens_, *task_, showsSheet());
     footer.canGoBack = owner_->hasPreviousPage() ||
                        (screens_ && (screens_->section() > 0 || !screens_->isFirstOfSection()));
     return footer;
@@ -187,9 +201,18 @@ void PageController::pressPrimary() {
 
 std::optional<ComparisonRun> PageController::pressSecondary() {
     if (screen() == Screen::goal) showHint();
-    if (screen() != Screen::feedback || footer().secondary.empty()) return std::nullopt;
+    if (footer().secondary.empty()) return std::nullopt;
+    if (task_->work() && !task_->hasConsequence()) {
+        screen() == Screen::question ? reveal() : toggleSheet();
+        return std::nullopt;
+    }
+    if (screen() != Screen::feedback) return std::nullopt;
     skipAnimation();
     simulation_.playback.pause();
+    if (const auto& work = task_->work()) {
+        return ComparisonRun::startConsequence(lesson_->lesson, taskKey(), *work->sheet,
+                                               work->values, simulation_.run.catalog());
+    }
     const lesson::PagePlayer::Question& question = *screens_->question();
     // With several wrong choices that can be run, each press takes the next.
     const auto choices = feedbackOn(*question.ask, *question.key, question.given).trials;
@@ -243,13 +266,32 @@ bool PageController::pickItem(const std::string& markId) {
 
 void PageController::submit() {
     if (screen() != Screen::question || !task_->hasAnswer()) return;
+    simulation_.diagram.closeForm();
+    const std::string previous = task_->answer().typed;
+    const bool staysOpen = task_->work() && !task_->checkSheet() && !task_->isNodeDecision();
     // The player corrects the state once it knows the right answer.
     const lesson::GivenAnswer given{lesson::AnswerState::wrong, toText(task_->answer()), {}};
-    drive([&] { screens_->answer(given); });
+    if (!staysOpen) return finishQuestion(given, true);
+    drive([&] {
+        if (task_->answer().typed != previous) screens_->recordMistake(given);
+    });
 }
 
 void PageController::reveal() {
-    if (screen() == Screen::question) drive([this] { screens_->answer({}); });
+    if (screen() != Screen::question) return;
+    if (!task_->lastCheck()) return finishQuestion({}, true);
+    finishQuestion({lesson::AnswerState::wrong, toText(task_->answer()), {}}, false);
+}
+
+void PageController::finishQuestion(const lesson::GivenAnswer& given, bool isNewAttempt) {
+    if (task_->work()) draft_.clear();
+    showsSheet_ = task_->work() && !task_->isNodeDecision();
+    drive([&] {
+        screens_->answer(given, isNewAttempt);
+        // A sheet shows its verdicts at once, and the learner can watch the outcome afterward.
+        while (showsSheet_ && screens_->watching())
+            screens_->finishWatching();
+    });
 }
 
 void PageController::showHint() {
@@ -274,6 +316,7 @@ void PageController::replay() {
     if (!view().canReplay) return;
     if (!isHere()) simulation_.flow.returnToPage();
     replay_ = screens_->question()->recording;
+    showsSheet_ = false;
     simulation_.run.goTo(replay_->end.branch, replay_->start);
     simulation_.playback.playRecording(*replay_);
     changed.notify(Change::playback);
@@ -290,6 +333,33 @@ void PageController::followLink(lesson::LinkKind kind, const std::string& target
         const std::string mark = lesson::markOf(target, run.timeline(), error);
         mark.empty() ? run.tell(error) : itemHighlighted.notify(mark);
     }
+}
+
+// --- Sheets -------------------------------------------------------------------------------------
+
+void PageController::setValue(std::size_t item, const std::string& value) {
+    if (!task_ || !task_->work() || screens_->isAnswered()) return;
+    task_->setValue(item, value);
+    draftLesson_ = lesson_;
+    draftKey_ = taskKey();
+    draft_ = task_->work()->values;
+    updateDiagram();
+    changed.notify(Change::task);
+}
+
+void PageController::editBlank(std::size_t item) {
+    simulation_.diagram.editCell(figures::blankId(item).key());
+}
+
+bool PageController::showsSheet() const {
+    return !screens_->isAnswered() || (showsSheet_ && screens_->isAtRest());
+}
+
+void PageController::toggleSheet() {
+    if (screen() != Screen::feedback || !task_->work()) return;
+    showsSheet_ = !showsSheet();
+    drive([this] { screens_->returnToRest(); });
+    if (!showsSheet_) replay();
 }
 
 // --- Goals --------------------------------------------------------------------------------------
@@ -347,7 +417,9 @@ void PageController::noticeMove() {
     if (isBusy_ || !screens_ || &simulation_.run.timeline() != &screens_->run()) return;
     const bool hadFailed = task_->hasFailed();
     const bool isReachedNow = screens_->noticeSteps();
-    simulation_.flow.setView(screens_->view());
+    const bool showedSheet = simulation_.flow.showsSheet();
+    updateDiagram();
+    if (showedSheet != simulation_.flow.showsSheet()) changed.notify(Change::task);
     if (!screens_->goal() || !screens_->isTaskReady()) return;
     task_->checkGoal();
     const bool isDecided = isReachedNow || (!hadFailed && task_->hasFailed());

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "session/comparison_run.h"
+#include "session/page_footer.h"
 #include "session/shelf.h"
 #include "session/simulation.h"
 #include "session/target_picker.h"
@@ -40,17 +41,11 @@ public:
     virtual void nextPage() = 0;
     virtual bool hasPreviousPage() const { return false; }
     virtual void previousPage() {}
+    // Shuffles the choices, unless it is 0.
+    virtual std::uint64_t choiceSeed() const { return 0; }
 
 private:
     lesson::Progress progress_;
-};
-
-struct Footer {
-    std::string primary;
-    bool isEnabled = true;
-    std::string secondary = {};  // a hint for a goal, or a comparison run; empty if there is none
-    bool canSkip = false;
-    bool canGoBack = false;
 };
 
 struct PageView {
@@ -65,6 +60,7 @@ struct PageView {
     std::size_t taskId = 0;    // changes when task() starts over
     std::size_t screenId = 0;  // changes when the learner moves to other text
     bool canReplay = false;
+    std::string sheetToggle = {};  // the label for toggleSheet(); empty if it does not apply
 };
 
 class PageController {
@@ -130,6 +126,14 @@ public:
     void setNote(const std::string& note);
     void replay();
 
+    // --- A question that is answered in the diagram. After a mistake, submit() leaves it open.
+    // An item is marked with "yes", and cleared with an empty value.
+    void setValue(std::size_t item, const std::string& value);
+    // Opens a blank's field in the diagram.
+    void editBlank(std::size_t item);
+    // After the answer, switches between the sheet and the outcome in the topic's diagram.
+    void toggleSheet();
+
     // --- A goal.
     // Runs a tool. For an action, it pauses and returns the picker that leads to the action.
     std::optional<TargetPicker> useTool(const lesson::Tool& tool);
@@ -153,6 +157,10 @@ public:
 private:
     // Changes the page through `work`, then brings everything up to date.
     void drive(const std::function<void()>& work);
+    void startTask();
+    void updateDiagram();
+    bool showsSheet() const;
+    void finishQuestion(const lesson::GivenAnswer& given, bool isNewAttempt);
     void addErrors(const std::vector<Fault>& faults);
     void playCommands(const std::string& commands, bool inMotion);
     const lesson::Recording* watched() const;
@@ -176,6 +184,11 @@ private:
     std::size_t comparisonsShown_ = 0;
     double guardSeconds_ = 0;
     bool isBusy_ = false;
+    bool showsSheet_ = true;
+    // An unfinished sheet survives a look at earlier pages.
+    std::weak_ptr<const ShelfLesson> draftLesson_;
+    lesson::PieceKey draftKey_;
+    exercises::Values draft_;
     Lifetime lifetime_;
 };
 

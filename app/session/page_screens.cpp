@@ -151,12 +151,10 @@ PageScreens::Text PageScreens::text() const {
 
 lesson::View PageScreens::view() const {
     const std::size_t piece = task().value_or(page().pieces.size());
-    const bool isAtRest =
-        !watching() && run_->branch() == rest_.branch && run_->step() == rest_.step;
     lesson::View view;
     if (isAnswered()) {
         view = lesson::viewOfFeedback(lesson_, page_, piece);
-        if (!isAtRest) view.emphasis = {};
+        if (!isAtRest()) view.emphasis = {};
     } else if (ask()) {
         // The text and the scene before a question must not show its answer either.
         view = lesson::viewOfQuestion(lesson_, page_, piece);
@@ -165,9 +163,10 @@ lesson::View PageScreens::view() const {
         view = lesson::viewAt(lesson_, page_, piece);
     }
     // A callout describes one moment of the page's own run, not what the learner did for a goal.
-    if (!isAtRest || (!goal() && !player_.isHome())) view.emphasis.callouts.clear();
+    if (!isAtRest() || (!goal() && !player_.isHome())) view.emphasis.callouts.clear();
     // A screen can hold several slides, and any one of them may need the diagram.
-    if (!lesson::isStatic(page())) view.layout = lesson::SlideLayout::automatic;
+    if (!lesson::isStatic(page()) || (question() && question()->sheet))
+        view.layout = lesson::SlideLayout::automatic;
     return view;
 }
 
@@ -205,12 +204,20 @@ bool PageScreens::back() {
     return true;
 }
 
-void PageScreens::answer(const lesson::GivenAnswer& given) {
+void PageScreens::recordMistake(const lesson::GivenAnswer& given) {
+    stayOnTask();
+    progress_.submit({page_, *task()}, given);
+    progress_.reopen({page_, *task()});
+}
+
+void PageScreens::answer(const lesson::GivenAnswer& given, bool isNewAttempt) {
     if (player_.state() != PlayerState::asking) return;
     stayOnTask();
     returnToRest();
     // The answer counts even if the learner leaves before the outcome has played.
-    progress_.submit({page_, player_.questions().back().piece}, given);
+    const lesson::PieceKey place(page_, player_.questions().back().piece);
+    if (isNewAttempt) progress_.submit(place, given);
+    progress_.answers[place] = given;
     player_.answer(given);
     play();
 }
@@ -243,6 +250,10 @@ void PageScreens::play() {
         }
     };
     playUpTo(sections_[section_].end);
+    // The scene would show what the question's sheet hides.
+    const bool hidesTopic = ask() && lesson::hasSheet(ask()->kind) &&
+                            !ask()->sheet.showsDiagram.value_or(!ask()->sheet.items.empty());
+    if (hidesTopic && watching() && !isTaskReady()) return finishWatching();
     if (isAnswered()) {
         const lesson::PagePlayer::Question* asked = question();
         if (isPredictionAt(page(), asked->piece)) {
@@ -265,6 +276,10 @@ const lesson::Recording* PageScreens::watching() const {
 void PageScreens::finishWatching() {
     player_.finishWatching();
     play();
+}
+
+bool PageScreens::isAtRest() const {
+    return !watching() && run_->branch() == rest_.branch && run_->step() == rest_.step;
 }
 
 void PageScreens::returnToRest() {

@@ -83,7 +83,10 @@ public:
     bool advance();
     // Returns false on the section's first screen. To go back further, start the page again.
     bool back();
-    void answer(const lesson::GivenAnswer& given);
+    // The answer is not a new attempt if recordMistake() has counted it.
+    void answer(const lesson::GivenAnswer& given, bool isNewAttempt = true);
+    // Counts a wrong attempt, and leaves the question open.
+    void recordMistake(const lesson::GivenAnswer& given);
 
     // --- The simulation.
     const Timeline& run() const { return player_.run(); }
@@ -92,6 +95,7 @@ public:
     void finishWatching();
     // Returns to the moment that the screen describes.
     void returnToRest();
+    bool isAtRest() const;
     // Call when the learner has moved the run. Returns true if that reached the goal.
     bool noticeSteps();
     // Returns to where the goal began. What the learner did stays on another branch.

@@ -45,7 +45,7 @@ ScenePointer SceneBuilder::build(const EditPreview* preview) {
     // A slide looks like its export until the presenter starts to experiment.
     if (!flow.isPresenting()) hasPresenterInteracted = false;
     const bool isSlide = flow.isPresenting() && (flow.isOnPage() || !hasPresenterInteracted);
-    if (scene->controls.canChangeHeader && !isSlide) addButton(*scene, !preview);
+    if (scene->controls.canChangeHeader && !isSlide && !view_.work) addButton(*scene, !preview);
     return scene;
 }
 

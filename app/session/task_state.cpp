@@ -11,13 +11,60 @@ namespace lockstep::session {
 TaskState::TaskState(const PageScreens& screens) : screens_(screens) {
     if (screens.ask() && screens.ask()->kind == lesson::AskKind::click)
         targets_ = lesson::targetsOf(*screens.ask(), screens.run());
+    if (const auto* question = screens.question(); question && question->sheet) {
+        work_ = std::make_shared<const exercises::Work>(
+            exercises::Work{question->sheet, exercises::Values(question->sheet->items.size())});
+    }
     if (!screens.goal()) return;
     checklist_.emplace(*screens.goal(), screens.run());
     tools_ = toolsForGoal(*screens.goal(), screens.run().topic().info());
 }
 
 bool TaskState::hasAnswer() const {
-    return screens_.ask() && isCompleteAnswer(*screens_.ask(), answer_);
+    if (!work_) return screens_.ask() && isCompleteAnswer(*screens_.ask(), answer_);
+    // Marking nothing is an answer too.
+    if (work_->sheet->isMarking) return true;
+    bool hasAny = false;
+    bool hasAll = true;
+    for (std::size_t at = 0; at < work_->values.size(); ++at) {
+        if (work_->sheet->items[at].isGiven) continue;
+        hasAny = hasAny || !work_->values[at].empty();
+        hasAll = hasAll && !work_->values[at].empty();
+    }
+    return isNodeDecision() ? hasAll : hasAny;
+}
+
+bool TaskState::isNodeDecision() const {
+    return work_ && work_->sheet->layout == exercises::Sheet::Layout::node;
+}
+
+void TaskState::setValue(std::size_t item, const std::string& value) {
+    if (!work_ || item >= work_->values.size() || work_->sheet->items[item].isGiven) return;
+    if (value == work_->values[item] || value.size() > exercises::maxValueLength) return;
+    exercises::Work work = *work_;
+    work.values[item] = value;
+    if (work.check) work.check->verdicts[item] = exercises::Verdict::given;
+    work_ = std::make_shared<const exercises::Work>(std::move(work));
+}
+
+bool TaskState::checkSheet() {
+    answer_.typed = exercises::encode(*work_->sheet, work_->values);
+    lastCheck_ = exercises::check(*work_->sheet, work_->values);
+    work_ = std::make_shared<const exercises::Work>(
+        exercises::Work{work_->sheet, work_->values, lastCheck_});
+    return lastCheck_->isCorrect();
+}
+
+void TaskState::solveSheet() {
+    if (!work_ || work_->showsAnswers) return;
+    const lesson::GivenAnswer& given = screens_.question()->given;
+    exercises::Work work{work_->sheet, {}, {}, true};
+    work.values =
+        exercises::decode(*work.sheet, lesson::answerFrom(*screens_.ask(), given.given).typed);
+    if (given.state != lesson::AnswerState::skipped)
+        work.check = exercises::check(*work.sheet, work.values);
+    lastCheck_ = work.check;
+    work_ = std::make_shared<const exercises::Work>(std::move(work));
 }
 
 std::optional<std::size_t> TaskState::targetAt(const std::string& markId) const {

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "exercises/checking.h"
 #include "session/goal_checklist.h"
 #include "session/page_screens.h"
 
@@ -19,6 +20,9 @@ public:
     // --- A question.
     const lesson::Answer& answer() const { return answer_; }
     bool hasAnswer() const;
+    // Indexes into Ask::choices, from top to bottom.
+    const std::vector<std::size_t>& choiceOrder() const { return choiceOrder_; }
+    void setChoiceOrder(const std::vector<std::size_t>& order) { choiceOrder_ = order; }
     // What can be clicked in the diagram.
     const std::vector<lesson::Target>& targets() const { return targets_; }
     std::optional<std::size_t> targetAt(const std::string& markId) const;
@@ -27,6 +31,23 @@ public:
     void type(const std::string& text);
     // The position of a choice or target in the answer, from 1; or 0 if it is not selected.
     int rankOf(std::size_t index) const;
+
+    // --- A question that is answered in the diagram.
+    // Null for any other task. Every change makes a new object. In its check, a value that was
+    // edited afterward has Verdict::given.
+    const std::shared_ptr<const exercises::Work>& work() const { return work_; }
+    // The result of the last check, which editing does not change.
+    const std::optional<exercises::Check>& lastCheck() const { return lastCheck_; }
+    bool isNodeDecision() const;
+    bool hasConsequence() const {
+        return isNodeDecision() && lastCheck_ && !lastCheck_->isCorrect() &&
+               work_->sheet->consequence;
+    }
+    void setValue(std::size_t item, const std::string& value);
+    // Returns true if there is no mistake.
+    bool checkSheet();
+    // Shows the recorded answer beside the correct one.
+    void solveSheet();
 
     // --- A goal.
     const GoalStatus& status() const { return status_; }
@@ -45,7 +66,10 @@ public:
 private:
     const PageScreens& screens_;
     lesson::Answer answer_;
+    std::vector<std::size_t> choiceOrder_;
     std::vector<lesson::Target> targets_;
+    std::shared_ptr<const exercises::Work> work_;
+    std::optional<exercises::Check> lastCheck_;
     std::optional<GoalChecklist> checklist_;
     GoalStatus status_;
     std::vector<lesson::Tool> tools_;

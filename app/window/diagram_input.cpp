@@ -27,6 +27,10 @@ Qt::CursorShape cursorShapeOf(figures::Cursor cursor) {
     return Qt::ArrowCursor;
 }
 
+bool respondsToInput(const session::DiagramController& diagram) {
+    return diagram.isInteractive() || diagram.takesAnswers();
+}
+
 bool erasesCell(const QKeyEvent& key) {
     return key.key() == Qt::Key_Backspace || key.key() == Qt::Key_Delete;
 }
@@ -66,14 +70,14 @@ session::DiagramController& DiagramInput::activate(const QString& markId, At at)
 }
 
 std::optional<stage::Target> DiagramInput::targetAt(drawing::Point at, double slop) const {
-    if (!forms_.isActive() || !session_.diagram().isInteractive()) return {};
+    if (!forms_.isActive() || !respondsToInput(session_.diagram())) return {};
     const auto hover = session_.diagram().hover(at, slop);
     return stage::Target{QString::fromStdString(hover.item), cursorShapeOf(hover.cursor),
                          QString::fromStdString(hover.hint)};
 }
 
 std::optional<stage::InputHandler::Marks> DiagramInput::focusableMarks() const {
-    if (!forms_.isActive() || !session_.diagram().isInteractive()) return {};
+    if (!forms_.isActive() || !respondsToInput(session_.diagram())) return {};
     return session_.diagram().focusableMarks();
 }
 
@@ -83,6 +87,9 @@ bool DiagramInput::press(drawing::Point at, double slop) {
 }
 
 bool DiagramInput::takesKey(const drawing::Mark& mark, const QKeyEvent& key) const {
+    const bool isAnswerKey = key.key() == Qt::Key_Space || key.key() == Qt::Key_Minus ||
+                             key.key() == Qt::Key_BracketLeft;
+    if (session_.diagram().takesAnswers() && isAnswerKey) return true;
     if (!session_.diagram().isCell(mark.id.key()))
         return key.key() == Qt::Key_K && mark.role == drawing::Role::event;
     return erasesCell(key) || (!key.text().isEmpty() && key.text().front().isLetterOrNumber());
@@ -90,6 +97,7 @@ bool DiagramInput::takesKey(const drawing::Mark& mark, const QKeyEvent& key) con
 
 void DiagramInput::pressKey(const QString& markId, const QKeyEvent& key) {
     session::DiagramController& diagram = activate(markId);
+    if (key.key() == Qt::Key_Space) return diagram.click(markId.toStdString());
     if (diagram.isCell(markId.toStdString())) {
         diagram.editCell(markId.toStdString());
         if (auto* field = qobject_cast<QLineEdit*>(forms_.widget()))
@@ -112,6 +120,8 @@ void DiagramInput::focusServerOf(const QString& markId) {
 
 void DiagramInput::click(const QString& markId, At at) {
     if (takesClick_(markId)) return;
+    // A selection's outline would look like a marked item.
+    if (session_.diagram().takesAnswers()) stage_.clearSelection();
     const QStringList selection = stage_.selection();
     if (selection.size() > 1 && selection.contains(markId)) return openMenu(markId, at);
     focusServerOf(markId);
@@ -171,6 +181,7 @@ void DiagramInput::openServer(int index) {
 
 void DiagramInput::openMenuOfSelection() {
     const QString markId = requireSelection();
+    if (session_.diagram().takesAnswers()) return click(markId, {});
     if (!markId.isEmpty() && !takesClick_(markId)) openMenu(markId);
 }
 

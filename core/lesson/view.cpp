@@ -118,7 +118,7 @@ View viewOfQuestion(const Lesson& lesson, std::size_t page, std::size_t piece) {
     const bool isPrediction = ask.role == AskRole::predict;
     // A question about an earlier question's outcome needs to see it.
     const bool looksBack = !isPrediction && ask.kind != AskKind::number &&
-                           hasPiece<Ask>(here, 0, piece);
+                           !hasSheet(ask.kind) && hasPiece<Ask>(here, 0, piece);
     view.isAsking = true;
     view.hidesInvariants = !isPrediction && asksAboutInvariants(ask);
     view.hidesResults = !looksBack || view.hidesInvariants;

@@ -2,11 +2,16 @@
 #pragma once
 
 #include <cstddef>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "kernel/scenario.h"
+
+namespace lockstep::exercises {
+struct Work;
+}
 
 namespace lockstep::lesson {
 
@@ -80,6 +85,9 @@ struct View {
     // Both last until the page ends or another block starts a slide.
     SlideLayout layout = SlideLayout::automatic;
     std::string title = {};  // replaces the page's heading on a slide
+
+    // A question that is answered in the diagram, or null.
+    std::shared_ptr<const exercises::Work> work = {};
 
     bool operator==(const View&) const = default;
 };

@@ -19,3 +19,5 @@ lockstep_test(test_session
   LIBS lockstep_session)
 lockstep_test(test_goals goals_test.cpp LIBS lockstep_session)
 lockstep_test(test_controllers controllers_test.cpp LIBS lockstep_session)
+lockstep_test(test_sheet_diagram sheet_diagram_test.cpp
+  LIBS lockstep_session lockstep_slides lockstep_svg)

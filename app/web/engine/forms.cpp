@@ -52,6 +52,8 @@ Json formJson(const session::OpenForm& open) {
               {"fields", fields},        {"buttons", buttons},
               {"details", form.details}, {"submitLabel", form.submit ? form.submitLabel : ""},
               {"error", open.error}};
+    json["isBlank"] = open.isBlank;
+    json["takesOnlyDigits"] = open.takesOnlyDigits;
     if (const auto& box = open.anchor) json["anchor"] = {box->x, box->y, box->width, box->height};
     return json;
 }

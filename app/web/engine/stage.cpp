@@ -119,6 +119,8 @@ Json Stage::view() const {
             {"steps", timeline().stepCount()},
             {"flawedSteps", session::flawedSteps(timeline())},
             {"time", toShortText(timeline().time())},
+            {"showsSheet", flow.showsSheet()},
+            {"takesAnswers", diagram.takesAnswers()},
             {"canStep", run.canStep()},
             {"canUndo", diagram.canUndo()},
             {"isPlaying", playback.isPlaying()},
@@ -245,6 +247,7 @@ Json Stage::takeFigure() {
         panels_ = panelsJson(drawn, view);
         return drawn;
     };
+    if (view.work) panels_ = Json::array();  // unless the topic is drawn as well
     const auto previous = std::exchange(figure_, diagram.build(listed, view));
     return {{"width", figure_->size.width},
             {"height", figure_->size.height},

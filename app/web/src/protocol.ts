@@ -72,6 +72,9 @@ export interface Stage {
     steps: number;
     flawedSteps: number[];
     time: string;
+    showsSheet: boolean;
+    /** Blanks can be filled in, or items marked. */
+    takesAnswers: boolean;
     canStep: boolean;
     canUndo: boolean;
     isPlaying: boolean;
@@ -108,6 +111,9 @@ export interface Form {
     /** The diagram item that it belongs to, if any. */
     item: string;
     title: string;
+    /** It fills in a question's blank, and Enter moves to the next one. */
+    isBlank: boolean;
+    takesOnlyDigits: boolean;
     style: 'popup' | 'inPlace' | 'live';
     fields: FormField[];
     buttons: { label: string; refusal: string; startsGroup: boolean }[];
@@ -136,11 +142,15 @@ export interface Setting {
 // --- Lessons
 
 export interface Question {
-    kind: 'one' | 'some' | 'number' | 'click' | 'order' | 'next';
+    kind: 'one' | 'some' | 'number' | 'click' | 'order' | 'next' | 'fill' | 'mark';
     text: TextNode[];
     instruction: string;
     /** `rank` is the order in which a choice was selected, or 0. */
     choices: { index: number; text: string; rank: number }[];
+    /** A node's state change and reply. */
+    groups?: { question: string; decisions: Decision[] }[];
+    /** The last check of an answer in the diagram, if it found a mistake. */
+    check?: AnswerText;
     hasHint: boolean;
     hint: TextNode[];
     isLocked: boolean;
@@ -148,12 +158,32 @@ export interface Question {
     forfeit?: { question: string; details: string; confirmLabel: string };
 }
 
-export interface Feedback {
-    text: TextNode[];
-    rows: { text: string; isRight: boolean; tag: string; number: number }[];
+export interface Decision {
+    item: number;
+    label: string;
+    chosen: string;
+    options: { value: string; label: string }[];
+}
+
+export interface AnswerText {
+    rows: {
+        text: string;
+        status: 'right' | 'wrong' | 'missed' | 'follows';
+        tag: string;
+        number: number;
+        detail: TextNode[];
+        /** The blank that the row leads to. */
+        item?: number;
+    }[];
     state: 'right' | 'wrong' | 'skipped';
     verdict: string;
     explanation: TextNode[];
+}
+
+export interface Feedback extends AnswerText {
+    text: TextNode[];
+    /** The label for switching between a node's view and the whole system. */
+    sheetToggle?: string;
     misconception: string;
     note: string;
 }
@@ -171,6 +201,7 @@ export interface Goal {
     settings: Setting[];
     hint: TextNode[];
     result: string;
+    explanation: TextNode[];
     isReached: boolean;
 }
 
@@ -194,6 +225,8 @@ export interface Page {
     primary: string;
     isPrimaryEnabled: boolean;
     secondary: string;
+    /** Empty unless the secondary button is slow. */
+    busyLabel: string;
     canSkip: boolean;
     canGoBack: boolean;
     canReplay: boolean;
@@ -226,7 +259,10 @@ export interface Report {
     takeaways: string[];
     score: string;
     firstTry: string;
+    canRedo: boolean;
     missed: { task: Task; text: string; detail: string }[];
+    retiredHeading: string;
+    retired: { text: string; detail: string }[];
     next?: { id: string; title: string };
 }
 
@@ -254,7 +290,19 @@ export interface PracticeView {
     kind: 'practice';
     /** Empty before the first answer. */
     tally: string;
+    /** Absent if it would make no difference. */
+    includesUnopened?: boolean;
     course?: { topic: string; name: string };
+    page: Page;
+}
+
+export interface RoleView {
+    kind: 'role';
+    title: string;
+    tally: string;
+    progress: string;
+    rules: { title: string; lesson: string; status: 'right' | 'wrong' | 'unseen'; tag: string }[];
+    course: { topic: string; name: string };
     page: Page;
 }
 
@@ -473,13 +521,18 @@ export interface Misconception {
 // --- Requests and replies
 
 export type View =
-    LessonView | ReviewView | PracticeView | SandboxView | { kind: 'none'; error: string };
+    | LessonView
+    | ReviewView
+    | PracticeView
+    | RoleView
+    | SandboxView
+    | { kind: 'none'; error: string };
 
 export type Command =
     | { call: 'close' | 'play' | 'step' | 'stepBack' | 'faster' | 'slower' | 'restoreRules' }
     | { call: 'primary' | 'secondary' | 'skip' | 'back' | 'return' | 'replay' | 'rewind' }
     | { call: 'hint' | 'reveal' | 'tryAgain' | 'showReport' | 'lastPage' | 'practice' }
-    | { call: 'playComparison' | 'closeComparison' | 'openRunFile' }
+    | { call: 'playComparison' | 'closeComparison' | 'openRunFile' | 'redoMistakes' }
     | {
           call: 'pick' | 'tool' | 'pressButton' | 'startFrom' | 'action' | 'flaw' | 'branch';
           index: number;
@@ -493,6 +546,11 @@ export type Command =
     | { call: 'ask' | 'cancelSearch' | 'showFoundRun' }
     | ({ call: 'finishSearch' } & ReachAnswer)
     | { call: 'openReview'; isPractice: boolean }
+    | { call: 'setValue'; item: number; value: string }
+    | { call: 'editBlank'; item: number }
+    | { call: 'toggleSheet' }
+    | { call: 'includeUnopened'; isIncluded: boolean }
+    | { call: 'openRole'; role: string; seed: number }
     | { call: 'openPractice'; course: string; seed: number }
     | ({ call: 'openSandbox'; draft?: string } & (
           { topic: string; scenario: number } | { script: string; isSetUp: boolean }
@@ -518,6 +576,11 @@ export interface Queries {
     bookmark: [object, object];
     look: [{ theme: string; reducesMotion: boolean; isPhone: boolean }, Record<string, string>];
     resize: [{ slot: number; width: number; height: number }, null];
+    /** With an empty course, it lists all roles. */
+    roles: [
+        { course: string },
+        { introduction: string; roles: { key: string; title: string; progress: string }[] },
+    ];
     panel: [{ name: string }, null];
     /** Without `at`, the pointer has left the diagram. */
     hover: [{ slot: number; at?: Pointer }, { cursor: string; hint: string } | null];
@@ -526,6 +589,7 @@ export interface Queries {
     move: [Pointer, boolean];
     items: [Nothing, Item[]];
     focus: [{ id: string }, null];
+    setLearner: [{ token: string }, null];
     addPublished: [{ folder: string; files: string[]; courses: string[] }, string[]];
     overview: [
         { isPackage: boolean },
@@ -537,6 +601,16 @@ export interface Queries {
         },
     ];
     course: [{ topic: string }, Course | null];
+    summaryDiagram: [
+        { topic: string; width: number; isPrinted: boolean },
+        {
+            marks: string[];
+            width: number;
+            height: number;
+            caption: string;
+            description: string;
+        } | null,
+    ];
     topics: [Nothing, TopicGroup[]];
     search: [{ text: string }, SearchResults];
     glossary: [Nothing, Term[]];

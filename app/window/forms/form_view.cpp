@@ -92,7 +92,8 @@ void FormView::closeWidget() {
     if (stage_ && window_->focusWidget() == &closing) {
         stage_->setFocus();
         // Outside Set up, the arrow keys go on stepping the run.
-        if (session_.isSettingUp()) stage_->setFocusedMark(item_);
+        if (session_.isSettingUp() || session_.diagram().takesAnswers())
+            stage_->setFocusedMark(item_);
     } else if (!closing.isWindow()) {
         hasJustClosed_ = true;
         callQueued(this, [this] { hasJustClosed_ = false; });

@@ -112,7 +112,7 @@ private:
         if (!current()) return false;
         switch (key.key()) {
             case Qt::Key_Return:
-            case Qt::Key_Enter: submit(); break;
+            case Qt::Key_Enter: current()->isBlank ? diagram().submitAndMove(1) : submit(); break;
             case Qt::Key_Escape: diagram().closeForm(); break;
             case Qt::Key_Tab:
                 diagram().submitAndMove(key.modifiers() & Qt::ShiftModifier ? -1 : 1);

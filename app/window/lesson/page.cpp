@@ -2,6 +2,7 @@
 #include "window/lesson/page.h"
 
 #include <QKeyEvent>
+#include <QPointer>
 #include <QScrollBar>
 
 #include <cmath>
@@ -33,12 +34,13 @@ LessonPage::LessonPage(Session& session, const Look& look, QWidget* parent)
     connect(footer_->skip(), &QPushButton::clicked, this, [this] { controller_.advance(); });
     connect(footer_->primary(), &QPushButton::clicked, this,
             [this] { controller_.pressPrimary(); });
-    connect(footer_->secondary(), &QPushButton::clicked, this, [this] {
-        if (const auto runs = controller_.pressSecondary()) Q_EMIT comparisonAsked(*runs);
-    });
+    connect(footer_->secondary(), &QPushButton::clicked, this, &LessonPage::pressSecondary);
     controller_.changed.subscribe([this](auto change) { showChange(change); });
     controller_.itemHighlighted.subscribe(
         [this](const std::string& item) { session_.pointAt({QString::fromStdString(item)}); });
+    session_.diagram().lastBlankLeft.subscribe([button = QPointer(footer_->primary())] {
+        if (button && button->isVisible()) button->setFocus(Qt::TabFocusReason);
+    });
     tick_.setSingleShot(true);
     connect(&tick_, &QTimer::timeout, this, [this] {
         controller_.tick(tick_.interval() / 1000.0);
@@ -220,9 +222,7 @@ void LessonPage::updateCard(const session::PageView& view) {
 
 // `isNew` is false for an answer from an earlier visit.
 TaskCard* LessonPage::makeFeedbackCard(bool isNew) {
-    const session::PageScreens& screens = *controller_.screens();
-    auto* card = new LessonFeedbackCard(*screens.question(), screens.run().setup(), !isNew, look_,
-                                        follow_, this);
+    auto* card = new LessonFeedbackCard(controller_, !isNew, look_, follow_, this);
     connect(card, &LessonFeedbackCard::replayAsked, this, [this] { controller_.replay(); });
     connect(card, &LessonFeedbackCard::beliefAsked, this, &LessonPage::beliefAsked);
     connect(card, &LessonFeedbackCard::retryAsked, this, [this] { controller_.tryAgain(); });
@@ -233,6 +233,19 @@ TaskCard* LessonPage::makeFeedbackCard(bool isNew) {
 }
 
 // --- Input --------------------------------------------------------------------------------------
+
+void LessonPage::pressSecondary() {
+    const QString busyLabel = QString::fromStdString(controller_.footer().busyLabel);
+    if (!busyLabel.isEmpty()) {
+        setCursor(Qt::WaitCursor);
+        footer_->secondary()->setText(busyLabel);
+        footer_->secondary()->repaint();
+    }
+    const auto runs = controller_.pressSecondary();
+    unsetCursor();
+    updateFooter();
+    if (runs) Q_EMIT comparisonAsked(*runs);
+}
 
 void LessonPage::confirmReveal() {
     const ShelfLesson& shown = *controller_.lesson();
@@ -255,7 +268,8 @@ bool LessonPage::takeClick(const QString& markId) {
 bool LessonPage::confirm(const QAbstractButton& choice) {
     const bool isSelected = screen() == Screen::question && askCard()->isAncestorOf(&choice) &&
                             choice.isChecked() && choice.group();
-    if (isSelected) controller_.submit();
+    // A node may have more decisions to make.
+    if (isSelected) askCard()->hasAnswer() ? controller_.submit() : askCard()->focusInput();
     return isSelected;
 }
 

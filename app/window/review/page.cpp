@@ -26,7 +26,8 @@ ReviewPage::ReviewPage(ReviewBook& book, const Catalog& catalog,
       side_(new QWidget(this)),
       page_(new LessonPage(session_, readingLookOf(*side_, look))),
       review_(page_->controller(), book.schedule(), [&book] { return book.day(); }),
-      coursePractice_(page_->controller(), book.schedule().shelf()) {
+      coursePractice_(page_->controller(), book.schedule().shelf()),
+      roles_(page_->controller(), book.schedule().shelf()) {
     setRole(this, "ground");
     setAccessibleName(tr("Review"));
     auto* row = rowIn(this);
@@ -37,14 +38,19 @@ ReviewPage::ReviewPage(ReviewBook& book, const Catalog& catalog,
     connect(&session_, &Session::moved, narration_, &NarrationBar::readAloud);
     review_.advanced.subscribe([this] { showReview(); });
     coursePractice_.advanced.subscribe([this] { showPractice(); });
+    roles_.advanced.subscribe([this] { showRound(); });
+    connect(bar_, &PracticeBar::rolesRequested, this, &ReviewPage::rolesRequested);
+    connect(bar_, &PracticeBar::unopenedToggled, this, [this](bool isIncluded) { coursePractice_.setIncludesUnopened(isIncluded); });
     connect(next_, &QPushButton::clicked, this, &ReviewPage::ended);
 }
 
 QWidget* ReviewPage::buildScene(const figures::FigureCatalog& figures) {
     scene_ = new QWidget(this);
-    stage_ = new StageView(session_, look_, figures, nullptr, scene_);
+    session_.diagram().allowsActions = false;
+    stage_ = new StageView(session_, look_, figures, &forms_, scene_);
     narration_ = new NarrationBar(session_, look_, 1, scene_);
-    addToBox(columnIn(scene_), {{stage_, 1}, narration_});
+    bar_ = new PracticeBar(look_, scene_);
+    addToBox(columnIn(scene_), {bar_, {stage_, 1}, narration_});
     stage_->setClickTaker([this](const QString& markId) { return page_->takeClick(markId); });
     return scene_;
 }
@@ -78,6 +84,9 @@ QWidget* ReviewPage::buildColumn() {
     auto* choose = new QPushButton(tr("Practice a course…"), practiceOffer_);
     offer->addWidget(choose);
     connect(choose, &QPushButton::clicked, this, &ReviewPage::coursePracticeRequested);
+    auto* roles = new QPushButton(tr("You are the node…"), practiceOffer_);
+    offer->addWidget(roles);
+    connect(roles, &QPushButton::clicked, this, &ReviewPage::rolesRequested);
     column->addWidget(practiceOffer_);
     beliefs_ = makeButton(tr("Common misconceptions"), "link", side);
     connect(beliefs_, &QPushButton::clicked, this, &ReviewPage::beliefsAsked);
@@ -91,21 +100,38 @@ QWidget* ReviewPage::buildColumn() {
 }
 
 bool ReviewPage::practiceCourse(const ShelfCourse& course, std::uint64_t seed) {
+    mode_ = Mode::practice;
+    hasRoles_ = !session::offerRoles(book_.schedule().shelf(), &course).empty();
     courseKey_ = QString::fromStdString(course.key());
     title_->setText(QString::fromStdString(course.name()));
     exit_->setText(tr("Exit practice"));
     return coursePractice_.start(session::practiceQuestionsOf(course), &course, seed);
 }
 
+bool ReviewPage::playRole(const std::string& key, const QString& courseKey, std::uint64_t seed) {
+    courseKey_ = courseKey;
+    return roles_.start(key, seed);
+}
+
+void ReviewPage::showRound() {
+    mode_ = Mode::role;
+    exit_->setText(tr("Exit practice"));
+    count_->setText(tr("%1 · ROUND %2").arg(QString::fromUtf8(role().title).toUpper()).arg(roles_.view().number));
+    showScore();
+    setSceneShown(true);
+}
+
 void ReviewPage::showPractice() {
     const session::PracticeView view = coursePractice_.view();
     if (view.hasEnded) return Q_EMIT ended();
     count_->setText(tr("PRACTICE · QUESTION %1").arg(view.number));
+    bar_->showPractice(view, hasRoles_);
     setSceneShown(true);
 }
 
 void ReviewPage::showScore() {
-    if (courseKey_.isEmpty()) return;
+    if (mode_ == Mode::role) bar_->showRole(role(), roles_.view());
+    if (mode_ != Mode::practice) return;
     const QString score = QString::fromStdString(coursePractice_.view().score);
     origin_->setText(score.isEmpty() ? tr("Practice as long as you like. Nothing here is graded.")
                                      : tr("%1 so far").arg(score));
@@ -118,6 +144,8 @@ void ReviewPage::showReview() {
         view.hasEnded
             ? session::describeEnd(review_.score().correct, view.count, date.toStdString())
             : view.heading;
+    mode_ = Mode::review;
+    bar_->hide();
     courseKey_.clear();
     exit_->setText(tr("Exit review"));
     count_->setText(view.hasEnded ? tr("REVIEW")
@@ -141,12 +169,15 @@ void ReviewPage::setSceneShown(bool shown) {
     scene_->setVisible(shown);
     page_->setVisible(shown);
     exit_->setVisible(shown);
+    title_->setVisible(mode_ != Mode::role);
+    origin_->setVisible(mode_ != Mode::role);
     practiceOffer_->setVisible(!shown);
     next_->setVisible(!shown);
     beliefs_->setVisible(!shown);
     practice_->setVisible(!shown && book_.canPractice());
-    side_->setMinimumWidth(shown ? 0 : look_.pixels(520));
+    side_->setMinimumWidth(shown ? 0 : look_.pixels(560));
     layout()->setAlignment(side_, shown ? Qt::Alignment() : Qt::AlignCenter);
+    if (mode_ == Mode::role) return page_->focusTitle();
     shown ? title_->setFocus() : next_->setFocus();
 }
 

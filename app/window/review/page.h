@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Today's review: a few questions that were answered wrongly some days ago, each with its scene.
-// The same page offers unlimited practice with a course's variable questions.
+// The same page offers unlimited practice: a course's variable questions, and "You are the node".
 #pragma once
 
 #include <QLabel>
@@ -11,9 +11,11 @@
 #include "figures/catalog.h"
 #include "session/practice_controller.h"
 #include "session/review_controller.h"
+#include "window/forms/form_view.h"
 #include "window/lesson/page.h"
 #include "window/look.h"
 #include "window/review/book.h"
+#include "window/review/practice_bar.h"
 #include "window/session.h"
 
 namespace lockstep::window {
@@ -34,11 +36,15 @@ public:
     void practice() { review_.start(true); }
     // Shows one variant after another, and saves nothing. Returns false if the course has none.
     bool practiceCourse(const ShelfCourse& course, std::uint64_t seed);
+    // Returns false if there is no such role. Leaving returns to the course, which may be empty.
+    bool playRole(const std::string& key, const QString& courseKey, std::uint64_t seed);
+    const exercises::Role& role() const { return roles_.role(); }
     // Empty during a review.
     const QString& practicedCourse() const { return courseKey_; }
 
     const Session& session() const { return session_; }
     LessonPage& page() { return *page_; }
+    PracticeBar& bar() { return *bar_; }
     QPushButton* nextButton() { return next_; }
     QString title() const { return title_->text(); }
     QString detail() const { return origin_->text(); }
@@ -47,25 +53,33 @@ Q_SIGNALS:
     void ended();
     void beliefsAsked();
     void coursePracticeRequested();
+    void rolesRequested();
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
+    enum class Mode { review, practice, role };
+
     QWidget* buildScene(const figures::FigureCatalog& figures);
     QWidget* buildColumn();
     void showReview();
     void showPractice();
+    void showRound();
     void showScore();
     void setSceneShown(bool shown);
 
     ReviewBook& book_;
     const Look& look_;
     Session session_;  // its own, so that no other run is left
+    FormView forms_{session_, look_, this};
     QWidget* side_;
     LessonPage* page_;
     session::ReviewController review_;
     session::PracticeController coursePractice_;
+    session::RoleController roles_;
+    Mode mode_ = Mode::review;
+    bool hasRoles_ = false;
     QString courseKey_;
 
     QWidget* scene_ = nullptr;
@@ -73,6 +87,7 @@ private:
     QPushButton* practice_ = nullptr;
     QPushButton* exit_ = nullptr;
     QWidget* practiceOffer_ = nullptr;
+    PracticeBar* bar_ = nullptr;
     StageView* stage_ = nullptr;
     NarrationBar* narration_ = nullptr;
     QLabel* count_ = nullptr;

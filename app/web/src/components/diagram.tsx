@@ -32,12 +32,18 @@ function updateMarks(previous: SVGElement[], marks: Figure['marks']): SVGElement
     });
 }
 
-export function Emblem({ marks }: { marks: string[] }) {
+/** Draws a still figure into the element that gets the returned ref. */
+export function useMarks(marks: string[]) {
     const ref = useRef<SVGSVGElement>(null);
     useLayoutEffect(() => {
         ref.current?.replaceChildren();
         if (ref.current) new FigurePlayer(ref.current).show(parseMarks(marks), 0, false);
     }, [marks]);
+    return ref;
+}
+
+export function Emblem({ marks }: { marks: string[] }) {
+    const ref = useMarks(marks);
     return <svg ref={ref} class="emblem" viewBox="-68 -45 136 90" aria-hidden="true" />;
 }
 
@@ -79,16 +85,22 @@ interface DiagramProps {
     slot?: number;
     /** The learner can act on its nodes and messages. */
     hasActions?: boolean;
+    takesAnswers?: boolean;
     /** The caption, which shares a row with the diagram's buttons. */
     children: ComponentChildren;
 }
 
-export function Diagram({ slot = 0, hasActions = false, children }: DiagramProps) {
+export function Diagram({
+    slot = 0,
+    hasActions = false,
+    takesAnswers = false,
+    children,
+}: DiagramProps) {
     const store = useStore();
     const picture = useRef<SVGSVGElement>(null);
     const canvas = useRef<HTMLDivElement>(null);
     const overlay = useRef<SVGSVGElement>(null);
-    const { focused, pressedItem, handlers } = useDiagramKeyboard();
+    const { focused, pressedItem, handlers } = useDiagramKeyboard(takesAnswers);
     const [panels, setPanels] = useState<Figure['panels']>([]);
     const [hint, setHint] = useState('');
     const [isEnlarged, setEnlarged] = useState(false);
@@ -129,6 +141,7 @@ export function Diagram({ slot = 0, hasActions = false, children }: DiagramProps
         };
     }, []);
 
+    const listTitle = takesAnswers ? 'Choose an item to answer' : 'Choose a node or message';
     const hidesPanels = panels.some((panel) => !panel.isShown);
     return (
         <div class={`diagram ${isEnlarged ? 'enlarged' : ''}`}>
@@ -151,7 +164,7 @@ export function Diagram({ slot = 0, hasActions = false, children }: DiagramProps
                 <div
                     ref={canvas}
                     class="canvas"
-                    {...(hasActions && {
+                    {...((hasActions || takesAnswers) && {
                         role: 'application',
                         tabIndex: 0,
                         'aria-label':
@@ -183,10 +196,10 @@ export function Diagram({ slot = 0, hasActions = false, children }: DiagramProps
             )}
             <div class="caption">
                 {children}
-                {hasActions && (
+                {(hasActions || takesAnswers) && (
                     <IconButton
                         icon="pointer"
-                        label="Choose a node or message"
+                        label={listTitle}
                         onClick={() => {
                             setItems(store.query('items', {}));
                         }}
@@ -202,7 +215,7 @@ export function Diagram({ slot = 0, hasActions = false, children }: DiagramProps
             </div>
             {items && (
                 <Dialog
-                    title="Choose a node or message"
+                    title={listTitle}
                     isPopup
                     onClose={() => {
                         setItems(null);

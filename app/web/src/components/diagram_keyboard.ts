@@ -12,7 +12,7 @@ const itemCommands: Partial<Record<string, 'clickItem' | 'itemMenu' | 'renameIte
 
 const CELL_KEYS = /^([\p{L}\p{N}]|Backspace|Delete)$/u;
 
-export function useDiagramKeyboard() {
+export function useDiagramKeyboard(takesAnswers: boolean) {
     const store = useStore();
     const [focused, setFocused] = useState<(Item & { index: number }) | null>(null);
     // After Escape, Tab skips the remaining items.
@@ -55,6 +55,13 @@ export function useDiagramKeyboard() {
             event.preventDefault();
             isLeaving.current = false;
             move(key === 'ArrowUp' ? -1 : 1, true);
+        } else if (takesAnswers && (key === 'ArrowLeft' || key === 'ArrowRight')) {
+            move(key === 'ArrowLeft' ? -1 : 1, true);
+        } else if (takesAnswers && (key === ' ' || key === 'Enter')) {
+            event.preventDefault();
+            if (focused) store.send({ call: 'clickItem', id: focused.id });
+            // The item's label says whether it is marked.
+            move(0, true);
         } else if (call) {
             event.preventDefault();
             store.send(focused ? { call, id: focused.id } : { call: 'itemMenu', id: '' });

@@ -65,12 +65,24 @@ function editTextAt(store: Store, event: MouseEvent): boolean {
 
 function InPlace({ form, field, anchor }: { form: Form; field: FormField; anchor: DOMRect }) {
     const store = useStore();
-    const { send } = store;
+    const send: Store['send'] = (command) => {
+        store.send(command);
+        const movesOn =
+            command.call === 'pressButton' ||
+            (command.call === 'submitAndMove' && command.direction > 0);
+        if (form.isBlank && movesOn && !store.form)
+            setTimeout(() =>
+                document.querySelector<HTMLElement>('.lesson-footer .primary')?.focus(),
+            );
+    };
+    const finish = () => {
+        send(form.isBlank ? { call: 'submitAndMove', direction: 1 } : { call: 'submitForm' });
+    };
     const ref = useRef<HTMLDialogElement>(null);
     const tools = useRef<HTMLDivElement>(null);
     const isPressedOutside = useRef(false);
     const isNumber = field.kind === 'number';
-    const suggestsNumbers = /^\d+$/.test(form.buttons[0]?.label ?? '');
+    const suggestsNumbers = !form.isBlank && /^\d+$/.test(form.buttons[0]?.label ?? '');
     const hasButtons = isNumber || form.buttons.length > 0;
     useLayoutEffect(() => {
         const dialog = ref.current;
@@ -86,7 +98,7 @@ function InPlace({ form, field, anchor }: { form: Form; field: FormField; anchor
                 anchor,
                 input,
                 tools.current,
-                hasButtons && field.value.length <= FIELD.shortLength,
+                form.isBlank || (hasButtons && field.value.length <= FIELD.shortLength),
             );
     });
     const props = {
@@ -97,7 +109,7 @@ function InPlace({ form, field, anchor }: { form: Form; field: FormField; anchor
     };
     const onKeyDown = (event: KeyboardEvent) => {
         if (!(event.target instanceof HTMLInputElement) || event.isComposing) return;
-        if (event.key === 'Enter') send({ call: 'submitForm' });
+        if (event.key === 'Enter') finish();
         // A log can be typed as "1 1 2".
         else if (event.key === 'Tab' || (event.key === ' ' && suggestsNumbers))
             send({ call: 'submitAndMove', direction: event.shiftKey ? -1 : 1 });
@@ -108,12 +120,17 @@ function InPlace({ form, field, anchor }: { form: Form; field: FormField; anchor
     const onClick = (event: MouseEvent) => {
         if (event.target !== ref.current || !isPressedOutside.current) return;
         send({ call: form.error ? 'closeForm' : 'submitForm' });
-        if (!store.form) editTextAt(store, event);
+        if (store.form ?? editTextAt(store, event)) return;
+        // One click is enough to leave a blank and check the answer.
+        if (form.isBlank)
+            setTimeout(() =>
+                document.elementFromPoint(event.x, event.y)?.closest('button')?.click(),
+            );
     };
     return (
         <dialog
             ref={ref}
-            class="in-place"
+            class={`in-place ${form.isBlank ? 'blank' : ''}`}
             aria-label={form.title || field.label}
             onKeyDown={onKeyDown}
             onClick={onClick}
@@ -124,7 +141,7 @@ function InPlace({ form, field, anchor }: { form: Form; field: FormField; anchor
                 send({ call: 'closeForm' });
             }}
         >
-            <TextInput {...props} />
+            <TextInput {...props} form={form} />
             <div ref={tools} class="chips" tabIndex={-1}>
                 <FormError error={form.error} />
                 {field.choices.length > 0 && <ChoiceButtons {...props} kind="chips" />}
@@ -146,10 +163,8 @@ function InPlace({ form, field, anchor }: { form: Form; field: FormField; anchor
                     {isNumber && <StepButton {...props} by={1} />}
                     <IconButton
                         icon="check"
-                        label="Done"
-                        onClick={() => {
-                            send({ call: 'submitForm' });
-                        }}
+                        label={form.isBlank ? 'Next blank' : 'Done'}
+                        onClick={finish}
                     />
                 </span>
             </div>

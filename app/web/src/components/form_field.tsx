@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One labeled control of a form.
 import { useId, useRef, useState } from 'preact/hooks';
-import type { FormField } from '../protocol';
+import type { Form, FormField } from '../protocol';
 import { IconButton } from './icon';
 
 // Choices are shown side by side if their labels have at most this many letters in all.
@@ -31,7 +31,13 @@ export function StepButton({ field, onChange, by }: FieldProps & { by: 1 | -1 })
     );
 }
 
-export function TextInput({ field, isLive, onChange, id }: FieldProps & { id?: string }) {
+export function TextInput({
+    field,
+    isLive,
+    onChange,
+    id,
+    form,
+}: FieldProps & { id?: string; form?: Form }) {
     // The engine tidies values, which must not disturb the typing.
     const [draft, setDraft] = useState<string | null>(null);
     return (
@@ -39,12 +45,16 @@ export function TextInput({ field, isLive, onChange, id }: FieldProps & { id?: s
             id={id}
             aria-label={field.label}
             value={draft ?? field.value}
-            inputMode={field.kind === 'number' && field.min >= 0 ? 'decimal' : 'text'}
+            inputMode={
+                form?.takesOnlyDigits === true || (field.kind === 'number' && field.min >= 0)
+                    ? 'decimal'
+                    : 'text'
+            }
             maxLength={500}
             autoComplete="off"
             autoCapitalize="off"
             spellcheck={false}
-            enterKeyHint="done"
+            enterKeyHint={form?.isBlank ? 'next' : 'done'}
             onFocus={(event) => {
                 event.currentTarget.select();
             }}

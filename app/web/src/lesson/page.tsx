@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One screen of a lesson or a review: the text and its task beside the diagram.
+import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { CommandButton } from '../components/command_button';
 import { Diagram } from '../components/diagram';
@@ -35,7 +36,36 @@ function Experiment({ page }: { page: Page }) {
     );
 }
 
-function Reading({ page }: { page: Page }) {
+interface PageProps {
+    page: Page;
+    /** Shown below the task. */
+    children?: ComponentChildren;
+}
+
+function SecondaryButton({ page: { secondary, busyLabel } }: { page: Page }) {
+    const { send } = useStore();
+    const [isBusy, setBusy] = useState(false);
+    // The engine blocks the page, so it is called after the busy label has been painted.
+    useEffect(() => {
+        if (!isBusy) return;
+        send({ call: 'secondary' });
+        setBusy(false);
+    }, [send, isBusy]);
+    return (
+        <button
+            type="button"
+            aria-busy={isBusy}
+            onClick={() => {
+                if (busyLabel) setBusy(true);
+                else send({ call: 'secondary' });
+            }}
+        >
+            {isBusy ? busyLabel : secondary}
+        </button>
+    );
+}
+
+function Reading({ page, children }: PageProps) {
     // False for a question that was answered on an earlier visit.
     const wasAsked = useRef(false);
     if (page.question && !page.question.isLocked) wasAsked.current = true;
@@ -63,6 +93,7 @@ function Reading({ page }: { page: Page }) {
             <p class="muted small" role="status">
                 {page.isWatching && 'Watch the diagram.'}
             </p>
+            {children}
         </div>
     );
 }
@@ -107,7 +138,7 @@ function MoreBelow({ page: { visit, question, goal, hasLeft } }: { page: Page })
     );
 }
 
-export function LessonPage({ page }: { page: Page }) {
+export function LessonPage({ page, children }: PageProps) {
     const { send } = useStore();
     const { stage, comparison } = page;
     const primary = useRef<HTMLButtonElement>(null);
@@ -131,9 +162,12 @@ export function LessonPage({ page }: { page: Page }) {
             <main
                 class={`lesson ${isFolded ? 'folded' : ''} ${stage ? '' : 'text-only'}`}
                 hidden={isComparing}
+                data-sheet={stage?.showsSheet}
                 data-watching={page.isWatching || undefined}
             >
-                <Reading key={page.visit} page={page} />
+                <Reading key={page.visit} page={page}>
+                    {children}
+                </Reading>
                 <MoreBelow page={page} />
                 <div class="lesson-footer">
                     {page.canGoBack && (
@@ -162,14 +196,7 @@ export function LessonPage({ page }: { page: Page }) {
                         </button>
                     )}
                     {page.secondary && !(page.goal && page.hasLeft) && (
-                        <button
-                            type="button"
-                            onClick={() => {
-                                send({ call: 'secondary' });
-                            }}
-                        >
-                            {page.secondary}
-                        </button>
+                        <SecondaryButton page={page} />
                     )}
                     <button
                         ref={primary}
@@ -185,7 +212,7 @@ export function LessonPage({ page }: { page: Page }) {
                 </div>
                 {stage && (
                     <section class="stage" aria-label="Simulation">
-                        <Diagram hasActions={isInteractive}>
+                        <Diagram hasActions={isInteractive} takesAnswers={stage.takesAnswers}>
                             <Narration stage={stage} />
                             <span class="narrow-only">
                                 <IconButton

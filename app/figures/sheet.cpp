@@ -1,0 +1,314 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/sheet.h"
+
+#include <cmath>
+
+#include "drawing/transform.h"
+#include "figures/emphasis.h"
+#include "figures/free_spot.h"
+#include "figures/sheet_parts.h"
+
+namespace lockstep::figures {
+namespace sheets {
+namespace {
+
+constexpr double sheetMargin = 6;
+constexpr double calloutGap = 14;
+constexpr double legibleScale = 0.9;
+constexpr Font noteFont{size::label, Weight::regular, Ink::muted};
+
+// A part of the figure, and the scale that has been applied to it.
+struct Block {
+    Figure figure;
+    double scale = 0;
+};
+
+std::vector<Figure> arrangements(const Cells& cells, Size space) {
+    switch (cells.sheet.layout) {
+        case Sheet::Layout::lanes: return drawLanes(cells, space);
+        case Sheet::Layout::ring: return drawRings(cells, space);
+        case Sheet::Layout::node: return drawNodeViews(cells);
+        case Sheet::Layout::grid: return drawGrids(cells, space);
+        case Sheet::Layout::anchors: break;
+    }
+    // Without their places in the topic's diagram, the items form a list.
+    const auto list = std::make_shared<Sheet>();
+    list->isMarking = cells.sheet.isMarking;
+    list->items = cells.sheet.items;
+    for (Item& item : list->items) {
+        item.row = list->rows.size();
+        item.column = 0;
+        list->rows.push_back(item.label);
+    }
+    Work work = cells.work;
+    work.sheet = list;
+    return drawGrids(Cells(work), space);
+}
+
+// Centers one figure above or beside another.
+Figure joined(Figure first, Figure second, double gap, bool isBeside = false) {
+    const Size a = first.size;
+    const Size b = second.size;
+    if (a.height <= 0 || b.height <= 0) gap = 0;
+    Figure both;
+    both.size = isBeside ? Size{a.width + gap + b.width, std::max(a.height, b.height)}
+                         : Size{std::max(a.width, b.width), a.height + gap + b.height};
+    const auto [width, height] = both.size;
+    insert(both, std::move(first),
+           isBeside ? Point{0, (height - a.height) / 2} : Point{(width - a.width) / 2, 0});
+    insert(both, std::move(second),
+           isBeside ? Point{a.width + gap, (height - b.height) / 2}
+                    : Point{(width - b.width) / 2, a.height + gap});
+    return both;
+}
+
+Figure drawNote(const Sheet& sheet, double width) {
+    Figure note;
+    if (sheet.note.empty()) return note;
+    note.size = noteFont.measure(sheet.note, width);
+    addText(addMark(note, {"sheet", "note"}, Role::note, Point(), sheet.note), sheet.note,
+            {note.size.width / 2, note.size.height / 2}, noteFont, Anchor::middle, width);
+    return note;
+}
+
+// The note, above the first arrangement that is legible or else the largest.
+Block fitSheet(const Cells& cells, Size space, double maxScale) {
+    const double gap = maxScale > 1.1 ? 18 : 6;
+    Figure note = drawNote(cells.sheet, space.width);
+    if (!note.marks.empty()) space.height -= note.size.height + gap;
+    space = {std::max(space.width, 1.0), std::max(space.height, 1.0)};
+    Block best;
+    for (Figure& one : arrangements(cells, {space.width / maxScale, space.height / maxScale})) {
+        const double scale =
+            std::min({maxScale, space.width / one.size.width, space.height / one.size.height});
+        if (best.scale < legibleScale && scale > best.scale) best = {std::move(one), scale};
+    }
+    return {joined(std::move(note), scaled(std::move(best.figure), best.scale), gap), best.scale};
+}
+
+enum class Detail : std::uint8_t { working, text, title };
+
+// Empty if there is nothing to say.
+Figure drawCallout(const Work& work, double width, Detail detail) {
+    constexpr double padding = 12;
+    Figure figure;
+    if (!work.check || work.check->isCorrect()) return figure;
+    const exercises::Explanation& why = work.check->explanation;
+    if (why.title.empty() && (why.text.empty() || detail == Detail::title)) return figure;
+    Mark& mark = addMark(figure, "explanation", Role::note, Layer::front, {},
+                         why.title + (why.title.empty() ? "" : ". ") + why.text);
+    mark.add("box", Box{}, outlined(Ink::panel, Ink::no, 1.4));
+    const double inner = width - 2 * padding;
+    double y = 9;
+    const auto addParagraph = [&](const std::string& text, const Font& font) {
+        const double height = font.measure(text, inner).height;
+        addText(mark, text, {padding, y + height / 2}, font, Anchor::start, inner);
+        if (height > 0) y += height + 4;
+    };
+    addParagraph(why.title, {size::body, Weight::bold, Ink::no});
+    if (detail != Detail::title) addParagraph(why.text, {});
+    for (const exercises::Explanation::Line& line : why.lines) {
+        if (detail != Detail::working) break;
+        constexpr Font strong{size::label, Weight::semibold};
+        const Font font = line.isCause ? strong : noteFont;
+        const Size value = strong.measure(line.value, 0.6 * inner);
+        const double wrap = inner - value.width - padding;
+        const double height = std::max(value.height, font.measure(line.label, wrap).height) + 6;
+        if (line.isCause) addShape(mark, Box{{6, y, width - 12, height}, 5}, filled(Ink::lit));
+        addText(mark, line.label, {padding, y + height / 2}, font, Anchor::start, wrap);
+        addText(mark, line.value, {width - padding, y + height / 2}, strong, Anchor::end,
+                0.6 * inner);
+        mark.description += ' ' + line.label + ": " + line.value + '.';
+        y += height;
+    }
+    figure.size = {width, y + 6};
+    mark.parts.front().shape = Box{{0, 0, width, figure.size.height}, 9};
+    return figure;
+}
+
+// The callout has a space of its own. It says less rather than make the sheet illegible.
+Figure fitWithCallout(const Cells& cells, Size space, double maxScale) {
+    constexpr double widthBelow = 372;
+    constexpr double widthBeside = 270;
+    Block alone = fitSheet(cells, space, maxScale);
+    for (const Detail detail : {Detail::working, Detail::text, Detail::title}) {
+        Block best;
+        for (const bool isBeside : {false, true}) {
+            Figure callout = drawCallout(
+                cells.work, isBeside ? widthBeside : std::min(widthBelow, space.width), detail);
+            if (callout.marks.empty() || callout.size.height > space.height) continue;
+            const Size rest =
+                isBeside ? Size{space.width - widthBeside - calloutGap, space.height}
+                         : Size{space.width, space.height - callout.size.height - calloutGap};
+            if (rest.width < widthBeside) continue;
+            Block block = fitSheet(cells, rest, maxScale);
+            if (block.scale <= 1.15 * best.scale) continue;
+            best = {joined(std::move(block.figure), std::move(callout), calloutGap, isBeside),
+                    block.scale};
+        }
+        if (best.scale >= std::min(legibleScale, alone.scale)) return std::move(best.figure);
+    }
+    return std::move(alone.figure);
+}
+
+// Slides the callout toward its item, and joins them with a line that avoids the other items.
+void pointCallout(Figure& figure, const Work& work, const Rect& area) {
+    if (figure.marks.empty() || figure.marks.back().id.kind() != "explanation") return;
+    const Mark* target = findMark(figure, blankId(*work.check->firstMistake).key());
+    if (!target) return;
+    Mark& callout = figure.marks.back();
+    const Rect item = boundsOf(*target);
+    Rect box = boundsOf(callout);
+    const bool isBelow = std::all_of(figure.marks.begin(), figure.marks.end() - 1, [&](auto& mark) {
+        return mark.role != Role::entry || mark.place.y < box.y;
+    });
+    const auto limit = [](double x, double low, double high) {
+        return std::max(low, std::min(x, high));
+    };
+    const Point offset = item.center() - box.center();
+    const Point shift =
+        isBelow ? Point{limit(offset.x, area.x - box.x, area.right() - box.right()), 0}
+                : Point{0, limit(offset.y, area.y - box.y, area.bottom() - box.bottom())};
+    callout.place = callout.place + shift;
+    box = grown(moved(box, shift), -0.7);
+
+    const Point along = isBelow ? Point{0, 1} : Point{1, 0};
+    const Point across{along.y, along.x};
+    Point start =
+        isBelow ? Point{item.center().x, item.bottom()} : Point{item.right(), item.center().y};
+    const Rect corridor = isBelow ? Rect{start.x, start.y + 6, 1, box.y - start.y - 12}
+                                  : Rect{start.x + 6, start.y, box.x - start.x - 12, 1};
+    const bool isAdjacent = std::max(corridor.width, corridor.height) < 30;
+    if (!isAdjacent && !isSpotFree(figure, corridor))
+        start =
+            isBelow ? Point{item.x - 3, item.center().y} : Point{item.right(), item.bottom() + 2};
+    const Point base = isBelow ? Point{limit(start.x, box.x + 16, box.right() - 16), box.y}
+                               : Point{box.x, limit(start.y, box.y + 16, box.bottom() - 16)};
+    const Point local = base - callout.place;
+    Path tip = segment(local - across * 7, local - along * 9);
+    addShape(callout, tip.lineTo(local + across * 7).close(), filled(Ink::no));
+    if (isAdjacent) return;
+    addShape(addMark(figure, "explanation-line", Role::decoration, Layer::links),
+             segment(start, base - along * 9), stroked(Ink::no, 1.3, Dash::dotted));
+}
+
+// The nearest free place around an item. Empty if there is none.
+Rect findPlaceNear(const Figure& obstacles, const Rect& anchor, Size size) {
+    for (int gap = -8; gap <= 64; gap += 6) {
+        for (const Point side :
+             {Point{1, 0}, {-1, 0}, {0, -1}, {0, 1}, {1, -1}, {-1, -1}, {1, 1}, {-1, 1}}) {
+            const Point offset{side.x * ((anchor.width + size.width) / 2 + gap),
+                               side.y * ((anchor.height + size.height) / 2 + gap)};
+            const Rect place = around(anchor.center() + offset, size);
+            if (isSpotFree(obstacles, place)) return place;
+        }
+    }
+    return {};
+}
+
+// Returns false unless every item has found a place.
+bool addAnchoredCells(Figure& figure, const Cells& cells) {
+    Figure obstacles = figure;
+    std::erase_if(obstacles.marks, [](const Mark& mark) { return mark.layer == Layer::backdrop; });
+    for (std::size_t i = 0; i < cells.sheet.items.size(); ++i) {
+        const Item& item = cells.sheet.items[i];
+        const Mark* found = findItem(figure, item.anchor);
+        if (!found) return false;
+        const ItemId id = found->id;
+        const Rect anchor = boundsOf(*found);
+        // The whole anchor responds to a click, so a bare checkbox can be small.
+        const Size size =
+            cells.sheet.isMarking && item.text.empty() ? Size{26, 26} : cells.sizeOf(i);
+        const bool hasRemark = !cells.remarkOn(i).empty();
+        const Rect place = findPlaceNear(
+            obstacles, anchor,
+            hasRemark ? Size{std::max(size.width, 38.0), size.height + smallLine} : size);
+        if (place.isEmpty()) return false;
+        addShape(addScenery(obstacles, "taken"), Box{place}, filled(Ink::panel));
+        for (Mark& mark : figure.marks)
+            if (!item.isGiven && (mark.id == id || mark.of == id)) mark.of = blankId(i);
+        const Rect box = around({place.center().x, place.y + size.height / 2}, size);
+        addShape(addMark(figure, {"sheet", "tie", i}, Role::decoration, Layer::backdrop),
+                 segment(anchor.center(), box.center()), stroked(Ink::accent, 1.4));
+        cells.add(figure, i, box);
+    }
+    return true;
+}
+
+void addCentered(Figure& figure, Figure block, const Rect& area, const Work& work) {
+    const Point corner = around(area.center(), block.size).corner();
+    insert(figure, std::move(block), corner);
+    pointCallout(figure, work, area);
+}
+
+Figure compose(const Cells& cells, Size size, const DrawTopic& drawTopic) {
+    // A large space enlarges the sheet, and leaves wider margins.
+    const double spare = std::min(size.width / 560, size.height / 400);
+    const double margin = spare > 1 ? 3 * sheetMargin : sheetMargin;
+    Rect area = grown({0, 0, size.width, size.height}, -margin);
+    const auto stripFor = [&](const Figure& block) {
+        return Rect{area.x, area.bottom() - block.size.height, area.width, block.size.height};
+    };
+    Figure figure;
+    if (cells.sheet.layout == Sheet::Layout::anchors) {
+        Figure block =
+            joined(drawNote(cells.sheet, area.width),
+                   drawCallout(cells.work, std::min(area.width, 440.0), Detail::text), calloutGap);
+        const Rect strip = stripFor(block);
+        figure =
+            drawTopic({size.width, block.marks.empty() ? size.height : std::max(strip.y - 8, 1.)});
+        if (addAnchoredCells(figure, cells)) {
+            figure.size = size;
+            addCentered(figure, std::move(block), strip, cells.work);
+            return figure;
+        }
+    }
+    Figure block;
+    if (!showsTopic(cells.sheet)) {
+        block = fitWithCallout(cells, {area.width, area.height}, std::clamp(spare, 1.0, 1.6));
+    } else if (size.width > 2 * size.height) {
+        block = fitWithCallout(cells, {area.width / 2, area.height}, 1);
+        area = {area.right() - block.size.width, area.y, block.size.width, area.height};
+        figure = drawTopic({area.x, size.height});
+    } else {
+        block = fitWithCallout(cells, {area.width, 0.42 * area.height}, spare > 1 ? 1.05 : 1);
+        area = stripFor(block);
+        figure = drawTopic({size.width, std::max(area.y - sheetMargin, 1.0)});
+    }
+    figure.size = size;
+    addCentered(figure, std::move(block), area, cells.work);
+    return figure;
+}
+
+}  // namespace
+}  // namespace sheets
+
+bool showsTopic(const exercises::Sheet& sheet) {
+    using Layout = exercises::Sheet::Layout;
+    return sheet.layout == Layout::anchors || (sheet.showsDiagram && sheet.layout != Layout::node);
+}
+
+Size sheetSize(const exercises::Work& work, double width) {
+    const double margins = 2 * sheets::sheetMargin;
+    const Figure block =
+        sheets::fitWithCallout(sheets::Cells(work), {width - margins, 2 * width}, 1);
+    return {width, std::ceil(block.size.height + margins)};
+}
+
+Figure sheetFigure(const exercises::Work& work, Size size, const DrawTopic& drawTopic) {
+    std::size_t topicMarks = 0;
+    Figure figure = sheets::compose(sheets::Cells(work), size, [&](Size space) {
+        Figure topic = drawTopic(space);
+        topicMarks = topic.marks.size();
+        return topic;
+    });
+    figure.title = work.sheet->node.caption;
+    for (std::size_t i = topicMarks; i < figure.marks.size(); ++i) {
+        if (figure.marks[i].description.empty()) continue;
+        if (!figure.description.empty()) figure.description += ' ';
+        figure.description += figure.marks[i].description;
+    }
+    return figure;
+}
+
+}  // namespace lockstep::figures
