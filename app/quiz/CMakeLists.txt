@@ -2,6 +2,8 @@
 # Exports questions as Moodle XML, as a QTI package for Canvas, or as a printed exam.
 add_library(lockstep_quiz STATIC
     alt_text.cpp
+    blanks.cpp
+    cloze.cpp
     combinations.cpp
     exam.cpp
     export.cpp
@@ -9,6 +11,7 @@ add_library(lockstep_quiz STATIC
     items.cpp
     moodle.cpp
     plan.cpp
+    print_column.cpp
     qti.cpp
     quiz.cpp
     selection.cpp)

@@ -64,6 +64,7 @@ Item asCombinations(const Item& item, std::size_t variant) {
     combined.kind = Kind::single;
     combined.shufflesChoices = false;
     combined.choices.clear();
+    combined.fixedOrder.clear();
     std::vector<Choice> options;
     Combination answer;
     for (const std::size_t index : choiceOrder(item, variant)) {

@@ -1,16 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Lays out the printed exam and its answer key. All lengths are in points.
-#include <QAbstractTextDocumentLayout>
-#include <QFont>
-#include <QImage>
 #include <QPainter>
 #include <QString>
-#include <QTextDocument>
 #include <algorithm>
 #include <functional>
-#include <list>
-#include <map>
-#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -21,189 +14,23 @@
 #include "base/text.h"
 #include "exporting/pdf_file.h"
 #include "kernel/characters.h"
-#include "lesson/images.h"
+#include "quiz/blanks.h"
 #include "quiz/formats.h"
 #include "quiz/html.h"
-#include "slides/math_layout.h"
+#include "quiz/print_column.h"
+#include "slides/sheet_options.h"
 #include "slides/slide.h"
 #include "svg/xml.h"
-#include "theme/bitmaps.h"
-#include "theme/figure_painter.h"
-#include "theme/theme.h"
 
 namespace lockstep::quiz {
 namespace {
 
 using exporting::escaped;
-using namespace Qt::StringLiterals;
-
-// Text is laid out in a large font and scaled down, which avoids rounding glyphs to whole pixels.
-constexpr int layoutFontPixels = 40;
-constexpr double textScale = 10.0 / layoutFontPixels;
 
 constexpr double pageMargin = 50;
 constexpr double questionGap = 22;
-constexpr double lineGap = 5;
 constexpr double numberWidth = 26;
 constexpr double letterWidth = 17;
-
-// Something that is never split across pages. It is painted at the origin.
-struct Block {
-    double height = 0;
-    std::vector<std::function<void(QPainter&)>> parts = {};
-    double zoom = 1;
-
-    void paint(QPainter& painter) const {
-        for (const auto& part : parts) {
-            painter.save();
-            painter.scale(zoom, zoom);
-            part(painter);
-            painter.restore();
-        }
-    }
-};
-
-// The fonts and images that all pages share.
-struct Resources {
-    theme::Theme theme = theme::makeTheme(theme::Kind::print);
-    std::map<std::string, QImage> images = {};  // by the contents of the file
-    std::list<drawing::Figure> formulas = {};
-};
-
-// Paper cannot be clicked, so each web link is followed by its address.
-RichText withAddresses(const RichText& nodes) {
-    RichText result;
-    for (lesson::Node node : nodes) {
-        node.children = withAddresses(node.children);
-        const std::string address = lesson::webAddressOf(node.target);
-        const bool hidesAddress =
-            node.link == lesson::LinkKind::web && lesson::plainText(node) != address;
-        result.push_back(std::move(node));
-        if (hidesAddress) result.emplace_back().text = " (" + address + ')';
-    }
-    return result;
-}
-
-// Fills a column of a block from the top down.
-class Column {
-public:
-    Column(Block& block, Resources& resources, double left, double top, double width)
-        : block_(block), resources_(resources), left_(left), bottom_(top), width_(width) {}
-
-    double width() const { return width_; }
-    // A column inside this one that starts at its current end.
-    Column inset(double left, double width) const {
-        return {block_, resources_, left_ + left, bottom_, width};
-    }
-    void continueBelow(const Column& other) { bottom_ = std::max(bottom_, other.bottom_); }
-    void skip(double height) {
-        bottom_ += height;
-        block_.height = std::max(block_.height, bottom_);
-    }
-
-    void addHtml(const std::string& html) {
-        const auto document = std::make_shared<QTextDocument>();
-        QFont font = resources_.theme.fonts.font(drawing::Face::words, drawing::Weight::regular);
-        font.setPixelSize(layoutFontPixels);
-        document->setDefaultFont(font);
-        document->setUseDesignMetrics(true);
-        document->setDocumentMargin(0);
-        document->setIndentWidth(1.6 * layoutFontPixels);
-        document->setDefaultStyleSheet(
-            u"p, pre, ul, ol, h4 { margin-top: 0; margin-bottom: 18px; }"
-            "strong, h4 { font-weight: 600; }"
-            "a { color: black; text-decoration: none; }"
-            "code, pre { font-family: '%1'; font-size: 37px; white-space: pre-wrap; }"
-            ".title { font-size: 68px; font-weight: 700; }"
-            ".version { font-size: 46px; font-weight: 600; }"
-            ".note { font-size: 34px; color: #444444; }"_s.arg(
-                theme::familyName(drawing::Face::code)));
-        document->setHtml(QString::fromStdString(element("body", html)));
-        document->setTextWidth(width_ / textScale);
-        add(document->size().height() * textScale, [document](QPainter& painter) {
-            painter.scale(textScale, textScale);
-            QAbstractTextDocumentLayout::PaintContext context;
-            // The window's palette may be a dark one.
-            context.palette.setColor(QPalette::Text, Qt::black);
-            document->documentLayout()->draw(&painter, context);
-        });
-    }
-
-    void addNote(const std::string& words) {
-        addHtml(element("span", escaped(words), attribute("class", "note")));
-    }
-
-    // The text, wrapped in `tag`, with its images below it.
-    void addText(const RichText& nodes, const char* tag = "div") {
-        auto start = nodes.begin();
-        for (auto node = start; node != nodes.end(); ++node) {
-            if (node->kind != lesson::NodeKind::displayMath) continue;
-            addProse({std::exchange(start, node + 1), node}, tag);
-            resources_.formulas.push_back(
-                slides::drawFormula(*node, layoutFontPixels * textScale, {width_, width_}));
-            addDiagram(resources_.formulas.back(), 1);
-        }
-        addProse({start, nodes.end()}, tag);
-    }
-
-    void addProse(const RichText& nodes, const char* tag) {
-        const std::string html =
-            toHtml(withAddresses(nodes), [](const lesson::Node&) { return std::string(); });
-        if (!lesson::withoutImages(nodes).empty()) addHtml(element(tag, html));
-        for (const lesson::Node& image : lesson::imagesIn(nodes))
-            addImage(image);
-    }
-
-    // The diagram must outlive the block.
-    void addDiagram(const drawing::Figure& diagram, double scale) {
-        const double left = (width_ - diagram.size.width * scale) / 2;
-        const theme::Theme* theme = &resources_.theme;
-        add(diagram.size.height * scale, [&diagram, theme, left, scale](QPainter& painter) {
-            painter.translate(left, 0);
-            painter.scale(scale, scale);
-            theme::FigurePainter(painter, *theme).paint(diagram, false);
-        });
-    }
-
-    // A rectangle, or a rule if the height is 0.
-    void addBox(double width, double height) {
-        add(height, [width, height](QPainter& painter) {
-            painter.setPen(QPen(Qt::black, 0.7));
-            painter.setBrush(Qt::NoBrush);
-            painter.drawRect(QRectF(0, 0, width, height));
-        });
-    }
-
-private:
-    void add(double height, std::function<void(QPainter&)> paint) {
-        block_.parts.emplace_back(
-            [corner = QPointF(left_, bottom_), paint = std::move(paint)](QPainter& painter) {
-                painter.translate(corner);
-                paint(painter);
-            });
-        skip(height + lineGap);
-    }
-
-    void addImage(const lesson::Node& node) {
-        constexpr int maxPixels = 1200;
-        constexpr double maxHeight = 160;
-        if (!node.image) return addNote(node.text);
-        const auto inserted = resources_.images.try_emplace(*node.image);
-        QImage& image = inserted.first->second;
-        if (inserted.second) image = theme::decodeImage(*node.image, {maxPixels, maxPixels});
-        if (image.isNull()) return addNote(node.text);
-        const double scale =
-            std::min({drawing::pointsPerPixel, width_ / image.width(), maxHeight / image.height()});
-        const QRectF area(QPointF(), QSizeF(image.size()) * scale);
-        add(area.height(), [image, area](QPainter& painter) { painter.drawImage(area, image); });
-    }
-
-    Block& block_;
-    Resources& resources_;
-    double left_;
-    double bottom_;
-    double width_;
-};
 
 std::string pointsText(double points) {
     const std::string number = text::decimal(points, 2);
@@ -215,6 +42,8 @@ const char* instructionFor(Kind kind) {
         case Kind::single: return "Answer (one letter)";
         case Kind::multiple: return "Answer (the letters of all that apply)";
         case Kind::number: return "Answer (a number)";
+        case Kind::fill: return "Write your answers in the diagram.";
+        case Kind::mark: return "Mark your answers in the diagram, or write “none”.";
         case Kind::order: break;
     }
     return "Answer (all the letters, from first to last)";
@@ -227,13 +56,30 @@ void addAnswerBox(Column& column, Kind kind) {
     column.addBox(kind == Kind::single ? 70 : 150, height);
 }
 
+void addPrompt(Column& column, const Entry& entry) {
+    RichText prompt = entry.item->prompt;
+    prompt.emplace_back().text = " (" + pointsText(entry.question->points) + ')';
+    column.addText(prompt, "strong");
+}
+
+// Students write in this diagram, so it is larger than others and does not shrink with the text.
+void addBlankDiagram(Column& column, const Entry& entry, double zoom) {
+    constexpr double handwritingScale = 0.8;
+    const Item& item = *entry.item;
+    addPrompt(column, entry);
+    std::string help = instructionFor(item.kind);
+    if (item.kind == Kind::fill)
+        help += ' ' + slides::describeOptions(*item.sheet) + ' ' + typingHelp(*item.sheet);
+    column.addNote(help);
+    column.addDiagram(item.diagram,
+                      std::min(handwritingScale / zoom, column.width() / item.diagram.size.width));
+}
+
 // The answer box goes beside the choices if there is room, and otherwise below them.
 void addPromptAndAnswer(Column& column, const Entry& entry) {
     constexpr double minChoicesWidth = 260;
     const Item& item = *entry.item;
-    RichText prompt = item.prompt;
-    prompt.emplace_back().text = " (" + pointsText(entry.question->points) + ')';
-    column.addText(prompt, "strong");
+    addPrompt(column, entry);
     if (item.kind == Kind::number) return addAnswerBox(column, item.kind);
     const double boxWidth = item.kind == Kind::single ? 90 : 180;
     const bool isBoxBeside = column.width() - boxWidth >= minChoicesWidth;
@@ -272,6 +118,7 @@ void addQuestion(Column& column, const Entry& entry, double zoom) {
     constexpr double minDiagramZoom = 0.9;
     const Item& item = *entry.item;
     column.addText(item.context);
+    if (item.sheet) return addBlankDiagram(column, entry, zoom);
     if (item.diagram.marks.empty()) return addPromptAndAnswer(column, entry);
     // A diagram's text is small to begin with, so it shrinks less than the rest.
     const double scale = std::min(printScale(item.diagram) * std::max(zoom, minDiagramZoom) / zoom,
@@ -293,7 +140,12 @@ void addSolution(Column& column, const Entry& entry, Medium medium) {
     std::string answer = hasLetters ? element("strong", shortAnswer(entry)) + " — " + words
                                     : element("strong", words);
     if (item.tolerance > 0) answer += " (±" + toDecimal(item.tolerance) + ')';
-    column.addHtml(answer);
+    if (item.sheet) {
+        const drawing::Figure& solved = item.solvedDiagram;
+        column.addDiagram(solved, std::min(printScale(solved), column.width() / solved.size.width));
+    } else {
+        column.addHtml(answer);
+    }
     column.addNote(entry.question->name + " (" + pointsText(entry.question->points) +
                    "): " + lesson::plainText(item.prompt));
     column.addText(keyExplanation(item));

@@ -19,6 +19,7 @@
 #include "lesson/images.h"
 #include "practice/variant.h"
 #include "publish/summary_pdf.h"
+#include "quiz/cloze.h"
 #include "quiz/formats.h"
 #include "quiz/items.h"
 #include "quiz/plan.h"
@@ -117,6 +118,7 @@ private:
             items.push_back(std::move(made.front()));
             // The sampler has shuffled the choices, unless the author wants them in order.
             items.back().shufflesChoices = items.back().kind == Kind::order;
+            items.back().fixedOrder.clear();
             if (!proceeds()) return;
         }
         if (items.empty()) return fail(source.file.name, whyNoVariant(source.question, sampler));
@@ -175,6 +177,24 @@ std::string describeShortfalls(const Quiz& quiz, Medium medium) {
                              ? " Found only {shortfalls}, so some versions share a variant."
                              : " Found only {shortfalls}.",
                          {{"shortfalls", text::list(shortfalls)}});
+}
+
+std::string describeClozePoints(const Quiz& quiz) {
+    std::vector<std::string> numbers;
+    for (std::size_t index = 0; index < quiz.questions.size(); ++index) {
+        const Question& question = quiz.questions[index];
+        const auto differs = [&](const Item& item) {
+            return item.sheet && clozePoints(item, question.points) != question.points;
+        };
+        if (std::any_of(question.variants.begin(), question.variants.end(), differs))
+            numbers.push_back(std::to_string(index + 1));
+    }
+    if (numbers.empty()) return {};
+    return text::message(
+        " Moodle gives each blank a whole number of points, so set the maximum mark of {questions} "
+        "{numbers} in your quiz.",
+        {{"questions", text::noun(numbers.size(), "question", "questions")},
+         {"numbers", text::list(numbers)}});
 }
 
 std::string summaryOf(const Quiz& quiz, const Request& request, Medium medium) {
@@ -291,6 +311,7 @@ Result exportQuiz(const Selection& selection, const Request& request, const Cata
     if (!progress(1)) return {Status::canceled, {}};
     if (const auto error = io::writeFiles(files)) return {Status::refused, error->message()};
     result.message = summaryOf(quiz, request, medium);
+    if (format == Format::moodle) result.message += describeClozePoints(quiz);
     return result;
 }
 

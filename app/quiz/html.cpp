@@ -14,6 +14,7 @@
 #include "base/text.h"
 #include "exporting/exporting.h"
 #include "exporting/palette.h"
+#include "quiz/blanks.h"
 #include "slides/html.h"
 #include "svg/xml.h"
 #include "theme/bitmaps.h"
@@ -99,7 +100,11 @@ std::string PlatformHtml::question(const Item& item) {
                         item.diagram.size.width * diagramDisplayScale));
     }
     html += element("p", text(item.prompt));
-    if (item.kind == Kind::multiple) html += element("p", "Select all that apply.");
+    if (const std::string help = item.kind == Kind::fill ? typingHelp(*item.sheet) : "";
+        !help.empty())
+        html += element("p", escaped(help));
+    if (item.kind == Kind::multiple || item.kind == Kind::mark)
+        html += element("p", "Select all that apply.");
     if (item.kind == Kind::order) html += element("p", "Choose an item for each position.");
     return html;
 }

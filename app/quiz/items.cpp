@@ -14,11 +14,14 @@
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
 #include "drawing/transform.h"
+#include "figures/sheet.h"
 #include "figures/view.h"
 #include "kernel/hash.h"
+#include "lesson/choice_order.h"
 #include "lesson/grader.h"
 #include "lesson/page_player.h"
 #include "lesson/run.h"
+#include "lesson/stops.h"
 #include "lesson/view.h"
 #include "quiz/alt_text.h"
 #include "quiz/html.h"
@@ -115,6 +118,13 @@ drawing::Figure diagramOf(const Timeline& run, const lesson::View& wanted,
     figures::View view{{pixels.width / figures::screenScale, pixels.height / figures::screenScale},
                        false};
     slides::applyLessonView(view, wanted, run.topic().info());
+    if (wanted.work) {
+        // A page is narrower and taller than the window.
+        constexpr drawing::Size topicSpace{620, 340};
+        const double above = figures::showsTopic(*wanted.work->sheet) ? topicSpace.height : 0;
+        const drawing::Size sheet = figures::sheetSize(*wanted.work, topicSpace.width);
+        view.size = {std::max(topicSpace.width, sheet.width), above + sheet.height};
+    }
     const drawing::Figure figure = figures::buildFigure(*topic, run.moment(), view);
 
     drawing::Figure diagram;
@@ -232,25 +242,51 @@ void arrangeChoices(Item& item, bool areTargets) {
                      });
 }
 
-void setAnswers(Item& item, const Ask& ask, const lesson::AnswerKey& key,
-                const std::vector<LabeledTarget>& targets) {
+void setSheet(Item& item, const std::shared_ptr<const exercises::Sheet>& sheet) {
+    item.sheet = sheet;
+    item.kind = sheet->isMarking ? Kind::mark : Kind::fill;
+    item.shufflesChoices = false;
+    if (!sheet->isMarking) return;
+    for (const exercises::Item& one : sheet->items)
+        if (!one.isGiven) item.choices.push_back({{textNode(one.label)}, one.answer == "yes"});
+    // A platform treats a question without any check as unanswered.
+    item.choices.push_back({{textNode("None of these")}});
+    item.choices.back().isCorrect = countMarks(item, true) == 0;
+}
+
+void setAnswers(Item& item, const lesson::Lesson& source, const Ask& ask,
+                const lesson::AnswerKey& key, const std::vector<LabeledTarget>& targets) {
     if (ask.kind == AskKind::number) return setNumber(item, ask, key);
     if (ask.kind == AskKind::order) {
         item.kind = Kind::order;
         for (const std::size_t index : key.order)
             item.choices.push_back({textOf(ask.choices[index]), true});
+        if (!source.meta.isLecture) return;
+        for (const std::size_t index : balancedOrder(source, ask, key)) {
+            const auto rank =
+                std::find(key.order.begin(), key.order.end(), index) - key.order.begin();
+            item.fixedOrder.push_back(static_cast<std::size_t>(rank));
+        }
         return;
     }
     item.kind = ask.kind == AskKind::some ? Kind::multiple : Kind::single;
     if (ask.kind == AskKind::click) {
         setTargets(item, ask, key, targets);
-    } else {
-        for (std::size_t index = 0; index < ask.choices.size(); ++index) {
-            const lesson::Choice& choice = ask.choices[index];
-            item.choices.push_back({textOf(choice), key.right[index], choice.feedback});
-        }
+        return arrangeChoices(item, true);
     }
-    arrangeChoices(item, ask.kind == AskKind::click);
+    std::vector<std::string> texts;
+    for (std::size_t index = 0; index < ask.choices.size(); ++index) {
+        const lesson::Choice& choice = ask.choices[index];
+        item.choices.push_back({textOf(choice), key.right[index], choice.feedback});
+        texts.push_back(lesson::plainText(textOf(choice)));
+    }
+    if (source.meta.isLecture) {
+        item.fixedOrder = balancedOrder(source, ask, key);
+    } else if (ask.keepsOrder || !lesson::numericOrder(texts).empty()) {
+        item.fixedOrder = shuffledOrder(ask, item.shuffleSeed);
+    }
+    item.shufflesChoices = item.fixedOrder.empty();
+    if (item.shufflesChoices) arrangeChoices(item, false);
 }
 
 // Empty if a platform can grade the item.
@@ -283,7 +319,7 @@ public:
         while (player.forward()) {
             if (player.state() != State::asking) continue;
             const lesson::PagePlayer::Question& question = player.questions().back();
-            items_.push_back(openItem(page, question.piece, *run));
+            items_.push_back(openItem(page, question, *run));
             targets.push_back(labeledTargets(*question.ask, *run, items_.back().diagram));
         }
         for (Fault& fault : player.takeFaults())
@@ -292,7 +328,9 @@ public:
         for (std::size_t index = 0; index < targets.size() && faults_.empty(); ++index) {
             const lesson::PagePlayer::Question& question = player.questions()[index];
             Item& item = items_[first + index];
-            if (question.key) setAnswers(item, *question.ask, *question.key, targets[index]);
+            if (item.sheet) continue;
+            if (question.key)
+                setAnswers(item, lesson_, *question.ask, *question.key, targets[index]);
             if (std::string why = whyUngradable(item); !why.empty())
                 faults_.push_back({question.ask->place, std::move(why)});
         }
@@ -301,12 +339,20 @@ public:
     std::vector<Item> takeItems() { return std::move(items_); }
 
 private:
-    Item openItem(std::size_t page, std::size_t piece, const Timeline& run) const {
-        const Ask& ask = *askAt(lesson_.pages[page], piece);
+    Item openItem(std::size_t page, const lesson::PagePlayer::Question& question,
+                  const Timeline& run) const {
+        const Ask& ask = *question.ask;
         Item item;
-        item.context = contextOf(lesson_, page, piece);
+        item.context = contextOf(lesson_, page, question.piece);
         item.prompt = ask.text;
-        item.diagram = diagramOf(run, viewOfQuestion(lesson_, page, piece), figures_);
+        lesson::View view = viewOfQuestion(lesson_, page, question.piece);
+        if (question.sheet) {
+            setSheet(item, question.sheet);
+            view.work = lesson::displayedSheet(question.sheet, true);
+            item.solvedDiagram = diagramOf(run, view, figures_);
+            view.work = lesson::displayedSheet(question.sheet, false);
+        }
+        item.diagram = diagramOf(run, view, figures_);
         item.shuffleSeed = Digest().add(seed_).add(lesson_.meta.id).add(items_.size()).value();
         item.otherwise = ask.otherwise;
         item.explanation = ask.explain;

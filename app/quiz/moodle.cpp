@@ -9,6 +9,7 @@
 
 #include "base/text.h"
 #include "quiz/bank.h"
+#include "quiz/cloze.h"
 #include "quiz/formats.h"
 #include "quiz/html.h"
 #include "svg/xml.h"
@@ -47,10 +48,12 @@ public:
     std::string question(const std::string& name, const Item& item, std::size_t variant,
                          double points) {
         std::string xml = line("name", element("text", escaped(name)));
-        xml += field("questiontext", html_.question(item));
+        const std::string html = html_.question(item);
+        xml += field("questiontext", item.sheet ? clozeText(html, item, points) : html);
         xml += field("generalfeedback", html_.text(item.explanation));
         xml += line("defaultgrade", toDecimal(points)) + line("penalty", "0.3333333") +
                line("hidden", "0");
+        if (item.sheet) return block("question", xml, attribute("type", "cloze"));
         xml += item.kind == Kind::number  ? numerical(item)
                : item.kind == Kind::order ? matching(item)
                                           : multichoice(item, variant);

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <QByteArray>
+#include <algorithm>
 #include <set>
 #include <string>
 #include <string_view>
@@ -13,9 +14,11 @@
 #include "exporting/zip.h"
 #include "kernel/hash.h"
 #include "quiz/bank.h"
+#include "quiz/blanks.h"
 #include "quiz/combinations.h"
 #include "quiz/formats.h"
 #include "quiz/html.h"
+#include "slides/sheet_options.h"
 #include "svg/xml.h"
 
 namespace lockstep::quiz {
@@ -50,21 +53,30 @@ std::string metadataField(std::string_view label, std::string_view entry) {
     return line("qtimetadatafield", element("fieldlabel", label) + element("fieldentry", entry));
 }
 
+// Canvas ignores the scoring rules of a multiple-answer question. It subtracts the wrong checks
+// from the right ones, so checking every box pays whenever most choices are correct.
+Item withFairScoring(Item item, std::size_t variant) {
+    constexpr std::size_t letters = 26;
+    if (item.kind == Kind::mark && countMarks(item, true) > countMarks(item, false) &&
+        item.choices.size() <= letters) {
+        item.kind = Kind::multiple;
+        item.choices.pop_back();
+    }
+    return item.kind == Kind::multiple ? asCombinations(item, variant) : item;
+}
+
 // Writes one <item>. Canvas takes an answer's id from the digits of its identifier.
 class QtiItem {
 public:
-    // Canvas ignores the scoring rules of a multiple-answer question. It subtracts the wrong checks
-    // from the right ones, so checking every box pays whenever most choices are correct.
     QtiItem(const Item& item, std::size_t variant, PlatformHtml& html)
-        : item_(item.kind == Kind::multiple ? asCombinations(item, variant) : item),
-          order_(choiceOrder(item_, variant)),
-          html_(html) {}
+        : item_(withFairScoring(item, variant)), order_(choiceOrder(item_, variant)), html_(html) {}
 
     std::string write(const std::string& identifier, const std::string& title, double points) {
-        presentation_ = material(html_.question(item_));
+        question_ = html_.question(item_);
         addFeedback("general_fb", html_.text(item_.explanation), "<other/>");
         const char* type = item_.kind == Kind::number  ? addNumerical()
                            : item_.kind == Kind::order ? addMatching()
+                           : item_.kind == Kind::fill  ? addBlanks()
                                                        : addChoices();
         const std::string metadata =
             metadataField("question_type", type) +
@@ -75,7 +87,7 @@ public:
                  R"(<decvar maxvalue="100" minvalue="0" varname="SCORE" vartype="Decimal"/>)");
         return block("item",
                      block("itemmetadata", block("qtimetadata", metadata)) +
-                         block("presentation", presentation_) +
+                         block("presentation", material(question_) + presentation_) +
                          block("resprocessing", outcomes + conditions_) + feedback_,
                      attribute("ident", identifier) + attribute("title", title));
     }
@@ -117,6 +129,7 @@ private:
     }
 
     const char* addChoices() {
+        const bool isSingle = item_.kind == Kind::single;
         std::string labels;
         std::string correct;
         for (std::size_t position = 0; position < order_.size(); ++position) {
@@ -126,13 +139,61 @@ private:
             labels +=
                 block("response_label", material(html_.text(choice.text)), attribute("ident", id));
             addFeedback(id + "_fb", html_.text(choice.feedback), isSelected);
-            if (choice.isCorrect) correct = isSelected;
+            if (choice.isCorrect) correct += isSelected;
+            if (!choice.isCorrect && !isSingle) correct += element("not", isSelected);
+        }
+        presentation_ += block("response_lid", block("render_choice", labels),
+                               attribute("ident", "response1") +
+                                   attribute("rcardinality", isSingle ? "Single" : "Multiple"));
+        addCondition(isSingle ? correct : element("and", correct), score("Set", "100"), false);
+        return isSingle ? "multiple_choice_question" : "multiple_answers_question";
+    }
+
+    // A question has either drop-down lists or typed blanks. Canvas accepts every listed answer of
+    // a typed blank, and puts each field where the text has its name in brackets.
+    const char* addBlanks() {
+        const exercises::Sheet& sheet = *item_.sheet;
+        std::vector<exercises::Item> blanks = sheet.items;
+        std::erase_if(blanks, [](const exercises::Item& blank) { return blank.isGiven; });
+        const bool hasLists = std::all_of(blanks.begin(), blanks.end(), isDropDown);
+        const std::string options = slides::describeOptions(sheet);
+        if (!hasLists && !options.empty()) question_ += element("p", escaped(options));
+        const std::string authored =
+            question_ + options +
+            blanksTable(sheet, [](const exercises::Item&) { return std::string(); });
+        std::string prefix = "blank";
+        while (authored.find('[' + prefix) != authored.npos)
+            prefix += 'x';
+        const std::string share = text::decimal(100.0 / static_cast<double>(blanks.size()), 2);
+        std::size_t number = 0;
+        question_ += blanksTable(sheet, [&](const exercises::Item& blank) {
+            const std::string name = prefix + std::to_string(++number);
+            addBlank(blank, name, hasLists, share);
+            return '[' + name + ']';
+        });
+        return hasLists ? "multiple_dropdowns_question" : "fill_in_multiple_blanks_question";
+    }
+
+    void addBlank(const exercises::Item& blank, const std::string& name, bool isList,
+                  const std::string& share) {
+        std::string labels;
+        const auto add = [&](const std::string& words, bool isAnswer) {
+            const std::string id = labelId(labelCount_++);
+            labels +=
+                block("response_label", material(words, "text/plain"), attribute("ident", id));
+            if (isAnswer)
+                addCondition(test("varequal", id, "response_" + name), score("Add", share), true);
+        };
+        if (isList) {
+            for (const exercises::Option& option : blank.options)
+                add(optionText(option), option.value == blank.answer);
+        } else {
+            for (const std::string& spelling : spellingsOf(blank))
+                add(spelling, spelling == blank.answer);
         }
         presentation_ +=
-            block("response_lid", block("render_choice", labels),
-                  attribute("ident", "response1") + attribute("rcardinality", "Single"));
-        addCondition(correct, score("Set", "100"), false);
-        return "multiple_choice_question";
+            block("response_lid", material(name, "text/plain") + block("render_choice", labels),
+                  attribute("ident", "response_" + name));
     }
 
     // Canvas treats every number in a condition as correct, so the feedback for particular wrong
@@ -198,9 +259,11 @@ private:
     Item item_;
     std::vector<std::size_t> order_;
     PlatformHtml& html_;
+    std::string question_;
     std::string presentation_;
     std::string conditions_;
     std::string feedback_;
+    std::size_t labelCount_ = 0;
 };
 
 std::string qtiGroup(const std::string& identifier, const std::string& title,

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "exercises/checking.h"
 #include "kernel/hash.h"
 #include "kernel/random.h"
 #include "slides/slide.h"
@@ -29,6 +30,12 @@ std::vector<std::size_t> answerPositions(const Entry& entry) {
 
 }  // namespace
 
+std::size_t countMarks(const Item& item, bool areCorrect) {
+    return static_cast<std::size_t>(
+        std::count_if(item.choices.begin(), item.choices.end() - 1,
+                      [&](const Choice& choice) { return choice.isCorrect == areCorrect; }));
+}
+
 std::size_t Quiz::itemCount() const {
     std::size_t count = 0;
     for (const Question& question : questions)
@@ -44,6 +51,7 @@ double Quiz::totalPoints() const {
 }
 
 std::vector<std::size_t> choiceOrder(const Item& item, std::size_t version) {
+    if (!item.fixedOrder.empty()) return item.fixedOrder;
     std::vector<std::size_t> order(item.choices.size());
     std::iota(order.begin(), order.end(), 0);
     if (!item.shufflesChoices) return order;
@@ -70,6 +78,7 @@ std::vector<Entry> entriesOf(const Quiz& quiz, std::size_t version, Medium mediu
 
 std::string shortAnswer(const Entry& entry) {
     if (entry.item->kind == Kind::number) return entry.item->number;
+    if (entry.item->sheet) return answerText(entry);
     std::vector<std::string> letters;
     for (const std::size_t position : answerPositions(entry))
         letters.push_back(slides::letterOf(position));
@@ -79,6 +88,7 @@ std::string shortAnswer(const Entry& entry) {
 std::string answerText(const Entry& entry) {
     const Item& item = *entry.item;
     if (item.kind == Kind::number) return item.number;
+    if (item.sheet) return text::join(describe(*item.sheet, solutionOf(*item.sheet)), "; ");
     std::vector<std::string> texts;
     for (const std::size_t position : answerPositions(entry))
         texts.push_back(lesson::plainText(item.choices[entry.order[position]].text));

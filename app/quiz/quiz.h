@@ -5,10 +5,12 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "drawing/figure.h"
+#include "exercises/sheet.h"
 #include "lesson/node.h"
 
 namespace lockstep::quiz {
@@ -18,7 +20,7 @@ using RichText = std::vector<lesson::Node>;
 // Called with the fraction of the work that is done. Returning false cancels the work.
 using Progress = std::function<bool(double done)>;
 
-enum class Kind { single, multiple, number, order };
+enum class Kind { single, multiple, number, order, fill, mark };
 
 struct Choice {
     RichText text;
@@ -34,15 +36,23 @@ struct Item {
     // Its description is the alt text, and neither gives away the answer. It can be empty.
     drawing::Figure diagram;
     // For `order`, these are in the correct order. For `number`, they are the values that have
-    // their own feedback. Display them in choiceOrder().
+    // their own feedback. For `mark`, they are the items and then "None of these". Display them
+    // in choiceOrder().
     std::vector<Choice> choices;
     bool shufflesChoices = true;
     std::uint64_t shuffleSeed = 0;
-    std::string number;  // the correct answer to a `number` question
+    std::vector<std::size_t> fixedOrder;  // for every version: a lecture's order, or a natural one
+    std::string number;                   // the correct answer to a `number` question
     double tolerance = 0;
     RichText otherwise;  // feedback for any other wrong answer
     RichText explanation;
+    // Only for `fill` and `mark`, whose diagram is blank.
+    std::shared_ptr<const exercises::Sheet> sheet;
+    drawing::Figure solvedDiagram;
 };
+
+// The number of items that a `mark` question wants marked, or left unmarked.
+std::size_t countMarks(const Item& item, bool areCorrect);
 
 struct Question {
     std::string name;    // for the teacher
