@@ -13,6 +13,7 @@ add_library(lockstep_authoring STATIC
   proposals.cpp proposals.h
   run_path.cpp run_path.h
   scenes.cpp scenes.h
+  sheet_proposals.cpp sheet_proposals.h
   source.cpp source.h
   wording.cpp wording.h
   yaml_editor.cpp yaml_editor.h)

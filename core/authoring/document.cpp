@@ -39,8 +39,17 @@ Stop::Question describeQuestion(const lesson::Ask& ask, const YamlNode& map,
     };
     Stop::Question question{ask.kind, typed(map, "text"), typed(map, "explain"),
                             {},       key.value,          false};
-    question.isComputed =
-        !ask.answer.empty() || ask.kind == lesson::AskKind::next;
+    question.isComputed = !ask.answer.empty() ||
+                          ask.kind == lesson::AskKind::next ||
+                          hasSheet(ask.kind);
+    question.sheet = key.sheet;
+    for (std::size_t at = 0; key.sheet && at < key.sheet->items.size(); ++at) {
+        const exercises::Item& item = key.sheet->items[at];
+        bool canSwitch = !item.isGiven;
+        for (const lesson::Reference& given : ask.sheet.givens)
+            canSwitch = canSwitch || Glob(given.name).matches(item.id);
+        if (canSwitch) question.switchableItems.push_back(at);
+    }
     for (const YamlNode& choice : itemsOf(map, "choices")) {
         const std::size_t index = question.choices.size();
         question.isComputed = question.isComputed || choice.find("when");

@@ -52,6 +52,10 @@ struct Stop {
         std::vector<Choice> choices;
         std::string answer;  // the computed value, if there is one
         bool isComputed = false;
+        // Of `fill` and `mark`. Null if the question has an error.
+        std::shared_ptr<const exercises::Sheet> sheet = {};
+        // The items that the author can switch between asked and given.
+        std::vector<std::size_t> switchableItems = {};
 
         // Otherwise, choices only attach feedback to typed or clicked values.
         bool showsChoices() const;
@@ -167,7 +171,8 @@ public:
 
     // --- Its questions.
     // `explored` is the run on screen, whose actions may follow the stop.
-    std::vector<Proposal> proposals(const RunPath& explored) const;
+    std::vector<Proposal> proposals(const RunPath& explored,
+                                    bool inDiagram = false) const;
     // Requires a stop without a question or goal.
     Error addQuestion(const Proposal& proposal);
     // The same, with sample wording and no outcome. The author decides which
@@ -177,6 +182,8 @@ public:
     Error setCorrectChoice(std::size_t question, std::size_t choice);
     Error removeQuestion(std::size_t question);
     Error setQuestionText(const QuestionField& field, std::string_view typed);
+    // Shows the value of one of the switchableItems, or asks for it again.
+    Error setGiven(std::size_t question, std::size_t item, bool isGiven);
     Error addWrongChoice(std::size_t question);
     Error removeChoice(std::size_t question, std::size_t choice);
 

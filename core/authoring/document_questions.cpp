@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "authoring/document.h"
+#include "authoring/sheet_proposals.h"
 #include "authoring/yaml_editor.h"
 #include "lesson/markdown.h"
 
@@ -17,12 +18,15 @@ std::size_t Document::nextLiveStop() const {
     return next;
 }
 
-std::vector<Proposal> Document::proposals(const RunPath& explored) const {
+std::vector<Proposal> Document::proposals(const RunPath& explored,
+                                          bool inDiagram) const {
     const RunPath& here = moment(selected_);
     std::vector<Proposal> found;
     const auto look = [&](const RunPath& future, bool endsAtStop) {
         if (found.empty() && future.continues(here))
-            found = proposeQuestions(here, future, endsAtStop, catalog_);
+            found = inDiagram
+                        ? proposeSheets(here, future, catalog_)
+                        : proposeQuestions(here, future, endsAtStop, catalog_);
     };
     // The author may have just acted in order to ask about the result.
     const RunPath& planned = sceneEnd(selected_);
@@ -44,9 +48,9 @@ Document::Error Document::addQuestion(const Proposal& proposal) {
     const RunPath& here = played().moment;
     if (!proposal.outcome.continues(here))
         return "This question is about a different stop.";
-    const std::string blocks =
-        fenced("ask", askBlockOf(proposal, unusedId())) + '\n' +
-        fenced("do", scriptBetween(here, proposal.outcome));
+    std::string blocks = fenced("ask", askBlockOf(proposal, unusedId()));
+    if (proposal.outcome != here)
+        blocks += '\n' + fenced("do", scriptBetween(here, proposal.outcome));
     const std::size_t end =
         source().nextLine(source().trimmed(page().whole).end);
     std::vector<PagePlan> planned = plans();
@@ -130,6 +134,22 @@ Document::Error Document::setQuestionText(const QuestionField& field,
         splices.push_back(editor.setText(key, escapedInline(typed, escaping)));
         return splices;
     });
+}
+
+Document::Error Document::setGiven(std::size_t question, std::size_t item,
+                                   bool isGiven) {
+    const Stop::Question asked = stop(selected_).questions[question];
+    std::vector<std::string> ids;
+    for (const std::size_t index : asked.switchableItems) {
+        const exercises::Item& one = asked.sheet->items[index];
+        if (index == item ? isGiven : one.isGiven) ids.push_back(one.id);
+    }
+    if (ids.size() == asked.switchableItems.size())
+        return "The question must ask for at least one value.";
+    const YamlNode ask = page().named("ask")[question]->yaml();
+    const YamlEditor editor(source(), ask);
+    if (!ids.empty()) return edit({editor.setList("given", ids)});
+    return ask.find("given") ? edit({editor.remove("given")}) : Error();
 }
 
 Document::Error Document::addWrongChoice(std::size_t question) {

@@ -387,11 +387,14 @@ std::string askBlockOf(const Proposal& proposal, const std::string& id) {
     const auto markdown = [](const std::string& typed) {
         return escapedInline(typed, Escaping::links);
     };
-    std::string block = "id: " + id + "\nkind: one\ntext: " +
-                        yamlScalar(markdown(proposal.text)) + '\n';
+    const char* kind = !proposal.sheet             ? "one"
+                       : proposal.sheet->isMarking ? "mark"
+                                                   : "fill";
+    std::string block = "id: " + id + "\nkind: " + kind +
+                        "\ntext: " + yamlScalar(markdown(proposal.text)) + '\n';
     if (!proposal.answer.empty())
         block += "answer: " + yamlScalar(proposal.answer) + '\n';
-    block += "choices:\n";
+    block += proposal.sheet ? proposal.sheetFields : "choices:\n";
     for (const Proposal::Choice& choice : proposal.choices) {
         Entries entries{{"text", markdown(choice.text)}};
         if (!choice.value.empty()) entries.emplace_back("value", choice.value);

@@ -2,10 +2,12 @@
 // Proposes questions about what happens after a moment.
 #pragma once
 
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "authoring/run_path.h"
+#include "exercises/sheet.h"
 
 namespace lockstep::authoring {
 
@@ -24,6 +26,11 @@ struct Proposal {
     std::vector<Choice> choices;
     std::string explanation;
     RunPath outcome;  // where the answer is computed
+
+    // A `fill` or `mark` question has these instead of choices.
+    std::shared_ptr<const exercises::Sheet> sheet;
+    std::string sheetFields;  // its `exercise:` or `items:`, as YAML
+    bool mayDependOnChance = false;
 
     const Choice& correctChoice() const;
 };

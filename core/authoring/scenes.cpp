@@ -120,6 +120,15 @@ std::string playInputs(const lesson::Lesson& lesson) {
             if (!ask) continue;
             add(ask->role == lesson::AskRole::predict ? 'A' : 'a',
                 wordOf(ask->kind) + ask->answer.text);
+            add('e', ask->sheet.exercise.text);
+            for (const lesson::Reference& given : ask->sheet.givens)
+                add('s', given.name);
+            for (const lesson::SheetItem& item : ask->sheet.items) {
+                add(item.isGiven ? 'I' : 'i', item.id + '\n' + item.label);
+                add('n', item.answer.text + '\n' + item.note);
+                for (const std::string& option : item.options)
+                    add('o', option);
+            }
             for (const lesson::Choice& choice : ask->choices) {
                 add(choice.right ? 'C' : 'c', choice.when.text);
                 add(choice.hasWrongReason ? 'V' : 'v', choice.value);

@@ -169,9 +169,9 @@ void Editor::redo() {
     });
 }
 
-std::vector<authoring::Proposal> Editor::proposals() {
+std::vector<authoring::Proposal> Editor::proposals(bool inDiagram) {
     parts_.session.playback().pause();
-    return document_->proposals(authoring::pathToTip(parts_.session.timeline()));
+    return document_->proposals(authoring::pathToTip(parts_.session.timeline()), inDiagram);
 }
 
 // --- The sandbox --------------------------------------------------------------------------------

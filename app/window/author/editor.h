@@ -63,7 +63,7 @@ public:
     void moveStop(std::size_t to);
     void undo();
     void redo();
-    std::vector<authoring::Proposal> proposals();
+    std::vector<authoring::Proposal> proposals(bool inDiagram);
 
     // The panels on screen. They belong to the selected stop while the sandbox is at that stop,
     // and otherwise to the next stop that is added.

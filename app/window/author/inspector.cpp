@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "window/author/proposal_card.h"
+#include "window/author/sheet_fields.h"
 #include "window/author/slide_preview.h"
 #include "window/author/text_field.h"
 #include "window/call_later.h"
@@ -280,11 +281,10 @@ void Inspector::addTexts(const authoring::Stop& stop) {
             makeLabel(tr("This stop also has a goal, which you can change in a text editor."),
                       "small", content_));
     } else if (stop.questions.empty() && !editor_.isStaticSelected()) {
-        column_->addWidget(makeButton(u"addQuestion"_s, tr("Add question"), "quiet", [this] {
-            proposals_ = editor_.proposals();
-            rebuild();
-            focusOn(proposals_->empty() ? u"ownQuestion"_s : u"proposal0"_s);
-        }));
+        column_->addWidget(makeButton(u"addQuestion"_s, tr("Add question"), "quiet",
+                                      [this] { showProposals(false); }));
+        column_->addWidget(makeButton(u"addSheet"_s, tr("Add fill-in or mark question"), "quiet",
+                                      [this] { showProposals(true); }));
     }
 }
 
@@ -381,6 +381,7 @@ void Inspector::addAnswerCard(const Question& question, std::size_t index) {
     for (std::size_t choice = 0; choice < question.choices.size(); ++choice)
         if (question.choices[choice].isCorrect)
             inside->addWidget(makeChoice(question, index, choice));
+    if (question.sheet) inside->addWidget(makeBlankList(editor_, question, index, card));
     if (inside->count() == 1)
         inside->addWidget(makeLabel(QString::fromStdString(question.answer), "heading", card));
     column_->addSpacing(4);
@@ -427,6 +428,12 @@ QWidget* Inspector::makeChoice(const Question& question, std::size_t index, std:
     return box;
 }
 
+void Inspector::showProposals(bool inDiagram) {
+    proposals_ = editor_.proposals(inDiagram);
+    rebuild();
+    focusOn(proposals_->empty() ? u"ownQuestion"_s : u"proposal0"_s);
+}
+
 void Inspector::addProposals(const std::vector<authoring::Proposal>& proposals) {
     auto* row = new QHBoxLayout;
     row->addWidget(makeLabel(tr("Choose a question"), "heading", content_), 1);
@@ -443,7 +450,7 @@ void Inspector::addProposals(const std::vector<authoring::Proposal>& proposals) 
     column_->addWidget(makeLabel(
         proposals.empty()
             ? tr("Nothing that students could predict happens after this stop. For suggestions, "
-                 "take an action in the diagram, step forward, and click “Add question” again.")
+                 "take an action in the diagram, step forward, and try again.")
             : tr("Or use a suggestion, which you can reword. The simulation computes its answer."),
         "muted", content_));
     for (std::size_t index = 0; index < proposals.size(); ++index) {
@@ -454,7 +461,7 @@ void Inspector::addProposals(const std::vector<authoring::Proposal>& proposals) 
                     [&](Document& document) { return document.addQuestion(proposal); });
                 focusOn(u"question0.0"_s);
             });
-        column_->addWidget(new ProposalCard(proposal, use, content_));
+        column_->addWidget(new ProposalCard(editor_, proposal, use, content_));
     }
 }
 

@@ -39,6 +39,7 @@ private:
     void addQuestion(const Question& question, std::size_t index);
     void addAnswerCard(const Question& question, std::size_t index);
     QWidget* makeChoice(const Question& question, std::size_t index, std::size_t choice);
+    void showProposals(bool inDiagram);
     void addProposals(const std::vector<authoring::Proposal>& proposals);
 
     QHBoxLayout* addCaption(const QString& text);

@@ -6,12 +6,14 @@
 #include <QPushButton>
 
 #include "authoring/proposals.h"
+#include "window/author/editor.h"
 
 namespace lockstep::window::author {
 
 class ProposalCard final : public QFrame {
 public:
-    ProposalCard(const authoring::Proposal& proposal, QPushButton* use, QWidget* parent);
+    ProposalCard(const Editor& editor, const authoring::Proposal& proposal, QPushButton* use,
+                 QWidget* parent);
 
 protected:
     // The second half of a double click on "Add question" must not choose a card.

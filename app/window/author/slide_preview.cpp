@@ -8,6 +8,7 @@
 #include <variant>
 
 #include "drawing/slide_page.h"
+#include "lesson/choice_order.h"
 #include "lesson/images.h"
 #include "publish/save.h"
 #include "slides/renderer.h"
@@ -87,6 +88,17 @@ std::vector<drawing::Figure> drawSlides(Editor& editor, const Files& files, std:
     std::vector<Fault> ignored;  // the toolbar lists them
     auto stops = lesson::stopsOf(part, editor.parts().session.catalog(), ignored);
     std::erase_if(stops, [&](const lesson::Stop& one) { return one.page != stop; });
+    // The order of the choices depends on the questions of the other pages.
+    const lesson::Lesson& whole = editor.document().lesson();
+    for (std::size_t piece = 0; piece < whole.pages[stop].pieces.size(); ++piece) {
+        const lesson::Ask* ask = askAt(whole.pages[stop], piece);
+        lesson::ChoiceOrder order;
+        for (auto one = stops.rbegin(); ask && one != stops.rend(); ++one) {
+            if (!one->ask || one->ask->place != ask->place) continue;
+            if (one->key) order = balancedOrder(whole, *ask, *one->key);
+            if (!order.empty()) one->choiceOrder = order;
+        }
+    }
     std::vector<slides::Slide> deck = slides::slidesOf(stops);
     slides::Layout layout{drawing::slideSize};
     layout.isSlide = true;
