@@ -6,8 +6,11 @@
 #include <QPainter>
 #include <QTextBlock>
 #include <QTextDocument>
+#include <algorithm>
 
 #include "slides/html.h"
+#include "slides/summary_diagram.h"
+#include "theme/figure_painter.h"
 #include "theme/theme.h"
 
 namespace lockstep::publish {
@@ -20,7 +23,7 @@ using namespace Qt::StringLiterals;
 constexpr int layoutFontPixels = 40;
 
 // In points.
-constexpr double pageMargin = 54;
+constexpr double pageMargin = 44;
 constexpr double ruleGap = 10;
 constexpr double columnGap = 20;
 constexpr double largestTextSize = 11;
@@ -42,6 +45,7 @@ public:
                           label, escapedHtml(course.title), escapedHtml(course.problem)));
         header_.setTextWidth(area_.width() / headerScale);
         bodyArea_ = area_.adjusted(0, header_.size().height() * headerScale + 2.5 * ruleGap, 0, 0);
+        placeDiagram(course);
         QString html;
         for (const lesson::SummarySection& section : course.summary) {
             if (!section.heading.empty())
@@ -55,9 +59,10 @@ public:
     // The painter's unit is a point.
     void paint(QPainter& painter) {
         draw(painter, header_, area_.topLeft(), headerScale, QRectF(QPointF(), header_.size()));
-        const double rule = bodyArea_.top() - 1.5 * ruleGap;
+        const double rule = diagramArea_.top() - 1.5 * ruleGap;
         painter.setPen(QPen(theme_.color(Ink::accent), 1, Qt::SolidLine, Qt::FlatCap));
         painter.drawLine(QPointF(area_.left(), rule), QPointF(area_.right(), rule));
+        if (!diagram_.marks.empty()) paintDiagram(painter);
         const double width = body_.textWidth();
         for (std::size_t index = 0; index + 1 < columnEdges_.size(); ++index) {
             const QPointF offset(static_cast<double>(index) * (width * scale_ + columnGap), 0);
@@ -68,6 +73,38 @@ public:
 
 private:
     static constexpr double headerScale = largestTextSize / layoutFontPixels;
+    static constexpr double captionScale = comfortableTextSize / layoutFontPixels;
+
+    // The diagram goes above the text, with its caption beside it.
+    void placeDiagram(const lesson::Course& course) {
+        constexpr double maxScale = 0.68;
+        constexpr double maxHeight = 185;
+        constexpr double minCaptionWidth = 110;
+        diagramArea_.moveTopLeft(bodyArea_.topLeft());
+        diagram_ = slides::summaryDiagram(course, allTopics(), figures::allFigures());
+        if (diagram_.marks.empty()) return;
+        const QSizeF size(diagram_.size.width, diagram_.size.height);
+        const double shared = area_.width() - columnGap;
+        diagramArea_.setSize(size * std::min({maxScale, maxHeight / size.height(),
+                                              (shared - minCaptionWidth) / size.width()}));
+        fill(caption_, u"<p class=problem>%1</p>"_s.arg(escapedHtml(diagram_.title)));
+        caption_.setTextWidth((shared - diagramArea_.width()) / captionScale);
+        diagramArea_.setHeight(
+            std::max(diagramArea_.height(), caption_.size().height() * captionScale));
+        bodyArea_.setTop(diagramArea_.bottom() + ruleGap);
+    }
+
+    void paintDiagram(QPainter& painter) const {
+        const double scale = diagramArea_.width() / diagram_.size.width;
+        painter.save();
+        painter.translate(diagramArea_.topLeft());
+        painter.scale(scale, scale);
+        theme::FigurePainter(painter, theme_).paint(diagram_, false);
+        painter.restore();
+        const double top = diagramArea_.center().y() - caption_.size().height() * captionScale / 2;
+        draw(painter, caption_, {diagramArea_.right() + columnGap, top}, captionScale,
+             QRectF(QPointF(), caption_.size()));
+    }
 
     void fill(QTextDocument& document, const QString& html) const {
         QFont font = theme_.fonts.font(drawing::Face::words, drawing::Weight::regular);
@@ -154,6 +191,9 @@ private:
     theme::Theme theme_;
     QRectF area_;
     QRectF bodyArea_;
+    QRectF diagramArea_;
+    drawing::Figure diagram_;
+    QTextDocument caption_;
     QTextDocument header_;
     QTextDocument body_;
     double scale_ = 1;

@@ -15,7 +15,7 @@ add_library(lockstep_window STATIC
     learn/scenes.cpp learn/search_page.cpp learn/summary_view.cpp learn/words.cpp
     lesson/ask_card.cpp lesson/choice.cpp lesson/condition_row.cpp lesson/feedback_card.cpp
     lesson/flow_layout.cpp lesson/footer.cpp lesson/goal_card.cpp lesson/page.cpp lesson/panel.cpp
-    lesson/task_bar.cpp lesson/watcher.cpp
+    lesson/answer_view.cpp lesson/task_bar.cpp lesson/watcher.cpp
     lesson/reading_look.cpp lesson/report.cpp
     lesson/report_file.cpp lesson/screen.cpp lesson/shelf.cpp
     lesson/status_icon.cpp lesson/task_card.h lesson/text.cpp lesson/trial_view.cpp
@@ -32,12 +32,12 @@ add_library(lockstep_window STATIC
     presenting/presenter_window.cpp presenting/presenting.cpp
     presenting/stop_player.h presenting/talk_picker.cpp presenting/wall.cpp
     presenting/wall_commands.cpp presenting/wall_cover.cpp presenting/wall_words.cpp
-    review/beliefs.cpp review/book.cpp review/page.cpp
+    review/beliefs.cpp review/book.cpp review/page.cpp review/practice_bar.cpp
     runs/kept_runs.cpp runs/last_runs.cpp runs/row_files.cpp runs/run_files.cpp
     runs/pack_files.cpp runs/recorded_copy.cpp runs/run_opening.cpp
     widgets/announce.cpp widgets/banner.cpp widgets/button_frame.cpp widgets/choice_box.cpp
     widgets/dial_editor.cpp widgets/entry_button.cpp widgets/icons.cpp widgets/plain_text.cpp
-    widgets/grouped_grid.cpp widgets/menu_button.cpp widgets/picture_menu.cpp
+    widgets/grouped_grid.cpp widgets/menu_button.cpp widgets/picture_menu.cpp widgets/still_figure.cpp
     widgets/roles.cpp widgets/sheet.cpp widgets/toggle_switch.cpp widgets/topic_picker.cpp
     presenting/menu_margin.cpp)
 target_link_libraries(lockstep_window

@@ -77,6 +77,10 @@ void readFields(const YamlNode& node, Course& course, Faults& faults) {
         text::message(
             "'able' must list three short learning objectives, not {count}",
             {{"count", course.able.size()}}));
+    course.diagram.script = fields.code("diagram", false);
+    course.diagram.caption = fields.textIfAny("caption");
+    for (const YamlNode& panel : fields.texts("panels"))
+        course.diagram.panels.push_back(panel.text);
     fields.finish();
 }
 

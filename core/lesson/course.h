@@ -6,13 +6,20 @@
 
 #include "lesson/faults.h"
 #include "lesson/files.h"
-#include "lesson/node.h"
+#include "lesson/lesson.h"
 
 namespace lockstep::lesson {
 
 struct SummarySection {
     std::string heading;  // empty for the text above the first heading
     std::vector<Node> text;
+};
+
+// A moment of the simulation that illustrates a summary.
+struct SummaryDiagram {
+    Code script;  // empty if the summary has no diagram
+    std::vector<std::string> panels;
+    std::string caption;
 };
 
 // What a topic's lessons are for: lessons/<topic>/course.md.
@@ -23,6 +30,7 @@ struct Course {
     std::string problem;            // that it solves, in one sentence
     std::vector<std::string> able;  // what one will be able to do: three lines
     std::vector<SummarySection> summary;  // the text below the front matter
+    SummaryDiagram diagram = {};
 };
 
 // Always as much as could be read, and what is wrong with it.

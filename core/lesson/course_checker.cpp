@@ -3,6 +3,7 @@
 
 #include "base/message.h"
 #include "lesson/course.h"
+#include "lesson/run.h"
 #include "script/text.h"
 
 namespace lockstep::lesson {
@@ -11,8 +12,10 @@ void checkCourses(const std::vector<LessonFile>& files, const Catalog& catalog,
                   std::vector<FileFault>& told) {
     std::map<int, std::string> places;  // order to file
     for (const LessonFile& file : files) {
-        const CourseReading reading = readCourse(file);
+        CourseReading reading = readCourse(file);
         const Course& course = reading.course;
+        if (!course.diagram.script.empty())
+            playScript(course.diagram.script, catalog, reading.faults);
         for (const Fault& fault : reading.faults)
             told.push_back({file.name, fault});
         if (!catalog.find(course.topic)) {

@@ -7,8 +7,10 @@
 #include "lesson/misconceptions.h"
 #include "lesson/topic_groups.h"
 #include "session/review_schedule.h"
+#include "session/role_controller.h"
 #include "session/rule_finder.h"
 #include "session/shelf_text.h"
+#include "slides/summary_diagram.h"
 #include "web/engine/coursework.h"
 #include "web/engine/rich_text.h"
 #include "web/engine/stage.h"
@@ -30,6 +32,23 @@ Json misconceptionsJson() {
     return list;
 }
 
+Json summaryDiagramJson(const Context& context, const Json& request) {
+    const session::ShelfCourse* course =
+        context.shelf.findCourse(request.at("topic").get<std::string>());
+    if (!course) return nullptr;
+    const drawing::Figure figure = slides::summaryDiagram(
+        course->course, context.catalog, context.figures,
+        std::min(slides::summaryDiagramWidth, request.at("width").get<double>()));
+    if (figure.marks.empty()) return nullptr;
+    return {{"marks", marksOf(figure, request.at("isPrinted").get<bool>()
+                                          ? theme::Palette{theme::Kind::print}
+                                          : context.palette)},
+            {"width", figure.size.width},
+            {"height", figure.size.height},
+            {"caption", figure.title},
+            {"description", figure.description.text}};
+}
+
 Json ruleCode(const std::string& link) {
     const EmbeddedFile source = sourceOfRule(link);
     if (source.path.empty()) return nullptr;
@@ -45,6 +64,17 @@ Json ruleCode(const std::string& link) {
 void Library::addQueries(Queries& queries) {
     queries["overview"] = [this](const Json& request) { return overview(request.at("isPackage")); };
     queries["course"] = [this](const Json& request) { return course(request.at("topic")); };
+    queries["roles"] = [this](const Json& request) -> Json {
+        const session::ShelfCourse* shown = context_.shelf.findCourse(request.at("course"));
+        Json roles = Json::array();
+        for (const session::RoleOffer& offer : session::offerRoles(context_.shelf, shown))
+            roles.push_back(
+                {{"key", offer.key}, {"title", offer.title}, {"progress", offer.progress}});
+        return {{"introduction", session::rolesIntroduction}, {"roles", roles}};
+    };
+    queries["summaryDiagram"] = [this](const Json& request) {
+        return summaryDiagramJson(context_, request);
+    };
     queries["topics"] = [this](const Json&) { return topics(); };
     queries["search"] = [this](const Json& request) { return search(request.at("text")); };
     queries["misconceptions"] = [](const Json&) { return misconceptionsJson(); };

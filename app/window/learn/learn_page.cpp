@@ -25,7 +25,7 @@ LearnPage::LearnPage(const LessonShelf& shelf, const Catalog& catalog,
     overview_ = new Overview(shelf, catalog, scenes_, look, stack_);
     course_ = new CourseView(shelf, scenes_, look, stack_);
     results_ = new SearchPage(shelf, look, stack_);
-    summary_ = new SummaryView(look, stack_);
+    summary_ = new SummaryView(catalog, figures, look, stack_);
     for (QWidget* view : std::initializer_list<QWidget*>{overview_, course_, results_, summary_})
         stack_->addWidget(addView(view));
     column->addWidget(stack_, 1);

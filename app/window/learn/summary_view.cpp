@@ -6,18 +6,23 @@
 #include <QFrame>
 
 #include "publish/summary_pdf.h"
+#include "slides/summary_diagram.h"
 #include "window/lesson/text.h"
 #include "window/settings.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
+#include "window/widgets/still_figure.h"
 
 namespace lockstep::window {
 
 using namespace Qt::StringLiterals;
 
-SummaryView::SummaryView(const Look& look, QWidget* parent)
+SummaryView::SummaryView(const Catalog& catalog, const figures::FigureCatalog& figures,
+                         const Look& look, QWidget* parent)
     : QWidget(parent),
+      catalog_(catalog),
+      figures_(figures),
       look_(look),
       paper_(new QFrame(this)),
       title_(readLabel({}, "title", nullptr, paper_)),
@@ -53,6 +58,13 @@ void SummaryView::setCourse(const ShelfCourse& course, const ShelfCourse* next) 
     problem_->setText(QString::fromStdString(course.course.problem));
     status_->hide();
     clearLayout(*sections_);
+    const drawing::Figure diagram = slides::summaryDiagram(course.course, catalog_, figures_);
+    if (!diagram.marks.empty()) {
+        sections_->addSpacing(look_.pixels(6));
+        sections_->addWidget(new StillFigure(diagram, look_, paper_));
+        sections_->addWidget(
+            readLabel(QString::fromStdString(diagram.title), "muted", nullptr, paper_));
+    }
     for (const lesson::SummarySection& section : course.course.summary) {
         sections_->addSpacing(look_.pixels(10));
         if (!section.heading.empty()) {

@@ -7,6 +7,8 @@
 #include <QVBoxLayout>
 #include <QWidget>
 
+#include "catalog/catalog.h"
+#include "figures/catalog.h"
 #include "window/lesson/shelf.h"
 #include "window/look.h"
 
@@ -16,7 +18,8 @@ class SummaryView final : public QWidget {
     Q_OBJECT
 
 public:
-    explicit SummaryView(const Look& look, QWidget* parent = nullptr);
+    SummaryView(const Catalog& catalog, const figures::FigureCatalog& figures, const Look& look,
+                QWidget* parent = nullptr);
 
     // `next` is the course to offer below the summary, and may be null.
     void setCourse(const ShelfCourse& course, const ShelfCourse* next);
@@ -31,6 +34,8 @@ Q_SIGNALS:
 private:
     void chooseAndExport();
 
+    const Catalog& catalog_;
+    const figures::FigureCatalog& figures_;
     const Look& look_;
     const ShelfCourse* course_ = nullptr;
     QWidget* paper_;

@@ -1,14 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import { useMemo } from 'preact/hooks';
+import { useMarks } from '../components/diagram';
 import { Icon } from '../components/icon';
 import { RichText } from '../components/rich_text';
 import { Header, Problem, Title } from '../components/shell';
 import { HandInButton, PlatformScore } from '../lesson/hand_in';
+import { CourseRoles } from '../lesson/roles';
 import { links } from '../routes';
 import { useStore } from '../store';
 import { LessonList } from './learn';
 
 const NO_COURSE = 'There is no course with this name.';
+const DIAGRAM_SCALE = 1.18;
+const PAGE_MARGINS = 32;
+const PAPER_WIDTH = 700;
 
 function useCourse(topic: string) {
     const store = useStore();
@@ -70,6 +75,7 @@ export function CoursePage({ topic }: { topic: string }) {
                     )}
                 </div>
                 <PlatformScore />
+<CourseRoles course={topic} />
                 {Object.entries({ Lessons: course.lessons, Lectures: course.lectures }).map(
                     ([heading, lessons]) =>
                         lessons.length > 0 && (
@@ -84,6 +90,30 @@ export function CoursePage({ topic }: { topic: string }) {
     );
 }
 
+/** Paper gets its own copy, which is light and wide whatever the screen is. */
+function SummaryDiagram({ topic, isPrinted }: { topic: string; isPrinted: boolean }) {
+    const store = useStore();
+    const width = isPrinted ? PAPER_WIDTH : (innerWidth - PAGE_MARGINS) / DIAGRAM_SCALE;
+    const diagram = useMemo(
+        () => store.query('summaryDiagram', { topic, width, isPrinted }),
+        [store, store.revision, topic, width, isPrinted],
+    );
+    const ref = useMarks(diagram?.marks ?? []);
+    if (!diagram) return null;
+    return (
+        <figure class={isPrinted ? 'printed' : 'no-print'}>
+            <svg
+                ref={ref}
+                role="img"
+                aria-label={diagram.description || diagram.caption}
+                viewBox={[0, 0, diagram.width, diagram.height].join(' ')}
+                style={{ maxHeight: diagram.height * DIAGRAM_SCALE }}
+            />
+            <figcaption class="muted">{diagram.caption}</figcaption>
+        </figure>
+    );
+}
+
 export function SummaryPage({ topic }: { topic: string }) {
     const course = useCourse(topic);
     if (!course) return <Problem message={NO_COURSE} />;
@@ -93,8 +123,10 @@ export function SummaryPage({ topic }: { topic: string }) {
                 parent={{ link: links.course(topic), label: course.name }}
                 title="Course summary"
             />
-            <main class="page narrow">
+            <main class="page narrow course-summary">
                 <Title>{course.name}: summary</Title>
+                <SummaryDiagram topic={topic} isPrinted={false} />
+                <SummaryDiagram topic={topic} isPrinted />
                 {course.summary.map(({ heading, text }) => (
                     <section key={heading} class="stack">
                         {heading && <h2>{heading}</h2>}
