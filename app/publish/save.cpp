@@ -116,6 +116,7 @@ bool addSlide(exporting::Series& series, const Order& order, const Slide& slide,
     passed.blocks = passed.blocksOnTheWay;
     passed.caption.clear();
     passed.view.emphasis = {};
+    if (passed.view.work && passed.view.work->showsAnswers) passed.view.work = nullptr;
     for (std::size_t i = 1; i < way.size(); ++i) {
         passed.at = way[i].at;
         if (!series.add({renderer.draw(passed).front(),

@@ -6,8 +6,10 @@
 #include <utility>
 
 #include "base/message.h"
+#include "exercises/runs.h"
 #include "kernel/step_words.h"
 #include "lesson/ahead.h"
+#include "practice/poll.h"
 
 namespace lockstep::session {
 
@@ -32,6 +34,27 @@ int Votes::most() const {
             most = std::max(most, count.value_or(0));
     }
     return most;
+}
+
+void Presentation::append(const std::vector<Stop>& added) {
+    if (added.empty()) return;
+    const Stop& last = added.back();
+    const std::shared_ptr<Timeline> copy =
+        exercises::copyRun(*last.run, last.at.step, last.at.time);
+    if (!copy) return;
+    for (const Stop& stop : added) {
+        stops.push_back(stop);
+        ahead.emplace_back(stop).run = copy;
+    }
+}
+
+Presentation pollPresentation(const exercises::Role& role, const lesson::Lesson* firstRound,
+                              std::uint64_t seed, const Catalog& catalog) {
+    const auto poll = std::make_shared<practice::Poll>(role, seed, catalog);
+    Presentation shown{text::message("You are the node: {role}", {{"role", role.title}}), {}, {}};
+    shown.append(firstRound ? poll->start(*firstRound) : poll->next({}));
+    shown.more = [poll](const std::vector<int>& votes) { return poll->next(votes); };
+    return shown;
 }
 
 PresentationController::PresentationController(Simulation& simulation, Presentation presentation,
@@ -65,18 +88,33 @@ const Stop* PresentationController::stopAt(int number) const {
 
 void PresentationController::setNumber(int number) {
     view_.number = number;
-    votes_ = nullptr;
-    if (!stop() || !stop()->ask) return;
-    const lesson::Ask& ask = *stop()->ask;
-    if (ask.kind == lesson::AskKind::number || ask.kind == lesson::AskKind::click) return;
+    votes_ = votesAt(number);
+}
+
+Votes* PresentationController::votesAt(int number) {
+    const Stop* asked = stopAt(number);
+    if (!asked || !asked->ask || asked->ask->choices.empty()) return nullptr;
+    const lesson::Ask& ask = *asked->ask;
+    if (ask.kind == lesson::AskKind::number || ask.kind == lesson::AskKind::click) return nullptr;
     // A lecture can ask the same question twice.
     const std::string wording = wordingOf(ask);
-    const auto timesAsked = std::count_if(stopAt(0), stop() + 1, [&](const Stop& other) {
+    const auto timesAsked = std::count_if(stopAt(0), asked + 1, [&](const Stop& other) {
         return other.kind == Stop::Kind::question && wordingOf(*other.ask) == wording;
     });
-    votes_ = &votesByQuestion_[wording + '\n' + std::to_string(timesAsked)];
-    for (Votes::Round& round : votes_->rounds)
+    Votes& votes = votesByQuestion_[wording + '\n' + std::to_string(timesAsked)];
+    for (Votes::Round& round : votes.rounds)
         round.resize(ask.choices.size());
+    return &votes;
+}
+
+void PresentationController::addMoreStops() {
+    const Votes* latest = nullptr;
+    for (int number = view_.number; number >= 0 && !latest; --number)
+        latest = votesAt(number);
+    std::vector<int> counts;
+    for (std::size_t choice = 0; latest && choice < latest->rounds[0].size(); ++choice)
+        counts.push_back(latest->rounds[1][choice].value_or(latest->rounds[0][choice].value_or(0)));
+    presentation_.append(presentation_.more(counts));
 }
 
 int PresentationController::elapsedSeconds() const {
@@ -117,7 +155,10 @@ void PresentationController::setBlack(bool black) {
 void PresentationController::forward() {
     if (!hasStops() || view_.isMoving) return step();
     if (wake()) return;
+    if (!next() && presentation_.more) addMoreStops();
     if (!next()) return run_.tell("End of presentation. Press Esc to exit.");
+    // The steps that set up a poll's round are not part of its story.
+    if (presentation_.more && next()->run != stop()->run) return goTo(view_.number + 1);
     enter(view_.number + 1, true);
     const bool isSeen = animates_() && lesson::showsDiagram(stop()->view.layout);
     if (!isSeen || lesson::positionOf(run_.timeline()) >= stop()->at) return arrive();
@@ -185,6 +226,7 @@ void PresentationController::enter(int number, bool inMotion) {
     // What the stop highlights has not happened yet.
     lesson::View view = to.view;
     view.emphasis = {};
+    if (to.kind == Stop::Kind::answer && start != to.at) view.work = nullptr;
     flow_.setView(view);
     stopEntered.notify();
     viewChanged.notify();
@@ -219,6 +261,12 @@ void PresentationController::noticeMove() {
     view_.isMoving = false;
     view_.isExploring =
         stop() && (here != stop()->at || stop()->run != run_.sharedTimeline() || setUp_.isOpen());
+    // A sheet would hide the steps that the presenter takes.
+    if (stop() && stop()->view.work) {
+        lesson::View view = stop()->view;
+        if (view_.isExploring) view.work = nullptr;
+        flow_.setView(view);
+    }
     if ((view_.isExploring || !stop()) && !setUp_.isOpen()) findNote();
     viewChanged.notify();
 }
@@ -282,6 +330,7 @@ void PresentationController::eraseVotes() {
 
 std::string PresentationController::describeNext() const {
     if (!hasStops()) return run_.hasTimeline() ? describeNextStep() : std::string();
+    if (!next() && presentation_.more) return "What a wrong choice would cause, or the next round";
     if (!next()) return "End of presentation";
     switch (next()->kind) {
         case Stop::Kind::question:

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "exercises/registry.h"
 #include "lesson/stops.h"
 #include "session/simulation.h"
 
@@ -44,7 +45,17 @@ struct Presentation {
     PresentationProgress start = {};
     int minutes = 0;  // the planned length, or 0
     bool isResumed = false;
+    // Supplies more stops after the last one, given the latest question's votes by choice. They
+    // share one new run, which is at its end.
+    std::function<std::vector<lesson::Stop>(const std::vector<int>& votes)> more = {};
+
+    // Takes stops like those of `more`.
+    void append(const std::vector<lesson::Stop>& added);
 };
+
+// Endless rounds of "You are the node" as polls. It has no stops if no round can be generated.
+Presentation pollPresentation(const exercises::Role& role, const lesson::Lesson* firstRound,
+                              std::uint64_t seed, const Catalog& catalog);
 
 struct PresentationView {
     int number = -1;           // of the current stop, from 0; -1 before the first
@@ -99,6 +110,8 @@ public:
 private:
     const lesson::Stop* stopAt(int number) const;
     void setNumber(int number);
+    Votes* votesAt(int number);
+    void addMoreStops();
     // Returns true if the screen was black.
     bool wake();
     void enter(int number, bool inMotion);

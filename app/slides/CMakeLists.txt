@@ -11,7 +11,9 @@ add_library(lockstep_slides STATIC
     math_layout.cpp
     renderer.cpp
     rich_text.cpp
+    sheet_options.cpp
     slide.cpp
+    summary_diagram.cpp
     text_column.cpp
     uses.cpp
     way.cpp)

@@ -82,7 +82,7 @@ private:
                                minLabelPoints / drawing::pointsPerPixel);
         if (problems.size() > 1) problems.resize(1);
         for (const Reference& panel : slide.view.panels) {
-            if (lesson_.meta.isLecture && !isAmong(diagram.panels, panel.name))
+            if (lesson_.meta.isLecture && !slide.view.work && !isAmong(diagram.panels, panel.name))
                 problems.push_back("the panel " + script::shown(panel.name) + " does not fit");
         }
         return problems;
@@ -114,7 +114,8 @@ private:
 
     void checkQuestion(PagePlayer& player) {
         const std::size_t piece = player.questions().back().piece;
-        const lesson::View view = lesson::viewOfQuestion(lesson_, page_, piece);
+        lesson::View view = lesson::viewOfQuestion(lesson_, page_, piece);
+        view.work = lesson::displayedSheet(player.questions().back().sheet, false);
         const drawing::Figure figure = inspect(view);
         player.answer({});
         const PagePlayer::Question& question = player.questions().back();

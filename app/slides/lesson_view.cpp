@@ -28,6 +28,7 @@ void applyLessonView(figures::View& view, const lesson::View& wanted, const Topi
         view.highlights.push_back(item.name);
     for (const lesson::Callout& callout : wanted.emphasis.callouts)
         view.callouts.push_back({callout.item.name, callout.text});
+    view.work = wanted.work;
     if (wanted.hidesResults) view.hiddenFacts.emplace_back(drawing::everyFact);
     addFacts(view.hiddenFacts, wanted.hiddenFacts);
     addFacts(view.shownFacts, wanted.shownFacts);

@@ -31,12 +31,19 @@ bool showsAsMuch(const SlideDiagram& tried, const SlideDiagram& standard, const 
                !figures::findItem(tried.figure, item.name);
     };
     const lesson::Emphasis& emphasis = slide.view.emphasis;
-    return tried.panels.size() >= std::max(standard.panels.size(), slide.view.panels.size()) &&
+    const std::size_t named = slide.view.work ? 0 : slide.view.panels.size();
+    return tried.panels.size() >= std::max(standard.panels.size(), named) &&
            letterCount(tried.figure) >= letterCount(standard.figure) &&
            std::none_of(emphasis.highlights.begin(), emphasis.highlights.end(), loses) &&
            std::none_of(emphasis.callouts.begin(), emphasis.callouts.end(),
                         [&](const lesson::Callout& callout) { return loses(callout.item); }) &&
            legibilityProblems(tried.figure, drawing::size::small * figures::slideMinScale).empty();
+}
+
+bool isAnsweredInDiagram(const Slide& slide) {
+    return slide.view.work &&
+           std::none_of(slide.blocks.begin(), slide.blocks.end(),
+                        [](const Block& block) { return block.choice.has_value(); });
 }
 
 // The placements that the text allows, in order of preference. The last is the fallback.
@@ -52,7 +59,13 @@ std::vector<Placement> placementsForText(std::span<const Slide> slides, PageLayo
     };
     std::vector<Placement> allowed;
     const Placement standard = standardPlacement(page);
-    if (const double question = pages.questionHeight(slides.front()); question > 0) {
+    if (isAnsweredInDiagram(slides.front())) {
+        const double below = tallest(bodyArea(page).width);
+        const Placement shortText = shortTextPlacement(page);
+        if (layout != lesson::SlideLayout::beside && below < 5 * line)
+            allowed.push_back(widePlacement(page, below));
+        if (tallest(shortText.text.width) <= shortText.text.height) allowed.push_back(shortText);
+    } else if (const double question = pages.questionHeight(slides.front()); question > 0) {
         const Placement poll = pollPlacement(page, question);
         const auto fits = [&](const Slide& slide) {
             return pages.pageCount(slide, poll) <= pages.pageCount(slide, standard);
@@ -100,6 +113,9 @@ std::optional<Placement> widestBesideText(std::span<const Slide> slides, PageLay
 }  // namespace
 
 bool sharePlacement(const Slide& first, const Slide& second) {
+    if (first.view.work || second.view.work)
+        return first.view.work && second.view.work &&
+               first.view.work->sheet == second.view.work->sheet;
     const auto haveSame = [&](Block::Kind kind) {
         return plainText(blocksOfKind(first.blocks, kind)) ==
                plainText(blocksOfKind(second.blocks, kind));

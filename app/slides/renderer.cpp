@@ -3,6 +3,7 @@
 
 #include "drawing/bounds.h"
 #include "drawing/transform.h"
+#include "figures/sheet.h"
 #include "session/narration.h"
 #include "slides/lesson_view.h"
 
@@ -53,6 +54,8 @@ SlideDiagram Renderer::drawDiagram(const Slide& slide, const Placement& placemen
     if (!topic) return {};
     const figures::View view = viewOf(slide, placement.diagramSize());
     const Moment moment = slide.run->moment();
+    if (view.work && !figures::showsTopic(*view.work->sheet))
+        return {figures::buildFigure(*topic, moment, view), {}};
     return {figures::buildFigure(*topic, moment, view),
             panelsShown(figures::diagramFor(*topic, moment, view), view)};
 }

@@ -12,6 +12,7 @@
 #include "lesson/results.h"
 #include "session/narration.h"
 #include "session/presentation_controller.h"
+#include "slides/sheet_options.h"
 
 namespace lockstep::slides {
 namespace {
@@ -31,15 +32,16 @@ std::string rightAnswer(const lesson::Ask& ask, const lesson::AnswerKey& key) {
 }
 
 // Without a key, the choices are still open. Typed and clicked answers have none to show.
-void addChoices(std::vector<Block>& blocks, const lesson::Ask& ask, const lesson::AnswerKey* key) {
+void addChoices(std::vector<Block>& blocks, const Stop& stop, const lesson::AnswerKey* key) {
     using enum Block::Kind;
+    const lesson::Ask& ask = *stop.ask;
     if (ask.kind == AskKind::click || ask.kind == AskKind::number) {
         if (key) addPlain(blocks, answer, rightAnswer(ask, *key));
         return;
     }
     const bool isSorted = key && ask.kind == AskKind::order;
     // Letters follow the order on the slide, since the author's order can be the answer.
-    const std::vector<std::size_t> shown = lesson::shownOrder(ask);
+    const std::vector<std::size_t>& shown = stop.choiceOrder;
     for (const std::size_t index : isSorted ? key->order : shown) {
         const auto position = std::find(shown.begin(), shown.end(), index) - shown.begin();
         const auto kind = !key ? choice : isSorted || key->right[index] ? rightChoice : wrongChoice;
@@ -53,8 +55,13 @@ std::vector<Block> headingAndQuestion(const Stop& stop, const lesson::AnswerKey*
              stop.kind == Stop::Kind::end ? "Key takeaways"
                                           : lesson::plainText(lesson::splitMath(stop.title)));
     if (!stop.ask) return blocks;
+    const bool isInDiagram = lesson::hasSheet(stop.ask->kind) && stop.view.work;
+    // The diagram needs the space, so the explanation replaces the question.
+    if (isInDiagram && key && !stop.text.empty()) return blocks;
     blocks.push_back({Block::Kind::question, stop.ask->text});
-    addChoices(blocks, *stop.ask, key);
+    if (isInDiagram && !key)
+        addPlain(blocks, Block::Kind::text, describeOptions(*stop.view.work->sheet));
+    addChoices(blocks, stop, key);
     return blocks;
 }
 
@@ -84,8 +91,9 @@ Slide slideOf(const Stop& stop) {
     for (const lesson::Node& node : isEnd ? std::vector{bulletsOf(stop.text)} : stop.text)
         slide.blocks.push_back({Block::Kind::text, {node}});
     slide.title = lesson::headlineOf(stop);
-    slide.caption =
-        stop.ask && stop.key ? "Answer: " + rightAnswer(*stop.ask, *stop.key) : slide.title;
+    slide.caption = stop.ask && stop.key && !stop.key->sheet
+                        ? "Answer: " + rightAnswer(*stop.ask, *stop.key)
+                        : slide.title;
     slide.notes = lesson::plainText(stop.notes);
     return slide;
 }

@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "lesson/choice_order.h"
 #include "lesson/run.h"
 
 namespace lockstep::lesson {
@@ -61,6 +62,7 @@ private:
     using State = PagePlayer::State;
 
     void readPage() {
+        const std::size_t first = stops_.size();
         notes_.clear();
         piece_ = 0;
         open(Kind::page);
@@ -76,8 +78,24 @@ private:
         piece_ = player.shown();
         if (piece_ > 0) startSlideIfAny();
         close();
+        orderChoices(first, player);
         const auto found = player.takeFaults();
         faults_.insert(faults_.end(), found.begin(), found.end());
+    }
+
+    // The order depends on the answer, which a prediction has only later.
+    void orderChoices(std::size_t first, const PagePlayer& player) {
+        std::size_t asked = 0;
+        for (std::size_t index = first; index < stops_.size(); ++index) {
+            Stop& stop = stops_[index];
+            if (stop.kind == Kind::question) ++asked;
+            if (!stop.ask) continue;
+            const auto& question = player.questions()[asked - 1];
+            stop.choiceOrder =
+                question.key
+                    ? balancedOrder(lesson_, *question.ask, *question.key)
+                    : shownOrder(*question.ask);
+        }
     }
 
     void take(const Piece& piece, PagePlayer& player) {
@@ -96,6 +114,8 @@ private:
             open(Kind::question);
             stop_.ask = *ask;
             stop_.view = viewOfQuestion(lesson_, page_, piece_);
+            stop_.view.work =
+                displayedSheet(player.questions().back().sheet, false);
             // Right below a question they are for it, and for its answer.
             const auto& pieces = lesson_.pages[page_].pieces;
             const std::size_t below = player.shown();
@@ -141,7 +161,8 @@ private:
     }
 
     void say(const std::vector<Node>& words) {
-        if (isOver_) {
+        // The text after a solved sheet is about the topic's own diagram.
+        if (isOver_ || (stop_.view.work && stop_.key)) {
             close();
             open(Kind::page);
         }
@@ -152,6 +173,7 @@ private:
             view.emphasis = stop_.view.emphasis;
         if (stop_.ask && !showsDiagram(view.layout))
             view.layout = SlideLayout::text;
+        view.work = stop_.view.work;
         stop_.view = std::move(view);
     }
 
@@ -161,6 +183,7 @@ private:
         stop_.ask = *question.ask;
         stop_.key = question.key;
         stop_.view = viewOfFeedback(lesson_, page_, question.piece);
+        stop_.view.work = displayedSheet(question.sheet, true);
         if (!question.ask->explain.empty()) {
             stop_.text = {paragraph(question.ask->explain)};
         }
@@ -236,6 +259,13 @@ private:
 };
 
 }  // namespace
+
+std::shared_ptr<const exercises::Work> displayedSheet(
+    const std::shared_ptr<const exercises::Sheet>& sheet, bool isSolved) {
+    if (!sheet) return nullptr;
+    return std::make_shared<const exercises::Work>(
+        exercises::Work{sheet, {}, {}, isSolved});
+}
 
 std::vector<Stop> stopsOf(const Lesson& lesson, const Catalog& catalog,
                           std::vector<Fault>& faults) {

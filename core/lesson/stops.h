@@ -39,7 +39,12 @@ struct Stop {
     std::shared_ptr<Timeline> run;
     RunPosition at;
     View view;
+    std::vector<std::size_t> choiceOrder;  // indexes, from top to bottom
 };
+
+// A sheet that nobody has worked on, for View::work. Null without a sheet.
+std::shared_ptr<const exercises::Work> displayedSheet(
+    const std::shared_ptr<const exercises::Sheet>& sheet, bool isSolved);
 
 // The stops of a lesson in their order. `faults` has what does not play as it
 // is written.

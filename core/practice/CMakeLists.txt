@@ -8,7 +8,9 @@ add_library(lockstep_practice STATIC
   formula.cpp formula.h
   functions.cpp functions.h
   pack_questions.cpp pack_questions.h
+  poll.cpp poll.h
   question.cpp question.h
+  round.cpp round.h
   scope.cpp scope.h
   sequence.cpp sequence.h
   source_map.h

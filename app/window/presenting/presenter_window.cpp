@@ -137,16 +137,20 @@ QLayout* PresenterWindow::buildNext() {
     stops_->setFocusPolicy(Qt::NoFocus);
     stops_->setAccessibleName(tr("Slides"));
     stops_->setWordWrap(true);
-    const auto& stops = audience_.player().presentation().stops;
-    for (std::size_t i = 0; i < stops.size(); ++i)
-        stops_->addItem(u"%1  %2"_s.arg(audience_.words().numberOf(i)).arg(lineOf(stops[i])));
-    stops_->setVisible(!stops.empty());
+    listNewStops();
+    stops_->setVisible(stops_->count() > 0);
     connect(stops_, &QListWidget::itemClicked, this,
             [this](QListWidgetItem* item) { audience_.player().goTo(stops_->row(item)); });
     auto* column = columnIn(nullptr, {}, look_.pixels(8));
     column->addWidget(makeLabel(tr("NEXT"), "caps", this));
     addToBox(column, {{ahead_, 2}, next_, {stops_, 3}});
     return column;
+}
+
+void PresenterWindow::listNewStops() {
+    const auto& stops = audience_.player().presentation().stops;
+    for (auto i = static_cast<std::size_t>(stops_->count()); i < stops.size(); ++i)
+        stops_->addItem(u"%1  %2"_s.arg(audience_.words().numberOf(i)).arg(lineOf(stops[i])));
 }
 
 QLayout* PresenterWindow::buildTimes() {
@@ -209,6 +213,7 @@ void PresenterWindow::refresh() {
     if (player.view().isExploring) place += tr(" · Exploring (PgUp to return)");
     place_->setText(place.toUpper());
     next_->setText(QString::fromStdString(player.describeNext()));
+    listNewStops();
     if (player.view().number >= 0) stops_->setCurrentRow(player.view().number);
     refreshNext();
     refreshNotes();

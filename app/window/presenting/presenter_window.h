@@ -59,6 +59,7 @@ private:
     QLayout* buildNow();
     QLayout* buildNext();
     QLayout* buildTimes();
+    void listNewStops();
     void refresh();
     void refreshNext();
     void refreshNotes();

@@ -3,6 +3,7 @@
 
 #include <QComboBox>
 #include <QGuiApplication>
+#include <QRandomGenerator>
 #include <QScreen>
 #include <set>
 #include <utility>
@@ -157,6 +158,13 @@ void Presenting::choose() {
             if (const auto lesson = parts_.lessons.shelf().find(id)) presentLesson(*lesson);
         },
         Qt::QueuedConnection);
+    connect(
+        picker, &TalkPicker::pollChosen, this,
+        [this](int role) {
+            parts_.sheets.close();
+            presentPoll(exercises::allExercises().roles[static_cast<std::size_t>(role)]);
+        },
+        Qt::QueuedConnection);
     connect(picker, &TalkPicker::exportChosen, this, [this](const QString& id) {
         if (const auto lecture = parts_.lessons.shelf().find(id))
             openExport({parts_.session.catalog(), std::nullopt, lecture->lesson}, lecture.get());
@@ -198,6 +206,18 @@ void Presenting::presentDraft(const ShelfLesson& lesson, std::optional<std::size
     openLesson(lesson, page, false);
 }
 
+void Presenting::presentPoll(const exercises::Role& role, const lesson::Lesson* firstRound) {
+    if (audience_) return;
+    session::Presentation talk = session::pollPresentation(
+        role, firstRound, QRandomGenerator::global()->generate64(), parts_.session.catalog());
+    if (talk.stops.empty())
+        return parts_.banner.complain(tr("Could not create a round. Try again."));
+    openInOwnSession(std::move(talk));
+    connect(&audience_->commands(), &PresentationCommands::exportAsked, this, [this] {
+        session_->run().tell("A poll cannot be exported. Press Ctrl+C to copy this slide.");
+    });
+}
+
 void Presenting::openLesson(const ShelfLesson& lesson, std::optional<std::size_t> page,
                             bool isGraded) {
     std::vector<Fault> faults;
@@ -218,10 +238,7 @@ void Presenting::openLesson(const ShelfLesson& lesson, std::optional<std::size_t
     talk.isResumed = first > 0;
     while (page && first + 1 < talk.stops.size() && talk.stops[first].page < *page)
         ++first;
-    session_ = std::make_unique<Session>(catalog);
-    session_->playback().setSpeed(parts_.session.playback().speed());
-    asker_ = std::make_unique<NextAsker>(*session_, [] { return false; });
-    open(*session_, *asker_, std::move(talk));
+    openInOwnSession(std::move(talk));
     if (isGraded) watchForAnswers(lesson);
     connect(audience_, &PresentationWindow::ended, this, [this, key] {
         bookmarks_[key] = {audience_->player().progress(), {}};
@@ -235,6 +252,13 @@ void Presenting::openLesson(const ShelfLesson& lesson, std::optional<std::size_t
 }
 
 // --- The windows --------------------------------------------------------------------------------
+
+void Presenting::openInOwnSession(session::Presentation talk) {
+    session_ = std::make_unique<Session>(parts_.session.catalog());
+    session_->playback().setSpeed(parts_.session.playback().speed());
+    asker_ = std::make_unique<NextAsker>(*session_, [] { return false; });
+    open(*session_, *asker_, std::move(talk));
+}
 
 void Presenting::open(Session& session, NextAsker& asker, session::Presentation talk) {
     parts_.session.playback().pause();

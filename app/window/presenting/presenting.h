@@ -54,6 +54,8 @@ public:
     void presentLesson(const ShelfLesson& lesson, std::optional<std::size_t> page = {});
     // For a lesson that the user is editing. It neither asks nor records anything.
     void presentDraft(const ShelfLesson& lesson, std::optional<std::size_t> page = {});
+    // Rounds of "You are the node" as polls. The first one can be given.
+    void presentPoll(const exercises::Role& role, const lesson::Lesson* firstRound = nullptr);
     void end();
     // Opens the export dialog for the run or the lesson on screen.
     void exportRun();
@@ -79,6 +81,7 @@ private:
     std::size_t pointsAtStake(const ShelfLesson& lesson) const;
     void watchForAnswers(const ShelfLesson& shown);
     void open(Session& session, NextAsker& asker, session::Presentation talk);
+    void openInOwnSession(session::Presentation talk);
     void place();
     void finish();
     void presentFile();

@@ -6,6 +6,7 @@
 #include <QPushButton>
 #include <utility>
 
+#include "exercises/registry.h"
 #include "lesson/topic_groups.h"
 #include "session/shelf_text.h"
 #include "window/learn/words.h"
@@ -51,6 +52,7 @@ TalkPicker::TalkPicker(const LessonShelf& shelf, const Session& session, const L
             addCourse(*course);
         }
     }
+    addPolls(session.catalog());
     addHeading(tr("More options"));
     connect(add(tr("Choose a topic…"), tr("Run a live simulation with your audience")),
             &QAbstractButton::clicked, this, &TalkPicker::topicChosen);
@@ -89,6 +91,19 @@ void TalkPicker::addLecture(const ShelfLesson& lecture, QBoxLayout& row) {
     buttons->addWidget(entry, 1);
     buttons->addWidget(save);
     row.addLayout(buttons, 1);
+}
+
+void TalkPicker::addPolls(const Catalog& catalog) {
+    const std::vector<exercises::Role> roles = exercises::allExercises().roles;
+    bool hasHeading = false;
+    for (std::size_t index = 0; index < roles.size(); ++index) {
+        if (!catalog.find(roles[index].topic)) continue;
+        if (!std::exchange(hasHeading, true)) addHeading(tr("Polls: You are the node"));
+        connect(
+            add(QString::fromUtf8(roles[index].title), tr("The audience votes on its decisions")),
+            &QAbstractButton::clicked, this,
+            [this, index] { Q_EMIT pollChosen(static_cast<int>(index)); });
+    }
 }
 
 void TalkPicker::addHeading(const QString& words) {

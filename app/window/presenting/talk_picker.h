@@ -27,6 +27,7 @@ public:
 Q_SIGNALS:
     void lessonChosen(const QString& id);
     void exportChosen(const QString& id);
+    void pollChosen(int role);  // its index in exercises::allExercises()
     void runChosen();
     void topicChosen();
     void fileChosen();
@@ -34,6 +35,7 @@ Q_SIGNALS:
 private:
     void addCourse(const ShelfCourse& course);
     void addLecture(const ShelfLesson& lecture, QBoxLayout& row);
+    void addPolls(const Catalog& catalog);
     void addHeading(const QString& words);
     EntryButton* add(const QString& title, const QString& line);
 

@@ -90,6 +90,9 @@ PresentationWindow::PresentationWindow(Session& session, const Look& windowLook,
 void PresentationWindow::explainKeys() {
     say(player_->presentation().isResumed
             ? tr("Resumed where you left off. Press Ctrl+Home to start over and clear the votes.")
+        : player_->presentation().more
+            ? tr("Type each choice’s votes and press Enter. Page Down: the answer, what a wrong "
+                 "choice would cause, and the next round.")
             : tr("Page Down: next slide. Page Up: previous slide. Arrow keys: step the simulation. "
                  "Press ? for all keys."));
     const auto explainStep = [this, isExplained = std::make_shared<bool>(false)] {

@@ -21,14 +21,25 @@ PresentationText::PresentationText(const StopPlayer& player, Session& session, c
       session_(session),
       look_(look),
       figures_(figures),
-      renderer_(figures, {.size = drawing::slideSize, .isSlide = true}, publish::imageDecoder()),
-      deck_(slides::slidesOf(player.presentation().ahead)) {
+      renderer_(figures, {.size = drawing::slideSize, .isSlide = true}, publish::imageDecoder()) {
     setFocusPolicy(Qt::NoFocus);
-    renderer_.prepare(deck_);
-    deck_ = renderer_.arrange(deck_, player.presentation().title);
     connect(&player_, &StopPlayer::stopChanged, this, [this] { page_ = 0; });
     connect(&look_, &Look::changed, this, qOverload<>(&QWidget::update));
     refresh({});
+}
+
+// A poll adds stops while it is presented.
+void PresentationText::arrangeNewStops() {
+    const session::Presentation& shown = player_.presentation();
+    if (deck_.size() >= shown.ahead.size()) return;
+    const auto added =
+        slides::slidesOf({shown.ahead.begin() + std::ssize(deck_), shown.ahead.end()});
+    const std::size_t earlierPages = numberOf(deck_.size()) - 1;
+    renderer_.prepare(added);
+    for (slides::Slide& slide : renderer_.arrange(added, shown.title)) {
+        slide.number += earlierPages;
+        deck_.push_back(std::move(slide));
+    }
 }
 
 slides::Slide PresentationText::currentSlide() const {
@@ -52,6 +63,7 @@ slides::Slide PresentationText::currentSlide() const {
 }
 
 void PresentationText::refresh(const Options& options) {
+    arrangeNewStops();
     slide_ = currentSlide();
     const bool lacksDiagram =
         !hasDiagram() && (options.chart || options.needsWidth || options.needsColumn);

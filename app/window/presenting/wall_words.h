@@ -57,6 +57,7 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
+    void arrangeNewStops();
     slides::Slide currentSlide() const;
     drawing::Figure drawChart(const figures::ChartSpec& spec) const;
     QTransform slideTransform() const;
