@@ -199,13 +199,17 @@ std::string titledList(const std::string& title, const std::vector<std::string>&
 
 // Returns what a perfect score is worth, and warns if the platform may disagree.
 double chooseGradePoints(const grading::Roster& roster, const GradeOptions& options,
-                         const std::vector<grading::GradedLesson>& lessons) {
+                         const std::vector<grading::GradedLesson>& lessons,
+                         const grading::RosterMatch& match) {
     const auto warn = [&](const std::string& message) {
         complain(grading::singleLine(options.roster.value_or("") + ": " + message));
     };
     std::size_t possible = 0;
+    // The lessons may have had other questions when the students took them.
+    for (const auto& [row, entry] : match.matched)
+        possible = std::max(possible, entry.total(lessons).possible);
     for (const grading::GradedLesson& graded : lessons)
-        possible += graded.outline.asked.size();
+        if (match.matched.empty()) possible += graded.outline.asked.size();
     const std::optional<double> listed = roster.pointsPossible();
     const double points = options.points.value_or(listed.value_or(static_cast<double>(possible)));
     const bool statesPoints = roster.addsColumn() && roster.platform() == grading::Platform::canvas;
@@ -248,7 +252,7 @@ GradeOutcome fillRoster(const grading::Roster& roster, const GradeOptions& optio
     const grading::RosterMatch match = grading::matchRoster(roster, files);
     for (const std::string& message : match.messages)
         complain(message);
-    const double points = chooseGradePoints(roster, options, lessons);
+    const double points = chooseGradePoints(roster, options, lessons, match);
     std::map<std::size_t, double> grades;
     std::vector<std::string> missing;
     std::vector<std::string> excused;

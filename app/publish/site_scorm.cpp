@@ -7,7 +7,7 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "exporting/zip.h"
-#include "lesson/outline.h"
+#include "lesson/history.h"
 #include "svg/xml.h"
 #include "web/scorm/suspend_data.h"
 
@@ -82,8 +82,11 @@ ScormTitle scormTitleOf(const std::vector<lesson::Pack>& courses,
 
 std::string checkScormLimits(const std::vector<lesson::Lesson>& lessons) {
     std::size_t tasks = 0;
-    for (const lesson::Lesson& one : lessons)
-        tasks += lesson::outlineOf(one, {}).asked.size();
+    for (const lesson::Lesson& one : lessons) {
+        // A built-in lesson also stores its retired tasks, and two characters for its release.
+        const lesson::History history(lesson::outlineOf(one, {}), lesson::releasesOf(one.meta.id));
+        tasks += history.outline.asked.size() + (history.releases.empty() ? 0 : 2);
+    }
     if (lessons.size() <= web::maxScormLessons && tasks <= web::maxScormTasks) return {};
     return text::message(
         "a SCORM package can have at most {maxLessons} lessons and {maxTasks} questions and goals, "

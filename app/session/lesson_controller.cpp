@@ -19,6 +19,8 @@ void LessonController::load(std::shared_ptr<const ShelfLesson> lesson) {
     view_.lesson = std::move(lesson);
     progress() = saved_ = shelf_.progressOf(*view_.lesson);
     newVersion_.reset();
+    queue_.clear();
+    redone_.clear();
     isOutdated_ = false;
 }
 
@@ -51,14 +53,48 @@ void LessonController::openEndOfPage(std::size_t page) {
 }
 
 void LessonController::openTask(lesson::PieceKey task) {
-    const auto [page, piece] = task;
-    if (page >= view_.lesson->lesson.pages.size()) return;
-    progress().reopen(task);
+    if (task.first >= view_.lesson->lesson.pages.size()) return;
+    queue_ = {task};
+    openQueuedTask();
+}
+
+std::set<lesson::PieceKey> LessonController::mistakes() const {
+    std::set<lesson::PieceKey> places;
+    for (const lesson::AskedMark& asked : view_.lesson->outline.asked) {
+        const lesson::Attempts history = progress().attemptsAt(asked.place);
+        if (history.count == 0 && !progress().answers.contains(asked.place)) continue;
+        // A sheet ends up right because the feedback points out each mistake.
+        const bool neededHelp = lesson::hasSheet(asked.kind) && !history.isRightFirstTry() &&
+                                !redone_.contains(asked.place);
+        if (neededHelp || history.latest.state != lesson::AnswerState::right)
+            places.insert(asked.place);
+    }
+    return places;
+}
+
+void LessonController::redoMistakes() {
+    queue_ = mistakes();
+    openQueuedTask();
+}
+
+void LessonController::openQueuedTask() {
+    if (queue_.empty()) return finish();
+    const auto [page, piece] = *queue_.begin();
+    attemptsBeforeRedo_ = progress().attemptsAt({page, piece}).count;
+    progress().reopen({page, piece});
     openPage(page, {sectionOfPiece(view_.lesson->lesson.pages[page], piece), false, true});
 }
 
 void LessonController::nextPage() {
-    page_.isOnlySection() || isLastPage() ? finish() : openPage(view_.page + 1);
+    if (!page_.isOnlySection()) return isLastPage() ? finish() : openPage(view_.page + 1);
+    // An unanswered question earlier on the page is asked first, and then the task stays queued.
+    if (!queue_.empty() &&
+        (!page_.screens() || !page_.screens()->ask() || page_.taskKey() >= *queue_.begin())) {
+        const lesson::PieceKey task = *queue_.begin();
+        if (progress().attemptsAt(task).count == attemptsBeforeRedo_ + 1) redone_.insert(task);
+        queue_.erase(task);
+    }
+    openQueuedTask();
 }
 
 void LessonController::finish() {

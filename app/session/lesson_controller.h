@@ -3,6 +3,7 @@
 #pragma once
 
 #include <memory>
+#include <set>
 
 #include "session/page_controller.h"
 
@@ -31,6 +32,10 @@ public:
     void openLastScreen() { openEndOfPage(view_.lesson->lesson.pages.size() - 1); }
     // Asks one question again, or offers one goal, and then returns to the end of the lesson.
     void openTask(lesson::PieceKey task);
+    // The questions that the learner missed and has not answered correctly since.
+    std::set<lesson::PieceKey> mistakes() const;
+    // Asks them again, one after another. First attempts, and so the grade, do not change.
+    void redoMistakes();
     // Shows the report, or what is left to do.
     void finish();
     void showReport() { show(LessonView::Part::report); }
@@ -51,6 +56,8 @@ private:
     void nextPage() override;
     bool hasPreviousPage() const override { return view_.page > 0; }
     void previousPage() override { openEndOfPage(view_.page - 1); }
+    std::uint64_t choiceSeed() const override { return shelf_.choiceSeed(); }
+    void openQueuedTask();
     void openEndOfPage(std::size_t page);
     void show(LessonView::Part part);
     void showNewVersion();
@@ -60,6 +67,9 @@ private:
     LessonView view_;
     std::shared_ptr<const ShelfLesson> newVersion_;
     lesson::Progress saved_;
+    std::set<lesson::PieceKey> queue_;   // to ask again; the first is on screen
+    std::set<lesson::PieceKey> redone_;  // in one attempt, since the lesson was loaded
+    std::size_t attemptsBeforeRedo_ = 0;
     bool hasReportedSaveError_ = false;
     bool isOutdated_ = false;  // the page was opened before an import changed its progress
 };

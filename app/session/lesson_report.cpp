@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "session/lesson_report.h"
 
+#include <algorithm>
 #include <sstream>
 
 #include "base/message.h"
@@ -20,19 +21,56 @@ void addQuestionLines(const lesson::QuestionResult& result, std::vector<ReportLi
                                                             : "– ";
     lines.push_back({LineKind::question, sign + lesson::plainText(result.ask->text)});
     const std::string given = text::join(result.given, separator);
-    lines.push_back({LineKind::item, given.empty() ? "Skipped" : given, "Answer"});
+    // A learning platform may have had room only for the outcome.
+    const char* missing = result.state == AnswerState::skipped ? "Skipped" : "Not saved";
+    lines.push_back({LineKind::item, given.empty() ? missing : given, "Answer"});
+    if (!result.isScored) lines.push_back({LineKind::item, "Not counted", "Score"});
     // The report must not give away a question that is still to be answered.
     if (result.attempts.isEmpty()) return;
     if (result.attempts.wasRevealed) {
         lines.push_back({LineKind::item, "The answer was revealed first", "First try"});
-    } else if (result.attempts.count > 1 || given.empty()) {
+    } else if (!result.firstGiven.empty() && (result.attempts.count > 1 || given.empty())) {
         lines.push_back({LineKind::item, text::join(result.firstGiven, separator), "First try"});
     }
-    if (result.state != AnswerState::right)
-        lines.push_back({LineKind::item, text::join(result.right, separator), "Correct answer"});
+    const std::string correct = text::join(result.right, separator);
+    if (result.state != AnswerState::right && !correct.empty())
+        lines.push_back({LineKind::item, correct, "Correct answer"});
     const std::string explanation = lesson::plainText(result.explanation);
     if (!explanation.empty()) lines.push_back({LineKind::item, explanation, "Explanation"});
     if (!result.note.empty()) lines.push_back({LineKind::item, result.note, "Note"});
+}
+
+ReportLine goalLine(const lesson::GoalResult& goal) {
+    return {LineKind::question,
+            (goal.isReached ? "✓ " : "– ") + lesson::plainText(goal.goal->text)};
+}
+
+std::vector<ReportLine> retiredLines(const lesson::Results& results) {
+    std::vector<ReportLine> lines;
+    for (const lesson::QuestionResult& result : results.questions) {
+        if (lesson::isRetired(result.where) && (result.isScored || !result.attempts.isEmpty()))
+            addQuestionLines(result, lines);
+    }
+    for (const lesson::GoalResult& goal : results.goals) {
+        if (!lesson::isRetired(goal.where) || !(goal.isScored || goal.isReached)) continue;
+        lines.push_back(goalLine(goal));
+        lines.push_back({LineKind::item, goal.isReached ? "Reached" : "Not reached", "Goal"});
+    }
+    return lines;
+}
+
+// Of a sheet, only the values that differ from the solution are listed.
+std::string describeMiss(const lesson::QuestionResult& result) {
+    if (result.attempts.isEmpty() && !result.isScored)
+        return "This question is new. It is not included in the score above.";
+    if (result.state == AnswerState::skipped) return "You skipped this question.";
+    if (result.given.empty()) return "Your answer was incorrect.";
+    if (result.ask->kind != lesson::AskKind::fill)
+        return text::message("Your answer: {answer}", {{"answer", text::join(result.given, ", ")}});
+    std::vector<std::string> lines{"Your incorrect values:"};
+    for (std::size_t at = 0; at < std::min(result.given.size(), result.right.size()); ++at)
+        if (result.given[at] != result.right[at]) lines.push_back(result.given[at]);
+    return text::join(lines, "\n");
 }
 
 }  // namespace
@@ -41,24 +79,24 @@ std::string scoreOf(const lesson::Results& results) {
     std::string score =
         text::message("{correct} of {all} correct, {incorrect} incorrect, {skipped} skipped.",
                       {{"correct", results.count(AnswerState::right)},
-                       {"all", results.questions.size()},
+                       {"all", results.questionCount()},
                        {"incorrect", results.count(AnswerState::wrong)},
                        {"skipped", results.count(AnswerState::skipped)}});
-    if (results.goals.size() > 1) {
+    if (results.goalCount() > 1) {
         score +=
             ' ' + text::message("{reached} of {all} goals reached.",
-                                {{"reached", results.reached()}, {"all", results.goals.size()}});
-    } else if (results.goals.size() == 1) {
+                                {{"reached", results.reached()}, {"all", results.goalCount()}});
+    } else if (results.goalCount() == 1) {
         score += results.reached() == 1 ? " Goal reached." : " Goal not reached yet.";
     }
     return score;
 }
 
 std::string firstTryOf(const lesson::Results& results) {
-    if (results.questions.empty()) return {};
+    if (results.questionCount() == 0) return {};
     std::string score =
         text::message("First try: {correct} of {all} correct.",
-                      {{"correct", results.rightFirstTry()}, {"all", results.questions.size()}});
+                      {{"correct", results.rightFirstTry()}, {"all", results.questionCount()}});
     const std::size_t revealed = results.revealed();
     if (revealed == 1) score += " 1 answer was revealed first.";
     if (revealed > 1)
@@ -76,11 +114,8 @@ std::string seedsOf(const lesson::Results& results) {
 std::vector<MissedTask> missedTasks(const lesson::Results& results) {
     std::vector<MissedTask> missed;
     for (const lesson::QuestionResult& result : results.questions) {
-        if (result.state == AnswerState::right) continue;
-        std::vector<std::string> lines{
-            result.given.empty() ? "You skipped this question."
-                                 : text::message("Your answer: {answer}",
-                                                 {{"answer", text::join(result.given, ", ")}})};
+        if (result.state == AnswerState::right || lesson::isRetired(result.where)) continue;
+        std::vector<std::string> lines{describeMiss(result)};
         if (!result.note.empty())
             lines.push_back(text::message("Your note: {note}", {{"note", result.note}}));
         // A question that is still open keeps its answer for the second try.
@@ -90,7 +125,7 @@ std::vector<MissedTask> missedTasks(const lesson::Results& results) {
             {result.where, lesson::plainText(result.ask->text), text::join(lines, "\n")});
     }
     for (const lesson::GoalResult& result : results.goals) {
-        if (result.isRecorded) continue;
+        if (result.isRecorded || lesson::isRetired(result.where)) continue;
         missed.push_back(
             {result.where, lesson::plainText(result.goal->text),
              result.isReached
@@ -99,6 +134,19 @@ std::vector<MissedTask> missedTasks(const lesson::Results& results) {
                  : "You haven't reached this goal yet."});
     }
     return missed;
+}
+
+std::vector<MissedTask> retiredTasks(const lesson::Results& results) {
+    std::vector<MissedTask> tasks;
+    for (const ReportLine& line : retiredLines(results)) {
+        if (line.kind == LineKind::question) {
+            tasks.push_back({{lesson::nowhere, 0}, line.text, {}});
+        } else {
+            std::string& detail = tasks.back().detail;
+            detail += (detail.empty() ? "" : "\n") + line.label + ": " + line.text;
+        }
+    }
+    return tasks;
 }
 
 std::vector<ReportLine> linesOf(const Report& report) {
@@ -117,12 +165,15 @@ std::vector<ReportLine> linesOf(const Report& report) {
         lines.push_back({LineKind::sentence, takeaway});
     lines.push_back({LineKind::heading, "Questions"});
     for (const lesson::QuestionResult& result : report.results.questions)
-        addQuestionLines(result, lines);
-    if (!report.results.goals.empty()) lines.push_back({LineKind::heading, "Goals"});
+        if (!lesson::isRetired(result.where)) addQuestionLines(result, lines);
     for (const lesson::GoalResult& goal : report.results.goals) {
-        lines.push_back({LineKind::question,
-                         (goal.isReached ? "✓ " : "– ") + lesson::plainText(goal.goal->text)});
+        if (lesson::isRetired(goal.where)) break;
+        if (&goal == report.results.goals.data()) lines.push_back({LineKind::heading, "Goals"});
+        lines.push_back(goalLine(goal));
     }
+    const std::vector<ReportLine> retired = retiredLines(report.results);
+    if (!retired.empty()) lines.push_back({LineKind::heading, retiredHeading});
+    lines.insert(lines.end(), retired.begin(), retired.end());
     return lines;
 }
 

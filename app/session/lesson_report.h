@@ -31,6 +31,10 @@ struct MissedTask {
 };
 std::vector<MissedTask> missedTasks(const lesson::Results& results);
 
+// The learner's work on tasks that are no longer in the lesson.
+inline constexpr const char* retiredHeading = "From an earlier version of this lesson";
+std::vector<MissedTask> retiredTasks(const lesson::Results& results);
+
 // Every file format is written from these lines.
 struct ReportLine {
     enum class Kind { title, heading, question, item, sentence };

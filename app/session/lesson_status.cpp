@@ -86,8 +86,10 @@ std::vector<OpenTask> openTasks(const lesson::Lesson& lesson, const lesson::Prog
 
 void updateCompletion(const lesson::Lesson& lesson, lesson::Progress& progress) {
     const std::vector<OpenTask> open = openTasks(lesson, progress);
-    if (std::all_of(open.begin(), open.end(), [](const OpenTask& task) { return task.isGoal; }))
+    if (std::all_of(open.begin(), open.end(), [](const OpenTask& task) { return task.isGoal; })) {
+        if (!progress.done) progress.release.clear();
         progress.done = true;
+    }
 }
 
 std::string recordRevealed(const LessonShelf& shelf, const ShelfLesson& shown,

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "session/review_controller.h"
 
+#include "kernel/hash.h"
+
 namespace lockstep::session {
 
 void ReviewController::start(bool isPractice) {
@@ -19,6 +21,13 @@ void ReviewController::show(std::size_t index) {
 
 void ReviewController::recordAnswer(bool isRight) {
     schedule_.answered(questions_[current_].missed, isRight, today_());
+}
+
+// Each day and each round has a new order, so remembering a position does not help.
+std::uint64_t ReviewController::choiceSeed() const {
+    const std::uint64_t learner = schedule_.shelf().choiceSeed();
+    const auto day = static_cast<std::uint64_t>(today_());
+    return learner == 0 ? 0 : Digest().add(learner).add(day).add(practiceRounds_).value();
 }
 
 ReviewView ReviewController::view() const {

@@ -35,6 +35,7 @@ private:
     bool isLastPage() const override { return current_ + 1 == questions_.size(); }
     void nextPage() override { show(current_ + 1); }
     void recordAnswer(bool isRight) override;
+    std::uint64_t choiceSeed() const override;
     void show(std::size_t index);
 
     ReviewSchedule& schedule_;

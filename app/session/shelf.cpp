@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "base/message.h"
+#include "kernel/hash.h"
 #include "lesson/ids.h"
 #include "lesson/images.h"
 #include "lesson/reader.h"
@@ -337,6 +338,10 @@ const lesson::SearchIndex& LessonShelf::searchIndex() const {
         if (const auto one = find(id)) complete.push_back(&one->lesson);
     }
     return searchIndex_.emplace(std::move(complete), summaries, glossary());
+}
+
+void LessonShelf::setLearner(std::string_view token) {
+    choiceSeed_ = token.empty() || token == "0" ? 0 : Digest().add(token).value();
 }
 
 std::shared_ptr<void> LessonShelf::lockProgress() const {

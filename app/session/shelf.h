@@ -95,9 +95,16 @@ public:
     // keep the reference or the results' `term`: add(), addPack() and removePack() rebuild it.
     const lesson::SearchIndex& searchIndex() const;
 
+    // Any text that is unique to the learner, which decides the order of their choices. Without
+    // one, or with "0", choices are not shuffled.
+    void setLearner(std::string_view token);
+    std::uint64_t choiceSeed() const { return choiceSeed_; }
+
     const lesson::ProgressStore& store() const { return store_; }
     const std::filesystem::path& progressFolder() const { return store_.folder(); }
     std::shared_ptr<void> lockProgress() const;
+    // True once the lesson has been opened.
+    bool hasProgress(const std::string& id) const;
     lesson::Progress progressOf(const ShelfLesson& lesson) const;
     std::filesystem::file_time_type lastOpened(const ShelfLesson& lesson) const;
     // Saves what has changed since `before`, merged with what another window saved meanwhile. Both
@@ -115,12 +122,12 @@ private:
     const Contents& contents() const;
     void readLessons(Contents& all) const;
     static void sortIntoCourses(Contents& all);
-    bool hasProgress(const std::string& id) const;
     void refreshPacks();
 
     lesson::ProgressStore store_;
     Lock lock_;
     Listing listing_;
+    std::uint64_t choiceSeed_ = 0;
     ShelfLessons added_;
     std::vector<ShelfCourse> packs_;
     mutable std::map<std::string, std::shared_ptr<const ShelfLesson>> parsed_;  // by id

@@ -7,6 +7,24 @@ import { basename, dirname, join } from 'node:path';
 
 const LESSON = /^lessons\/\w+\/(?!(course|glossary|practice)\.md)[\w-]+\.md$/;
 
+/**
+ * Keeps the outlines of a released.txt (core/lesson/history.h), and the text of its retired tasks.
+ * @param {string} archive
+ */
+function trimArchive(archive) {
+    let lesson = '';
+    let isRetired = false;
+    const lines = archive.split('\n').filter((line) => {
+        if (line.startsWith('lesson '))
+            lesson = readFileSync(join(from, 'lessons', `${line.slice(7)}.md`), 'utf8');
+        const id = /^(?:ask|goal) .*#(.*)/.exec(line)?.[1];
+        if (id) isRetired = !lesson.includes(`\nid: ${id}\n`);
+        if (/^(key|text|choice|item) /.test(line)) return isRetired;
+        return /^(#|lesson|release|heading|ask|goal) /.test(line);
+    });
+    return lines.join('\n');
+}
+
 /** @type {Record<string, Record<string, string>>} */
 const courses = {};
 const [from = '', to = '', ...paths] = process.argv.slice(2);
@@ -15,6 +33,9 @@ for (const path of paths) {
     if (LESSON.test(path)) {
         (courses[basename(dirname(path))] ??= {})[path] = bytes.toString();
         bytes = bytes.subarray(0, bytes.indexOf('\n## '));
+    } else if (basename(path) === 'released.txt') {
+        (courses[basename(dirname(path))] ??= {})[path] = trimArchive(bytes.toString());
+        bytes = bytes.subarray(0, 1);
     }
     const target = join(to, path);
     mkdirSync(dirname(target), { recursive: true });

@@ -4,6 +4,7 @@
 #include <QApplication>
 #include <QIcon>
 #include <QPainter>
+#include <QRandomGenerator>
 #include <QScreen>
 #include <QSvgRenderer>
 
@@ -12,6 +13,7 @@
 #include "resources.h"
 #include "window/author/author.h"
 #include "window/main_window.h"
+#include "window/settings.h"
 
 namespace lockstep::window {
 
@@ -44,6 +46,8 @@ int run(QApplication& application, const std::vector<std::string>& files) {
     application.setDesktopFileName(u"org.lockstep.Lockstep"_s);
     application.setWindowIcon(applicationIcon());
     application.setStyle(u"Fusion"_s);
+    if (Settings().shuffleSeed().isEmpty())
+        Settings().setShuffleSeed(QString::number(QRandomGenerator::global()->generate()));
     const Catalog catalog = allTopics();
     const figures::FigureCatalog figures = figures::allFigures();
     MainWindow window(catalog, figures);

@@ -98,6 +98,9 @@ void Settings::setExportChoices(const QStringList& choices) { set(u"files/export
 QString Settings::learnerName() const { return store_.value("lesson/name").toString(); }
 void Settings::setLearnerName(const QString& name) { set(u"lesson/name"_s, name); }
 
+QString Settings::shuffleSeed() const { return store_.value("lesson/shuffle").toString(); }
+void Settings::setShuffleSeed(const QString& seed) { set(u"lesson/shuffle"_s, seed); }
+
 QString Settings::lastCourse() const { return store_.value("lesson/course").toString(); }
 void Settings::setLastCourse(const QString& key) { set(u"lesson/course"_s, key); }
 

@@ -55,6 +55,9 @@ public:
     // For reports of lessons; empty if it was never given.
     QString learnerName() const;
     void setLearnerName(const QString& name);
+    // Chosen at random on the first start. It decides the order of the learner's choices.
+    QString shuffleSeed() const;
+    void setShuffleSeed(const QString& seed);
 
     // The key of the course that the student last opened a lesson from.
     QString lastCourse() const;

@@ -32,7 +32,8 @@ lockstep_embed_files("${CMAKE_CURRENT_BINARY_DIR}/embedded_sources.cpp"
 # The lessons, with the images beside them.
 file(GLOB_RECURSE lessons CONFIGURE_DEPENDS
      "${root}/lessons/*.md" "${root}/lessons/*.png" "${root}/lessons/*.svg"
-     "${root}/lessons/*.jpg" "${root}/lessons/*.lockstep" "${root}/lessons/*.yaml")
+     "${root}/lessons/*.jpg" "${root}/lessons/*.lockstep" "${root}/lessons/*.yaml"
+     "${root}/lessons/*.txt")
 set(lessonRoot "${root}")
 if(EMSCRIPTEN)
   # The browser downloads the lessons' pages separately.
@@ -52,17 +53,9 @@ endif()
 lockstep_embed_files("${CMAKE_CURRENT_BINARY_DIR}/embedded_lessons.cpp"
   FUNCTION embeddedLessons ROOT "${lessonRoot}" FILES ${lessons})
 
-# What the lessons of release 0.2.0 asked: its users' progress names their
-# questions by place. Later releases keep them by question, so it never grows.
-lockstep_embed_files("${CMAKE_CURRENT_BINARY_DIR}/released_lessons.cpp"
-  FUNCTION releasedLessons ROOT "${root}"
-  FILES "${root}/core/lesson/released_lessons.txt"
-        "${root}/core/lesson/released_question_ids.txt")
-
 add_library(lockstep_embedded STATIC embedded.cpp embedded.h
   "${CMAKE_CURRENT_BINARY_DIR}/embedded_sources.cpp"
-  "${CMAKE_CURRENT_BINARY_DIR}/embedded_lessons.cpp"
-  "${CMAKE_CURRENT_BINARY_DIR}/released_lessons.cpp")
+  "${CMAKE_CURRENT_BINARY_DIR}/embedded_lessons.cpp")
 target_link_libraries(lockstep_embedded PUBLIC lockstep_options)
 
 lockstep_write_calls("${CMAKE_CURRENT_BINARY_DIR}/all_topics.cpp"

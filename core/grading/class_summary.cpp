@@ -33,7 +33,20 @@ struct QuestionTally {
     }
 };
 
-std::string answerText(const lesson::Ask& ask, const lesson::Answer& answer) {
+// Whole sheets rarely match, so they are grouped by their first mistake.
+std::string firstMistakeIn(const exercises::Sheet& sheet,
+                           const std::string& typed) {
+    const exercises::Values values = decode(sheet, typed);
+    const auto at = exercises::check(sheet, values).firstMistake;
+    if (!at) return {};
+    std::string value = normalize(sheet.items[*at], values[*at]);
+    if (sheet.isMarking) value = value == "yes" ? "marked" : "not marked";
+    return sheet.items[*at].label + ": " + (value.empty() ? "blank" : value);
+}
+
+std::string answerText(const lesson::Ask& ask, const lesson::AnswerKey& key,
+                       const lesson::Answer& answer) {
+    if (key.sheet) return firstMistakeIn(*key.sheet, answer.typed);
     if (!answer.typed.empty()) return answer.typed.substr(0, maxNameLength);
     std::vector<std::string> choices;
     for (const std::size_t choice : answer.picked) {
@@ -56,9 +69,9 @@ void addAttempt(const GradebookEntry& entry, const lesson::Attempts& history,
     }
     const lesson::Ask& ask = tally.ask();
     const lesson::Answer answer = lesson::answerFrom(ask, history.first.given);
-    ++tally.wrongAnswers[answerText(ask, answer)];
-    const lesson::Grade grade =
-        lesson::grade(ask, tally.graded->keys.at(tally.place), answer);
+    const lesson::AnswerKey& key = tally.graded->keys.at(tally.place);
+    ++tally.wrongAnswers[answerText(ask, key, answer)];
+    const lesson::Grade grade = lesson::grade(ask, key, answer);
     for (const lesson::Remark& remark : grade.remarks) {
         if (!remark.misconception.empty())
             believers[remark.misconception].insert(&entry);
@@ -91,6 +104,23 @@ std::string describeScores(const std::vector<GradedLesson>& lessons,
          {"retries", text::percent(static_cast<double>(sum.afterRetries) /
                                        static_cast<double>(sum.possible),
                                    0)}});
+}
+
+std::string describeReleases(const std::vector<GradebookEntry>& entries) {
+    std::map<std::string, std::set<const GradebookEntry*>> students;
+    for (const GradebookEntry& entry : entries) {
+        for (const lesson::Progress& work : entry.work())
+            if (!work.release.empty()) students[work.release].insert(&entry);
+    }
+    std::string lines;
+    for (const auto& [version, group] : students) {
+        lines += text::message(
+            "Work done in Lockstep {version} ({students}) is scored on that "
+            "version's questions.\n",
+            {{"version", version},
+             {"students", text::count(group.size(), "student")}});
+    }
+    return lines;
 }
 
 std::string describeQuestion(const QuestionTally& tally) {
@@ -157,7 +187,8 @@ std::string classSummary(const std::vector<GradedLesson>& lessons,
     std::stable_sort(
         tallies.begin(), tallies.end(),
         [](const auto& a, const auto& b) { return a.missed > b.missed; });
-    std::string summary = describeScores(lessons, entries);
+    std::string summary =
+        describeScores(lessons, entries) + describeReleases(entries);
     if (!tallies.empty()) summary += "\nMost-missed questions:\n";
     for (std::size_t at = 0; at < tallies.size() && at < summaryListLength;
          ++at)

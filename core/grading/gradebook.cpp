@@ -108,7 +108,21 @@ std::string labelsOf(const std::vector<const GradebookEntry*>& entries) {
     return text::list(labels);
 }
 
-std::string csvHeader(const std::vector<GradedLesson>& lessons, bool hasGrade) {
+// A range, if the students took different versions of the lesson.
+std::string pointsOfLesson(const lesson::Outline& outline, std::size_t index,
+                           const std::vector<GradebookEntry>& entries) {
+    std::set<std::size_t> points;
+    for (const GradebookEntry& entry : entries)
+        points.insert(scoreOf(outline, entry.work()[index]).possible);
+    if (points.empty()) points.insert(outline.asked.size());
+    if (points.size() == 1) return std::to_string(*points.begin());
+    return text::message("{low} to {high}", {{"low", *points.begin()},
+                                             {"high", *points.rbegin()}});
+}
+
+std::string csvHeader(const std::vector<GradedLesson>& lessons,
+                      const std::vector<GradebookEntry>& entries,
+                      bool hasGrade) {
     std::vector<std::string> cells{"Name", "ID"};
     if (hasGrade) cells.emplace_back("Grade");
     cells.insert(cells.end(), {"Score", "Possible", "Percent", "After retries",
@@ -116,12 +130,12 @@ std::string csvHeader(const std::vector<GradedLesson>& lessons, bool hasGrade) {
     std::multiset<std::string> titles;
     for (const GradedLesson& graded : lessons)
         titles.insert(graded.lesson.meta.title);
-    for (const GradedLesson& graded : lessons) {
-        const lesson::Meta& meta = graded.lesson.meta;
+    for (std::size_t at = 0; at < lessons.size(); ++at) {
+        const lesson::Meta& meta = lessons[at].lesson.meta;
         cells.push_back(text::message(
             "{lesson} (out of {points})",
             {{"lesson", titles.count(meta.title) > 1 ? meta.id : meta.title},
-             {"points", graded.outline.asked.size()}}));
+             {"points", pointsOfLesson(lessons[at].outline, at, entries)}}));
     }
     cells.emplace_back("Files");
     return table::csvRow(cells, "\r\n");
@@ -328,7 +342,7 @@ std::vector<std::string> describeEntries(
 std::string gradesCsv(const std::vector<GradedLesson>& lessons,
                       const std::vector<GradebookEntry>& entries,
                       std::optional<double> points) {
-    std::string csv = csvHeader(lessons, points.has_value());
+    std::string csv = csvHeader(lessons, entries, points.has_value());
     for (const GradebookEntry& entry : entries) {
         const Score total = entry.total(lessons);
         std::vector<std::string> cells{entry.student().name,

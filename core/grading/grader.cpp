@@ -7,7 +7,6 @@
 
 #include "base/message.h"
 #include "base/text.h"
-#include "grading/score.h"
 #include "kernel/glob.h"
 #include "kernel/timeline_copy.h"
 #include "kernel/unicode.h"
@@ -15,6 +14,7 @@
 #include "lesson/ids.h"
 #include "lesson/reader.h"
 #include "lesson/run.h"
+#include "script/recording.h"
 
 namespace lockstep::grading {
 
@@ -44,20 +44,31 @@ std::vector<Fault> findKeys(GradedLesson& graded, const Catalog& catalog) {
     return {};
 }
 
-void gradeAnswers(const GradedLesson& graded, lesson::Progress& progress) {
-    for (const auto& [place, key] : graded.keys) {
-        lesson::Attempts history = progress.attemptsAt(place);
-        if (history.count == 0) continue;
-        const lesson::Ask& ask =
-            *lesson::askAt(graded.lesson.pages[place.first], place.second);
-        for (lesson::GivenAnswer* answer : {&history.first, &history.latest}) {
-            const bool isRight =
-                lesson::grade(ask, key, lesson::answerFrom(ask, answer->given))
-                    .right;
-            answer->state = isRight ? AnswerState::right : AnswerState::wrong;
-        }
-        progress.setAttempts(place, history);
+void gradeAnswer(lesson::PieceKey place, const lesson::Ask& ask,
+                 const lesson::AnswerKey& key, lesson::Progress& progress) {
+    lesson::Attempts history = progress.attemptsAt(place);
+    if (history.count == 0) return;
+    for (lesson::GivenAnswer* answer : {&history.first, &history.latest}) {
+        const bool isRight =
+            lesson::grade(ask, key, lesson::answerFrom(ask, answer->given))
+                .right;
+        answer->state = isRight ? AnswerState::right : AnswerState::wrong;
     }
+    progress.setAttempts(place, history);
+}
+
+void gradeAnswers(const GradedLesson& graded, const lesson::History& history,
+                  lesson::Progress& progress) {
+    for (const auto& [place, key] : graded.keys) {
+        const lesson::Page& page = graded.lesson.pages[place.first];
+        gradeAnswer(place, *lesson::askAt(page, place.second), key, progress);
+    }
+    for (const lesson::ReleasedTask& task : history.retired)
+        gradeAnswer(task.mark.place, task.ask(), task.answerKey(), progress);
+}
+
+std::size_t countAttempted(const lesson::Progress& progress) {
+    return progress.attempted().size() + progress.goals.size();
 }
 
 // Of all facts, only `broken` comes from checking invariants at each step.
@@ -129,6 +140,23 @@ const LessonWork* findWork(const Submission& submission,
 
 }  // namespace
 
+Grader::Versions::Versions(const GradedLesson& graded)
+    : history(graded.outline), lesson(graded.lesson) {
+    for (const lesson::AskedMark& goal : history.outline.asked) {
+        if (!goal.isGoal) continue;
+        std::vector<lesson::PieceKey>& places = goals[goal.place];
+        if (!lesson::isRetired(goal.place)) places.push_back(goal.place);
+        for (const lesson::Release& release : history.releases) {
+            for (const lesson::ReleasedTask& task : release.tasks) {
+                if (task.mark.id != goal.id || task.when.empty()) continue;
+                lesson.pages.push_back(task.goalPage());
+                places.emplace_back(lesson.pages.size() - 1,
+                                    lesson.pages.back().pieces.size() - 1);
+            }
+        }
+    }
+}
+
 Grader::Grader(const Catalog& catalog, std::string packId)
     : catalog_(catalog), packId_(std::move(packId)) {}
 
@@ -147,6 +175,7 @@ std::string Grader::addLesson(const lesson::LessonFile& file) {
     const std::vector<Fault> faults = findKeys(graded, catalog_);
     if (!faults.empty()) return lesson::toText({file.name, faults.front()});
     graded.ids = idsOfLesson(graded.outline.lesson, file, packId_);
+    versions_.emplace_back(graded);
     lessons_.push_back(std::move(graded));
     goalRuns_.emplace_back();
     return {};
@@ -156,7 +185,7 @@ bool Grader::prepareRun(std::size_t index, lesson::PieceKey goal) {
     GoalRun& cached = goalRuns_[index][goal];
     // A timeline keeps all of its branches, so it is rebuilt once it is large.
     if (cached.run && cached.replayedSteps <= lesson::maxGoalSteps) return true;
-    const lesson::Lesson& graded = lessons_[index].lesson;
+    const lesson::Lesson& graded = versions_[index].lesson;
     const lesson::Page& page = graded.pages[goal.first];
     std::vector<Fault> ignored;  // addLesson() has opened this page
     cached.run = lesson::openPage(graded, goal.first, catalog_, ignored);
@@ -177,7 +206,7 @@ std::string Grader::replay(std::size_t index, lesson::PieceKey goal,
     if (known != cached.verdicts.end()) return known->second;
     // The lesson's own steps do not count against the student's time.
     if (!prepareRun(index, goal)) return "the lesson's page has an error";
-    const lesson::Page& page = lessons_[index].lesson.pages[goal.first];
+    const lesson::Page& page = versions_[index].lesson.pages[goal.first];
     const double began = clock_() - seconds;
     const auto isOutOfTime = [&] {
         seconds = clock_() - began;
@@ -207,12 +236,22 @@ void Grader::verifyGoals(CheckedSubmission& checked) {
     double seconds = 0;
     for (std::size_t index = 0; index < lessons_.size(); ++index) {
         std::erase_if(checked.work[index].goalScripts, [&](const auto& goal) {
-            const std::string why =
-                replay(index, goal.first, goal.second, seconds);
-            if (why.empty()) return false;
+            // The student may have reached the goal before it was revised.
+            std::string why;
+            for (const auto& version : versions_[index].goals[goal.first]) {
+                const std::string verdict =
+                    replay(index, version, goal.second, seconds);
+                if (verdict.empty()) return false;
+                if (why.empty()) why = verdict;
+            }
+            if (why.empty()) return true;
             checked.warnings.push_back(text::message(
-                "no point for the goal on page {page} of {lesson}: {reason}",
-                {{"page", goal.first.first + 1},
+                "no point for {goal} of {lesson}: {reason}",
+                {{"goal",
+                  lesson::isRetired(goal.first)
+                      ? "a retired goal"
+                      : text::message("the goal on page {page}",
+                                      {{"page", goal.first.first + 1}})},
                  {"lesson", lessons_[index].outline.lesson},
                  {"reason", why}}));
             return true;
@@ -223,19 +262,29 @@ void Grader::verifyGoals(CheckedSubmission& checked) {
 CheckedSubmission Grader::check(const Submission& submission) {
     CheckedSubmission checked;
     checked.work.resize(lessons_.size());
+    const bool isFromEarlierVersion =
+        !submission.version.empty() &&
+        submission.version != script::programVersion();
     for (std::size_t index = 0; index < lessons_.size(); ++index) {
         const GradedLesson& graded = lessons_[index];
         const std::string& id = graded.outline.lesson;
         const LessonWork* work = findWork(submission, graded);
-        if (!work) continue;
-        checked.isForThisCourse = true;
+        const lesson::History& history = versions_[index].history;
         lesson::Progress& progress = checked.work[index];
+        if (!work) {
+            if (isFromEarlierVersion)
+                progress.release = history.releaseToScore(submission.version);
+            continue;
+        }
+        checked.isForThisCourse = true;
         progress =
             lesson::translated(work->progress, work->outline, graded.outline);
-        gradeAnswers(graded, progress);
-        const std::size_t given =
-            scoreOf(work->outline, work->progress).attempted;
-        const std::size_t kept = scoreOf(graded.outline, progress).attempted;
+        progress.release = history.find(progress.release)
+                               ? history.releaseToScore(progress.release)
+                               : std::string();
+        gradeAnswers(graded, history, progress);
+        const std::size_t given = countAttempted(work->progress);
+        const std::size_t kept = countAttempted(progress);
         if (kept >= given) continue;
         checked.warnings.push_back(text::message(
             "ignored {answers} to {lesson}, which has changed since; grade "

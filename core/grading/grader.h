@@ -15,6 +15,7 @@
 #include "kernel/timeline.h"
 #include "lesson/files.h"
 #include "lesson/grader.h"
+#include "lesson/history.h"
 #include "lesson/page_player.h"
 
 namespace lockstep::grading {
@@ -67,6 +68,15 @@ private:
         std::map<std::string, std::string> verdicts;  // by script
     };
 
+    // A lesson's earlier releases, and every version of its goals.
+    struct Versions {
+        explicit Versions(const GradedLesson& graded);
+
+        lesson::History history;
+        lesson::Lesson lesson;  // with an extra page for each released goal
+        std::map<lesson::PieceKey, std::vector<lesson::PieceKey>> goals;
+    };
+
     bool prepareRun(std::size_t index, lesson::PieceKey goal);
     // Adds the time that it takes to `seconds`.
     std::string replay(std::size_t index, lesson::PieceKey goal,
@@ -77,6 +87,7 @@ private:
     std::string packId_;
     std::function<double()> clock_ = [] { return 0.0; };
     std::vector<GradedLesson> lessons_;
+    std::vector<Versions> versions_;                             // by lesson
     std::vector<std::map<lesson::PieceKey, GoalRun>> goalRuns_;  // by lesson
 };
 

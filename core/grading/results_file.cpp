@@ -11,8 +11,9 @@
 #include <utility>
 
 #include "base/message.h"
-#include "grading/score.h"
 #include "kernel/characters.h"
+#include "lesson/history.h"
+#include "script/recording.h"
 #include "script/text.h"
 
 namespace lockstep::grading {
@@ -106,17 +107,23 @@ void writeTask(const lesson::Progress& progress, lesson::PieceKey place,
 }
 
 void writeLesson(const LessonWork& work, std::ostream& out) {
-    const lesson::Outline& outline = work.outline;
+    const lesson::Outline outline =
+        lesson::withRetired(work.outline, work.progress);
     out << "lesson " << singleLine(outline.lesson) << '\n';
-    for (std::size_t page = 0; page < outline.headings.size(); ++page) {
-        out << "heading " << std::hex << outline.headings[page] << std::dec
-            << '\n';
+    if (!work.progress.release.empty())
+        out << "release " << singleLine(work.progress.release) << '\n';
+    const auto writePage = [&](std::size_t page, std::uint32_t heading) {
+        out << "heading " << std::hex << heading << std::dec << '\n';
         for (const lesson::AskedMark& asked : outline.asked) {
             if (asked.place.first != page) continue;
             out << lesson::toLine(asked);
             writeTask(work.progress, asked.place, out);
         }
-    }
+    };
+    for (std::size_t page = 0; page < outline.headings.size(); ++page)
+        writePage(page, outline.headings[page]);
+    if (outline.asked.size() > work.outline.asked.size())
+        writePage(lesson::nowhere, 0);
 }
 
 void readTaskLine(std::string_view word, std::string_view value,
@@ -154,12 +161,14 @@ void readHeaderLine(std::string_view word, std::string_view value,
     if (word == "name") submission.student.name = text;
     if (word == "id") submission.student.id = text;
     if (word == "course") submission.course = text;
+    if (word == "version") submission.version = text;
     if (word == "saved") submission.savedAt = readTime(text);
 }
 
 // Lines with an unknown first word are skipped, so that the format can grow.
 std::optional<Submission> readSubmission(std::string_view body) {
     Submission submission;
+    submission.version = lesson::firstGradedRelease;
     std::vector<LessonWork>& lessons = submission.lessons;
     for (const std::string_view line : script::linesOf(body)) {
         const std::string_view word = line.substr(0, line.find(' '));
@@ -170,6 +179,8 @@ std::optional<Submission> readSubmission(std::string_view body) {
             lessons.emplace_back().outline.lesson = singleLine(value);
         } else if (lessons.empty()) {
             readHeaderLine(word, value, submission);
+        } else if (word == "release") {
+            lessons.back().progress.release = value;
         } else if (word == "heading" || word == "ask" || word == "goal") {
             lesson::Outline& outline = lessons.back().outline;
             const std::size_t before = outline.asked.size();
@@ -242,10 +253,12 @@ std::string writeResults(const Submission& submission) {
     if (!id.empty()) out << "\nid " << id;
     out << "\ncourse " << singleLine(submission.course) << "\nsaved ";
     writeTime(submission.savedAt, out);
-    out << '\n';
+    out << "\nversion "
+        << (submission.version.empty() ? script::programVersion()
+                                       : submission.version)
+        << '\n';
     for (const LessonWork& work : submission.lessons) {
-        if (scoreOf(work.outline, work.progress).attempted > 0)
-            writeLesson(work, out);
+        if (work.progress.hasWork()) writeLesson(work, out);
     }
     std::string text = normalizedLines(out.str());
     text += std::string(checksumPrefix) + checksumOf(text) + '\n';

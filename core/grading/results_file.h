@@ -32,6 +32,7 @@ struct Submission {
     std::string course;        // the title of the course or lesson
     std::int64_t savedAt = 0;  // seconds since 1970, UTC
     std::vector<LessonWork> lessons;
+    std::string version = {};  // that saved it; empty for this program
 };
 
 // A sentence that says what to correct, or an empty string if nothing is wrong.

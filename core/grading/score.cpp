@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "grading/score.h"
 
+#include "lesson/history.h"
+
 namespace lockstep::grading {
 
 Score& Score::operator+=(const Score& other) {
@@ -21,8 +23,8 @@ double Score::fraction() const {
 Score scoreOf(const lesson::Outline& outline,
               const lesson::Progress& progress) {
     Score score;
-    score.possible = outline.asked.size();
-    for (const lesson::AskedMark& asked : outline.asked) {
+    for (const auto& asked : lesson::scoredTasks(outline, progress)) {
+        ++score.possible;
         if (asked.isGoal) {
             if (!progress.goals.contains(asked.place)) continue;
             ++score.attempted;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Each question and each goal is worth one point.
+// Each question and each goal is worth one point; see lesson::scoredTasks.
 #pragma once
 
 #include <cstddef>

@@ -11,6 +11,7 @@ add_library(lockstep_lesson STATIC
   ahead.cpp ahead.h
   attempts.cpp
   checker.cpp checker.h
+  choice_order.cpp choice_order.h
   counterparts.cpp
   course.cpp
   course_checker.cpp course.h
@@ -22,6 +23,7 @@ add_library(lockstep_lesson STATIC
   glossary.cpp glossary.h
   goal_script.cpp goal_script.h
   grader.cpp grader.h
+  history.cpp history.h
   ids.cpp ids.h
   images.cpp images.h
   lesson.cpp lesson.h

@@ -97,6 +97,7 @@ std::set<PieceKey> Progress::attempted() const {
 
 void Progress::submit(PieceKey place, const GivenAnswer& answer) {
     Attempts history = attemptsAt(place);
+    if (!done && history.isEmpty()) release.clear();
     if (answer.state == AnswerState::skipped) {
         history.wasRevealed |= history.count == 0;
     } else {
@@ -125,6 +126,7 @@ Progress merged(const Progress& before, const Progress& here,
     Progress both = there;
     if (here.page != before.page) both.page = here.page;
     both.furthest = std::max(here.furthest, there.furthest);
+    if (here.release != before.release) both.release = here.release;
     both.done = here.done || there.done;
     mergeAnswers(before, here, both);
     mergeGoals(before, here, both);
@@ -140,6 +142,11 @@ Progress merged(const Progress& before, const Progress& here,
 }
 
 Progress combined(Progress saved, const Progress& imported) {
+    if (!saved.hasWork() || (imported.done && !saved.done)) {
+        saved.release = imported.release;
+    } else if (!saved.done && imported.hasWork() && imported.release.empty()) {
+        saved.release.clear();
+    }
     if (imported.furthest > saved.furthest) saved.page = imported.page;
     saved.furthest = std::max(saved.furthest, imported.furthest);
     saved.done = saved.done || imported.done;

@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Finds the questions of a saved outline in the lesson as it is now.
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <numeric>
 
-#include "catalog/embedded.h"
-#include "kernel/hash.h"
+#include "lesson/history.h"
 #include "lesson/outline.h"
 
 namespace lockstep::lesson {
@@ -97,9 +94,9 @@ std::optional<std::vector<std::size_t>> placesById(const Choices& before,
     return unchanged;
 }
 
-class Finder {
+class CounterpartFinder {
 public:
-    Finder(const Outline& before, const Outline& now)
+    CounterpartFinder(const Outline& before, const Outline& now)
         : before_(before), now_(now), taken_(now.asked.size()) {
         found_.asked.resize(before.asked.size());
         found_.pages.assign(before.headings.size(), nowhere);
@@ -123,7 +120,9 @@ public:
 
 private:
     void takePage(std::size_t before, std::size_t now) {
-        if (found_.pages[before] != nowhere || pageTaken_[now]) return;
+        if (now == nowhere || found_.pages[before] != nowhere ||
+            pageTaken_[now])
+            return;
         found_.pages[before] = now;
         pageTaken_[now] = true;
     }
@@ -191,34 +190,54 @@ private:
     Counterparts found_;
 };
 
-// Gives the questions that a released version saved their present ids.
-Outline withReleasedIds(Outline outline) {
-    const std::string_view all = releasedLessons().back().bytes;
-    const std::size_t start = all.find("\nlesson " + outline.lesson + '\n');
-    if (start == all.npos) return outline;
-    const std::string_view table =
-        all.substr(start, all.find("\nlesson ", start + 1) - start);
-    for (AskedMark& asked : outline.asked) {
-        if (!asked.id.empty()) continue;
-        const std::size_t page = asked.place.first;
-        // The heading only separates identical questions on different pages.
-        const std::string key = fmt::format(
-            "\n{:x} ",
-            static_cast<std::uint32_t>(Digest().add(toLine(asked)).value()));
-        std::size_t at = table.npos;
-        if (page != nowhere)
-            at =
-                table.find(fmt::format("{}{:x} ", key, outline.headings[page]));
-        if (at == table.npos) at = table.find(key);
-        if (at == table.npos) continue;
-        const std::string_view line =
-            table.substr(at, table.find('\n', at + 1) - at);
-        asked.id = line.substr(line.rfind(' ') + 1);
+// The heading only separates identical questions on different pages.
+std::string releasedIdOf(AskedMark asked, const Outline& saved,
+                         const Outline& released) {
+    const std::size_t page = asked.place.first;
+    std::string id;
+    for (const AskedMark& known : released.asked) {
+        asked.id = known.id;
+        asked.place.first = known.place.first;
+        if (asked != known) continue;
+        const bool isOnItsPage =
+            page != nowhere &&
+            saved.headings[page] == released.headings[known.place.first];
+        if (id.empty() || isOnItsPage) id = known.id;
     }
-    return outline;
+    return id;
+}
+
+// Choices that one release moved and the next reworded can only be recognized
+// one release at a time.
+void followChoices(AskedMark& asked, const Outline& later) {
+    for (const AskedMark& known : later.asked) {
+        if (known.id != asked.id) continue;
+        const auto places = placesById(asked.choices, known.choices);
+        for (std::size_t at = 0; places && at < places->size(); ++at)
+            asked.choices[at] = known.choices[(*places)[at]];
+    }
+}
+
+bool lacksIds(const Outline& outline) {
+    return std::any_of(outline.asked.begin(), outline.asked.end(),
+                       [](const AskedMark& asked) { return asked.id.empty(); });
 }
 
 }  // namespace
+
+Outline withReleasedIds(Outline saved, const std::string& lesson) {
+    if (!lacksIds(saved)) return saved;
+    const std::vector<Release> releases = releasesOf(lesson);
+    for (AskedMark& asked : saved.asked) {
+        if (!asked.id.empty()) continue;
+        for (const Release& release : releases) {
+            if (asked.id.empty())
+                asked.id = releasedIdOf(asked, saved, release.outline);
+            followChoices(asked, release.outline);
+        }
+    }
+    return saved;
+}
 
 std::size_t Counterparts::pageFor(std::size_t before,
                                   std::size_t pagesNow) const {
@@ -232,10 +251,10 @@ std::size_t Counterparts::pageFor(std::size_t before,
 }
 
 Counterparts findCounterparts(const Outline& before, const Outline& now) {
-    Outline named = before;
-    named.lesson = now.lesson;
-    named = withReleasedIds(std::move(named));
-    return Finder(named, now).find();
+    // A teacher's copy of an old lesson has no ids either.
+    const Outline named =
+        lacksIds(now) ? before : withReleasedIds(before, now.lesson);
+    return CounterpartFinder(named, now).find();
 }
 
 }  // namespace lockstep::lesson

@@ -264,6 +264,11 @@ std::optional<LessonFile> embeddedLessonFile(const std::string& id) {
                       fs::path(name).parent_path()};
 }
 
+std::string embeddedText(std::string_view path) {
+    const std::string_view bytes = embeddedLesson(path);
+    return bytes.data() ? builtInText({path, bytes}) : std::string();
+}
+
 std::vector<LessonFile> embeddedGlossaries() {
     return embeddedThat(isGlossary);
 }

@@ -37,6 +37,8 @@ std::vector<LessonFile> embeddedLessonFiles();
 std::vector<std::string> embeddedLessonIds();
 // One of them, by an id such as "raft/election".
 std::optional<LessonFile> embeddedLessonFile(const std::string& id);
+// Any file among them, by its path. Empty if there is no such file.
+std::string embeddedText(std::string_view path);
 // The glossaries there: that of all lessons, and those of topics.
 std::vector<LessonFile> embeddedGlossaries();
 // What says what a topic's lessons are for; see course.h.

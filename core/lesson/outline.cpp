@@ -5,7 +5,6 @@
 #include <iomanip>
 #include <sstream>
 
-#include "catalog/embedded.h"
 #include "kernel/hash.h"
 
 namespace lockstep::lesson {
@@ -182,23 +181,6 @@ void readOutlineLine(const std::string& line, Outline& outline) {
     if (isGood && readAsked(words, asked)) {
         outline.asked.push_back(std::move(asked));
     }
-}
-
-std::optional<Outline> releasedOutline(const std::string& lesson,
-                                       std::uint64_t edition) {
-    const std::string_view all = releasedLessons().front().bytes;
-    const std::string first =
-        "lesson " + lesson + ' ' + std::to_string(edition) + '\n';
-    const std::size_t start = all.find(first);
-    if (start == std::string_view::npos) return {};
-    Outline outline;
-    outline.lesson = lesson;
-    outline.edition = edition;
-    std::istringstream lines{std::string(all.substr(
-        start + first.size(), all.find("\nlesson ", start) - start))};
-    for (std::string line; std::getline(lines, line);)
-        readOutlineLine(line, outline);
-    return outline;
 }
 
 }  // namespace lockstep::lesson

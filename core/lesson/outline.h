@@ -62,19 +62,19 @@ std::string toLine(const AskedMark& asked);
 // Adds what such a line, or "heading …", says; any other is passed over.
 void readOutlineLine(const std::string& line, Outline& outline);
 
-// The lesson as it was in the first release; nothing if there was no such text.
-std::optional<Outline> releasedOutline(const std::string& lesson,
-                                       std::uint64_t edition);
+// Releases 0.2.0 and 0.3.0 saved questions without ids. This gives them their
+// ids, and the marks that their choices had in the latest release (history.h).
+Outline withReleasedIds(Outline saved, const std::string& lesson);
 
 // No page: of a question that is no longer there.
 inline constexpr std::size_t nowhere = static_cast<std::size_t>(-1);
+constexpr bool isRetired(PieceKey place) { return place.first == nowhere; }
 
 // Which question of a lesson's later text is which of an earlier one.
 //
 // If both have an id, the ids decide, provided that the kind and the number of
 // choices are unchanged. Choices are matched by their words, then by what makes
-// them right, and otherwise by position. Questions of released lessons had no
-// ids; released_question_ids.txt supplies them.
+// them right, and otherwise by position.
 //
 // Without ids, a question is the same
 //   1. if its words are the same, wherever it stands now; or

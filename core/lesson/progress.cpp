@@ -10,6 +10,7 @@
 
 #include "base/message.h"
 #include "io/atomic_write.h"
+#include "lesson/history.h"
 
 namespace lockstep::lesson {
 
@@ -23,6 +24,7 @@ namespace {
 //     page 1                                  where to go on, from 0
 //     furthest 4
 //     done
+//     release 0.4.0                           see Progress::release
 //     heading 5c1a90d2                        a page
 //     ask 1 one 77ab01fe 0 12ab.1 9f00.0      its questions, see outline.h
 //     answer right 0
@@ -150,6 +152,8 @@ private:
             kept_.pages.furthest = readCount(words);
         } else if (word == "done") {
             kept_.pages.done = true;
+        } else if (word == "release") {
+            words >> kept_.pages.release;
         } else if (word == "former") {
             isFormer_ = true;
         } else if (word == "edition" && isFirst_) {
@@ -167,10 +171,13 @@ private:
     void readEdition(std::istringstream& words) {
         std::uint64_t edition = 0;
         words >> edition;
-        const auto known = edition == present_.edition
-                               ? present_
-                               : releasedOutline(present_.lesson, edition);
-        if (known) kept_.outline = *known;
+        for (const Release& release : releasesOf(present_.lesson))
+            if (release.outline.edition == edition)
+                kept_.outline = release.outline;
+        // As that release saved them; see withReleasedIds().
+        for (AskedMark& asked : kept_.outline.asked)
+            asked.id.clear();
+        if (edition == present_.edition) kept_.outline = present_;
         kept_.given.resize(kept_.outline.asked.size());
     }
 
@@ -257,6 +264,8 @@ std::string toText(const KeptProgress& kept) {
     text << heading << "\npage " << kept.pages.page << "\nfurthest "
          << kept.pages.furthest << '\n';
     if (kept.pages.done) text << "done\n";
+    if (!kept.pages.release.empty())
+        text << "release " << kept.pages.release << '\n';
     std::size_t at = 0;
     const auto writePage = [&](std::size_t page) {
         for (; at < asked.size() && asked[at].place.first == page; ++at) {
@@ -286,17 +295,24 @@ GivenAnswer renumbered(GivenAnswer answer, const Counterpart& same) {
     return answer;
 }
 
-// In the places of the present text. What was answered and is no longer asked
-// goes to `former`.
-Progress translated(const KeptProgress& kept, const Outline& present,
+// In the places of the present text. Work on tasks that are neither there nor
+// in the lesson's history goes to `former`.
+Progress translated(const KeptProgress& kept, Outline present,
                     KeptProgress& former) {
+    Progress now;
+    now.release = kept.pages.release;
+    if (kept.outline.asked != present.asked) {
+        History past(present);
+        if (now.release.empty())
+            now.release = past.releaseToScore(kept.outline);
+        present = std::move(past.outline);
+    }
     const Counterparts found = findCounterparts(kept.outline, present);
     const std::size_t pages = present.headings.size();
     const auto pageNow = [&](std::size_t page) {
         if (!kept.outline.headings.empty()) return found.pageFor(page, pages);
         return std::min(page, std::max(pages, std::size_t{1}) - 1);
     };
-    Progress now;
     now.done = kept.pages.done;
     now.page = pageNow(kept.pages.page);
     now.furthest = std::max(now.page, pageNow(kept.pages.furthest));
@@ -339,7 +355,7 @@ Progress translated(const Progress& progress, const Outline& before,
 }
 
 std::string writeProgress(const Progress& progress, const Outline& lesson) {
-    return toText(keptFrom(progress, lesson));
+    return toText(keptFrom(progress, withRetired(lesson, progress)));
 }
 
 Progress readProgress(const std::string& text, const Outline& lesson) {
@@ -382,7 +398,7 @@ bool ProgressStore::save(const Outline& lesson, const Progress& before,
         beside += ".old";
         fs::rename(target, beside, error);
     }
-    KeptProgress kept = keptFrom(both, lesson);
+    KeptProgress kept = keptFrom(both, withRetired(lesson, both));
     for (std::size_t at = 0; at < former.given.size() && at < mostFormer;
          ++at) {
         kept.outline.asked.push_back(former.outline.asked[at]);

@@ -35,7 +35,8 @@ struct Attempts {
     }
 };
 
-// How far a learner has come in one lesson.
+// How far a learner has come in one lesson. Work on retired tasks has places
+// that are on no page; see isRetired() and history.h.
 struct Progress {
     std::size_t page = 0;      // where to go on
     std::size_t furthest = 0;  // pages reached, from 0
@@ -47,9 +48,15 @@ struct Progress {
     // How each goal was reached (goal_script.h). A reached goal without a
     // script stays reached, but earns no point.
     std::map<PieceKey, std::string> goalScripts = {};
+    // The earlier release whose tasks make up the score, if they differ from
+    // today's. A learner who continues an unfinished lesson moves on from it.
+    std::string release = {};
 
     bool operator==(const Progress&) const = default;
     bool started() const { return page > 0 || done || !answers.empty(); }
+    bool hasWork() const {
+        return !answers.empty() || !attempts.empty() || !goals.empty();
+    }
 
     // An answer without a recorded history, as older releases saved it, is a
     // first attempt. A skipped one was revealed.
@@ -81,7 +88,7 @@ Progress merged(const Progress& before, const Progress& here,
 Progress combined(Progress saved, const Progress& imported);
 
 // Moves progress from one edition of a lesson to another (see outline.h), and
-// drops what is no longer asked.
+// drops what a teacher's lesson no longer asks.
 Progress translated(const Progress& progress, const Outline& before,
                     const Outline& now);
 

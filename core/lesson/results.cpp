@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "lesson/history.h"
 #include "lesson/page_player.h"
 #include "lesson/run.h"
 
@@ -18,13 +19,6 @@ std::vector<std::string> wordsOfAll(const Ask& ask,
     return words;
 }
 
-std::vector<std::string> givenWords(const Ask& ask, const GivenAnswer& given) {
-    if (given.state == AnswerState::skipped) return {};
-    const Answer answer = answerFrom(ask, given.given);
-    if (!answer.typed.empty()) return {answer.typed};
-    return wordsOfAll(ask, answer.picked);
-}
-
 // Without `explain:`, the feedback of the right choice explains the answer.
 std::vector<Node> explanationOf(const Ask& ask, const AnswerKey& key) {
     if (!ask.explain.empty()) return ask.explain;
@@ -34,26 +28,51 @@ std::vector<Node> explanationOf(const Ask& ask, const AnswerKey& key) {
     return ask.otherwise;
 }
 
-void addQuestions(const PagePlayer& player, std::size_t page,
-                  const Progress& progress, Results& results) {
-    for (const PagePlayer::Question& question : player.questions()) {
-        QuestionResult result;
-        result.where = {page, question.piece};
-        result.ask = question.ask;
-        const auto kept = progress.answers.find(result.where);
-        if (kept != progress.answers.end()) {
-            result.state = kept->second.state;
-            result.note = kept->second.note;
-            result.given = givenWords(*question.ask, kept->second);
-        }
-        result.attempts = progress.attemptsAt(result.where);
-        result.firstGiven = givenWords(*question.ask, result.attempts.first);
-        if (question.key) {
-            result.right = rightWords(*question.ask, *question.key);
-            result.explanation = explanationOf(*question.ask, *question.key);
-        }
-        results.questions.push_back(std::move(result));
+QuestionResult resultOfQuestion(PieceKey place, const Ask& ask,
+                                const std::optional<AnswerKey>& key,
+                                const Progress& progress) {
+    QuestionResult result;
+    result.where = place;
+    result.ask = &ask;
+    const AnswerKey known = key.value_or(AnswerKey());
+    const auto kept = progress.answers.find(place);
+    result.attempts = progress.attemptsAt(place);
+    // A question that is open again still has its latest answer.
+    const GivenAnswer& answer =
+        kept == progress.answers.end() ? result.attempts.latest : kept->second;
+    result.state = answer.state;
+    result.note = answer.note;
+    result.given = givenWords(ask, known, answer);
+    result.firstGiven = givenWords(ask, known, result.attempts.first);
+    if (key) {
+        result.right = rightWords(ask, *key);
+        result.explanation = explanationOf(ask, *key);
     }
+    return result;
+}
+
+void addRetiredTask(const ReleasedTask& task, const Progress& progress,
+                    Results& results) {
+    const PieceKey place = task.mark.place;
+    const auto piece = std::make_shared<Piece>(task.ask());
+    results.retired.push_back(piece);
+    if (task.mark.isGoal) {
+        Goal& goal = piece->emplace<Goal>();
+        goal.text = task.ask().text;
+        results.goals.push_back({place, &goal, progress.goals.contains(place),
+                                 progress.goalScripts.contains(place)});
+        return;
+    }
+    results.questions.push_back(resultOfQuestion(
+        place, *std::get_if<Ask>(piece.get()), task.answerKey(), progress));
+}
+
+template <class Result, class Test>
+std::size_t countScored(const std::vector<Result>& results, Test test) {
+    std::size_t count = 0;
+    for (const Result& one : results)
+        count += one.isScored && test(one) ? 1 : 0;
+    return count;
 }
 
 void addGoals(const Page& page, std::size_t number, const Progress& progress,
@@ -94,28 +113,50 @@ std::vector<std::string> rightWords(const Ask& ask, const AnswerKey& key) {
     return servers.empty() ? std::vector{key.value} : servers;
 }
 
+std::vector<std::string> givenWords(const Ask& ask, const AnswerKey& key,
+                                    const GivenAnswer& given) {
+    if (given.state == AnswerState::skipped || given.given.empty()) return {};
+    if (key.sheet) {
+        // A correct value gets the solution's spelling.
+        exercises::Values values = decode(*key.sheet, given.given);
+        for (std::size_t at = 0; at < values.size(); ++at) {
+            const exercises::Item& item = key.sheet->items[at];
+            if (normalize(item, values[at]) == item.answer)
+                values[at] = item.answer;
+        }
+        return describe(*key.sheet, values);
+    }
+    const Answer answer = answerFrom(ask, given.given);
+    if (!answer.typed.empty()) return {answer.typed};
+    return wordsOfAll(ask, answer.picked);
+}
+
+std::size_t Results::questionCount() const {
+    return countScored(questions, [](const auto&) { return true; });
+}
+
+std::size_t Results::goalCount() const {
+    return countScored(goals, [](const auto&) { return true; });
+}
+
 std::size_t Results::count(AnswerState state) const {
-    const auto isSo = [&](const auto& one) { return one.state == state; };
-    return static_cast<std::size_t>(
-        std::count_if(questions.begin(), questions.end(), isSo));
+    return countScored(questions,
+                       [&](const auto& one) { return one.state == state; });
 }
 
 std::size_t Results::reached() const {
-    return static_cast<std::size_t>(
-        std::count_if(goals.begin(), goals.end(),
-                      [](const auto& one) { return one.isReached; }));
+    return countScored(goals, [](const auto& one) { return one.isReached; });
 }
 
 std::size_t Results::rightFirstTry() const {
-    return static_cast<std::size_t>(std::count_if(
-        questions.begin(), questions.end(),
-        [](const auto& one) { return one.attempts.isRightFirstTry(); }));
+    return countScored(questions, [](const auto& one) {
+        return one.attempts.isRightFirstTry();
+    });
 }
 
 std::size_t Results::revealed() const {
-    return static_cast<std::size_t>(std::count_if(
-        questions.begin(), questions.end(),
-        [](const auto& one) { return one.attempts.wasRevealed; }));
+    return countScored(
+        questions, [](const auto& one) { return one.attempts.wasRevealed; });
 }
 
 Results resultsOf(const Lesson& lesson, const Progress& progress,
@@ -134,8 +175,27 @@ Results resultsOf(const Lesson& lesson, const Progress& progress,
         PagePlayer player(lesson, page, run, progress);
         while (player.forward()) {
         }
-        addQuestions(player, page, progress, results);
+        for (const PagePlayer::Question& asked : player.questions()) {
+            results.questions.push_back(resultOfQuestion(
+                {page, asked.piece}, *asked.ask, asked.key, progress));
+        }
     }
+    return results;
+}
+
+Results resultsOf(const Lesson& lesson, const Outline& outline,
+                  const Progress& progress, const Catalog& catalog) {
+    Results results = resultsOf(lesson, progress, catalog);
+    const History history(outline);
+    for (const ReleasedTask& task : history.retired)
+        addRetiredTask(task, progress, results);
+    std::set<PieceKey> scored;
+    for (const AskedMark& task : scoredTasks(outline, progress))
+        scored.insert(task.place);
+    for (QuestionResult& question : results.questions)
+        question.isScored = scored.contains(question.where);
+    for (GoalResult& goal : results.goals)
+        goal.isScored = scored.contains(goal.where);
     return results;
 }
 

@@ -11,6 +11,7 @@
 
 #include "base/message.h"
 #include "lesson/grader.h"
+#include "lesson/history.h"
 
 #include "io/atomic_write.h"
 
@@ -43,6 +44,22 @@ std::optional<PieceKey> placeOf(const Outline& question, const Outline& now) {
     const Counterparts found = findCounterparts(question, now);
     if (found.asked.empty() || !found.asked.front()) return {};
     return now.asked[found.asked.front()->asked].place;
+}
+
+// For a retired question, the one that is now closest to where it was.
+std::optional<PieceKey> substituteFor(const Outline& question,
+                                      const Outline& now) {
+    if (question.lesson != now.lesson) return {};
+    if (!placeOf(question, History(now).outline)) return {};
+    const PieceKey was(
+        findCounterparts(question, now).pageFor(0, now.headings.size()),
+        question.asked.front().place.second);
+    std::optional<PieceKey> closest;
+    for (const AskedMark& asked : now.asked) {
+        if (!asked.isGoal && (!closest || asked.place <= was))
+            closest = asked.place;
+    }
+    return closest;
 }
 
 Outline outlineOfOne(const Outline& lesson, PieceKey place) {
@@ -129,8 +146,14 @@ void takeLastPlay(std::vector<Page>& pages, std::size_t number, Page& to) {
 bool Review::notice(const ReviewSource& source, const Progress& progress,
                     Day today) {
     std::set<PieceKey> wrong;
-    for (const auto& [place, answer] : progress.answers) {
-        if (answer.state == AnswerState::wrong) wrong.insert(place);
+    for (const AskedMark& asked : source.outline->asked) {
+        const auto answer = progress.answers.find(asked.place);
+        if (asked.isGoal || answer == progress.answers.end()) continue;
+        // A sheet is corrected until it is right, so its first check counts.
+        const AnswerState state =
+            hasSheet(asked.kind) ? progress.attemptsAt(asked.place).first.state
+                                 : answer->second.state;
+        if (state == AnswerState::wrong) wrong.insert(asked.place);
     }
     bool isNew = false;
     std::set<PieceKey> noted;
@@ -198,8 +221,10 @@ std::vector<ReviewQuestion> Review::questions(
             continue;
         }
         for (const ReviewSource& source : sources) {
-            const auto place = placeOf(missed.question, *source.outline);
-            if (place) take(at, {at, source.lesson, *place, true});
+            const auto same = placeOf(missed.question, *source.outline);
+            const auto place =
+                same ? same : substituteFor(missed.question, *source.outline);
+            if (place) take(at, {at, source.lesson, *place, same.has_value()});
         }
     }
     return questions;

@@ -11,6 +11,7 @@
 #include "base/message.h"
 #include "kernel/characters.h"
 #include "kernel/suggestion.h"
+#include "lesson/choice_order.h"
 #include "lesson/node.h"
 #include "practice/functions.h"
 #include "practice/value.h"
@@ -133,12 +134,6 @@ std::size_t countCorrect(const Ask& ask, const AnswerKey& key,
     return count;
 }
 
-bool refersToOtherChoices(const Choice& choice) {
-    const std::string words = inSmallLetters(lesson::plainText(choice.text));
-    return words.find("of the above") != std::string::npos ||
-           words.find("of these") != std::string::npos;
-}
-
 }  // namespace
 
 void settleChoices(Ask& ask, AnswerKey& key, const Timeline& timeline) {
@@ -163,7 +158,7 @@ void shuffleChoices(Ask& ask, AnswerKey& key, Random& random) {
                               ask.kind == AskKind::some ||
                               ask.kind == AskKind::next;
     if (listsChoices && std::none_of(ask.choices.begin(), ask.choices.end(),
-                                     refersToOtherChoices)) {
+                                     lesson::refersToOtherChoices)) {
         selectChoices(ask, key, permutation(ask.choices.size(), random));
     }
 }

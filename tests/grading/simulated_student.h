@@ -15,6 +15,7 @@ namespace lockstep::testing {
 
 inline std::string rightAnswer(const lesson::Ask& ask, const lesson::AnswerKey& key) {
     using lesson::AskKind;
+    if (key.sheet) return encode(*key.sheet, solutionOf(*key.sheet));
     if (ask.kind == AskKind::number || ask.kind == AskKind::click)
         return lesson::rightWords(ask, key).front();
     lesson::Answer answer{key.order, {}};

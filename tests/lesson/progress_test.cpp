@@ -291,14 +291,10 @@ TEST(ReleasedProgress, OpensWhole) {
         const fs::path kept = store.fileOf(lesson.meta.id);
         if (!fs::exists(kept)) continue;
         ++opened;
-        // Whatever has been written on the lesson since.
-        for (const std::string& more : {std::string(), std::string("\nOne sentence more.\n")}) {
-            const Outline outline = outlineOf(lesson, file.text + more);
-            const Progress progress = store.load(outline);
-            EXPECT_EQ(progress.answers.size(), linesWith(kept, "answer ")) << kept;
-            EXPECT_EQ(progress.goals.size(), linesWith(kept, "goal ")) << kept;
-            EXPECT_EQ(progress.done, linesWith(kept, "done") == 1) << kept;
-        }
+        const Progress progress = store.load(outlineOf(lesson, file.text));
+        EXPECT_EQ(progress.answers.size(), linesWith(kept, "answer ")) << kept;
+        EXPECT_EQ(progress.goals.size(), linesWith(kept, "goal ")) << kept;
+        EXPECT_EQ(progress.done, linesWith(kept, "done") == 1) << kept;
     }
     EXPECT_EQ(opened, 8U);
 }

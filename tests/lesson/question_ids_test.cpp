@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 
 #include "lesson/files.h"
-#include "lesson/progress.h"
+#include "lesson/history.h"
 #include "lesson/review.h"
 #include "lesson/samples.h"
 #include "support/paths.h"
@@ -54,7 +54,7 @@ TEST(QuestionIds, ProgressOfEveryReleaseSurvivesARewrite) {
         for (const LessonFile& file : embeddedLessonFiles()) {
             const Lesson lesson = readLesson(file.name, file.text).lesson;
             const Progress now = store.load(outlineOf(lesson, file.text));
-            const Progress later = store.load(outlineOf(rewritten(lesson), "rewritten"));
+            const Progress later = store.load(outlineOf(rewritten(lesson), file.text));
             EXPECT_EQ(later.answers, now.answers) << version << ' ' << file.name;
             EXPECT_EQ(later.goals, now.goals) << version << ' ' << file.name;
             EXPECT_EQ(later.done, now.done) << version << ' ' << file.name;
@@ -72,7 +72,8 @@ TEST(QuestionIds, TheReleasedReviewSurvivesARewrite) {
             const Lesson lesson = rewritten(readLesson(file.name, file.text).lesson);
             for (const Missed& missed : review.missed()) {
                 if (missed.question.lesson != lesson.meta.id) continue;
-                EXPECT_TRUE(findCounterparts(missed.question, outlineOf(lesson, "")).asked.at(0))
+                const History history(outlineOf(lesson, file.text));
+                EXPECT_TRUE(findCounterparts(missed.question, history.outline).asked.at(0))
                     << file.name;
             }
         }

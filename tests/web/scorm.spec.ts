@@ -53,7 +53,8 @@ test('a package reports the first-attempt score and resumes from the platform', 
         element.src = 'about:blank';
     });
     await expectFinishedOnce(page);
-    expect(await page.evaluate(() => localStorage.length)).toBe(0);
+    // The fixture has set this key.
+    expect(await page.evaluate(() => Object.keys(localStorage))).toEqual(['lockstep/shuffle']);
 
     // With nothing in the browser's storage, this is the same as another computer.
     frame = await launch(page, site, committed);
@@ -87,7 +88,7 @@ test('students who share a browser do not share progress', async ({ page }) => {
     // Without a platform, the package is a plain page that uses the browser's storage.
     await page.goto(`${site.url}index.html#/lesson/cs451/week-1-quorums`);
     await answer(page, 'Two');
-    expect(await page.evaluate(() => localStorage.length)).toBeGreaterThan(0);
+    expect(await page.evaluate(() => localStorage.length)).toBeGreaterThan(1);
 
     await openPlatform(page, site, {});
     const [popup] = await Promise.all([

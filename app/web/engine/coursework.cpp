@@ -123,6 +123,10 @@ void addCourseworkQueries(Queries& queries, Context& context) {
     queries["addPublished"] = [&context](const Json& request) {
         return addPublished(request, context);
     };
+    queries["setLearner"] = [&context](const Json& request) {
+        context.shelf.setLearner(request.at("token").get<std::string>());
+        return Json();
+    };
     queries["handInScopes"] = [&context](const Json& request) {
         Json scopes = Json::array();
         for (const HandInScope& scope : handInScopes(request, context)) {

@@ -12,6 +12,14 @@ namespace {
 
 Json taskJson(lesson::PieceKey place) { return {{"page", place.first}, {"piece", place.second}}; }
 
+Json taskListJson(const std::vector<session::MissedTask>& tasks) {
+    Json list = Json::array();
+    for (const session::MissedTask& task : tasks)
+        list.push_back(
+            {{"task", taskJson(task.place)}, {"text", task.text}, {"detail", task.detail}});
+    return list;
+}
+
 }  // namespace
 
 LessonScreen::LessonScreen(Context& shared, std::shared_ptr<const session::ShelfLesson> lesson)
@@ -25,6 +33,7 @@ LessonScreen::LessonScreen(Context& shared, std::shared_ptr<const session::Shelf
         controller_.openTask(lesson::PieceKey(request.at("page"), request.at("piece")));
     };
     commands["showReport"] = [this](const Json&) { controller_.showReport(); };
+    commands["redoMistakes"] = [this](const Json&) { controller_.redoMistakes(); };
     commands["lastPage"] = [this](const Json&) { controller_.openLastScreen(); };
     queries["bookmark"] = [this](const Json&) -> Json {
         const session::Bookmark place = page().bookmark();
@@ -36,9 +45,9 @@ LessonScreen::LessonScreen(Context& shared, std::shared_ptr<const session::Shelf
     };
     queries["reportFile"] = [this](const Json& request) -> Json {
         const lesson::Lesson& played = shelfLesson_->lesson;
-        return session::toMarkdown(
-            {played.meta, request.at("name"), request.at("date"),
-             lesson::resultsOf(played, controller_.progress(), context.catalog)});
+        return session::toMarkdown({played.meta, request.at("name"), request.at("date"),
+                                    lesson::resultsOf(played, shelfLesson_->outline,
+                                                      controller_.progress(), context.catalog)});
     };
 }
 
@@ -81,17 +90,16 @@ Json LessonScreen::unfinishedView() const {
 }
 
 Json LessonScreen::reportView() const {
-    const lesson::Results results =
-        lesson::resultsOf(shelfLesson_->lesson, controller_.progress(), context.catalog);
-    Json missed = Json::array();
-    for (const session::MissedTask& task : session::missedTasks(results))
-        missed.push_back(
-            {{"task", taskJson(task.place)}, {"text", task.text}, {"detail", task.detail}});
+    const lesson::Results results = lesson::resultsOf(shelfLesson_->lesson, shelfLesson_->outline,
+                                                      controller_.progress(), context.catalog);
     Json report{{"isDone", controller_.progress().done},
                 {"takeaways", shelfLesson_->lesson.meta.remember},
                 {"score", session::scoreOf(results)},
                 {"firstTry", session::firstTryOf(results)},
-                {"missed", missed}};
+                {"canRedo", !controller_.mistakes().empty()},
+                {"missed", taskListJson(session::missedTasks(results))},
+                {"retiredHeading", session::retiredHeading},
+                {"retired", taskListJson(session::retiredTasks(results))}};
     const session::ShelfCourse* course = courseFor(*shelfLesson_, context);
     if (const session::ShelfLesson* next =
             context.shelf.lessonAfter(*shelfLesson_, course ? course->key() : std::string()))

@@ -46,7 +46,7 @@ Json interactionOf(const grading::LessonWork& work, std::size_t index) {
     if (task.isGoal) return {{"id", id}, {"type", "performance"}, {"result", "correct"}};
     const lesson::Attempts attempts = work.progress.attemptsAt(task.place);
     const char* type = task.kind == lesson::AskKind::number  ? "numeric"
-                       : task.kind == lesson::AskKind::click ? "fill-in"
+                       : task.choices.empty()                ? "fill-in"
                        : task.kind == lesson::AskKind::order ? "sequencing"
                                                              : "choice";
     if (attempts.wasRevealed) return {{"id", id}, {"type", type}, {"result", "neutral"}};
@@ -121,8 +121,10 @@ Json ScormSession::report() {
         const grading::LessonWork& work = lessons[at];
         if (work.outline.lesson == context_.lastLesson) current = context_.lastLesson;
         if (lessons_[at]->lesson.meta.isLecture && !hasOnlyLectures) continue;
-        score += grading::scoreOf(work.outline, work.progress);
-        isComplete = isComplete && work.progress.done;
+        const grading::Score own = grading::scoreOf(work.outline, work.progress);
+        score += own;
+        const bool wasAddedLater = own.possible == 0 && !work.progress.release.empty();
+        isComplete = isComplete && (work.progress.done || wasAddedLater);
         for (std::size_t index = 0; index < work.outline.asked.size(); ++index) {
             const lesson::AskedMark& task = work.outline.asked[index];
             if (isAttempted(task, work.progress) &&

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Numbers are written in base 64 with a fixed width, which is in parentheses below.
 //
-//     data    = "lockstep1" checksum(4) { "~" lesson }
-//     lesson  = id(6) layout(3) page(2) furthest-and-done(2) states [ "." keys { "." answer } ]
+//     data    = "lockstep1" checksum(4) { "~" lesson } [ "~" version ]
+//     lesson  = id(6) layout(3) page(2) furthest-and-done(2) states [ "!" release(1) ]
+//               [ "." keys { "." answer } ]
 //     answer  = first [ "!" count [ "!" latest [ "!" note ] ] ]
 //
 // `states` has one digit for every task, meaning a question or a goal. Each task whose state is not
-// zero has a key(3) and an answer. The id, the layout and the keys are hashes.
+// zero has a key(3) and an answer. The id, the layout and the keys are hashes. The states of
+// retired tasks come last, and `release` is the index of Progress::release in the lesson's history.
 #include "web/scorm/suspend_data.h"
 
 #include <algorithm>
@@ -14,6 +16,8 @@
 #include <set>
 
 #include "kernel/hash.h"
+#include "lesson/history.h"
+#include "script/recording.h"
 
 namespace lockstep::web {
 namespace {
@@ -32,7 +36,8 @@ constexpr std::size_t pageWidth = 2;
 constexpr std::size_t prefixWidth = signatureAndVersion.size() + checksumWidth;
 constexpr std::size_t headerWidth = idWidth + keyWidth + 2 * pageWidth;
 constexpr std::size_t lastPage = 2047;
-static_assert(prefixWidth + maxScormLessons * (1 + headerWidth) + maxScormTasks <= maxSuspendData);
+static_assert(prefixWidth + (maxScormLessons + 1) * (1 + headerWidth) + maxScormTasks <=
+              maxSuspendData);
 
 // Stands in for the script of a goal that earned its point in an earlier session.
 constexpr const char* restoredScript = "step 0\n";
@@ -114,6 +119,14 @@ std::string layoutOf(const lesson::Outline& outline) {
     return toDigits(digest.value(), keyWidth);
 }
 
+// Tasks that were retired before SCORM packages existed need no room.
+std::vector<AskedMark> storedTasks(const lesson::History& history) {
+    std::vector<AskedMark> tasks = history.outline.asked;
+    for (const lesson::ReleasedTask& task : history.retired)
+        if (!task.isGraded) tasks.pop_back();
+    return tasks;
+}
+
 // --- Encoding -----------------------------------------------------------------------------------
 
 std::size_t toTernary(AnswerState state) {
@@ -159,12 +172,19 @@ std::string encodeLesson(const grading::LessonWork& work, Detail detail) {
         toDigits(2 * std::min(progress.furthest, lastPage) + (progress.done ? 1 : 0), pageWidth);
     std::string keys;
     std::string answers;
-    for (const AskedMark& task : work.outline.asked) {
+    const lesson::History history(work.outline);
+    for (const AskedMark& task : storedTasks(history)) {
         const std::size_t state = stateOf(task, progress);
         record += digits[state];
         if (state == 0) continue;
         keys += keyOf(task);
         answers += '.' + encodeAnswer(task, progress, detail);
+    }
+    if (!progress.release.empty()) {
+        const lesson::Release* release = history.find(progress.release);
+        record += '!';
+        record += release ? digits[static_cast<std::size_t>(release - history.releases.data())]
+                          : digits.back();
     }
     if (detail >= Detail::keys) record += '.' + keys;
     if (detail >= Detail::answers) record += answers;
@@ -200,29 +220,35 @@ void restoreTask(const AskedMark& task, std::size_t state, std::string_view answ
     progress.setAttempts(task.place, attempts);
 }
 
-lesson::Progress decodeLesson(std::string_view record, const lesson::Outline& outline) {
+lesson::Progress decodeRecord(std::string_view record, const lesson::History& history,
+                              bool isUnchanged) {
+    const std::vector<AskedMark> tasks = storedTasks(history);
     lesson::Progress progress;
-    const std::size_t finalPage = std::max<std::size_t>(outline.headings.size(), 1) - 1;
+    const std::size_t finalPage = std::max<std::size_t>(history.outline.headings.size(), 1) - 1;
     const std::size_t furthest = fromDigits(record.substr(headerWidth - pageWidth, pageWidth));
     progress.page = std::min(fromDigits(record.substr(idWidth + keyWidth, pageWidth)), finalPage);
     progress.furthest = std::min(furthest / 2, finalPage);
     progress.done = furthest % 2 == 1;
 
-    const bool isUnchanged = record.substr(idWidth, keyWidth) == layoutOf(outline);
     const std::vector<std::string_view> parts = splitAt(record.substr(headerWidth), '.');
-    const std::string_view states = parts[0];
+    const std::string_view states = parts[0].substr(0, parts[0].find('!'));
+    if (states.size() < parts[0].size()) {
+        const std::size_t index = fromDigits(parts[0].substr(states.size() + 1));
+        progress.release = index < history.releases.size() ? history.releases[index].version
+                                                           : lesson::firstGradedRelease;
+    }
     const std::string_view keys = parts.size() > 1 ? parts[1] : std::string_view();
     std::set<lesson::PieceKey> matched;
     std::size_t rank = 0;  // among the tasks whose state is not zero
     for (std::size_t at = 0; at < states.size(); ++at) {
         const std::size_t state = fromDigits(states.substr(at, 1));
         if (state == 0) continue;
-        if (isUnchanged && at < outline.asked.size()) {
-            restoreTask(outline.asked[at], state,
+        if (isUnchanged && at < tasks.size()) {
+            restoreTask(tasks[at], state,
                         rank + 2 < parts.size() ? parts[rank + 2] : std::string_view(), progress);
         } else if (rank * keyWidth < keys.size()) {
             // The choices may have moved, so only the outcome is restored.
-            for (const AskedMark& task : outline.asked) {
+            for (const AskedMark& task : tasks) {
                 if (keyOf(task) != keys.substr(rank * keyWidth, keyWidth)) continue;
                 if (!matched.insert(task.place).second) continue;
                 restoreTask(task, state, {}, progress);
@@ -234,12 +260,24 @@ lesson::Progress decodeLesson(std::string_view record, const lesson::Outline& ou
     return progress;
 }
 
+lesson::Progress decodeLesson(std::string_view record, const lesson::Outline& outline,
+                              const std::string& version) {
+    const lesson::History history(outline);
+    const std::string_view layout = record.substr(idWidth, keyWidth);
+    const lesson::Release* release = history.find(version);
+    if (!release || layout != layoutOf(release->outline))
+        return decodeRecord(record, history, layout == layoutOf(outline));
+    const lesson::History then = history.asOf(*release);
+    return lesson::translated(decodeRecord(record, then, true), then.outline, outline);
+}
+
 }  // namespace
 
 std::string encodeSuspendData(const std::vector<grading::LessonWork>& lessons,
                               std::string_view current) {
     std::vector<std::string> records(lessons.size());
-    std::size_t size = prefixWidth;
+    const std::string version = std::string("~") + script::programVersion();
+    std::size_t size = prefixWidth + version.size();
     const auto encode = [&](std::size_t at, Detail detail) {
         if (lessons[at].progress == lesson::Progress()) return;
         size -= records[at].size();
@@ -270,6 +308,7 @@ std::string encodeSuspendData(const std::vector<grading::LessonWork>& lessons,
     std::string body;
     for (const std::string& record : records)
         body += record;
+    if (!body.empty()) body += version;
     return std::string(signatureAndVersion) + hashOf(body, checksumWidth) + body;
 }
 
@@ -279,12 +318,18 @@ bool decodeSuspendData(std::string_view data, std::vector<grading::LessonWork>& 
     const std::string_view body = data.substr(prefixWidth);
     if (data.substr(signatureAndVersion.size(), checksumWidth) != hashOf(body, checksumWidth))
         return false;
+    if (body.empty()) return true;
     const std::vector<std::string_view> records = splitAt(body, '~');
+    const std::string version(records.back().size() < headerWidth ? records.back()
+                                                                  : lesson::firstGradedRelease);
     for (grading::LessonWork& work : lessons) {
+        // Lessons that the student has not opened are part of the score too.
+        if (version != script::programVersion())
+            work.progress.release = lesson::History(work.outline).releaseToScore(version);
         const std::string id = hashOf(work.outline.lesson, idWidth);
         for (const std::string_view record : records) {
             if (record.size() >= headerWidth && record.starts_with(id))
-                work.progress = decodeLesson(record, work.outline);
+                work.progress = decodeLesson(record, work.outline, version);
         }
     }
     return true;

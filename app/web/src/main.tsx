@@ -51,6 +51,7 @@ async function start() {
     const needsAll = published.files.length > 0 || !!published.courses?.length || published.isScorm;
     await installCourses(engine.files, needsAll ? allCourses : courses);
     const store = new Store(engine, code, published.isScorm ? ScormStorage.connect() : null);
+    store.query('setLearner', { token: store.storage.learner });
     addPublished(store, engine, published);
     resumeFromPlatform(store);
     if (store.platform) fitToPlatformFrame();

@@ -49,6 +49,7 @@ function timespan(milliseconds: number): string {
 
 export class ScormStorage implements ProgressStorage {
     student: Student = { name: '', id: '' };
+    readonly learner: string = '';
     /** A sentence about the score; empty while nothing is being reported. */
     summary = '';
     onChange: () => void = () => undefined;
@@ -78,6 +79,7 @@ export class ScormStorage implements ProgressStorage {
             return;
         }
         this.student = { name: this.channel.get('cmi.core.student_name') ?? '', id: '' };
+        this.learner = this.channel.get('cmi.core.student_id') ?? '';
         // Otherwise, Moodle would count a visit without any work as completed.
         const status = this.channel.get('cmi.core.lesson_status') ?? '';
         // The platform may have compared the score with a passing mark of its own.

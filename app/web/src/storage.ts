@@ -40,6 +40,8 @@ export interface ProgressStorage {
     /** Why progress cannot be saved; empty if it can. */
     readonly problem: string;
     readonly student: Student;
+    /** Decides the order of this learner’s choices. */
+    readonly learner: string;
     saveStudent(student: Student): void;
     /** Called before each request to the engine. */
     pull(): void;
@@ -60,6 +62,12 @@ export class BrowserStorage implements ProgressStorage {
 
     get student(): Student {
         return { name: readPreference('name'), id: readPreference('student-id') };
+    }
+
+    get learner(): string {
+        const seed = readPreference('shuffle') || String(Math.random());
+        writePreference('shuffle', seed);
+        return seed;
     }
 
     saveStudent({ name, id }: Student): void {

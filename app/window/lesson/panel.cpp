@@ -90,6 +90,7 @@ void LessonPanel::build() {
         controller_.openTask({page, piece});
     };
     connect(report_, &LessonReport::pieceAsked, this, openTask);
+    connect(report_, &LessonReport::redoAsked, this, [this] { controller_.redoMistakes(); });
     connect(report_, &LessonReport::told, &session_, &Session::tell);
     connect(unfinished_, &UnfinishedLesson::taskAsked, this, openTask);
     connect(unfinished_->footer().secondary(), &QPushButton::clicked, this,
@@ -217,7 +218,8 @@ void LessonPanel::showReport() {
     const bool isInCourse = course && listsLesson(*course, *lesson());
     report_->show(
         lesson(), controller_.progress(), next,
-        controller_.progress().done && !next && isInCourse && !course->course.summary.empty());
+        controller_.progress().done && !next && isInCourse && !course->course.summary.empty(),
+        !controller_.mistakes().empty());
     stack_->setCurrentWidget(reportScroll_);
     reportScroll_->verticalScrollBar()->setValue(0);
     focusTitle();

@@ -46,7 +46,7 @@ QPushButton* LessonReport::addButton(const QString& words, const char* role) {
 }
 
 void LessonReport::show(std::shared_ptr<const ShelfLesson> lesson, const lesson::Progress& progress,
-                        const ShelfLesson* next, bool offersSummary) {
+                        const ShelfLesson* next, bool offersSummary, bool offersRedo) {
     lesson_ = std::move(lesson);
     while (QLayoutItem* item = column_->takeAt(0)) {
         if (item->widget()) item->widget()->deleteLater();
@@ -55,7 +55,7 @@ void LessonReport::show(std::shared_ptr<const ShelfLesson> lesson, const lesson:
     const lesson::Meta& meta = lesson_->lesson.meta;
     report_ = {meta, Settings().learnerName().toStdString(),
                QLocale::c().toString(QDate::currentDate(), u"MMMM d, yyyy"_s).toStdString(),
-               lesson::resultsOf(lesson_->lesson, progress, catalog_)};
+               lesson::resultsOf(lesson_->lesson, lesson_->outline, progress, catalog_)};
     column_->addWidget(plainLabel(progress.done ? tr("LESSON COMPLETE") : tr("IN PROGRESS"), "caps",
                                   "accent", this));
     title_ = add(QString::fromStdString(meta.title), meta.remember.empty() ? "title" : "heading");
@@ -73,11 +73,17 @@ void LessonReport::show(std::shared_ptr<const ShelfLesson> lesson, const lesson:
             Qt::QueuedConnection);
         break;
     }
+    if (offersRedo) {
+        QPushButton* redo = addButton(tr("Redo my mistakes"), nullptr);
+        redo->setToolTip(tr("Your first-try score does not change"));
+        connect(redo, &QPushButton::clicked, this, &LessonReport::redoAsked, Qt::QueuedConnection);
+    }
     offersSummary ? addSummaryOffer() : addNext(next);
     QPushButton* handIn = addButton(tr("Hand in…"), nullptr);
     handIn->setToolTip(tr("Save a results file for your teacher"));
     connect(handIn, &QPushButton::clicked, this, &LessonReport::handInAsked);
-    addMissed();
+    addTasks(tr("Worth reviewing"), session::missedTasks(report_.results));
+    addTasks(QString::fromUtf8(session::retiredHeading), session::retiredTasks(report_.results));
     addSaving();
     column_->addStretch(1);
 }
@@ -94,28 +100,27 @@ void LessonReport::addRemembered() {
     column_->addWidget(card);
 }
 
-void LessonReport::addMissed() {
-    const std::vector<session::MissedTask> missed = session::missedTasks(report_.results);
-    if (missed.empty()) return;
+void LessonReport::addTasks(const QString& heading, const std::vector<session::MissedTask>& tasks) {
+    if (tasks.empty()) return;
     column_->addSpacing(6);
-    add(tr("Worth reviewing"), "heading");
-    for (const session::MissedTask& task : missed)
-        addMissed(QString::fromStdString(task.text), QString::fromStdString(task.detail),
-                  task.place);
+    add(heading, "heading");
+    for (const session::MissedTask& task : tasks)
+        addTask(QString::fromStdString(task.text), QString::fromStdString(task.detail), task.place);
 }
 
-void LessonReport::addMissed(const QString& text, const QString& detail,
-                             const lesson::PieceKey& where) {
+void LessonReport::addTask(const QString& text, const QString& detail,
+                           const lesson::PieceKey& where) {
     auto* card = new QFrame(this);
     setRole(card, "card");
     auto* lines = columnIn(card, {14, 10, 14, 10}, 4);
     lines->addWidget(readLabel(text, "body", nullptr, card));
     lines->addWidget(readLabel(detail, "small", nullptr, card));
+    column_->addWidget(card);
+    if (lesson::isRetired(where)) return;
     auto* again = new QPushButton(tr("Try again"), card);
     setRole(again, "link");
     again->setAccessibleName(tr("Try again: %1").arg(text));
     lines->addWidget(again, 0, Qt::AlignLeft);
-    column_->addWidget(card);
     // The page takes this one's place, while the button is still at work.
     connect(
         again, &QPushButton::clicked, this,

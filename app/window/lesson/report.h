@@ -25,7 +25,7 @@ public:
     // `next` is the lesson to go on with; null if there is none. `offersSummary` puts the course's
     // summary in its place.
     void show(std::shared_ptr<const ShelfLesson> lesson, const lesson::Progress& progress,
-              const ShelfLesson* next, bool offersSummary = false);
+              const ShelfLesson* next, bool offersSummary = false, bool offersRedo = false);
     using QWidget::show;
 
     // The report as it is copied, in Markdown.
@@ -44,6 +44,7 @@ Q_SIGNALS:
     void lessonAsked(const QString& id);
     void allAsked();
     void handInAsked();
+    void redoAsked();
     void summaryAsked(const QString& topic);
     // A question or a goal is to be tried again.
     void pieceAsked(std::size_t page, std::size_t piece);
@@ -53,8 +54,8 @@ private:
     QLabel* add(const QString& words, const char* role, const char* state = nullptr);
     QPushButton* addButton(const QString& words, const char* role);
     void addRemembered();
-    void addMissed();
-    void addMissed(const QString& text, const QString& detail, const lesson::PieceKey& where);
+    void addTasks(const QString& heading, const std::vector<session::MissedTask>& tasks);
+    void addTask(const QString& text, const QString& detail, const lesson::PieceKey& where);
     void addNext(const ShelfLesson* next);
     void addSummaryOffer();
     void addSaving();

@@ -13,7 +13,9 @@ namespace lockstep::window {
 LessonShelf::LessonShelf(const QString& progressFolder)
     : session::LessonShelf(progressFolder.toStdWString(), [](const std::filesystem::path& folder) {
           return std::make_shared<FolderLock>(QString::fromStdWString(folder.wstring()));
-      }) {}
+      }) {
+    setLearner(Settings().shuffleSeed().toStdString());
+}
 
 const ShelfCourse* LessonShelf::courseFor(const ShelfLesson& lesson) const {
     const ShelfCourse* last = findCourse(Settings().lastCourse().toStdString());

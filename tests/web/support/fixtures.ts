@@ -34,6 +34,14 @@ export const test = base.extend<{ allowedErrors: RegExp | null }, { site: string
             if (!/^(http:\/\/127\.0\.0\.1:|file:|data:|blob:)/.test(request.url()))
                 problems.push(request.url());
         });
+        // Choices stay in the file's order unless a test sets a seed.
+        await context.addInitScript(() => {
+            try {
+                localStorage['lockstep/shuffle'] ??= '0';
+            } catch {
+                // Some tests block storage.
+            }
+        });
         await use(context);
         expect(problems).toEqual([]);
     },

@@ -104,6 +104,17 @@ export function ReportPage({ view, report }: { view: LessonView; report: Report 
                         Read the course summary
                     </a>
                 )}
+                {report.canRedo && (
+                    <button
+                        type="button"
+                        title="Your first-try score does not change"
+                        onClick={() => {
+                            store.send({ call: 'redoMistakes' });
+                        }}
+                    >
+                        Redo my mistakes
+                    </button>
+                )}
                 <a
                     class="button"
                     href={view.course ? links.course(view.course.topic) : links.learn}
@@ -132,6 +143,19 @@ export function ReportPage({ view, report }: { view: LessonView; report: Report 
                                         Try again
                                     </button>
                                 </p>
+                            </div>
+                        </div>
+                    ))}
+                </section>
+            )}
+            {report.retired.length > 0 && (
+                <section class="stack">
+                    <h2>{report.retiredHeading}</h2>
+                    {report.retired.map(({ text, detail }, index) => (
+                        <div key={index} class="card">
+                            <div class="stack tight">
+                                <h3>{text}</h3>
+                                <p class="lines">{detail}</p>
                             </div>
                         </div>
                     ))}

@@ -1,0 +1,17 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# What learners are shown, and what becomes of their work when lessons change.
+if(LOCKSTEP_CORE_ONLY)
+  return()
+endif()
+add_library(lockstep_test_archive STATIC archive.cpp)
+target_include_directories(lockstep_test_archive PUBLIC ..)
+target_link_libraries(lockstep_test_archive PUBLIC lockstep_grading)
+
+lockstep_test(test_released
+  choice_order_test.cpp
+  mistakes_test.cpp
+  saved_work_test.cpp
+  LIBS lockstep_test_archive lockstep_session lockstep_suspend_data)
+
+add_executable(archive_lessons archive_lessons.cpp)
+target_link_libraries(archive_lessons PRIVATE lockstep_test_archive lockstep_io)
