@@ -6,6 +6,7 @@ lockstep_optimise(2)
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=inline-unit-growth=100>)
 add_library(lockstep_raft STATIC
   clients.cpp
+  decision.cpp
   disk.cpp
   election.cpp
   exploring.cpp
@@ -31,10 +32,10 @@ target_link_libraries(lockstep_raft
   PUBLIC lockstep_kernel
   PRIVATE lockstep_reach)
 
-# The planner is a separate unit, so that it does not affect inlining in the rules.
+# The planner and `decide` are a separate unit, so that they do not affect inlining in the rules.
 set(planner
   reach.cpp reach_exclusions.cpp reach_replication.cpp reach_schedule.cpp reach_terms.cpp)
 set_target_properties(lockstep_raft PROPERTIES UNITY_BUILD_MODE GROUP)
 get_target_property(sources lockstep_raft SOURCES)
 set_source_files_properties(${sources} PROPERTIES UNITY_GROUP rules)
-set_source_files_properties(${planner} PROPERTIES UNITY_GROUP planner)
+set_source_files_properties(${planner} decision.cpp PROPERTIES UNITY_GROUP planner)

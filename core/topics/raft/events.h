@@ -80,6 +80,9 @@ struct EventKinds {
     EventKind consistencyCheckSkipped{"raft.consistency_check_skipped"};
     EventKind changedTooEarly{"raft.changed_too_early"};
     EventKind duplicateExecuted{"raft.duplicate_executed"};
+
+    // Only with the `decide` action.
+    EventKind decided{"raft.decided"};
 };
 inline constexpr EventKinds events;
 

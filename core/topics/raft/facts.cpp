@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What can be read of a cluster: its facts, and what its messages carry.
+#include "raft/decision.h"
 #include "raft/raft.h"
 
 namespace lockstep::raft {
@@ -106,10 +107,8 @@ Value leaders(const World& world) {
 }
 
 Value role(const World& world, const Server& server) {
-    static constexpr const char* words[] = {"follower", "precandidate",
-                                            "candidate", "leader"};
     if (!world.up(server.id)) return "down";
-    return words[static_cast<std::size_t>(server.role)];
+    return roleName(server.role);
 }
 
 template <Index Server::*index>

@@ -7,6 +7,7 @@
 #include "kernel/network_play.h"
 #include "kernel/number.h"
 #include "raft/clients.h"
+#include "raft/decision.h"
 #include "raft/disk.h"
 #include "raft/election.h"
 #include "raft/events.h"
@@ -330,6 +331,7 @@ std::vector<DeclaredVerb<World>> verbs() {
         {RaftVerb::remove, "remove", ofChange, "Remove from the cluster",
          "Asks the leader to remove a server from the cluster.", change,
          cannotChange},
+        decideVerb(),
     };
 }
 

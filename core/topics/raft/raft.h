@@ -17,6 +17,7 @@ enum class RaftVerb : std::uint16_t {
     transfer,
     add,
     remove,
+    decide,
 };
 
 // What the topic declares, each beside what it does.
