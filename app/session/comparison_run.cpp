@@ -108,7 +108,9 @@ std::optional<ComparisonRun> ComparisonRun::startConsequence(const lesson::Lesso
     const exercises::Consequence consequence = sheet.consequence(*scratch.run, decided, catalog);
 
     ComparisonRun comparison;
-    comparison.question_ = "What would your decision cause?";
+    comparison.question_ = consequence.isHarmful
+                               ? "What would your decision cause?"
+                               : "Your decision breaks a rule, but no harm was found this time.";
     comparison.remark_ = consequence.summary;
     comparison.runNames_ = {"after the correct decision", "after your decision"};
     if (consequence.panels.empty())

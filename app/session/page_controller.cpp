@@ -210,8 +210,10 @@ std::optional<ComparisonRun> PageController::pressSecondary() {
     skipAnimation();
     simulation_.playback.pause();
     if (const auto& work = task_->work()) {
-        return ComparisonRun::startConsequence(lesson_->lesson, taskKey(), *work->sheet,
-                                               work->values, simulation_.run.catalog());
+        auto runs = ComparisonRun::startConsequence(lesson_->lesson, taskKey(), *work->sheet,
+                                                    work->values, simulation_.run.catalog());
+        if (!runs) simulation_.run.tell("This decision cannot be simulated.");
+        return runs;
     }
     const lesson::PagePlayer::Question& question = *screens_->question();
     // With several wrong choices that can be run, each press takes the next.

@@ -16,7 +16,10 @@ void addTaskButtons(Footer& footer, const PageScreens& screens, const TaskState&
             footer.primary = task.work()->sheet->node.reply.peer.empty() ? "Submit" : "Send reply";
     } else if (screen == Screen::feedback && task.work()) {
         if (!task.isNodeDecision()) footer.secondary = sheetToggleLabel(screens, task, showsSheet);
-        if (task.hasConsequence()) footer.secondary = "See what that would cause";
+        if (task.hasConsequence()) {
+            footer.secondary = "See what that would cause";
+            footer.busyLabel = "Simulating your decision…";
+        }
     } else if (screen == Screen::feedback && screens.question()->key) {
         const lesson::PagePlayer::Question& question = *screens.question();
         const Feedback feedback = feedbackOn(*question.ask, *question.key, question.given);

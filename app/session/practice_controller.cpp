@@ -18,7 +18,8 @@ std::vector<practice::Question> practiceQuestionsOf(const ShelfCourse& course) {
 
 bool PracticeController::start(std::vector<practice::Question> questions, const ShelfCourse* course,
                                std::uint64_t seed) {
-    sequence_.emplace(std::move(questions), seed, catalog());
+    all_ = std::move(questions);
+    seed_ = seed;
     lessons_ = course ? course->lessons : shelf_.added();
     glossary_ = course ? lesson::Glossary() : shelf_.glossary();
     if (course && course->pack) {
@@ -28,20 +29,44 @@ bool PracticeController::start(std::vector<practice::Question> questions, const 
     }
     view_ = {};
     resetScore();
+    opened_.clear();
+    for (const practice::Question& question : all_) {
+        const lesson::Meta* meta = lessonOf(question);
+        if (!meta || shelf_.hasProgress(meta->id)) opened_.push_back(question);
+    }
+    view_.hasUnopened = opened_.size() < all_.size();
+    if (restart(false)) return true;
+    view_.hasUnopened = false;
+    return restart(true);
+}
+
+const lesson::Meta* PracticeController::lessonOf(const practice::Question& question) const {
+    for (const auto& listed : lessons_)
+        if (practice::belongsTo(question, listed->lesson.meta.id)) return &listed->lesson.meta;
+    return nullptr;
+}
+
+bool PracticeController::restart(bool includesUnopened) {
+    view_.includesUnopened = includesUnopened;
+    sequence_.emplace(includesUnopened ? all_ : opened_, seed_ + view_.number, catalog());
     return askNext();
+}
+
+void PracticeController::setIncludesUnopened(bool includes) {
+    if (view_.hasUnopened) restart(includes);
 }
 
 bool PracticeController::askNext() {
     const std::optional<practice::Variant> variant = sequence_->next();
     if (!variant) return false;
-    view_ = {view_.number + 1, variant->lesson.meta.title};
+    ++view_.number;
+    view_.hasEnded = false;
+    view_.title = variant->lesson.meta.title;
     practice::Question question;
     question.lesson = variant->lessonId;
-    for (const auto& listed : lessons_) {
-        const lesson::Meta& meta = listed->lesson.meta;
-        if (view_.relatedLesson.empty() && practice::belongsTo(question, meta.id))
-            view_.relatedLesson = text::message("Related lesson: {title}", {{"title", meta.title}});
-    }
+    const lesson::Meta* meta = lessonOf(question);
+    view_.relatedLesson =
+        meta ? text::message("Related lesson: {title}", {{"title", meta->title}}) : "";
     ask(variant->lesson, {0, variant->piece}, glossary_);
     return true;
 }
@@ -54,10 +79,7 @@ void PracticeController::nextPage() {
 
 PracticeView PracticeController::view() const {
     PracticeView view = view_;
-    if (score().answered > 0) {
-        view.score = text::message("{correct} of {asked} correct",
-                                   {{"correct", score().correct}, {"asked", score().answered}});
-    }
+    view.score = describeScore();
     return view;
 }
 

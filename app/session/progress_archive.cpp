@@ -8,6 +8,8 @@
 //     file review.txt
 //     ...
 //     end
+//
+// The lines of RuleProgress follow "end", where older releases stop reading.
 #include "session/progress_archive.h"
 
 #include <fstream>
@@ -20,6 +22,7 @@
 #include "io/atomic_write.h"
 #include "lesson/review.h"
 #include "session/lesson_status.h"
+#include "session/rule_progress.h"
 
 namespace lockstep::session {
 
@@ -90,7 +93,7 @@ std::string exportProgress(const LessonShelf& shelf) {
         for (std::string line; std::getline(file, line);)
             archive << line << '\n';
     }
-    return archive.str() + "end\n";
+    return archive.str() + "end\n" + RuleProgress(shelf.progressFolder()).toText();
 }
 
 ImportResult importProgress(const LessonShelf& shelf, std::string_view archive) {
@@ -105,6 +108,10 @@ ImportResult importProgress(const LessonShelf& shelf, std::string_view archive) 
         review.add(lesson::Review::read(imported.mapped()));
         if (!lesson::saveReview(folder, review, error)) return {false, error};
     }
+    RuleProgress rules(folder);
+    const bool hasNewRules = rules.add(archive);
+    if (hasNewRules) error = rules.save();
+    if (!error.empty()) return {false, error};
     std::size_t count = 0;
     for (const auto& one : shelf.startedLessons()) {
         const auto found =
@@ -128,6 +135,7 @@ ImportResult importProgress(const LessonShelf& shelf, std::string_view archive) 
             return {false, failure->message()};
         ++count;
     }
+    if (count == 0 && hasNewRules) return {true, "Imported your progress in “You are the node.”"};
     if (count == 0) return {true, "This file contains no lesson progress."};
     return {true, text::message("Imported your progress in {lessons}.",
                                 {{"lessons", text::count(count, "lesson")}})};

@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "base/message.h"
 #include "lesson/review.h"
 
 namespace lockstep::session {
@@ -25,10 +26,17 @@ void QuestionRound::end() {
     advanced.notify();
 }
 
+std::string QuestionRound::describeScore() const {
+    if (score_.answered == 0) return {};
+    return text::message("{correct} of {asked} correct",
+                         {{"correct", score_.correct}, {"asked", score_.answered}});
+}
+
 void QuestionRound::saveProgress() {
-    if (progress().answers.empty()) return;
+    const std::set<lesson::PieceKey> attempted = progress().attempted();
+    if (attempted.empty()) return;
     if (!isRight_) {
-        isRight_ = progress().answers.begin()->second.state == lesson::AnswerState::right;
+        isRight_ = progress().attemptsAt(*attempted.begin()).isRightFirstTry();
         recordAnswer(*isRight_);
     }
     if (page_.isWatching() || std::exchange(isScored_, true)) return;

@@ -8,6 +8,7 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "lesson/results.h"
+#include "session/sheet_text.h"
 
 namespace lockstep::session {
 
@@ -38,17 +39,28 @@ void addOrderRows(const lesson::PagePlayer::Question& question, const lesson::An
         const auto picked = found - answer.picked.begin() + 1;
         const bool isMisplaced = found != answer.picked.end() && picked != number;
         rows.push_back(
-            {lesson::wordsOf(question.ask->choices[choice]), !isMisplaced,
+            {lesson::wordsOf(question.ask->choices[choice]),
+             isMisplaced ? AnswerRow::Status::wrong : AnswerRow::Status::right,
              isMisplaced ? text::message("Your position: {position}", {{"position", picked}}) : "",
              number});
     }
+}
+
+std::string verdictText(Feedback::Verdict verdict) {
+    switch (verdict) {
+        case Feedback::Verdict::correct: return "Correct.";
+        case Feedback::Verdict::incorrect: return "Not quite.";
+        case Feedback::Verdict::wrongReason: return "Right outcome, wrong reason.";
+        case Feedback::Verdict::revealed: break;
+    }
+    return "You skipped this question. You can answer it later.";
 }
 
 }  // namespace
 
 std::string instructionFor(lesson::AskKind kind) {
     switch (kind) {
-        case lesson::AskKind::fill: return "Fill in the blanks in the diagram.";
+        case lesson::AskKind::fill: return "Select a blank in the diagram to fill it in.";
         case lesson::AskKind::mark: return "Select all that apply in the diagram.";
         case lesson::AskKind::order: return "Select the items in the correct order.";
         case lesson::AskKind::some: return "Select all that apply.";
@@ -81,40 +93,43 @@ bool isCompleteAnswer(const lesson::Ask& ask, const lesson::Answer& answer) {
     return answer.typed.find_first_of(decimalDigits) == (hasSign ? 1U : 0U);
 }
 
-std::string verdictText(Feedback::Verdict verdict) {
-    switch (verdict) {
-        case Feedback::Verdict::correct: return "Correct.";
-        case Feedback::Verdict::incorrect: return "Not quite.";
-        case Feedback::Verdict::wrongReason: return "Right outcome, wrong reason.";
-        case Feedback::Verdict::revealed: break;
-    }
-    return "You skipped this question. You can answer it later.";
-}
-
-std::vector<AnswerRow> answerRows(const lesson::PagePlayer::Question& question,
-                                  const Setup& setup) {
+AnswerText describeAnswer(const lesson::PagePlayer::Question& question, const Setup& setup,
+                          const std::vector<std::size_t>& order) {
+    using Status = AnswerRow::Status;
     const lesson::Ask& ask = *question.ask;
     const lesson::Answer answer = lesson::answerFrom(ask, question.given.given);
-    std::vector<AnswerRow> rows;
-    if (ask.kind == lesson::AskKind::order) {
+    const Feedback feedback = feedbackOn(ask, *question.key, question.given);
+    const bool isSkipped = feedback.verdict == Feedback::Verdict::revealed;
+    AnswerText result{{}, verdictText(feedback.verdict), feedback.explanation};
+    std::vector<AnswerRow>& rows = result.rows;
+    if (question.sheet) {
+        addSheetResult(
+            *question.sheet,
+            isSkipped ? exercises::Values() : exercises::decode(*question.sheet, answer.typed),
+            result);
+    } else if (ask.kind == lesson::AskKind::order) {
         addOrderRows(question, answer, rows);
     } else if (ask.kind == lesson::AskKind::number || ask.kind == lesson::AskKind::click) {
         const bool isRight = question.given.state == lesson::AnswerState::right;
         if (!answer.typed.empty())
-            rows.push_back({setup.label(answer.typed), isRight, "Your answer"});
+            rows.push_back({setup.label(answer.typed), isRight ? Status::right : Status::wrong,
+                            "Your answer"});
         std::vector<std::string> right = lesson::rightWords(ask, *question.key);
         for (std::string& name : right)
             name = setup.label(name);
-        if (!isRight) rows.push_back({text::join(right, " or "), true, "Correct answer"});
+        if (!isRight) rows.push_back({text::join(right, " or "), Status::missed, "Correct answer"});
     } else {
-        for (std::size_t at = 0; at < ask.choices.size(); ++at) {
+        const char* missedTag =
+            ask.kind == lesson::AskKind::some && !isSkipped ? "You missed this" : "Correct answer";
+        for (const std::size_t at : order) {
             const bool isPicked = std::count(answer.picked.begin(), answer.picked.end(), at) > 0;
             if (!isPicked && !question.key->right[at]) continue;
-            rows.push_back({lesson::wordsOf(ask.choices[at]), question.key->right[at],
-                            isPicked ? "Your answer" : "Correct answer"});
+            const Status ifPicked = question.key->right[at] ? Status::right : Status::wrong;
+            rows.push_back({lesson::wordsOf(ask.choices[at]), isPicked ? ifPicked : Status::missed,
+                            isPicked ? "Your answer" : missedTag});
         }
     }
-    return rows;
+    return result;
 }
 
 std::string conditionsMet(const GoalStatus& status) {
@@ -131,8 +146,9 @@ std::string goalResult(const GoalStatus& status, bool isReached) {
                                                        : "You reached this goal earlier.";
     }
     if (const ChecklistRow* failed = status.failure()) {
+        const std::string target = failed->target.empty() ? "" : ": " + failed->target;
         return text::message("“{condition}” can no longer be met. Rewind to try again.",
-                             {{"condition", failed->label}});
+                             {{"condition", failed->label + target}});
     }
     return status.isStuck ? "The goal can no longer be reached. Rewind to try again." : "";
 }

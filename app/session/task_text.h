@@ -2,6 +2,7 @@
 // What a lesson screen says around a question or a goal.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -20,17 +21,30 @@ std::string withDecimalPoint(std::string typed);
 std::string typedNumber(const std::string& typed);
 bool isCompleteAnswer(const lesson::Ask& ask, const lesson::Answer& answer);
 
-std::string verdictText(Feedback::Verdict verdict);
-
-// The learner's answer beside the correct one. Other choices are left out.
 struct AnswerRow {
+    // `missed` is a correct answer that the learner did not give.
+    enum class Status { right, wrong, missed, follows };
+
     std::string text;
-    bool isRight = false;
-    std::string tag;  // "Your answer"
-    int number = 0;   // its correct position, in an ordering question
+    Status status = Status::wrong;
+    std::string tag = {};                  // "Your answer"
+    int number = 0;                        // its correct position, in an ordering question
+    PageScreens::Text detail = {};         // below the row
+    std::optional<std::size_t> item = {};  // the blank that the row leads to
 };
-// Requires a question that has its key.
-std::vector<AnswerRow> answerRows(const lesson::PagePlayer::Question& question, const Setup& setup);
+
+// What a card says about an answer.
+struct AnswerText {
+    // The learner's answer beside the correct one. Other choices are left out.
+    std::vector<AnswerRow> rows;
+    std::string verdict;
+    PageScreens::Text explanation;
+    // The calculation in the diagram's callout, for small screens and screen readers.
+    std::vector<std::string> calculation = {};
+};
+// Requires a question that has its key. `order` is the order in which its choices were shown.
+AnswerText describeAnswer(const lesson::PagePlayer::Question& question, const Setup& setup,
+                          const std::vector<std::size_t>& order);
 
 std::string conditionsMet(const GoalStatus& status);  // "1 of 3 conditions met"
 // Empty while the goal is open and can still be reached.

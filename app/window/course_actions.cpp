@@ -5,6 +5,7 @@
 #include <QLineEdit>
 #include <QListWidget>
 #include <QPushButton>
+#include <QRandomGenerator>
 #include <QStringList>
 #include <algorithm>
 #include <string>
@@ -17,7 +18,9 @@
 #include "window/learn/learn_page.h"
 #include "window/learn/words.h"
 #include "window/lesson/panel.h"
+#include "window/presenting/presenting.h"
 #include "window/quiz/quiz_dialog.h"
+#include "window/review/page.h"
 #include "window/runs/pack_files.h"
 #include "window/settings.h"
 #include "window/widgets/banner.h"
@@ -95,6 +98,15 @@ void fillLessonList(QListWidget& list, const LessonShelf& shelf, const QString& 
 CourseActions::CourseActions(Parts parts) : parts_(std::move(parts)) {
     const CourseView* view = &parts_.learn.course();
     connect(view, &CourseView::practiceRequested, this, &CourseActions::practice);
+    connect(view, &CourseView::roleRequested, this,
+            [this](const QString& key) { playRole(key.toStdString()); });
+    connect(&parts_.learn.overview(), &Overview::rolesRequested, this, &CourseActions::chooseRole);
+    connect(&parts_.review, &ReviewPage::rolesRequested, this, &CourseActions::chooseRole);
+    connect(&parts_.review, &ReviewPage::coursePracticeRequested, this, &CourseActions::practice);
+    connect(&parts_.review.bar(), &PracticeBar::pollRequested, this, [this] {
+        if (!parts_.presenting.audienceWindow())
+            parts_.presenting.presentPoll(parts_.review.role(), &parts_.review.round());
+    });
     connect(view, &CourseView::handInRequested, this, &CourseActions::handIn);
     connect(view, &CourseView::quizRequested, this, &CourseActions::exportQuiz);
     connect(view, &CourseView::removalRequested, &parts_.packs, &PackFiles::confirmAndRemove);
@@ -132,8 +144,30 @@ void CourseActions::withCourse(const QString& title,
 
 void CourseActions::practice() {
     withCourse(tr("Choose a course to practice"), [this](const ShelfCourse& course) {
-        Q_EMIT practiceRequested(QString::fromStdString(course.key()));
+        Q_EMIT reviewPageRequested();
+        if (parts_.review.practiceCourse(course, QRandomGenerator::global()->generate64())) return;
+        Q_EMIT courseRequested(QString::fromStdString(course.key()), {});
+        parts_.banner.inform(
+            tr("“%1” has no practice questions.").arg(QString::fromStdString(course.name())));
     });
+}
+
+void CourseActions::chooseRole() {
+    auto* grid = new ActionGrid(parts_.look, parts_.sheets, 3);
+    grid->beginGroup(tr("Choose a role"));
+    for (const session::RoleOffer& offer : session::offerRoles(parts_.lessons.shelf(), nullptr)) {
+        grid->add(QString::fromStdString(offer.title), QString::fromStdString(offer.progress),
+                  [this, key = offer.key] { playRole(key); });
+    }
+    parts_.sheets.open(tr("You are the node"), {}, grid)->focusFirst();
+}
+
+void CourseActions::playRole(const std::string& key) {
+    const ShelfCourse* course = courseOnScreen();
+    const QString origin = course ? QString::fromStdString(course->key()) : QString();
+    Q_EMIT reviewPageRequested();
+    if (!parts_.review.playRole(key, origin, QRandomGenerator::global()->generate64()))
+        Q_EMIT courseRequested(origin, {});
 }
 
 void CourseActions::handIn() {

@@ -20,6 +20,8 @@ class LearnPage;
 class LessonPanel;
 class Look;
 class PackFiles;
+class Presenting;
+class ReviewPage;
 class Session;
 class Settings;
 class Sheets;
@@ -40,6 +42,8 @@ public:
         LearnPage& learn;
         PackFiles& packs;
         Author& author;
+        ReviewPage& review;
+        Presenting& presenting;
         std::function<bool()> isInWorkspace;
     };
 
@@ -50,6 +54,8 @@ public:
     void handIn();
     void exportQuiz();
 
+    // Lists the roles of "You are the node".
+    void chooseRole();
     // The sheet behind the start page's Teach button.
     void showTeaching();
     void chooseLessonToCopy();
@@ -57,12 +63,14 @@ public:
     bool hasLessonOnScreen() const;
 
 Q_SIGNALS:
-    void practiceRequested(const QString& courseKey);
+    void reviewPageRequested();
+    void courseRequested(const QString& key, const QString& lesson);
     void newLectureRequested();
 
 private:
     const ShelfCourse* courseOnScreen() const;
     void withCourse(const QString& title, const std::function<void(const ShelfCourse&)>& action);
+    void playRole(const std::string& key);
     void reportSaved(const HandInDialog* dialog);
     void edit(const ShelfLesson& lesson, std::size_t page, bool asCopy);
 

@@ -4,7 +4,6 @@
 #include <QApplication>
 #include <QCloseEvent>
 #include <QMimeData>
-#include <QRandomGenerator>
 #include <QScreen>
 #include <QTimer>
 #include <algorithm>
@@ -129,7 +128,7 @@ void MainWindow::build() {
                                                *banner_, *header_, *workspace_, *presenting_});
     courses_ = std::make_unique<CourseActions>(CourseActions::Parts{
         *this, session_, figures_, look_, settings_, sheets_, *banner_, *lessonPanel_, *learnPage_,
-        files_->packs(), *author_, [this] { return isInWorkspace(); }});
+        files_->packs(), *author_, *reviewPage_, *presenting_, [this] { return isInWorkspace(); }});
     liveLesson_ = new LiveLesson(
         {session_, *lessonPanel_, *presenting_, *banner_, [this] { return author_->isEditing(); }},
         centre);
@@ -276,9 +275,10 @@ void MainWindow::connectCourses() {
             &CourseActions::editLessonOnScreen);
     connect(startPage_, &StartPage::teachAsked, courses_.get(), &CourseActions::showTeaching);
     connect(courses_.get(), &CourseActions::newLectureRequested, this, &MainWindow::newLecture);
-    connect(courses_.get(), &CourseActions::practiceRequested, this, &MainWindow::practiceCourse);
-    connect(reviewPage_, &ReviewPage::coursePracticeRequested, courses_.get(),
-            &CourseActions::practice);
+    connect(courses_.get(), &CourseActions::reviewPageRequested, this,
+            [this] { leaveRunFor(reviewPage_); });
+    connect(courses_.get(), &CourseActions::courseRequested, this, &MainWindow::showLessons);
+    connect(&reviewPage_->bar(), &PracticeBar::lessonRequested, this, &MainWindow::openLesson);
     connect(&files_->packs(), &PackFiles::changed, this, [this](const QString& key) {
         sheets_.close();
         learnPage_->reloadCourses();
@@ -390,15 +390,6 @@ int MainWindow::reviewCount() const { return static_cast<int>(review_->questions
 void MainWindow::showReview(bool isPractice) {
     leaveRunFor(reviewPage_);
     isPractice ? reviewPage_->practice() : reviewPage_->begin();
-}
-
-void MainWindow::practiceCourse(const QString& key) {
-    const ShelfCourse& course = *lessonPanel_->shelf().findCourse(key.toStdString());
-    leaveRunFor(reviewPage_);
-    if (reviewPage_->practiceCourse(course, QRandomGenerator::global()->generate64())) return;
-    showLessons(key);
-    banner_->inform(
-        tr("“%1” has no practice questions.").arg(QString::fromStdString(course.name())));
 }
 
 void MainWindow::showBeliefs(const QString& first) {

@@ -113,7 +113,6 @@ private:
     void connectParts();
     void connectLearning();
     void connectCourses();
-    void practiceCourse(const QString& key);
     void navigate(WindowCommands::Destination destination);
     void applyLook();
     void enableCommands();

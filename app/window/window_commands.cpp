@@ -204,6 +204,7 @@ void WindowCommands::addLessonCommands() {
     add(u"review"_s, tr("Review"), {u"Ctrl+R"_s},
         [this] { Q_EMIT navigationRequested(Destination::review); });
     add(u"practice"_s, tr("Practice…"), {}, [this] { parts_.courses.practice(); });
+    add(u"roles"_s, tr("You are the node…"), {}, [this] { parts_.courses.chooseRole(); });
     add(u"beliefs"_s, tr("Common misconceptions"), {},
         [this] { Q_EMIT navigationRequested(Destination::misconceptions); });
     beginGroup(tr("Learn and present"), true);

@@ -14,6 +14,7 @@ Row simulatedMinute();
 std::vector<Row> gradingAClass();
 std::vector<Row> reachPaperStates();
 Row nextQuestion();
+std::vector<Row> nodeRounds();
 Row exploredStates();
 Row exploredMemory();
 std::vector<Row> exploredPaxos();

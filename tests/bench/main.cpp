@@ -45,6 +45,7 @@ constexpr Measure measures[] = {
     {"clocks import", one<lockstep::bench::clocksImport>},
     {"observe trace", lockstep::bench::observeLongTrace},
     {"next question", one<lockstep::bench::nextQuestion>},
+    {"node rounds", lockstep::bench::nodeRounds},
     {"grading", lockstep::bench::gradingAClass},
 };
 

@@ -34,6 +34,9 @@ readdirSync(`${root}/core/topics`).forEach((topic, index) => {
         test.use(options);
         for (const id of lessonsOf(topic)) {
             test(`${id} can be completed`, async ({ page }) => {
+                await page.addInitScript(() => {
+                    localStorage.setItem('lockstep/shuffle', '52');
+                });
                 await page.goto(`#/lesson/${id}`);
                 const seen = new Set<string>();
                 await new Student(page, input).finishLesson(async (kind) => {

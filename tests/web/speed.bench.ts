@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The speed targets of the browser version: tests/run --web --bench
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { item, linkTo, pointOf } from './support/diagram';
 import { button, expect, test } from './support/fixtures';
+import { consequenceButton, fixSeed, makeMistake, roleLinks } from './support/roles';
+import { Student } from './support/student';
 
 function report(name: string, value: number, unit: string) {
     console.log(`${name}: ${value.toFixed(2)} ${unit}`);
@@ -68,6 +70,36 @@ test('a step is drawn', async ({ page }) => {
         times[Math.floor(times.length * 0.95)] ?? NaN,
         'ms',
     ).toBeLessThanOrEqual(16);
+});
+
+/** Milliseconds from a click until the frame that shows `selector`. */
+async function timeClick(control: Locator, selector: string) {
+    await expect(control).toBeEnabled();
+    return control.evaluate(async (element: HTMLElement, selector) => {
+        const start = performance.now();
+        element.click();
+        do await new Promise(requestAnimationFrame);
+        while (!document.querySelector(selector));
+        return performance.now() - start;
+    }, selector);
+}
+
+test('rounds and their consequences appear', async ({ page }) => {
+    test.slow();
+    await fixSeed(page);
+    const rounds: number[] = [];
+    const consequences: number[] = [];
+    for (const link of await roleLinks(page)) {
+        await page.goto(link);
+        for (let round = 0; round < 8; ++round) {
+            await makeMistake(page, new Student(page, 'mouse'));
+            consequences.push(await timeClick(consequenceButton(page), '.comparison'));
+            await button(page, 'Continue').click();
+            rounds.push(await timeClick(button(page, 'Continue'), '.decision'));
+        }
+    }
+    report('The slowest new round', Math.max(...rounds), 'ms').toBeLessThanOrEqual(200);
+    report('The slowest consequence', Math.max(...consequences), 'ms').toBeLessThanOrEqual(3000);
 });
 
 test('five Raft servers animate', async ({ page }) => {

@@ -13,6 +13,7 @@ using namespace Qt::StringLiterals;
 
 lesson::Answer rightAnswer(const lesson::Ask& ask, const lesson::AnswerKey& key,
                            const Timeline& run) {
+    if (key.sheet) return {{}, exercises::encode(*key.sheet, exercises::solutionOf(*key.sheet))};
     if (ask.kind == lesson::AskKind::number) return {{}, key.value};
     if (ask.kind == lesson::AskKind::order) return {key.order, {}};
     for (const lesson::Target& target : lesson::targetsOf(ask, run)) {
@@ -28,6 +29,7 @@ lesson::Answer rightAnswer(const lesson::Ask& ask, const lesson::AnswerKey& key,
 class EveryLesson : public Learner, public ::testing::WithParamInterface<std::string> {
 protected:
     void playCourse() {
+        lessons().shelf().setLearner(hasMouse ? "52" : "53");  // shuffles the choices
         for (const auto& shelved : lessons().shelf().lessons()) {
             const lesson::Lesson& one = shelved->lesson;
             if (one.meta.topic != GetParam()) continue;

@@ -5,6 +5,7 @@
 #include <QComboBox>
 #include <QMenu>
 
+#include "figures/sheet.h"
 #include "script/action_text.h"
 #include "session/action_form.h"
 #include "window/lesson/task_bar.h"
@@ -81,9 +82,37 @@ void Learner::clickMark(const QString& markId, const std::function<bool()>& isTa
     ADD_FAILURE() << markId.toStdString() << " cannot be clicked";
 }
 
+void Learner::fillSheet(const std::string& answer) {
+    const session::TaskState& task = page().controller().task();
+    const auto sheet = task.work()->sheet;
+    const exercises::Values values = exercises::decode(*sheet, answer);
+    stage::Stage* stage = workspace().stage().stage();
+    for (std::size_t at = 0; at < values.size(); ++at) {
+        if (values[at].empty()) continue;
+        const QString blank = QString::fromStdString(figures::blankId(at).key());
+        if (hasMouse) {
+            clickMark(blank, [&] { return form() || !task.work()->values[at].empty(); });
+        } else if (!form()) {
+            for (int stop = 0; stop < 300 && stage->focusedMark() != blank; ++stop)
+                QTest::keyClick(window->focusWidget(), Qt::Key_Tab);
+            QTest::keyClick(stage, Qt::Key_Space);
+        }
+        if (!sheet->isMarking) {
+            auto* field = qobject_cast<QLineEdit*>(form());
+            ASSERT_NE(field, nullptr) << sheet->items[at].label;
+            field->insert(QString::fromStdString(values[at]));  // keyClicks() takes only ASCII
+            QTest::keyClick(field, Qt::Key_Return);
+            if (hasMouse && form()) QTest::keyClick(form(), Qt::Key_Escape);
+        }
+        settle();
+        EXPECT_EQ(task.work()->values[at], values[at]) << sheet->items[at].label;
+    }
+}
+
 void Learner::give(const lesson::Ask& ask, const lesson::Answer& answer) {
     window::LessonAskCard& card = *page().askCard();
     const QString typed = QString::fromStdString(answer.typed);
+    if (lesson::hasSheet(ask.kind)) fillSheet(answer.typed);
     if (ask.kind == lesson::AskKind::number) write(card.findChild<QLineEdit*>(), typed);
     for (const lesson::Target& target : lesson::targetsOf(ask, session().timeline())) {
         if (target.name != answer.typed) continue;
@@ -94,7 +123,7 @@ void Learner::give(const lesson::Ask& ask, const lesson::Answer& answer) {
             if (button->accessibleName().toStdString() == label && !isTaken()) press(button);
         }
     }
-    const auto shown = lesson::shownOrder(ask);
+    const auto shown = page().controller().task().choiceOrder();
     const auto choices = card.findChildren<window::LessonChoice*>();
     for (const std::size_t choice : answer.picked)
         press(choices[std::find(shown.begin(), shown.end(), choice) - shown.begin()]);

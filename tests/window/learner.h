@@ -26,6 +26,7 @@ private:
     void tabTo(QWidget* widget);
     void write(QLineEdit* field, const QString& text);
     void clickMark(const QString& markId, const std::function<bool()>& isTaken);
+    void fillSheet(const std::string& answer);
     void turnDial(const Action& action);
     void choose(const std::string& label);
     void chooseWhom(const Action& action);

@@ -95,9 +95,28 @@ protected:
         EXPECT_GE(stage.height(), figures::lessonDiagramPixels.height);
     }
 
+    // Only the first item is wrong.
+    void fillIncorrectly(const exercises::Sheet& sheet) {
+        bool isFirst = true;
+        for (std::size_t at = 0; at < sheet.items.size(); ++at) {
+            const exercises::Item& item = sheet.items[at];
+            if (item.isGiven) continue;
+            std::string wrong = sheet.isMarking && item.answer == "no" ? "yes" : "987";
+            for (const exercises::Option& option : item.options)
+                if (option.value != item.answer) wrong = option.value;
+            page().controller().setValue(at, std::exchange(isFirst, false) ? wrong : item.answer);
+        }
+        pressPrimary(page());
+        page().endWatching();
+        if (page().screen() != LessonScreenKind::question) return;
+        expectFullyVisible("question after a mistake");
+        page().footer().secondary()->click();
+    }
+
     void answerIncorrectly(const lesson::Ask& ask, const lesson::AnswerKey& key) {
         window::LessonAskCard& card = *page().askCard();
         const auto choices = card.findChildren<window::LessonChoice*>();
+        if (key.sheet) return fillIncorrectly(*key.sheet);
         if (ask.kind == lesson::AskKind::number) {
             card.findChild<QLineEdit*>()->setText(u"987654"_s);
         } else if (ask.kind == lesson::AskKind::click) {
@@ -116,8 +135,10 @@ protected:
     }
 
     void checkQuestion(const lesson::PagePlayer::Question& question) {
-        EXPECT_FALSE(page().askCard()->hasAnswer());
-        EXPECT_FALSE(page().footer().primary()->isEnabled());
+        // Marking nothing is a possible answer.
+        const bool isMarking = question.ask->kind == lesson::AskKind::mark;
+        EXPECT_EQ(page().askCard()->hasAnswer(), isMarking);
+        EXPECT_EQ(page().footer().primary()->isEnabled(), isMarking);
         expectFullyVisible("question");
         for (QPushButton* link : page().askCard()->findChildren<QPushButton*>()) {
             if (link->text() != u"Hint"_s) continue;

@@ -103,6 +103,14 @@ void Engine::addOpenCommands() {
             error_ = "There is no course with this name.";
         }
     };
+    commands_["openRole"] = [this](const Json& request) {
+        auto role = std::make_unique<RoleScreen>(context_);
+        if (role->start(request.at("role"), request.at("seed").get<std::uint32_t>())) {
+            screen_ = std::move(role);
+        } else {
+            error_ = "There is no role with this name.";
+        }
+    };
     commands_["openSandbox"] = [this](const Json& request) {
         auto sandbox = std::make_unique<SandboxScreen>(context_);
         error_ = request.contains("script")

@@ -37,6 +37,11 @@ LessonPage::LessonPage(Context& shared)
 void LessonPage::addTaskCommands() {
     commands["pick"] = [this](const Json& request) { page_.pick(request.at("index")); };
     commands["type"] = [this](const Json& request) { page_.type(request.at("text")); };
+    commands["setValue"] = [this](const Json& request) {
+        page_.setValue(request.at("item"), request.at("value"));
+    };
+    commands["editBlank"] = [this](const Json& request) { page_.editBlank(request.at("item")); };
+    commands["toggleSheet"] = [this](const Json&) { page_.toggleSheet(); };
     commands["hint"] = [this](const Json&) { page_.showHint(); };
     commands["reveal"] = [this](const Json&) { page_.reveal(); };
     commands["tryAgain"] = [this](const Json&) { page_.tryAgain(); };
@@ -130,6 +135,7 @@ Json LessonPage::pageView() {
               {"primary", shown.footer.primary},
               {"isPrimaryEnabled", shown.footer.isEnabled && !page_.ignoresContinue()},
               {"secondary", shown.footer.secondary},
+              {"busyLabel", shown.footer.busyLabel},
               {"canSkip", shown.footer.canSkip},
               {"canGoBack", shown.footer.canGoBack},
               {"isWatching", isWatching},
@@ -150,7 +156,8 @@ Json LessonPage::pageView() {
     } else if (page_.screen() == PageScreen::goal) {
         view["goal"] = goalCard(*screens, page_.task());
     } else if (shown.card == session::PageView::Card::feedback) {
-        view["feedback"] = feedbackCard(*screens);
+        view["feedback"] = feedbackCard(*screens, page_.task());
+        if (page_.task().isNodeDecision()) view["feedback"]["sheetToggle"] = shown.sheetToggle;
     } else if (screens->question()) {
         view["question"] = questionCard(*screens, page_.task());
     }

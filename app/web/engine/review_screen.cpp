@@ -37,6 +37,9 @@ Json ReviewScreen::view() {
 
 PracticeScreen::PracticeScreen(Context& shared, std::string key)
     : LessonPage(shared), key_(std::move(key)), controller_(page(), shared.shelf) {
+    commands["includeUnopened"] = [this](const Json& request) {
+        controller_.setIncludesUnopened(request.at("isIncluded"));
+    };
     controller_.advanced.subscribe([this] {
         if (controller_.view().hasEnded)
             context.tell("There are no other practice questions in this course.");
@@ -52,10 +55,34 @@ Json PracticeScreen::view() {
     Json view{{"kind", "practice"}, {"page", pageView()}};
     const session::PracticeView shown = controller_.view();
     view["tally"] = shown.score;
+    if (shown.hasUnopened) view["includesUnopened"] = shown.includesUnopened;
     view["page"]["heading"] = shown.title;
     view["page"]["origin"] = shown.relatedLesson;
     if (const session::ShelfCourse* course = context.shelf.findCourse(key_))
         view["course"] = {{"topic", key_}, {"name", course->name()}};
+    return view;
+}
+
+RoleScreen::RoleScreen(Context& shared) : LessonPage(shared), controller_(page(), shared.shelf) {
+    controller_.saved.subscribe([this] { context.hasSaved = true; });
+}
+
+Json RoleScreen::view() {
+    constexpr std::array statuses{"wrong", "unseen", "right"};
+    Json view{{"kind", "role"}, {"page", pageView()}};
+    const exercises::Role& role = controller_.role();
+    const session::RoleView shown = controller_.view();
+    view["title"] = role.title;
+    view["tally"] = shown.score;
+    view["progress"] = shown.progress;
+    view["course"] = {{"topic", role.topic},
+                      {"name", context.shelf.findCourse(role.topic)->name()}};
+    for (std::size_t at = 0; at < role.rules.size(); ++at) {
+        view["rules"].push_back({{"title", role.rules[at].title},
+                                 {"lesson", role.rules[at].lesson},
+                                 {"status", statuses[static_cast<std::size_t>(shown.statuses[at])]},
+                                 {"tag", session::describeRuleStatus(shown.statuses[at])}});
+    }
     return view;
 }
 

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The JSON of a review and of unlimited practice.
+// The JSON of a review, of unlimited practice and of "You are the node".
 #pragma once
 
 #include <cstdint>
 
 #include "session/practice_controller.h"
 #include "session/review_controller.h"
+#include "session/role_controller.h"
 #include "web/engine/lesson_page.h"
 
 namespace lockstep::web {
@@ -33,6 +34,17 @@ public:
 private:
     std::string key_;
     session::PracticeController controller_;
+};
+
+class RoleScreen final : public LessonPage {
+public:
+    explicit RoleScreen(Context& shared);
+
+    bool start(const std::string& key, std::uint64_t seed) { return controller_.start(key, seed); }
+    Json view() override;
+
+private:
+    session::RoleController controller_;
 };
 
 }  // namespace lockstep::web

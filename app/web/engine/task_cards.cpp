@@ -3,7 +3,7 @@
 
 #include "lesson/results.h"
 #include "session/goal_controls.h"
-#include "session/task_text.h"
+#include "session/sheet_text.h"
 #include "web/engine/rich_text.h"
 #include "web/engine/settings.h"
 
@@ -19,9 +19,46 @@ Json choicesOf(const lesson::Ask& ask, const Timeline& run, const session::TaskS
     for (const lesson::Target& target : task.targets())
         add(choices.size(), run.setup().label(target.name));
     if (ask.kind == lesson::AskKind::click || ask.kind == lesson::AskKind::number) return choices;
-    for (const std::size_t at : lesson::shownOrder(ask))
+    for (const std::size_t at : task.choiceOrder())
         add(at, lesson::wordsOf(ask.choices[at]));
     return choices;
+}
+
+Json decisionsOf(const exercises::Work& work) {
+    Json groups = Json::array();
+    for (const session::DecisionGroup& group : session::decisionGroups(*work.sheet)) {
+        Json& shown = groups.emplace_back();
+        shown["question"] = group.question;
+        for (const std::size_t at : group.items) {
+            Json& decision = shown["decisions"].emplace_back();
+            decision["item"] = at;
+            decision["label"] = work.sheet->items[at].label;
+            decision["chosen"] = work.values[at];
+            for (const exercises::Option& option : work.sheet->items[at].options)
+                decision["options"].push_back(
+                    {{"value", option.value}, {"label", session::optionLabel(option)}});
+        }
+    }
+    return groups;
+}
+
+Json answerJson(const session::AnswerText& answer, lesson::AnswerState state) {
+    constexpr std::array statuses{"right", "wrong", "missed", "follows"};
+    constexpr std::array states{"right", "wrong", "skipped"};
+    Json rows = Json::array();
+    for (const session::AnswerRow& row : answer.rows) {
+        rows.push_back({{"text", row.text},
+                        {"status", statuses[static_cast<std::size_t>(row.status)]},
+                        {"tag", row.tag},
+                        {"number", row.number},
+                        {"detail", richText(row.detail)}});
+        if (row.item) rows.back()["item"] = *row.item;
+    }
+    return {{"rows", rows},
+            {"state", states[static_cast<std::size_t>(state)]},
+            {"verdict", answer.verdict},
+            {"calculation", answer.calculation},
+            {"explanation", richText(answer.explanation)}};
 }
 
 Json conditionJson(const session::ChecklistRow& row) {
@@ -36,35 +73,32 @@ Json conditionJson(const session::ChecklistRow& row) {
 
 Json questionCard(const session::PageScreens& screens, const session::TaskState& task) {
     const lesson::Ask& ask = *screens.ask();
-    return {{"kind", lesson::wordOf(ask.kind)},
-            {"text", richText(ask.text)},
-            {"instruction", session::instructionFor(ask.kind)},
-            {"choices", choicesOf(ask, screens.run(), task)},
-            {"hasHint", !ask.hint.empty()},
-            {"hint", task.hint() ? richText(ask.hint) : Json::array()},
-            {"isLocked", screens.isAnswered()}};
+    Json card{{"kind", lesson::wordOf(ask.kind)},
+              {"text", richText(ask.text)},
+              {"instruction", session::describeInput(ask, task)},
+              {"choices", choicesOf(ask, screens.run(), task)},
+              {"hasHint", !ask.hint.empty()},
+              {"hint", task.hint() ? richText(ask.hint) : Json::array()},
+              {"isLocked", screens.isAnswered()}};
+    if (task.isNodeDecision()) {
+        card["groups"] = decisionsOf(*task.work());
+    } else if (task.lastCheck() && !task.lastCheck()->isCorrect()) {
+        card["check"] = answerJson(session::describeCheck(*task.work()->sheet, *task.lastCheck()),
+                                   lesson::AnswerState::wrong);
+    }
+    return card;
 }
 
-Json feedbackCard(const session::PageScreens& screens) {
+Json feedbackCard(const session::PageScreens& screens, const session::TaskState& task) {
     const lesson::PagePlayer::Question& question = *screens.question();
-    const session::Feedback feedback =
-        session::feedbackOn(*question.ask, *question.key, question.given);
-    Json rows = Json::array();
-    for (const session::AnswerRow& row : session::answerRows(question, screens.run().setup()))
-        rows.push_back({{"text", row.text},
-                        {"isRight", row.isRight},
-                        {"tag", row.tag},
-                        {"number", row.number}});
-    const lesson::AnswerState state = question.given.state;
-    return {{"text", richText(question.ask->text)},
-            {"rows", rows},
-            {"state", state == lesson::AnswerState::right   ? "right"
-                      : state == lesson::AnswerState::wrong ? "wrong"
-                                                            : "skipped"},
-            {"verdict", session::verdictText(feedback.verdict)},
-            {"explanation", richText(feedback.explanation)},
-            {"misconception", feedback.misconception},
-            {"note", question.given.note}};
+    Json card =
+        answerJson(session::describeAnswer(question, screens.run().setup(), task.choiceOrder()),
+                   question.given.state);
+    card["text"] = task.isNodeDecision() ? Json::array() : richText(question.ask->text);
+    card["misconception"] =
+        session::feedbackOn(*question.ask, *question.key, question.given).misconception;
+    card["note"] = question.given.note;
+    return card;
 }
 
 Json goalCard(const session::PageScreens& screens, const session::TaskState& task) {
@@ -93,6 +127,9 @@ Json goalCard(const session::PageScreens& screens, const session::TaskState& tas
             {"settings", settings},
             {"hint", task.hint() ? richText(*task.hint()) : Json::array()},
             {"result", task.result()},
+            {"explanation", screens.isGoalReached()
+                                ? richText(session::successText(goal, task.result()))
+                                : Json::array()},
             {"isReached", screens.isGoalReached()}};
 }
 

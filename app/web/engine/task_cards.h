@@ -8,7 +8,7 @@
 namespace lockstep::web {
 
 Json questionCard(const session::PageScreens& screens, const session::TaskState& task);
-Json feedbackCard(const session::PageScreens& screens);
+Json feedbackCard(const session::PageScreens& screens, const session::TaskState& task);
 Json goalCard(const session::PageScreens& screens, const session::TaskState& task);
 
 }  // namespace lockstep::web

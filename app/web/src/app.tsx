@@ -5,6 +5,7 @@ import { caseClass } from './components/letter_case';
 import { Header, Problem, Title } from './components/shell';
 import { LessonScreen } from './lesson/lesson';
 import { PracticeScreen, ReviewScreen } from './lesson/review';
+import { RoleScreen, RolesPage } from './lesson/roles';
 import { CoursePage, SummaryPage } from './library/course';
 import { LearnPage, TopicsPage } from './library/learn';
 import { GlossaryPage, MisconceptionsPage } from './library/reference';
@@ -91,6 +92,8 @@ function Content({ route }: { route: Route }) {
             return <GlossaryPage />;
         case 'misconceptions':
             return <MisconceptionsPage />;
+        case 'roles':
+            return <RolesPage />;
         case 'course':
             return <CoursePage topic={route.topic} />;
         case 'summary':
@@ -109,6 +112,8 @@ function Content({ route }: { route: Route }) {
             return <ReviewScreen view={view} />;
         case 'practice':
             return <PracticeScreen view={view} />;
+        case 'role':
+            return <RoleScreen view={view} />;
         case 'sandbox':
             return <SandboxScreen view={view} isEmbedded={route.isEmbedded} />;
         case 'none':

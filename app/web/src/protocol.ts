@@ -178,6 +178,7 @@ export interface AnswerText {
     state: 'right' | 'wrong' | 'skipped';
     verdict: string;
     explanation: TextNode[];
+    calculation: string[];
 }
 
 export interface Feedback extends AnswerText {

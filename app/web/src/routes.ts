@@ -13,7 +13,7 @@ const TOO_LARGE = `This link is too large. A link can have at most ${MAX_LINK_LE
 export const SET_UP = '?setup';
 
 export type Route =
-    | { page: 'learn' | 'topics' | 'glossary' | 'misconceptions' }
+    | { page: 'learn' | 'topics' | 'glossary' | 'misconceptions' | 'roles' }
     | { page: 'course' | 'summary'; topic: string }
     | { page: 'search'; text: string }
     | { page: 'screen'; open: Command; isEmbedded: boolean }
@@ -29,6 +29,8 @@ export const links = {
     misconceptions: '#/misconceptions',
     review: '#/review',
     practice: '#/practice',
+    roles: '#/node',
+    role: (key: string) => path('node', key),
     runFile: '#/file',
     coursePractice: (course: string) => path('practice', course),
     course: (topic: string) => path('course', topic),
@@ -86,6 +88,7 @@ async function parse(fragment: string): Promise<Route> {
     const isEmbedded = parts[0] === 'embed';
     const [page = '', name = '', ...rest] = parts.slice(isEmbedded ? 1 : 0);
     const screen = (open: Command): Route => ({ page: 'screen', open, isEmbedded });
+    const seed = Math.floor(Math.random() * 2 ** 32);
     switch (page) {
         case '':
             return { page: 'learn' };
@@ -105,10 +108,14 @@ async function parse(fragment: string): Promise<Route> {
                     ? {
                           call: 'openPractice',
                           course: name,
-                          seed: Math.floor(Math.random() * 2 ** 32),
+                          seed,
                       }
                     : { call: 'openReview', isPractice: true },
             );
+        case 'node':
+            return name
+                ? screen({ call: 'openRole', role: [name, ...rest].join('/'), seed })
+                : { page: 'roles' };
         case 'lesson':
             return screen(
                 lessonCommand([name, ...rest].join('/'), new URLSearchParams(query).get('page')),

@@ -3,9 +3,11 @@
 
 #include <QFrame>
 
+#include "session/role_controller.h"
 #include "session/shelf_text.h"
 #include "window/learn/words.h"
 #include "window/lesson/flow_layout.h"
+#include "window/widgets/entry_button.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 
@@ -24,6 +26,7 @@ void CourseView::show(const ShelfCourse& course) {
     clearLayout(*column_);
     goOn_ = nullptr;
     column_->addWidget(makeHead(course));
+    addRoles(course);
     grid_ = new CardGrid(look_, LearnCard::Shape::row, this);
     addLessons(course);
     addSummary(course);
@@ -103,6 +106,31 @@ QWidget* CourseView::makeAble(const lesson::Course& course) {
     for (const std::string& line : course.able)
         column->addWidget(makeLabel(u"✓  "_s + QString::fromStdString(line), "body", frame));
     return frame;
+}
+
+void CourseView::addRoles(const ShelfCourse& course) {
+    const std::vector<session::RoleOffer> offers = session::offerRoles(shelf_, &course);
+    if (offers.empty()) return;
+    auto* frame = new QFrame(this);
+    setRole(frame, "callout");
+    auto* text = columnIn(nullptr, {}, 2);
+    addToBox(text, {makeLabel(tr("You are the node"), "heading", frame),
+                    makeLabel(QString::fromUtf8(session::rolesIntroduction), "body", frame)});
+    auto* roles = new GroupedGrid(
+        look_,
+        {.minCardWidth = 170, .maxColumns = std::min(3, static_cast<int>(offers.size())), .gap = 8},
+        frame);
+    addToBox(rowIn(frame, {16, 10, 10, 10}, 24), {{text, 3}, {roles, offers.size() > 1 ? 3 : 2}});
+    for (const session::RoleOffer& offer : offers) {
+        const QString key = QString::fromStdString(offer.key);
+        auto* button = new EntryButton(look_, QString::fromStdString(offer.title) + u" ›"_s,
+                                       QString::fromStdString(offer.progress), roles);
+        button->setObjectName(u"role:"_s + key);
+        roles->addCard(button);
+        connect(button, &QAbstractButton::clicked, this,
+                [this, key] { Q_EMIT roleRequested(key); });
+    }
+    column_->addWidget(frame);
 }
 
 LearnCard* CourseView::addCard(const CardWords& words,

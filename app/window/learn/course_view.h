@@ -33,6 +33,7 @@ Q_SIGNALS:
     void lectureAsked(const QString& id);
     void summaryAsked(const QString& topic);
     void practiceRequested();
+    void roleRequested(const QString& key);
     void handInRequested();
     void quizRequested();
     void removalRequested(const QString& key);
@@ -45,6 +46,7 @@ private:
     QWidget* makeHead(const ShelfCourse& course);
     QWidget* makeActions(const ShelfCourse& course);
     QWidget* makeAble(const lesson::Course& course);
+    void addRoles(const ShelfCourse& course);
     void addLessons(const ShelfCourse& course);
     void addSummary(const ShelfCourse& course);
     void addLectures(const ShelfCourse& course);

@@ -110,7 +110,11 @@ QWidget* Overview::makeReview() {
     column->addWidget(makeLabel(QString::fromStdString(due.title), "heading", frame));
     column->addWidget(makeLabel(QString::fromStdString(due.detail), "body", frame));
     auto* begin = new QPushButton(isDue ? tr("Review") : tr("Practice now"), frame);
-    row->addWidget(begin);
+    auto* roles = new QPushButton(tr("You are the node…"), frame);
+    connect(roles, &QPushButton::clicked, this, &Overview::rolesRequested);
+    auto* buttons = columnIn(nullptr, {}, 6);
+    row->addLayout(buttons);
+    addToBox(buttons, {flexibleSpace, begin, roles, flexibleSpace});
     column->addStretch(1);
     connect(begin, &QPushButton::clicked, this, [this, isDue] { Q_EMIT reviewAsked(!isDue); });
     return frame;

@@ -36,6 +36,7 @@ Q_SIGNALS:
     void lessonAsked(const QString& id);
     void courseAsked(const QString& topic);
     void reviewAsked(bool isPractice);
+    void rolesRequested();
     void beliefsAsked();
 
 protected:

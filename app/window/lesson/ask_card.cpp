@@ -3,9 +3,11 @@
 
 #include <QButtonGroup>
 
-#include "session/task_text.h"
+#include "session/sheet_text.h"
+#include "stage/stage.h"
 #include "window/lesson/flow_layout.h"
 #include "window/lesson/screen.h"
+#include "window/widgets/announce.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 
@@ -33,12 +35,16 @@ LessonAskCard::LessonAskCard(session::PageController& page, const Look& look,
       page_(page),
       ask_(*page.screens()->ask()),
       look_(look),
+      follow_(follow),
       column_(columnIn(this)) {
     setAccessibleName(tr("Question: %1").arg(plainOf(ask_.text)));
-    column_->addWidget(questionLabel(ask_.text, look_, follow, this));
-    if (const std::string how = session::instructionFor(ask_.kind); !how.empty())
-        column_->addWidget(plainLabel(QString::fromStdString(how), "small", nullptr, this));
-    if (ask_.kind == AskKind::number) {
+    QLabel* question = questionLabel(ask_.text, look_, follow, this);
+    instruction_ = plainLabel({}, "small", nullptr, this);
+    addToBox(column_, {question, instruction_});
+    if (page.task().isNodeDecision()) {
+        setRole(question, "body");
+        addDecisions(*page.task().work()->sheet);
+    } else if (ask_.kind == AskKind::number) {
         addNumberField();
     } else if (ask_.kind == AskKind::click) {
         addTargets(page.screens()->run().setup());
@@ -53,6 +59,12 @@ void LessonAskCard::setDensity(Density density) {
     column_->setSpacing(look_.pixels(compact ? 5 : 8));
     for (LessonChoice* choice : choices_)
         choice->setCompact(compact);
+    for (const auto& row : options_)
+        for (LessonChoice* option : row)
+            option->setCompact(density != Density::full);
+    for (QLabel* heading : headings_)
+        heading->setContentsMargins(0, look_.pixels(compact ? 2 : 8), 0, 0);
+    if (check_) check_->setCompact(compact);
     if (number_) number_->setMaximumWidth(look_.pixels(160));
 }
 
@@ -65,7 +77,7 @@ void LessonAskCard::addChoices() {
     // Radio buttons form one tab stop, and the arrow keys move between them.
     auto* group = isMany ? nullptr : new QButtonGroup(this);
     choices_.resize(ask_.choices.size());
-    for (const std::size_t at : lesson::shownOrder(ask_)) {
+    for (const std::size_t at : page_.task().choiceOrder()) {
         auto* choice = new LessonChoice(look_, plainOf(ask_.choices[at].text), mark, this);
         choices_[at] = choice;
         if (group) group->addButton(choice);
@@ -98,6 +110,60 @@ void LessonAskCard::addTargets(const Setup& setup) {
     column_->addWidget(row);
 }
 
+void LessonAskCard::addDecisions(const exercises::Sheet& sheet) {
+    options_.resize(sheet.items.size());
+    for (const session::DecisionGroup& decisions : session::decisionGroups(sheet)) {
+        headings_.push_back(
+            plainLabel(QString::fromStdString(decisions.question), "question", nullptr, this));
+        column_->addWidget(headings_.back());
+        for (const std::size_t at : decisions.items) {
+            const QString name = QString::fromStdString(sheet.items[at].label);
+            auto* row = new QWidget(this);
+            row->setAccessibleName(name);
+            auto* flow = new LessonFlowLayout(row, look_.pixels(5));
+            flow->setJustified();
+            auto* group = new QButtonGroup(row);
+            for (const exercises::Option& option : sheet.items[at].options) {
+                auto* choice =
+                    new LessonChoice(look_, QString::fromStdString(session::optionLabel(option)),
+                                     LessonChoice::Mark::radio, row);
+                choice->setNarrow();
+                choice->setAccessibleDescription(name);
+                group->addButton(choice);
+                flow->addWidget(choice);
+                options_[at].push_back(choice);
+                connect(choice, &QAbstractButton::toggled, this,
+                        [this, at, value = option.value](bool isOn) {
+                            if (isOn && page_.task().work()->values[at] != value)
+                                page_.setValue(at, value);
+                        });
+            }
+            // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): their parents own them.
+            QVBoxLayout* decision = columnIn(nullptr, {}, look_.pixels(2));
+            column_->addLayout(decision);
+            addToBox(decision, {plainLabel(name, "muted", nullptr, this), row});
+        }
+    }
+}
+
+void LessonAskCard::showCheck() {
+    const std::optional<exercises::Check>& check = page_.task().lastCheck();
+    if (!check || check->isCorrect()) return;
+    if (check->verdicts == verdicts_ && check->explanation.text == explanation_) return;
+    verdicts_ = check->verdicts;
+    explanation_ = check->explanation.text;
+    delete check_;
+    check_ = new AnswerView(session::describeCheck(*page_.task().work()->sheet, *check),
+                            lesson::AnswerState::wrong, look_, follow_, this);
+    connect(check_, &AnswerView::blankRequested, this,
+            [this](std::size_t item) { page_.editBlank(item); });
+    column_->insertWidget(column_->indexOf(links_), check_);
+    check_->show();
+    reveal_->hide();  // the footer now offers the answers
+    announce(*this, check_->summary());
+    Q_EMIT resized();
+}
+
 void LessonAskCard::addNumberField() {
     constexpr int maxDigits = 12;
     number_ = new QLineEdit(this);
@@ -114,15 +180,15 @@ void LessonAskCard::addNumberField() {
 void LessonAskCard::addLinks(const FollowLink& follow) {
     links_ = new QWidget(this);
     auto* row = new LessonFlowLayout(links_, look_.pixels(14));
-    connect(addLink(*row, tr("I’m not sure, show me")), &QPushButton::clicked, this,
-            &LessonAskCard::skipped);
+    reveal_ = addLink(*row, tr("I’m not sure, show me"));
+    connect(reveal_, &QPushButton::clicked, this, &LessonAskCard::skipped);
     column_->addWidget(links_);
     if (!ask_.hint.empty()) {
         QLabel* hint = lessonLabel(ask_.hint, look_, follow, this);
         setRole(hint, "notice");
         column_->addWidget(hint);
         hint->hide();
-        QPushButton* link = addLink(*row, tr("Hint"));
+        QPushButton* link = addLink(*row, options_.empty() ? tr("Hint") : tr("Show the rules"));
         connect(link, &QPushButton::clicked, this, [this, hint, link] {
             hint->show();
             hint->setFocus();
@@ -140,13 +206,39 @@ void LessonAskCard::refresh() {
         if (page_.task().rankOf(at) > 0) targetButtons_[at]->setChecked(true);
     for (std::size_t at = 0; ask_.kind == AskKind::order && at < choices_.size(); ++at)
         choices_[at]->setNumber(page_.task().rankOf(at));
-    if (page_.screens()->isAnswered()) lock();
+    const auto work = page_.task().work();
+    for (std::size_t item = 0; item < options_.size(); ++item) {
+        for (std::size_t at = 0; at < options_[item].size(); ++at)
+            if (work->sheet->items[item].options[at].value == work->values[item])
+                options_[item][at]->setChecked(true);
+    }
+    instruction_->setText(QString::fromStdString(session::describeInput(ask_, page_.task())));
+    instruction_->setVisible(!instruction_->text().isEmpty());
+    page_.screens()->isAnswered() ? lock() : showCheck();
 }
 
-void LessonAskCard::focusInput() {
-    if (number_) return number_->setFocus();
-    if (!targetButtons_.empty()) return targetButtons_.front()->setFocus();
-    if (!choices_.empty()) choices_[lesson::shownOrder(ask_).front()]->setFocus();
+bool LessonAskCard::focusInput() {
+    if (page_.task().work()) return focusSheet(*page_.task().work());
+    QWidget* input = number_;
+    if (!targetButtons_.empty()) input = targetButtons_.front();
+    if (!choices_.empty()) input = choices_[page_.task().choiceOrder().front()];
+    if (input) input->setFocus();
+    return input != nullptr;
+}
+
+bool LessonAskCard::focusSheet(const exercises::Work& work) {
+    if (work.sheet->isMarking) {
+        for (stage::Stage* diagram : window()->findChildren<stage::Stage*>())
+            if (diagram->isVisible()) diagram->setFocus(Qt::TabFocusReason);
+        return true;
+    }
+    for (std::size_t at = 0; at < work.values.size(); ++at) {
+        const bool isWrong = work.check && work.check->verdicts[at] == exercises::Verdict::mistake;
+        if (work.sheet->items[at].isGiven || !(work.values[at].empty() || isWrong)) continue;
+        options_.empty() ? page_.editBlank(at) : options_[at].front()->setFocus();
+        return true;
+    }
+    return false;
 }
 
 void LessonAskCard::lock() {

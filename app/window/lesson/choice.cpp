@@ -51,7 +51,9 @@ void LessonChoice::showVerdict(Verdict verdict, const QString& tag) {
     tag_ = tag;
     setEnabled(false);
     setCursor(Qt::ArrowCursor);
-    const QString meaning = verdict == Verdict::right ? tr("Correct") : tr("Incorrect");
+    QString meaning = verdict == Verdict::right ? tr("Correct") : tr("Incorrect");
+    if (verdict == Verdict::missed) meaning = tr("Correct, but not your answer");
+    if (verdict == Verdict::follows) meaning = tr("Not counted as another mistake");
     setAccessibleDescription(tag.isEmpty() ? meaning : tr("%1: %2").arg(tag, meaning));
     updateGeometry();
 }
@@ -76,11 +78,16 @@ int LessonChoice::heightForWidth(int width) const {
 }
 
 QSize LessonChoice::sizeHint() const {
-    return {look_.pixels(240), heightForWidth(look_.pixels(240))};
+    const int text = QFontMetrics(look_.words(choiceTextSize)).horizontalAdvance(label_);
+    const int width =
+        isNarrow_ ? text + look_.pixels(choiceTextIndent + choicePadding + 3) : look_.pixels(240);
+    return {width, heightForWidth(width)};
 }
 
 // One line. How many it needs depends on the width, which is not known here.
-QSize LessonChoice::minimumSizeHint() const { return {look_.pixels(100), look_.pixels(26)}; }
+QSize LessonChoice::minimumSizeHint() const {
+    return {look_.pixels(isNarrow_ ? 50 : 100), look_.pixels(26)};
+}
 
 void LessonChoice::focusInEvent(QFocusEvent* event) {
     showsFocus_ = event->reason() != Qt::MouseFocusReason;
@@ -91,13 +98,17 @@ void LessonChoice::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     Ink ink = isChecked() ? Ink::accent : Ink::none;
-    if (verdict_ != Verdict::none) ink = verdict_ == Verdict::right ? Ink::yes : Ink::no;
+    if (verdict_ != Verdict::none) ink = verdict_ == Verdict::wrong ? Ink::no : Ink::yes;
+    if (verdict_ == Verdict::follows) ink = Ink::muted;
+    const bool isDashed = verdict_ == Verdict::missed || verdict_ == Verdict::follows;
     // Hover and focus use neutral colors, so that only a selected choice looks selected.
     const Ink border = underMouse() && isEnabled() ? Ink::muted : Ink::line;
     const double radius = look_.pixels(choiceRadius);
     const double inset = ink ? 1 : 0.5;
-    painter.setPen(QPen(look_.color(ink ? ink : border), ink ? 1.6 : 1));
-    painter.setBrush(look_.color(ink && verdict_ != Verdict::wrong ? ink.soft() : Ink::panel));
+    painter.setPen(QPen(look_.color(ink ? ink : border), ink ? 1.6 : 1,
+                        isDashed ? Qt::DashLine : Qt::SolidLine));
+    painter.setBrush(
+        look_.color(ink && verdict_ != Verdict::wrong && !isDashed ? ink.soft() : Ink::panel));
     painter.drawRoundedRect(QRectF(rect()).adjusted(inset, inset, -inset, -inset), radius, radius);
     if (hasFocus() && showsFocus_) {
         painter.setPen(QPen(look_.color(Ink::text), 1, Qt::DotLine));
@@ -118,6 +129,8 @@ void LessonChoice::paintEvent(QPaintEvent*) {
 
 // `ink` is empty unless the choice is selected or has a verdict.
 void LessonChoice::paintMark(QPainter& painter, const QRectF& place, Ink ink) const {
+    if (verdict_ == Verdict::missed || verdict_ == Verdict::follows)
+        return paintArrowIcon(painter, place, look_.color(ink));
     if (verdict_ != Verdict::none && mark_ != Mark::number)
         return paintStatusIcon(painter, look_, place, verdict_ == Verdict::right);
     const QColor color = look_.color(ink ? ink : Ink::muted);

@@ -13,7 +13,7 @@ class LessonChoice final : public QAbstractButton {
 
 public:
     enum class Mark { radio, check, number };
-    enum class Verdict { none, right, wrong };
+    enum class Verdict { none, right, wrong, missed, follows };
 
     LessonChoice(const Look& look, const QString& text, Mark mark, QWidget* parent = nullptr);
 
@@ -24,6 +24,8 @@ public:
     Verdict verdict() const { return verdict_; }
     const QString& tag() const { return tag_; }
     void setCompact(bool compact);
+    // Asks only for the width of its text, so that several fit in a row.
+    void setNarrow() { isNarrow_ = true; }
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
@@ -46,6 +48,7 @@ private:
     Verdict verdict_ = Verdict::none;
     int number_ = 0;
     bool compact_ = false;
+    bool isNarrow_ = false;
     bool showsFocus_ = false;
 };
 

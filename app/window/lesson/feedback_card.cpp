@@ -11,56 +11,40 @@ namespace lockstep::window {
 
 using lesson::PagePlayer;
 
-LessonFeedbackCard::LessonFeedbackCard(const PagePlayer::Question& question, const Setup& setup,
-                                       bool canRetry, const Look& look, const FollowLink& follow,
-                                       QWidget* parent)
-    : TaskCard(parent),
-      look_(look),
-      feedback_(session::feedbackOn(*question.ask, *question.key, question.given)),
-      column_(columnIn(this)) {
+LessonFeedbackCard::LessonFeedbackCard(session::PageController& page, bool canRetry,
+                                       const Look& look, const FollowLink& follow, QWidget* parent)
+    : TaskCard(parent), page_(page), look_(look), column_(columnIn(this)) {
+    const PagePlayer::Question& question = *page.screens()->question();
     const lesson::Ask& ask = *question.ask;
+    feedback_ = session::feedbackOn(ask, *question.key, question.given);
     setAccessibleName(tr("Feedback: %1").arg(plainOf(ask.text)));
-    column_->addWidget(questionLabel(ask.text, look_, follow, this));
-    for (const session::AnswerRow& answer : session::answerRows(question, setup))
-        addRow(answer);
-    verdict_ = readLabel(verdict(), "verdict", nullptr, this);
-    if (question.given.state != lesson::AnswerState::skipped)
-        setState(verdict_, question.given.state == lesson::AnswerState::right ? "yes" : "no");
-    column_->addWidget(verdict_);
-    if (!feedback_.explanation.empty()) {
-        QLabel* explanation = lessonLabel(feedback_.explanation, look_, follow, this);
-        setRole(explanation, "body");
-        column_->addWidget(explanation);
-    }
+    if (!page.task().isNodeDecision())
+        column_->addWidget(questionLabel(ask.text, look_, follow, this));
+    answer_ = new AnswerView(
+        session::describeAnswer(question, page.screens()->run().setup(), page.task().choiceOrder()),
+        question.given.state, look_, follow, this);
+    column_->addWidget(answer_);
     addLinks(question, canRetry);
 }
 
 void LessonFeedbackCard::setDensity(Density density) {
     const bool compact = density == Density::compact;
     column_->setSpacing(look_.pixels(compact ? 5 : 8));
-    verdict_->setContentsMargins(0, look_.pixels(compact ? 6 : 10), 0, 0);
-    for (LessonChoice* row : rows_)
-        row->setCompact(compact);
+    answer_->setCompact(compact);
 }
 
-QString LessonFeedbackCard::verdict() const {
-    return QString::fromStdString(session::verdictText(feedback_.verdict));
-}
-
-void LessonFeedbackCard::addRow(const session::AnswerRow& answer) {
-    const auto mark = answer.number > 0 ? LessonChoice::Mark::number : LessonChoice::Mark::radio;
-    auto* row = new LessonChoice(look_, QString::fromStdString(answer.text), mark, this);
-    row->showVerdict(answer.isRight ? LessonChoice::Verdict::right : LessonChoice::Verdict::wrong,
-                     QString::fromStdString(answer.tag));
-    if (answer.number > 0) row->setNumber(answer.number);
-    column_->addWidget(row);
-    rows_.push_back(row);
+void LessonFeedbackCard::refresh() {
+    if (sheetToggle_) sheetToggle_->setText(QString::fromStdString(page_.view().sheetToggle));
 }
 
 void LessonFeedbackCard::addLinks(const PagePlayer::Question& question, bool canRetry) {
     auto* links = new QWidget(this);
     auto* row = new LessonFlowLayout(links, look_.pixels(14));
     column_->addWidget(links);
+    if (page_.task().isNodeDecision()) {
+        sheetToggle_ = addLink(*row, {});
+        connect(sheetToggle_, &QPushButton::clicked, this, [this] { page_.toggleSheet(); });
+    }
     if (question.recording && !question.recording->isEmpty())
         connect(addLink(*row, tr("Replay")), &QPushButton::clicked, this,
                 &LessonFeedbackCard::replayAsked);
@@ -74,7 +58,8 @@ void LessonFeedbackCard::addLinks(const PagePlayer::Question& question, bool can
         connect(link, &QPushButton::clicked, this,
                 [this] { Q_EMIT beliefAsked(QString::fromStdString(feedback_.misconception)); });
     }
-    if (question.given.state == lesson::AnswerState::wrong) addNoteField(question.given.note, *row);
+    if (question.given.state == lesson::AnswerState::wrong && !sheetToggle_)
+        addNoteField(question.given.note, *row);
 }  // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): the widget owns its layout.
 
 // Learners who put their mistake into words remember it. The note appears in the report.

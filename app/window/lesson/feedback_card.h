@@ -2,12 +2,11 @@
 // An answered question: the learner's answer, the correct one, a verdict and one explanation.
 #pragma once
 
+#include <QPushButton>
 #include <QVBoxLayout>
-#include <vector>
 
-#include "lesson/page_player.h"
-#include "session/task_text.h"
-#include "window/lesson/choice.h"
+#include "session/page_controller.h"
+#include "window/lesson/answer_view.h"
 #include "window/lesson/task_card.h"
 #include "window/lesson/text.h"
 
@@ -18,13 +17,13 @@ class LessonFeedbackCard final : public TaskCard {
 
 public:
     // The question must have its key. With `canRetry`, the card offers to answer it again.
-    LessonFeedbackCard(const lesson::PagePlayer::Question& question, const Setup& setup,
-                       bool canRetry, const Look& look, const FollowLink& follow,
-                       QWidget* parent = nullptr);
+    LessonFeedbackCard(session::PageController& page, bool canRetry, const Look& look,
+                       const FollowLink& follow, QWidget* parent = nullptr);
 
     const session::Feedback& feedback() const { return feedback_; }
     // The verdict and the explanation, for screen readers.
-    QString summary() const { return verdict() + u' ' + plainOf(feedback_.explanation); }
+    QString summary() const { return answer_->summary(); }
+    void refresh() override;
     void setDensity(Density density) override;
 
 Q_SIGNALS:
@@ -34,16 +33,15 @@ Q_SIGNALS:
     void beliefAsked(const QString& misconception);
 
 private:
-    QString verdict() const;
-    void addRow(const session::AnswerRow& answer);
     void addLinks(const lesson::PagePlayer::Question& question, bool canRetry);
     void addNoteField(const std::string& text, QLayout& links);
 
+    session::PageController& page_;
     const Look& look_;
     session::Feedback feedback_;
     QVBoxLayout* column_;
-    std::vector<LessonChoice*> rows_;
-    QLabel* verdict_ = nullptr;
+    AnswerView* answer_ = nullptr;
+    QPushButton* sheetToggle_ = nullptr;
 };
 
 }  // namespace lockstep::window

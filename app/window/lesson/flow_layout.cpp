@@ -47,23 +47,37 @@ void LessonFlowLayout::setGeometry(const QRect& room) {
 }
 
 int LessonFlowLayout::arrange(const QRect& room, bool move) const {
-    int x = room.x();
-    int y = room.y();
-    int line = 0;
-    for (QLayoutItem* item : items_) {
-        // What is hidden takes no room.
-        if (item->isEmpty()) continue;
-        const QSize size = item->sizeHint();
-        if (x > room.x() && x + size.width() > room.right() + 1) {
-            x = room.x();
-            y += line + spacing();
-            line = 0;
+    int top = room.y();
+    int used = 0;  // by the line's items and the gap after each
+    std::vector<QLayoutItem*> line;
+    const auto finishLine = [&] {
+        const int extra =
+            isJustified_ ? (room.width() + spacing() - used) / static_cast<int>(line.size()) : 0;
+        int left = room.x();
+        int height = 0;
+        for (QLayoutItem* item : line) {
+            QSize size = item->sizeHint() + QSize(extra, 0);
+            if (extra < 0 && item->hasHeightForWidth())
+                size.setHeight(item->heightForWidth(size.width()));
+            if (move) item->setGeometry({{left, top}, size});
+            left += size.width() + spacing();
+            height = std::max(height, size.height());
         }
-        if (move) item->setGeometry({{x, y}, size});
-        x += size.width() + spacing();
-        line = std::max(line, size.height());
+        top += height + spacing();
+        used = 0;
+        line.clear();
+    };
+    for (QLayoutItem* item : items_) {
+        // A hidden item takes no space.
+        if (item->isEmpty()) continue;
+        const int width = item->sizeHint().width();
+        if (!line.empty() && used + width > room.width()) finishLine();
+        line.push_back(item);
+        used += width + spacing();
     }
-    return y + line - room.y();
+    if (line.empty()) return 0;
+    finishLine();
+    return top - spacing() - room.y();
 }
 
 }  // namespace lockstep::window

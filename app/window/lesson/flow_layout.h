@@ -12,6 +12,9 @@ public:
     LessonFlowLayout(QWidget* parent, int spacing);
     ~LessonFlowLayout() override;
 
+    // Widens the items of each line until they fill it.
+    void setJustified() { isJustified_ = true; }
+
     void addItem(QLayoutItem* item) override;
     QLayoutItem* itemAt(int index) const override;
     QLayoutItem* takeAt(int index) override;
@@ -27,6 +30,7 @@ private:
     int arrange(const QRect& room, bool move) const;
 
     std::vector<QLayoutItem*> items_;
+    bool isJustified_ = false;
 };
 
 }  // namespace lockstep::window

@@ -269,7 +269,7 @@ bool LessonPage::confirm(const QAbstractButton& choice) {
     const bool isSelected = screen() == Screen::question && askCard()->isAncestorOf(&choice) &&
                             choice.isChecked() && choice.group();
     // A node may have more decisions to make.
-    if (isSelected) askCard()->hasAnswer() ? controller_.submit() : askCard()->focusInput();
+    if (isSelected) askCard()->hasAnswer() ? controller_.submit() : focusFirst();
     return isSelected;
 }
 
@@ -281,7 +281,7 @@ void LessonPage::focusTitle() {
 }
 
 void LessonPage::focusFirst() {
-    if (screen() == Screen::question) return askCard()->focusInput();
+    if (screen() == Screen::question && askCard()->focusInput()) return;
     if (footer_->primary()->isEnabled()) return footer_->primary()->setFocus();
     for (QWidget* widget : content_->focusOrder()) {
         if (controls_ && controls_->isAncestorOf(widget)) return widget->setFocus();

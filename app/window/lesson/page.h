@@ -82,6 +82,7 @@ private:
     void updateCard(const session::PageView& view);
     void setCard(TaskCard* card);
     TaskCard* makeFeedbackCard(bool isNew);
+    void pressSecondary();
     void confirmReveal();
     bool hasFocusInside() const;
 

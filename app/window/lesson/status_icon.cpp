@@ -21,4 +21,14 @@ void paintStatusIcon(QPainter& painter, const Look& look, const QRectF& place, b
     }
 }
 
+void paintArrowIcon(QPainter& painter, const QRectF& place, const QColor& color) {
+    const double arm = place.width() / 5;
+    const QPointF tip = place.center() + QPointF(arm, 0);
+    painter.setPen(QPen(color, place.width() / 12, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    painter.setBrush(Qt::NoBrush);
+    painter.drawEllipse(place.adjusted(1, 1, -1, -1));
+    painter.drawLine(tip - QPointF(2 * arm, 0), tip);
+    painter.drawPolyline(QPolygonF{tip - QPointF(arm, arm), tip, tip - QPointF(arm, -arm)});
+}
+
 }  // namespace lockstep::window

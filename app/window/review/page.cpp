@@ -40,7 +40,8 @@ ReviewPage::ReviewPage(ReviewBook& book, const Catalog& catalog,
     coursePractice_.advanced.subscribe([this] { showPractice(); });
     roles_.advanced.subscribe([this] { showRound(); });
     connect(bar_, &PracticeBar::rolesRequested, this, &ReviewPage::rolesRequested);
-    connect(bar_, &PracticeBar::unopenedToggled, this, [this](bool isIncluded) { coursePractice_.setIncludesUnopened(isIncluded); });
+    connect(bar_, &PracticeBar::unopenedToggled, this,
+            [this](bool isIncluded) { coursePractice_.setIncludesUnopened(isIncluded); });
     connect(next_, &QPushButton::clicked, this, &ReviewPage::ended);
 }
 
@@ -116,7 +117,9 @@ bool ReviewPage::playRole(const std::string& key, const QString& courseKey, std:
 void ReviewPage::showRound() {
     mode_ = Mode::role;
     exit_->setText(tr("Exit practice"));
-    count_->setText(tr("%1 · ROUND %2").arg(QString::fromUtf8(role().title).toUpper()).arg(roles_.view().number));
+    count_->setText(tr("%1 · ROUND %2")
+                        .arg(QString::fromUtf8(role().title).toUpper())
+                        .arg(roles_.view().number));
     showScore();
     setSceneShown(true);
 }

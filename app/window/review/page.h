@@ -39,6 +39,7 @@ public:
     // Returns false if there is no such role. Leaving returns to the course, which may be empty.
     bool playRole(const std::string& key, const QString& courseKey, std::uint64_t seed);
     const exercises::Role& role() const { return roles_.role(); }
+    const lesson::Lesson& round() const { return roles_.round(); }
     // Empty during a review.
     const QString& practicedCourse() const { return courseKey_; }
 

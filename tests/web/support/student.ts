@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Plays a lesson as a student would, with one kind of input.
 import type { Locator, Page } from '@playwright/test';
+import { pointOf } from './diagram';
 import { button, expect } from './fixtures';
 
 export type Input = 'mouse' | 'touch' | 'keyboard';
@@ -51,11 +52,40 @@ export class Student {
         }
     }
 
+    /** Fills in or marks the first item in the diagram. */
+    private async answerInDiagram() {
+        const { page } = this;
+        if (this.input === 'keyboard') {
+            await this.activate(page.locator('.lesson .canvas'), 'ArrowDown');
+            await page.keyboard.press('Enter');
+        } else {
+            const { x, y } = await pointOf(page.locator('[data-i^="blank/"]').first());
+            await (this.input === 'touch' ? page.touchscreen.tap(x, y) : page.mouse.click(x, y));
+        }
+        const editor = page.locator('.in-place');
+        if (await editor.count()) {
+            const option = editor.locator('button:not(.square)').first();
+            if (!(await option.count())) await page.keyboard.type('2');
+            else if (this.input === 'keyboard') await page.keyboard.type(await option.innerText());
+            else await this.activate(option);
+            if (await editor.count()) await page.keyboard.press('Escape');
+        }
+        await expect(page.getByText(/^1 of \d+ (filled in|selected)/)).toBeVisible();
+    }
+
     /** Takes the first choice, or all of them in the order shown. */
     async answer(): Promise<void> {
         const { page } = this;
         const field = page.getByLabel('Your answer');
-        if (await field.count()) {
+        const decisions = await page.locator('.decision label:first-of-type').all();
+        if (decisions.length > 0) {
+            for (const option of decisions) await this.activate(option);
+        } else if (
+            (await page.locator('[data-i^="blank/"]').count()) &&
+            !(await page.locator('form.task input').count())
+        ) {
+            await this.answerInDiagram();
+        } else if (await field.count()) {
             await this.activate(field, 'End');
             await page.keyboard.type('2');
         } else {
@@ -65,7 +95,9 @@ export class Student {
                 : choices.slice(0, 1))
                 await this.activate(choice);
         }
-        await this.activate(button(page, 'Check answer'));
+        await this.activate(button(page, /^(Check answer|Send reply|Submit)$/));
+        if (await button(page, 'Check again').count())
+            await this.activate(button(page, 'Show answers'));
     }
 
     private async screen(): Promise<ScreenKind | 'watching'> {
@@ -98,7 +130,7 @@ export class Student {
                 await this.answer();
                 continue;
             }
-            const compare = button(page, /^Test (my|another) answer$/);
+            const compare = button(page, /^(Test (my|another) answer|See what that would cause)$/);
             if (await compare.count()) {
                 await this.activate(compare);
                 await expect(page.locator('.side .canvas > svg:has([data-i])')).not.toHaveCount(0);

@@ -4,6 +4,7 @@ import { Component } from 'preact';
 const paths = {
     back: 'M15 5l-7 7 7 7',
     forward: 'M9 5l7 7-7 7',
+    arrow: 'M5 12h14M13 6l6 6-6 6',
     up: 'M5 15l7-7 7 7',
     down: 'M5 9l7 7 7-7',
     start: 'M6 5v14M18 5l-8 7 8 7',

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The task on a lesson screen: a question, its feedback, or a goal.
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { CommandButton } from '../components/command_button';
 import { Dialog } from '../components/dialog';
 import { Icon } from '../components/icon';
 import { RichText } from '../components/rich_text';
@@ -8,6 +9,7 @@ import { SettingEditor } from '../components/setting';
 import { MisconceptionText } from '../library/reference';
 import type { Feedback, Goal, Question, TextNode } from '../protocol';
 import { useStore } from '../store';
+import { AnswerResult, DecisionField } from './answer';
 
 /** Scrolls a new message into view. */
 function useReveal<T extends HTMLElement>(change: unknown) {
@@ -66,7 +68,8 @@ function ShowAnswer({ forfeit }: { forfeit: Question['forfeit'] }) {
 
 export function QuestionCard({ question }: { question: Question }) {
     const { send } = useStore();
-    const { kind, choices, isLocked } = question;
+    const { kind, choices, groups, check, isLocked } = question;
+    const result = useReveal<HTMLDivElement>(JSON.stringify(check));
     const takesSeveral = kind === 'some' || kind === 'order';
     return (
         <form
@@ -76,7 +79,7 @@ export function QuestionCard({ question }: { question: Question }) {
                 send({ call: 'primary' });
             }}
         >
-            <RichText nodes={question.text} className="question" id="question" />
+            <RichText nodes={question.text} className={groups ? '' : 'question'} id="question" />
             {question.instruction && <p class="muted small">{question.instruction}</p>}
             <fieldset
                 data-controls
@@ -97,6 +100,14 @@ export function QuestionCard({ question }: { question: Question }) {
                         }}
                     />
                 )}
+                {groups?.map((group) => [
+                    <h2 key={group.question} class="question">
+                        {group.question}
+                    </h2>,
+                    group.decisions.map((decision) => (
+                        <DecisionField key={decision.item} decision={decision} />
+                    )),
+                ])}
                 {choices.map(({ index, text, rank }) => (
                     <label key={index} class={`choice ${kind === 'order' ? 'ranked' : ''}`}>
                         <input
@@ -112,11 +123,14 @@ export function QuestionCard({ question }: { question: Question }) {
                     </label>
                 ))}
             </fieldset>
+            <div ref={result} role="status" class="task check">
+                {check && <AnswerResult answer={check} />}
+            </div>
             {/* With a submit button, Enter checks the answer. */}
             <button hidden disabled={isLocked} />
             {!isLocked && (
                 <div class="row links">
-                    <ShowAnswer forfeit={question.forfeit} />
+                    {!check && <ShowAnswer forfeit={question.forfeit} />}
                     {question.hasHint && (
                         <button
                             type="button"
@@ -125,7 +139,7 @@ export function QuestionCard({ question }: { question: Question }) {
                                 send({ call: 'hint' });
                             }}
                         >
-                            Hint
+                            {groups ? 'Show the rules' : 'Hint'}
                         </button>
                     )}
                 </div>
@@ -163,28 +177,14 @@ export function FeedbackCard({ feedback, isNew }: { feedback: Feedback; isNew: b
         <section class="task" aria-label="Feedback">
             <RichText nodes={feedback.text} className="question" />
             <div ref={verdict} tabIndex={-1} class="task">
-                <h2 class={`verdict ${feedback.state}`}>{feedback.verdict}</h2>
-                <ul class="choices plain">
-                    {feedback.rows.map(({ text, isRight, tag, number }, index) => (
-                        <li key={index} class={`choice ${isRight ? 'right' : 'wrong'}`}>
-                            <span
-                                class="badge"
-                                role="img"
-                                aria-label={isRight ? 'Correct' : 'Incorrect'}
-                            >
-                                <Icon name={isRight ? 'check' : 'cross'} />
-                            </span>
-                            <span class="grow">
-                                {number > 0 && `${number}. `}
-                                {text}
-                            </span>
-                            <small>{tag}</small>
-                        </li>
-                    ))}
-                </ul>
-                <RichText nodes={feedback.explanation} />
+                <AnswerResult answer={feedback} />
             </div>
             <div class="row links">
+                {feedback.sheetToggle && (
+                    <CommandButton kind="link" command={{ call: 'toggleSheet' }}>
+                        {feedback.sheetToggle}
+                    </CommandButton>
+                )}
                 {(!isNew || feedback.state === 'skipped') && (
                     <button
                         type="button"
@@ -207,7 +207,7 @@ export function FeedbackCard({ feedback, isNew }: { feedback: Feedback; isNew: b
                         Common misconception
                     </button>
                 )}
-                {feedback.state === 'wrong' && (
+                {feedback.state === 'wrong' && !feedback.sheetToggle && (
                     <button
                         type="button"
                         class="link"
@@ -308,7 +308,10 @@ export function GoalCard({ goal }: { goal: Goal }) {
                 </div>
             </div>
             <div ref={result} role="status">
-                {goal.result && (
+                {goal.explanation.length > 0 && (
+                    <RichText nodes={goal.explanation} className="hint right explained" />
+                )}
+                {goal.explanation.length === 0 && goal.result && (
                     <p class={`hint ${goal.isReached ? 'right' : 'wrong'}`}>{goal.result}</p>
                 )}
             </div>

@@ -5,6 +5,7 @@ import { links } from '../routes';
 import { MS_PER_DAY, useStore } from '../store';
 import { Progress } from './lesson';
 import { LessonPage } from './page';
+import { useRoles } from './roles';
 
 function ReviewEnd({ nextDay, canPractice }: { nextDay: number; canPractice: boolean }) {
     const store = useStore();
@@ -36,6 +37,9 @@ function ReviewEnd({ nextDay, canPractice }: { nextDay: number; canPractice: boo
                         Practice now
                     </button>
                 )}
+                <a class="button" href={links.roles}>
+                    You are the node
+                </a>
                 <a class="button" href={links.misconceptions}>
                     Common misconceptions
                 </a>
@@ -44,7 +48,10 @@ function ReviewEnd({ nextDay, canPractice }: { nextDay: number; canPractice: boo
     );
 }
 
-export function PracticeScreen({ view: { course, tally, page } }: { view: PracticeView }) {
+export function PracticeScreen({ view }: { view: PracticeView }) {
+    const { course, tally, page, includesUnopened } = view;
+    const { send } = useStore();
+    const { roles } = useRoles(course?.topic ?? '');
     const parent = course
         ? { link: links.course(course.topic), label: course.name }
         : { link: links.learn, label: 'Learn' };
@@ -55,7 +62,35 @@ export function PracticeScreen({ view: { course, tally, page } }: { view: Practi
                     {tally}
                 </span>
             </Header>
-            <LessonPage page={page} />
+            <LessonPage page={page}>
+                <div class="practice-options">
+                    {includesUnopened !== undefined && (
+                        <label class="row nowrap">
+                            <input
+                                type="checkbox"
+                                checked={includesUnopened}
+                                onChange={() => {
+                                    send({
+                                        call: 'includeUnopened',
+                                        isIncluded: !includesUnopened,
+                                    });
+                                }}
+                            />
+                            Include lessons I haven’t opened
+                        </label>
+                    )}
+                    {course && roles.length > 0 && (
+                        <p class="row">
+                            You are the node:
+                            {roles.map(({ key, title }) => (
+                                <a key={key} href={links.role(key)}>
+                                    {title}
+                                </a>
+                            ))}
+                        </p>
+                    )}
+                </div>
+            </LessonPage>
         </div>
     );
 }

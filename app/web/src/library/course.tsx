@@ -75,7 +75,7 @@ export function CoursePage({ topic }: { topic: string }) {
                     )}
                 </div>
                 <PlatformScore />
-<CourseRoles course={topic} />
+                <CourseRoles course={topic} />
                 {Object.entries({ Lessons: course.lessons, Lectures: course.lectures }).map(
                     ([heading, lessons]) =>
                         lessons.length > 0 && (

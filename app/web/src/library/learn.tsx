@@ -143,13 +143,17 @@ export function LearnPage() {
                             <a class="button" href={review.isDue ? links.review : links.practice}>
                                 {review.isDue ? 'Review' : 'Practice now'}
                             </a>
+                            <a class="button" href={links.roles}>
+                                You are the node
+                            </a>
                         </section>
                     )}
                 </div>
                 <PlatformScore />
                 <Published section={published} />
                 <Groups groups={groups} linkTo={links.course} />
-                <p>
+                <p class="row links">
+                    <a href={links.roles}>You are the node</a>
                     <a href={links.misconceptions}>Common misconceptions</a>
                 </p>
             </main>
