@@ -145,6 +145,7 @@ public:
         addFrame();
         addTail();
         ValueTable table{.noun = "server", .verdict = policyText(policy_).reason};
+        if (scene_.isOverridden) table.verdict = "";
         for (const ServerId id : shownServers())
             table.rows.push_back(rowOf(id));
         table.omitted = scene_.size() - table.rows.size();
@@ -268,6 +269,7 @@ private:
 
     // The rest of the calculation, or a warning about its inputs.
     Phrase detail() const {
+        if (scene_.isOverridden) return "Your decision";
         if (scene_.panics) return revealing("panic", "Panic: using all servers");
         const bool readsCounts =
             countsConnections(policy_) || policy_ == Policy::ewma || policy_ == Policy::boundedHash;

@@ -10,6 +10,7 @@
 
 #include "balance/events.h"
 #include "balance/health.h"
+#include "balance/topic.h"
 
 namespace lockstep::figures::balance {
 namespace {
@@ -88,6 +89,9 @@ Scene::Scene(const Moment& moment)
                 read(stepEvents, moment.history->timeAt(step).count());
             });
     }
+    isOverridden =
+        moment.history && moment.step > 0 &&
+        moment.history->actionAt(moment.step).verb == topicAction(core::BalanceVerb::decide).verb;
     read(events, time);
     findWentOn(after, gone);
     for (const Event& event : events) {

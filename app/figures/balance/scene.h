@@ -43,6 +43,7 @@ struct Scene : StepOf<core::World> {
     std::vector<Pick> picks;   // of this step
     std::vector<Gone> gone;
     bool panics = false;
+    bool isOverridden = false;  // a script decided this step instead of the algorithm
 
     GraphNode clients;
     GraphNode balancer;

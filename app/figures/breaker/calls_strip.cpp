@@ -115,6 +115,12 @@ Calls callsOf(const Scene& scene, bool countsFailures = false) {
         last->sign = status->sign;
         last->word = status->word;
         note(*last, event, world);
+        const bool isOverridden = scene.moment.history->actionAt(step).verb ==
+                                  topicAction(core::BreakerVerb::decide).verb;
+        if (isOverridden && last->step == 0 && last->state && !last->probe) {
+            last->state = breaker.state;
+            if (event.kind == &core::events.refused) last->word = "rejected";
+        }
         const std::string sentence = toText(event, *world.setup);
         last->sentence = event.kind == &core::events.probePassed
                              ? revealing("probes", sentence, "This call is a probe.")

@@ -4,6 +4,7 @@
 lockstep_optimise(2)
 add_library(lockstep_balance STATIC
   claims.cpp
+  decide.cpp
   facts.cpp
   hashing.cpp
   health.cpp

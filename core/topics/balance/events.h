@@ -33,6 +33,9 @@ struct EventKinds {
     EventKind hung{"balance.hung", Weight::milestone, Glyph::warning};
     EventKind weighed{"balance.weight"};
     EventKind sped{"balance.speed"};
+
+    // Only when a script overrides the rules.
+    EventKind decided{"balance.decided"};
 };
 inline constexpr EventKinds events;
 

@@ -388,6 +388,35 @@ void placeRequest(World& world, ServerId server) {
     open(world, request, {}, silent);
 }
 
+void forceRequest(World& world, Slot failed, Symbol key, ChooseServer choose,
+                  const Playing& playing) {
+    const bool isRetry = failed != noSlot;
+    Request request =
+        isRetry ? world.requests[failed] : drawRequest(world, key, 0, playing);
+    Tried tried = triedBy(world, failed);
+    if (isRetry) {
+        leave(world, failed, Ending::fail, playing);
+        tried.servers.resize(world.servers.size(), false);
+        tried.servers[request.server.index] = true;
+        tried.spent = world.cluster.now - request.arrived;
+    }
+    Pool pool(world, request.key, tried, true);
+    const auto server = choose(request, pool);
+    if (!server) {
+        ++(isRetry ? world.failed : world.rejected);
+        return think(world, request.client, true);
+    }
+    if (isRetry) ++world.retried;
+    notePick(world, pool, *server);
+    request.server = *server;
+    request.waits = false;
+    request.next = noSlot;
+    if (dropsRequest(world, request, playing))
+        return think(world, request.client, true);
+    const Slot slot = open(world, request, tried, playing);
+    if (!world.up(*server)) endRequest(world, slot, Ending::fail, playing);
+}
+
 // [end-request]
 void endRequest(World& world, Slot slot, Ending ending,
                 const Playing& playing) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "balance/world.h"
+#include "kernel/function_ref.h"
 #include "kernel/outbox.h"
 
 namespace lockstep::balance {
@@ -14,6 +15,14 @@ Slot arriveRequest(World& world, Symbol key, std::uint32_t client,
 
 // Opens a request at a server without a pick, for the starting state.
 void placeRequest(World& world, ServerId server);
+
+class Pool;
+using ChooseServer =
+    FunctionRef<std::optional<ServerId>(const Request&, Pool&)>;
+// Routes a request with `choose` instead of the algorithm: the one in `failed`,
+// which first fails at its server, or a new one if that is noSlot.
+void forceRequest(World& world, Slot failed, Symbol key, ChooseServer choose,
+                  const Playing& playing);
 
 // How an open request ends. To hang up says nothing of the server.
 enum class Ending : std::uint8_t { finish, fail, abandon, hangUp };

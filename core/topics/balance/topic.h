@@ -22,9 +22,11 @@ enum class BalanceVerb : std::uint16_t {
     check,
     sweep,
     refresh,
+    decide,
 };
 
 std::vector<DeclaredVerb<World>> verbs();
+DeclaredVerb<World> decideVerb();
 FactTable<World> facts();
 std::vector<DeclaredGauge<World>> gauges();
 

@@ -269,6 +269,7 @@ std::vector<DeclaredVerb<World>> verbs() {
     auto all = verbsOfRequests;
     for (const auto& more : {verbsOfServers, verbsOfClock})
         all.insert(all.end(), more.begin(), more.end());
+    all.push_back(decideVerb());
     return all;
 }
 

@@ -5,6 +5,7 @@
 add_library(lockstep_breaker STATIC
   breaker.cpp
   calls.cpp
+  decide.cpp
   facts.cpp
   start.cpp
   throttle.cpp

@@ -124,17 +124,6 @@ void tell(World& world, const Call& call, const Outcome& outcome,
     }
 }
 
-// What the claims go by: outcomes that count while it is half-open.
-void noteProbe(Guard& guard, const Outcome& outcome, const Rules& rules,
-               bool late) {
-    const bool counts = guard.breaker.state == State::halfOpen &&
-                        (!late || rules.lateOutcomes == LateOutcomes::counted);
-    if (!counts) return;
-    guard.ghosts.probes.add(outcome);
-    guard.ghosts.probeEnded = true;
-    guard.ghosts.probeFailed = outcome.failed;
-}
-
 // [end-call]
 void endCall(World& world, const Call& call, const Outcome& outcome,
              const Playing& playing) {
@@ -298,37 +287,75 @@ void callAtOnce(World& world, std::uint32_t caller, ServerId host, bool fails,
     endCall(world, call, outcome, playing);
 }
 
+void noteProbe(Guard& guard, const Outcome& outcome, const Rules& rules,
+               bool late) {
+    const bool counts = guard.breaker.state == State::halfOpen &&
+                        (!late || rules.lateOutcomes == LateOutcomes::counted);
+    if (!counts) return;
+    guard.ghosts.probes.add(outcome);
+    guard.ghosts.probeEnded = true;
+    guard.ghosts.probeFailed = outcome.failed;
+}
+
 // [call]
 void startCall(World& world, std::uint32_t caller, ServerId host,
                const Playing& playing) {
     Timer end;
-    if (ask(world, caller, host, playing)) {
-        Call call = passedCall(world, caller, host);
-        const Outcome atOnce{world.cluster.now, true, false};
-        if (!isUp(world, host)) {
-            tell(world, call, atOnce, playing);
-            endCall(world, call, atOnce, playing);
-        } else if (isFull(world, call)) {
-            say(playing, events.turnedAway,
-                aboutHost(
-                    world, host,
-                    "Call {call} fails because the {host} is overloaded. It is "
-                    "already at its concurrency limit of {capacity}.",
-                    "Call {call} fails because {host} is overloaded. It is "
-                    "already at its concurrency limit of {capacity}.",
-                    "Call {call} fails because host {host} is overloaded. It "
-                    "is already at its concurrency limit of {capacity}."),
-                call.number, call.host, *world.around.capacity);
-            endCall(world, call, atOnce, playing);
-        } else {
-            draw(world, call);
-            world.calls.push_back(call);
-            end = call.end;
-        }
-    }
+    if (ask(world, caller, host, playing))
+        end = sendCall(world, caller, host, playing);
     if (!playing.exploring) callBare(world, caller, host, end);
 }
+
+Timer sendCall(World& world, std::uint32_t caller, ServerId host,
+               const Playing& playing) {
+    Call call = passedCall(world, caller, host);
+    const Outcome atOnce{world.cluster.now, true, false};
+    if (!isUp(world, host)) {
+        tell(world, call, atOnce, playing);
+        endCall(world, call, atOnce, playing);
+    } else if (isFull(world, call)) {
+        say(playing, events.turnedAway,
+            aboutHost(
+                world, host,
+                "Call {call} fails because the {host} is overloaded. It is "
+                "already at its concurrency limit of {capacity}.",
+                "Call {call} fails because {host} is overloaded. It is "
+                "already at its concurrency limit of {capacity}.",
+                "Call {call} fails because host {host} is overloaded. It "
+                "is already at its concurrency limit of {capacity}."),
+            call.number, call.host, *world.around.capacity);
+        endCall(world, call, atOnce, playing);
+    } else {
+        draw(world, call);
+        world.calls.push_back(call);
+    }
+    return call.end;
+}
 // [call]
+
+void forceCall(World& world, bool passes, const Playing& playing) {
+    const ServerId host = nextHost(world);
+    Guard& guard = world.guards[0];
+    ++world.asked;
+    ++(passes ? world.passed : world.rejected);
+    world.last = passes ? Last::passed : Last::rejected;
+    const bool isProbe = passes && guard.breaker.state == State::halfOpen;
+    if (passes) ++guard.ghosts.passed;
+    if (isProbe) {
+        ++guard.breaker.probesLetThrough;
+        ++guard.ghosts.passedHalfOpen;
+    }
+    say(playing,
+        isProbe  ? events.probePassed
+        : passes ? events.callPassed
+                 : events.refused,
+        passes ? "As you decided, call {call} passes."
+               : "As you decided, call {call} is rejected.",
+        world.asked);
+    if (!passes) fallBack(world, playing);
+    callBare(world, 0, host,
+             passes ? sendCall(world, 0, host, playing) : Timer{});
+}
 
 void placeCall(World& world, std::uint32_t caller, ServerId host) {
     Guard& guard = world.guards[guardOf(world, caller, host)];

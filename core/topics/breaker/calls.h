@@ -21,6 +21,16 @@ void callAtOnce(World& world, std::uint32_t caller, ServerId host, bool fails,
 void startCall(World& world, std::uint32_t caller, ServerId host,
                const Playing& playing);
 
+// Sends the call that has just passed, and returns the timer for its end.
+Timer sendCall(World& world, std::uint32_t caller, ServerId host,
+               const Playing& playing);
+// Lets a new call through or rejects it, whatever the only breaker's state.
+void forceCall(World& world, bool passes, const Playing& playing);
+
+// Records a result that counts as a probe, for the invariants.
+void noteProbe(Guard& guard, const Outcome& outcome, const Rules& rules,
+               bool late);
+
 // Ends a call that is under way.
 void finish(World& world, CallNumber number, bool fails, bool abandoned,
             const Playing& playing);

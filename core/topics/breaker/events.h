@@ -35,6 +35,9 @@ struct EventKinds {
 
     // Only with a flaw.
     EventKind openingNotRecorded{"breaker.opening_not_recorded"};
+
+    // Only when a script overrides the rules.
+    EventKind decided{"breaker.decided"};
 };
 inline constexpr EventKinds events;
 

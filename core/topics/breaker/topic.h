@@ -21,9 +21,11 @@ enum class BreakerVerb : std::uint16_t {
     down,
     up,
     arrive,
+    decide,
 };
 
 std::vector<DeclaredVerb<World>> verbs();
+DeclaredVerb<World> decideVerb();
 FactTable<World> facts();
 std::vector<DeclaredGauge<World>> gauges();
 

@@ -270,6 +270,7 @@ const std::vector<DeclaredVerb<World>> verbsOfOthers{
 std::vector<DeclaredVerb<World>> verbs() {
     auto all = verbsOfCalls;
     all.insert(all.end(), verbsOfOthers.begin(), verbsOfOthers.end());
+    all.push_back(decideVerb());
     return all;
 }
 

@@ -1,0 +1,326 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the breaker sees at one decision, and what a wrong decision causes.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "exercises/breaker/inputs.h"
+#include "exercises/runs.h"
+
+namespace lockstep::exercises::breaker {
+namespace {
+
+// How the dependency behaves after the decision.
+struct Future {
+    const char* call;  // the command for each later call
+    int errors = 0;    // before those calls
+    Duration pause{};
+
+    bool isHealthy() const { return call == std::string_view("succeed"); }
+};
+
+constexpr int laterCalls = 5;
+
+struct Playout {
+    std::string script;  // without the later calls
+    // The calls that were rejected needlessly or sent in vain, before the later
+    // calls and after each.
+    int wasted[laterCalls + 1] = {};
+    bool overloads = false;
+};
+
+Playout playFuture(const Timeline& start, const std::string& decision,
+                   const Future& future) {
+    Playout result;
+    const auto run = copyRun(start, start.step(), start.time());
+    if (!run) return result;
+    const auto& before = start.world().as<core::World>();
+    const auto world = [&]() -> auto& {
+        return run->world().as<core::World>();
+    };
+    const auto play = [&](const std::string& commands) {
+        if (runCommands(commands, *run)) result.script += commands;
+    };
+    play(decision);
+    result.overloads = world().asked > before.asked &&
+                       world().failed > before.failed && isUp(before, {});
+    const bool isDown = future.call == std::string_view("fail");
+    play(isDown ? "down\n" : "up\n");
+    const auto pending = world().calls;
+    for (const core::Call& call : pending)
+        play(fmt::format("{} {}\n", isDown ? "fail" : "finish", call.number));
+    if (future.pause > Duration{}) play("run " + toText(future.pause) + '\n');
+    play(repeat("fail\n", future.errors));
+    for (int& wasted : result.wasted) {
+        wasted = static_cast<int>(future.isHealthy()
+                                      ? world().rejected - before.rejected
+                                      : world().passed - before.passed);
+        runCommands(future.call, *run);
+    }
+    return result;
+}
+
+std::string describeHarm(const Future& future, const Playout& wrong,
+                         const Playout& right, int calls) {
+    const std::string count = text::count(wrong.wasted[calls], "call");
+    const std::string correct =
+        right.wasted[calls] == 0 ? "none" : std::to_string(right.wasted[calls]);
+    if (!future.isHealthy())
+        return fmt::format(
+            "In this run, the service is {}. Your breaker sends it {}, whereas "
+            "a correct breaker sends {}.",
+            future.call == std::string_view("fail") ? "down" : "still slow",
+            count, correct);
+    return fmt::format(
+        "{}. Your breaker rejects {}, whereas a correct breaker rejects {}.",
+        wrong.overloads ? "The extra call overloads the recovering service"
+        : future.errors > 0
+            ? "In this run, the service is healthy apart from a brief glitch"
+            : "In this run, the service is healthy from here on",
+        count, correct);
+}
+
+// Both decisions as commands, with nothing after them.
+Consequence decisionOnly(const Timeline& run, const Input& input,
+                         const std::string& options) {
+    const std::string wait =
+        input.now > run.time() ? "run " + toText(input.now - run.time()) + '\n'
+                               : "";
+    const char* verb = input.arrives          ? "call"
+                       : !input.result        ? "timer"
+                       : input.timesOut       ? "abandon"
+                       : input.result->failed ? "fail"
+                                              : "finish";
+    std::string correct = wait + verb;
+    std::string decision = wait + "decide " + verb;
+    if (input.isTimer()) {
+        // The decision takes the place of the real timer.
+        const bool isOpen = input.before.state == State::open;
+        decision.insert(
+            0, isOpen ? "automatic-half-open off\n" : "half-open-wait none\n");
+        correct = wait;
+    } else if (!input.arrives) {
+        correct += fmt::format(" {}", input.call.number);
+        decision += fmt::format(" number={}", input.call.number);
+    }
+    correct += '\n';
+    decision += options + '\n';
+    Consequence result{decision,
+                       correct,
+                       false,
+                       "We tried five more calls with a healthy service, an "
+                       "outage, and a brief glitch. Your decision wasted no "
+                       "more calls than the correct one in any of these runs.",
+                       {"graph", "calls"}};
+    return result;
+}
+
+Consequence findHarm(const Timeline& run, const Input& input,
+                     const std::string& options) {
+    Consequence result = decisionOnly(run, input, options);
+    const bool isSlow =
+        input.result && input.result->slow && !input.result->failed;
+    const Duration rest = waitEnds(input.after, input.rules) - input.now;
+    for (const Future& future :
+         {Future{input.arrives ? "succeed"
+                 : isSlow      ? "slow"
+                               : "fail"},
+          Future{input.arrives ? "fail" : "succeed"},
+          Future{"succeed", 0, rest}, Future{"fail", 0, rest / 2},
+          Future{"succeed", 1}, Future{"succeed", 2}, Future{"succeed", 3}}) {
+        const Playout wrong = playFuture(run, result.script, future);
+        const Playout right = playFuture(run, result.correctScript, future);
+        const auto harm = [&](int at) {
+            return wrong.wasted[at] - right.wasted[at];
+        };
+        int calls = laterCalls;
+        if (harm(calls) <= 0) continue;
+        while (calls > 0 && harm(calls - 1) >= harm(calls))
+            --calls;
+        const std::string later =
+            repeat(std::string(future.call) + '\n', calls);
+        result.script = wrong.script + later + "expect state != none\n";
+        result.correctScript = right.script + later;
+        result.isHarmful = true;
+        result.summary = describeHarm(future, wrong, right, calls);
+        break;
+    }
+    return result;
+}
+
+void addSettings(Fields& state, const Input& input) {
+    const core::Rules& rules = input.rules;
+    const core::Breaker& breaker = input.before;
+    const bool hasWindow = rules.trip != Trip::consecutive;
+    addField(state, "Threshold", tripText(rules));
+    if (hasWindow && breaker.state == State::closed)
+        addField(state, "Minimum calls", std::to_string(callsNeeded(rules)));
+    if (hasWindow &&
+        (rules.slowRate < 1'000'000 || (input.result && input.result->slow)))
+        addField(state, "Slow threshold",
+                 fmt::format("{}% over {}", rules.slowRate / 10'000,
+                             seconds(rules.slowCall)));
+    if (breaker.state == State::open)
+        addField(state, "Wait duration", seconds(rules.wait));
+    if (breaker.state == State::halfOpen) {
+        addField(state, "Half-open since", seconds(breaker.halfOpenAt));
+        addField(
+            state, "Probes sent",
+            fmt::format("{} of {}", breaker.probesLetThrough, rules.probes));
+        if (input.result)
+            addField(state, "Late results",
+                     rules.lateOutcomes == core::LateOutcomes::ignored
+                         ? "ignored"
+                         : "counted");
+    } else if (breaker.state != State::closed || !hasWindow) {
+        return;
+    }
+    const core::Rules window = windowRules(breaker, rules);
+    auto& field =
+        addField(state, breaker.state == State::closed ? "Oldest first"
+                                                       : "Probe results");
+    breaker.window.visit(window, core::never, [&](const core::Outcome& one) {
+        field.cells.emplace_back(resultText(one));
+        if (window.trip == Trip::timeWindow)
+            field.headings.push_back(seconds(one.at));
+    });
+    if (field.cells.empty()) field.value = "no results";
+}
+
+void addWaitDecision(Sheet& sheet, const Input& input) {
+    const core::Breaker& before = input.before;
+    const bool opens =
+        input.after.state == State::open && before.state != State::open;
+    addField(
+        sheet.node.state, "Wait began at",
+        before.openedAt == core::never ? "none" : seconds(before.openedAt));
+    addDecision(
+        sheet, NodeView::stateRow, "wait",
+        "keep=Keep it|restart=Restart it now", opens ? "restart" : "keep",
+        opens ? "The breaker reopens, and every opening starts a full new wait."
+              : "Only a change to the open state starts a new wait.");
+    sheet.follows = [wait = sheet.items.size() - 1,
+                     wasOpen = before.state == State::open](
+                        std::size_t item, const Values& values) {
+        const bool isOpen = values[wait - 1] == "open";
+        if (item == wait)
+            return (values[item] == "restart") == (isOpen && !wasOpen);
+        return item > wait && wasOpen && (values[item] == "reject") == isOpen;
+    };
+}
+
+void addStateDecisions(Sheet& sheet, const Input& input) {
+    constexpr std::size_t row = NodeView::stateRow;
+    Fields& state = sheet.node.state;
+    const core::Breaker& before = input.before;
+    const Analysis analysis = analyze(input);
+    const std::string reason = reasonFor(input, analysis);
+    if (before.state == State::closed &&
+        input.rules.trip == Trip::consecutive) {
+        const std::uint32_t count = before.failuresInARow;
+        addField(state, "Failures in a row", std::to_string(count));
+        if (input.result)
+            addDecision(
+                sheet, row, "failures",
+                fmt::format("0|{}|{}|{}", std::max(count, 1U) - 1, count,
+                            count + 1),
+                std::to_string(input.after.failuresInARow),
+                input.isLate() ? reason
+                : input.result->failed
+                    ? fmt::format(
+                          "An error or a timeout adds 1 to the count of {}.",
+                          count)
+                    : "A success ends the run of failures, however long it "
+                      "was.");
+    } else if (input.result) {
+        const bool isIgnored = analysis.branch == Branch::lateIgnored ||
+                               analysis.branch == Branch::manual;
+        addField(state, "New result");
+        addDecision(sheet, row, "result", "record=Record it|ignore=Ignore it",
+                    isIgnored ? "ignore" : "record",
+                    input.isLate() || isIgnored
+                        ? reason
+                        : fmt::format("Call {} began in the current state, so "
+                                      "its result counts.",
+                                      input.call.number));
+    }
+    addField(state, "State", stateText(before.state));
+    addDecision(sheet, row, "state",
+                fmt::format("closed=Closed|open=Open|half-open=Half-open|{}={}",
+                            stateText(before.state),
+                            before.state == State::disabled ? "Disabled"
+                                                            : "Forced open"),
+                stateText(input.after.state), reason);
+    if (before.state != State::open && before.state != State::halfOpen) return;
+    addWaitDecision(sheet, input);
+}
+
+void addMessages(Sheet& sheet, const Input& input) {
+    NodeView& node = sheet.node;
+    const auto number = input.call.number;
+    if (input.arrives) {
+        node.input = {fmt::format("Call {}", number), node.others[0]};
+        node.caption = fmt::format("Call {} arrives.", number);
+        node.reply.title = "Your decision";
+        addField(node.reply.fields, "The call");
+        addDecision(sheet, NodeView::replyRow, "call",
+                    "pass=Let it through|reject=Reject it",
+                    input.passes ? "pass" : "reject",
+                    reasonFor(input, analyze(input)));
+    } else if (input.result) {
+        node.input = {fmt::format("Result of call {}", number),
+                      input.timesOut ? "" : node.others[1]};
+        node.caption = fmt::format("Call {} ends.", number);
+        addField(node.input.fields, "Result",
+                 input.timesOut         ? "timeout"
+                 : input.result->failed ? "error"
+                                        : "OK");
+        addField(node.input.fields, "Began at", seconds(input.call.started));
+    } else {
+        node.input.title = input.before.state == State::open
+                               ? "Wait timer"
+                               : "Half-open time limit";
+        node.caption = "Your timer expires.";
+    }
+    addField(node.input.fields, "Time now", seconds(input.now));
+}
+
+}  // namespace
+
+std::optional<Sheet> buildNode(const Request& request, std::string& error) {
+    const auto inputs = readInputs(request, error);
+    if (inputs.empty()) return {};
+    const Input& input = inputs[0];
+    const auto& world = request.run.world().as<core::World>();
+    if (request.run.step() != request.start + 1 ||
+        (input.arrives && input.result) || input.call.end.running ||
+        world.guards.size() > 1 || world.flaws != FlawSet{}) {
+        error =
+            "this exercise needs one breaker without flaws, and an outcome "
+            "of one step: call, finish N, fail N, abandon N or its timer";
+        return {};
+    }
+    Sheet sheet;
+    sheet.layout = Sheet::Layout::node;
+    sheet.node.name = "Breaker";
+    sheet.node.role = stateText(input.before.state);
+    sheet.node.others = {world.setup->label("caller"),
+                         world.setup->label(input.call.host)};
+    addSettings(sheet.node.state, input);
+    addStateDecisions(sheet, input);
+    addMessages(sheet, input);
+    sheet.consequence = [input, items = sheet.items](Timeline& run,
+                                                     const Values& values,
+                                                     const Catalog&) {
+        std::string options;
+        for (std::size_t at = 0; at < items.size(); ++at)
+            options +=
+                fmt::format(" {}={}", items[at].id,
+                            values[at].empty() ? items[at].answer : values[at]);
+        return findHarm(run, input, options);
+    };
+    return sheet;
+}
+
+}  // namespace lockstep::exercises::breaker
