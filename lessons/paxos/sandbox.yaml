@@ -44,6 +44,20 @@ scenarios:
       propose P1 a
       propose P1 b
       propose P1 c
+  - name: Replacing acceptors
+    description: The command A3+A4+A5 is chosen in slot 2. With α = 2, those acceptors take over in slot 4.
+    script: |
+      topic paxos
+      proposers 1
+      acceptors 5
+      multi on
+      alpha 2
+      members 3
+      seed 1
+      propose P1 a
+      propose P1 A3+A4+A5
+      propose P1 b
+      propose P1 c
 actions:
   - verb: propose
     label: Propose a value
@@ -82,6 +96,12 @@ settings:
   - name: quorum2
     label: Phase 2 quorum
     tooltip: The number of acceptors that must accept a proposal for its value to be chosen.
+  - name: alpha
+    label: Reconfiguration delay (α)
+    tooltip: In Multi-Paxos, propose a value such as A2+A3+A4 to change the members. The change takes effect this many slots later.
+  - name: members
+    label: Members per slot
+    tooltip: The number of acceptors in every configuration. The others are spares. Set α first.
 rules:
   - title: 1a. Proposer starts a ballot
     code: paxos/proposer#prepare
@@ -89,7 +109,7 @@ rules:
       - text: b = a ballot above any it has seen
         events: [paxos.proposed]
       - text: "  (ordered by round, then proposer)"
-        flaws: [shared-ballots]
+        flaws: [shared-ballots, id-first-ballots]
       - text: send Prepare(b) to all acceptors
         events: [paxos.prepared]
         values: "{ballot}"
@@ -127,6 +147,9 @@ rules:
         flaws: [accepts-below-promise]
       - text: "  promised = b; accepted = (b, v)"
         events: [paxos.accepted]
+        flaws: [accept-keeps-promise]
+      - text: "  save both to stable storage"
+        flaws: [forgets-accepted-ballot]
       - text: "  send Accepted(b, v) to the"
       - text: "    proposer and the learners"
   - title: Acceptor receives a lower ballot
@@ -164,3 +187,13 @@ rules:
         events: [paxos.gap_filled]
         values: slot {slot}
       - text: run phase 2 for each new command
+  - title: Reconfiguration
+    code: paxos/reconfiguration#window
+    lines:
+      - text: a change in slot i applies at i + α
+        events: [paxos.reconfigured]
+      - text: get promises from the new members
+        events: [paxos.members_prepared]
+      - text: propose only up to executed + α
+        events: [paxos.slot_held]
+        flaws: [ignores-alpha]

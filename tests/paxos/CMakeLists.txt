@@ -11,6 +11,7 @@ lockstep_test(test_paxos
   learning_test.cpp
   multi_test.cpp
   random_walk_test.cpp
+  reconfiguration_test.cpp
   start_test.cpp
   LONG_CASES PaxosCountingLong.*
   LIBS lockstep_figure_dump lockstep_lab lockstep_figures lockstep_paxos lockstep_explorer)

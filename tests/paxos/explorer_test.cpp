@@ -41,6 +41,9 @@ std::vector<Search> searches() {
         {"most-reports-win", "propose=1", "", "chosen-stays", 6},
         {"most-reports-win", "propose=1", "agreement", "agreement", 7},
         {"promises-choose", "propose=2", "", "learns-chosen", 5},
+        {"accept-keeps-promise", "propose=0,prepare=1", "agreement", "agreement", 10},
+        {"forgets-accepted-ballot", "propose=1,crash=1", "agreement", "agreement", 9},
+        {"ignores-alpha", "propose=2", "agreement", "agreement", 10},
     };
 }
 
@@ -61,7 +64,7 @@ protected:
             request.dials = {{"learners", "0", {}, {}}};
             return explorer::run(request);
         }
-        const testing::Lab lab("topic paxos\n" + trial->head);
+        const testing::Lab lab("topic paxos\n" + trial->head + trial->commands);
         request.script = explorer::scriptOf(*trial, "paxos");
         request.start = &lab.timeline().world();
         return explorer::run(request);

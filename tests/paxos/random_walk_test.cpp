@@ -89,6 +89,36 @@ TEST(PaxosRandomWalk, EndsInAgreementOnceTheNetworkIsQuiet) {
     }
 }
 
+TEST(PaxosRandomWalk, ComparingIdsFirstIsSafe) {
+    for (std::uint64_t seed = 1; seed <= walks(); ++seed) {
+        RandomWalk walk(plan(seed, "id-first-ballots"));
+        ASSERT_TRUE(walk.walk()) << walk.failure();
+    }
+}
+
+std::string anyLineOrChange(RandomWalk& walk) {
+    const char* const changes[] = {"propose P1 A4+A5+A6", "propose P2 A1+A2+A3",
+                                   "propose P2 A3+A4+A5"};
+    return walk.below(3) == 0 ? changes[walk.below(3)] : anyLine(walk);
+}
+
+TEST(PaxosRandomWalk, ReconfigurationIsSafeAndRecovers) {
+    std::size_t changes = 0;
+    for (std::uint64_t seed = 1; seed <= walks(); ++seed) {
+        const std::string head = testing::headOf("paxos", seed, "") +
+                                 "multi on\nacceptors 6\nmembers 3\nbackoff on\nalpha " +
+                                 std::to_string(1 + seed % 3) + '\n';
+        RandomWalk walk({head, 2000, anyLineOrChange, 800, 0, 70});
+        ASSERT_TRUE(walk.walk()) << walk.failure();
+        walk.recover({});
+        walk.plays("propose P1 last\nrun 60 s");
+        EXPECT_TRUE(walk.broken().empty()) << walk.failure();
+        EXPECT_THAT(walk.fact("chosen"), ::testing::HasSubstr("=last")) << "seed " << seed;
+        changes += walk.count("paxos.reconfigured");
+    }
+    EXPECT_GT(changes, 3 * walks());
+}
+
 TEST(PaxosRandomWalk, IsTheSameEachTime) { EXPECT_EQ(testing::firstDifference(plan, 6), ""); }
 
 // The walks would notice: a flaw trips an invariant within a few of them, and

@@ -97,7 +97,7 @@ private:
     void count(const World& before, const Proposer& proposer) {
         for (Attempt& attempt : attempts_) {
             if (attempt.ballot != proposer.ballot) continue;
-            attempt.promises = std::max(attempt.promises, proposer.promises.size());
+            attempt.promises = std::max(attempt.promises, countedPromises(before, proposer));
             if (!now_.dials.multi)
                 attempt.accepts = std::max(attempt.accepts, proposer.accepts.size());
             const Proposer& was = before.proposers[proposer.number];

@@ -242,7 +242,7 @@ private:
         addStatus(proposer, "proposal", center, status);
 
         if (proposer.phase == protocol::Phase::preparing) {
-            addQuorum(proposer, center, Reply::promise, proposer.promises.size(), ink);
+            addQuorum(proposer, center, Reply::promise, countedPromises(world_, proposer), ink);
         } else if (!world_.dials.multi && proposer.phase != protocol::Phase::idle) {
             addQuorum(proposer, center, Reply::acceptance, proposer.accepts.size(), ink);
         } else if (proposer.phase == protocol::Phase::accepting) {

@@ -143,6 +143,16 @@ FrameTable slotTable(const protocol::World& world, const Extent& extent) {
         }
         table.rows.insert(table.rows.end() - 1, std::move(row));
     }
+    if (world.dials.alpha != 0) {
+        FrameTable::Row row{{"slots", "members"}, "Members"};
+        for (protocol::Slot slot = shown.first; slot <= shown.end(); ++slot) {
+            const ServerSet members = membersOf(world, slot);
+            row.cells.push_back({{"cell", "members", slot},
+                                 members.empty() ? "unknown" : joinAcceptors(world, members),
+                                 Ink::follower});
+        }
+        table.rows.push_back(std::move(row));
+    }
     for (const protocol::Learner& learner : world.learners) {
         const std::string name = protocol::textOf(world, learner);
         FrameTable::Row& row =
@@ -162,8 +172,9 @@ Panel ballotQuorumsPanel(const protocol::World& world, const ViewState& view) {
     protocol::Ballot promised;
     protocol::Vote vote;
     for (const protocol::Acceptor& acceptor : world.acceptors) {
-        promised = std::max(promised, acceptor.promised);
-        if (acceptor.accepted[slot].ballot > vote.ballot) vote = acceptor.accepted[slot];
+        if (world.below(promised, acceptor.promised)) promised = acceptor.promised;
+        if (world.below(vote.ballot, acceptor.accepted[slot].ballot))
+            vote = acceptor.accepted[slot];
     }
     Quorums quorums{{}, "No value is accepted", "No ballot is promised", acceptedFact};
     if (!vote.none())

@@ -121,7 +121,7 @@ void addTo(FigureCatalog& catalog) {
                        .emblem = emblem};
     for (const std::string_view fact :
          {chosenFact, chosenInSlotFact, phaseFact, ballotFact, valueFact, promisedFact,
-          acceptedFact, acceptedInSlotFact, learnedFact, learnedInSlotFact,
+          acceptedFact, acceptedInSlotFact, learnedFact, learnedInSlotFact, membersFact,
           countFact(Reply::promise), countFact(Reply::acceptance)})
         topic.stateFacts.emplace_back(fact);
     topic.drawsBlanks = true;

@@ -9,6 +9,7 @@
 #include "figures/catalog.h"
 #include "figures/packets.h"
 #include "figures/paxos/attempts.h"
+#include "paxos/reconfiguration.h"
 #include "paxos/text.h"
 #include "paxos/world.h"
 
@@ -54,6 +55,7 @@ MessageWords wordsOf(const protocol::World& world, const FlyingPacket& packet);
 // The facts that the diagram reveals.
 inline constexpr std::string_view chosenFact = "chosen";
 inline constexpr std::string_view chosenInSlotFact = "chosen.SLOT";
+inline constexpr std::string_view membersFact = "members.SLOT";
 inline constexpr std::string_view phaseFact = "PROPOSER.phase";
 inline constexpr std::string_view ballotFact = "PROPOSER.ballot";
 inline constexpr std::string_view valueFact = "PROPOSER.value";

@@ -7,7 +7,7 @@
 namespace lockstep::figures::paxos {
 
 Ink inkOf(const protocol::World& world, const protocol::Ballot& ballot) {
-    if (ballot.none()) return Ink::muted;
+    if (ballot.round == 0) return Ink::muted;
     // Every series but the red one, which would look like a rejection.
     static constexpr unsigned series[] = {0, 1, 3, 5, 2, 6, 7, 8, 9, 10, 11};
     const std::size_t index = (ballot.round - 1) * world.proposers.size() + ballot.proposer;

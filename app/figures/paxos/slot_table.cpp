@@ -68,6 +68,7 @@ public:
         addName(row, "observer", "Chosen", std::nullopt);
         for (Slot slot = grid_.first; slot <= grid_.end(); ++slot)
             addChosen(row, slot);
+        if (world_.dials.alpha != 0) addMembers(++row);
         for (const auto& acceptor : world_.acceptors) {
             ++row;
             const bool up = world_.up(acceptor.server);
@@ -96,9 +97,10 @@ private:
 
     void addName(std::size_t row, const std::string& key, const std::string& name,
                  std::optional<ServerId> server) {
-        Mark mark =
-            markAt({"slots", key}, Role::note, {},
-                   server ? name + "'s value for each slot." : "The chosen value for each slot.");
+        Mark mark = markAt({"slots", key}, Role::note, {},
+                           server     ? name + "'s value for each slot."
+                           : row == 0 ? "The chosen value for each slot."
+                                      : "The acceptors that decide each slot.");
         if (server) mark.of = {"server", step_.name(*server)};
         const bool down = server && !world_.up(*server);
         const bool fits = textWidth(name, size::label, Weight::semibold) < nameWidth - columnGap;
@@ -115,6 +117,7 @@ private:
         bool lit = false;
         double opacity = 1;
         std::string description;
+        bool isExcluded = false;  // the acceptor is not a member for this slot
     };
 
     void addCell(std::size_t row, const std::string& name, Slot slot, const Cell& cell,
@@ -132,6 +135,11 @@ private:
         style.opacity = cell.filled || cell.gap ? cell.opacity : 0.6 * cell.opacity;
         mark.add("blank", Box{rect, 5}, stroked(Ink::line, 1.2)).standsInFor = fact;
         mark.add("cell", Box{rect, 5}, style).reveals = fact;
+        if (cell.isExcluded) {
+            mark.add("excluded", segment({4, rect.height - 3}, {rect.width - 4, 3}),
+                     stroked(Ink::line, 1.2))
+                .reveals = membersFact;
+        }
         const std::string text =
             elided(cell.text, rect.width - 6, size::small, Weight::semibold, Face::code);
         if (!text.empty()) {
@@ -177,6 +185,41 @@ private:
         addCell(row, "observer", slot, cell, chosenInSlotFact);
     }
 
+    // One band for each configuration, under an arrow from the command that chose it.
+    void addMembers(std::size_t row) {
+        addName(row, "members", "Members", std::nullopt);
+        for (Slot first = grid_.first, last = first; first <= grid_.end(); first = ++last) {
+            const ServerSet members = membersOf(world_, first);
+            while (last < grid_.end() && membersOf(world_, last + 1) == members)
+                ++last;
+            const std::string names = members.empty() ? "unknown" : joinAcceptors(world_, members);
+            Mark mark = markAt({"cell", "members", first}, Role::note, {},
+                               "Members from slot " + std::to_string(first) + ": " + names + '.');
+            mark.reveals = membersFact;
+            const Rect band{0, 0, grid_.left(last + 1) - grid_.left(first) - columnGap,
+                            grid_.cellHeight};
+            mark.add("band", Box{band, 5},
+                     members.empty() ? stroked(Ink::muted, 1.2, Dash::dashed)
+                                     : outlined(Ink::follower.soft(), Ink::follower, 1.6));
+            mark.label("names", elided(names, band.width - 4, size::small), band.center(),
+                       size::small, Weight::regular, Ink::text);
+            const Slot alpha = world_.dials.alpha;
+            if (!members.empty() && first >= grid_.first + alpha)
+                addDelayArrow(mark, first - alpha, first);
+            place(std::move(mark), {grid_.left(first), grid_.top(row)});
+        }
+    }
+
+    void addDelayArrow(Mark& band, Slot from, Slot to) const {
+        constexpr double inset = 5;
+        const double gap = grid_.rowPitch - grid_.cellHeight;
+        const double x = grid_.cell(from, 0).center().x - grid_.left(to);
+        const Style line = stroked(Ink::text, 1.4);
+        band.add("from", segment({x, -gap}, {x, -gap / 2}), line);
+        band.add("delay", segment({x, -gap / 2}, {inset, -gap / 2}), line);
+        band.add("tip", arrowHead({inset, 7 - gap / 2}, {0, 1}, 8, 8), filled(Ink::text));
+    }
+
     Slot lastChosen() const {
         Slot last = world_.ghosts.observer.tallies.last();
         while (last > 0 && world_.chosenIn(last).empty())
@@ -197,6 +240,8 @@ private:
             cell.description = step_.label(name) + " accepted " + cell.text + " in slot " +
                                std::to_string(slot) + ", ballot " +
                                protocol::ballotText(vote.ballot) + '.';
+        } else if (const ServerSet members = membersOf(world_, slot); !members.empty()) {
+            cell.isExcluded = !members.contains(acceptor.server);
         }
         addCell(row, name, slot, cell, acceptedInSlotFact);
     }
@@ -238,7 +283,11 @@ private:
 
     void addFooter(std::size_t rows) {
         Mark mark = markAt({"slots", "footer"}, Role::note, Layer::table);
-        const std::string hidden = grid_.omittedText();
+        std::string hidden = grid_.omittedText();
+        if (world_.dials.alpha != 0) {
+            hidden = "α = " + std::to_string(world_.dials.alpha) + " · " +
+                     (hidden.empty() ? "crossed out: not a member" : hidden);
+        }
         std::string legend;
         for (const auto& learner : world_.learners)
             if (hasExecutedLine(learner)) legend = "thick line: last slot executed";
@@ -276,7 +325,7 @@ Slot lastSlot(const protocol::World& world) {
 }
 
 double cellWidthFor(const protocol::World& world) {
-    double widest = 34;
+    double widest = world.dials.alpha == 0 ? 34 : roomyCellWidth;
     const Slot last = lastSlot(world);
     for (Slot slot = last > 24 ? last - 24 : 1; slot <= last; ++slot) {
         for (const auto& acceptor : world.acceptors) {
@@ -293,8 +342,10 @@ Panel slotsPanel(const Moment& moment, const Extent& reserved) {
     constexpr double maxWidthBeside = 360;
     const auto& world = moment.after->as<protocol::World>();
     const TableExtent extent{
-        static_cast<double>(1 + world.acceptors.size() + world.learners.size()),
-        std::max<double>(fewestColumns, reserved.slots + 1), reserved.cellWidth};
+        static_cast<double>((world.dials.alpha == 0 ? 1 : 2) + world.acceptors.size() +
+                            world.learners.size()),
+        std::max<double>(fewestColumns, reserved.slots + std::max<int>(1, world.dials.alpha)),
+        reserved.cellWidth};
     const Size minimum = extent.size(fewestColumns, minRowPitch);
     Size preferred = extent.size(extent.columns, maxRowPitch);
     preferred.width = std::min(preferred.width, maxWidthBeside);

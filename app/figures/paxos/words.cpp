@@ -194,7 +194,7 @@ Phrase sentenceOf(const World& world, const Proposer& proposer) {
             return name + " is idle after abandoning " + ballot + '.';
         case Phase::preparing:
             return name + " is preparing " + ballot + " and has " +
-                   repliesText(world, Reply::promise, proposer.promises.size()) + '.';
+                   repliesText(world, Reply::promise, countedPromises(world, proposer)) + '.';
         case Phase::accepting:
             if (world.dials.multi) break;
             return name + " proposes " + value + " in " + ballot + " and has " +

@@ -4,6 +4,7 @@
 lockstep_optimise(2)
 add_library(lockstep_paxos STATIC
   acceptor.cpp
+  decision.cpp
   exploring.cpp
   facts.cpp
   invariants.cpp
@@ -15,6 +16,7 @@ add_library(lockstep_paxos STATIC
   proposer.cpp
   reach.cpp
   reach_ballots.cpp
+  reconfiguration.cpp
   start.cpp
   text.cpp
   topic.cpp

@@ -27,13 +27,38 @@ void report(const Acceptor& acceptor, const Instances& asked,
 // rejection lets the proposer abandon that ballot sooner (§2.2).
 void refuse(const Acceptor& acceptor, const Ballot& ballot, const char* what,
             Outbox& out) {
-    out.say(events.requestRefused,
-            "{acceptor} refuses to {what} ballot {ballot}. It has already "
-            "promised ballot {promised}, so it rejects lower ballots [§2.2].",
-            acceptor, what, ballot, acceptor.promised);
+    out.say(
+        events.requestRefused,
+        ballot > acceptor.promised
+            ? Sentence(
+                  Flaw::idFirstBallots,
+                  "{acceptor} refuses to {what} ballot {ballot}. It compares "
+                  "proposer IDs first, so no round can beat {promised}. A "
+                  "correct acceptor would compare the rounds first.")
+            : Sentence("{acceptor} refuses to {what} ballot {ballot}. It has "
+                       "already "
+                       "promised ballot {promised}, so it rejects lower "
+                       "ballots [§2.2]."),
+        acceptor, what, ballot, acceptor.promised);
     out.sendToProposerOf(ballot, Nack{ballot, acceptor.promised});
 }
 // [nack]
+
+void forgetBallots(Acceptor& acceptor, Outbox& out) {
+    Vote last;
+    for (Slot slot = 1; slot <= acceptor.accepted.last(); ++slot) {
+        if (acceptor.accepted[slot].ballot <= lostBallot) continue;
+        last = acceptor.accepted[slot];
+        acceptor.accepted.set(slot, {lostBallot, last.value});
+    }
+    if (last.none()) return;
+    out.say(events.ballotForgotten,
+            {Flaw::forgetsAcceptedBallot,
+             "{acceptor} still has {value}, but its accepted ballot is reset "
+             "to 0. A correct acceptor would have kept {ballot} in stable "
+             "storage, so that no older proposal can outrank it [§2.5]."},
+            acceptor, last.value, last.ballot);
+}
 
 }  // namespace
 
@@ -67,7 +92,8 @@ void receive(Acceptor& acceptor, const Accept& accept, Outbox& out) {
         return;
     }
     const Ballot before = acceptor.promised;
-    if (!promisedHigher) acceptor.promised = proposal.ballot;
+    if (!promisedHigher && !out.has(Flaw::acceptKeepsPromise))
+        acceptor.promised = proposal.ballot;
     acceptor.accepted.set(proposal.slot, {proposal.ballot, proposal.value});
     sayAccepted(acceptor, proposal, before, out);
     out.sendToProposerOf(proposal.ballot, Accepted{proposal});
@@ -79,6 +105,7 @@ void receive(Acceptor& acceptor, const Accept& accept, Outbox& out) {
 // The promised ballot and the accepted proposals are in stable storage, so
 // they survive a restart (§2.5).
 void restart(Acceptor& acceptor, Outbox& out) {
+    if (out.has(Flaw::forgetsAcceptedBallot)) forgetBallots(acceptor, out);
     if (!out.has(Flaw::forgetsPromise) || acceptor.promised.none()) return;
     out.say(events.promiseForgotten,
             {Flaw::forgetsPromise,

@@ -24,7 +24,7 @@ struct Acceptor {
 void receive(Acceptor& acceptor, const Prepare& prepare, Outbox& out);
 void receive(Acceptor& acceptor, const Accept& accept, Outbox& out);
 
-// What it keeps over a crash; less with the flaw forgets-promise.
+// What it keeps over a crash; less with a flaw.
 void restart(Acceptor& acceptor, Outbox& out);
 
 }  // namespace lockstep::paxos

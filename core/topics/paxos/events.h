@@ -41,6 +41,14 @@ struct EventKinds {
 
     // Only with a flaw.
     EventKind reportIgnored{"paxos.report_ignored"};
+    EventKind ballotForgotten{"paxos.ballot_forgotten"};
+
+    EventKind reconfigured{"paxos.reconfigured", Weight::milestone,
+                           Glyph::star};
+    EventKind slotHeld{"paxos.slot_held"};
+    EventKind membersPrepared{"paxos.members_prepared"};
+    EventKind decidedByHand{"paxos.decided_by_hand", Weight::milestone,
+                            Glyph::pencil};
 };
 inline constexpr EventKinds events;
 

@@ -91,6 +91,8 @@ private:
         for (const Reports::Count& one : proposer.counted.counts())
             digest.add(pair(fieldOf(one.value), one.promises));
         if (!multi) return digest.value();
+        if (world_.dials.alpha != 0)
+            digest.add(names_.of(proposer.promises)).add(of(proposer.reported));
         digest.add(of(proposer.known)).add(proposer.next);
         for (const Wish& wish : proposer.wishes) {
             digest.add(wish.slot).add(fieldOf(wish.value));
@@ -194,9 +196,9 @@ private:
                (proposer.isTrying(world_.dials.multi) &&
                 ballot == proposer.ballot);
     }
-    static bool awaitsPromise(const Proposer& proposer, const Ballot& ballot,
-                              ServerId acceptor) {
-        return proposer.isIn(Phase::preparing, ballot) &&
+    bool awaitsPromise(const Proposer& proposer, const Ballot& ballot,
+                       ServerId acceptor) const {
+        return proposer.collectsPromises(ballot, world_.dials.alpha != 0) &&
                !proposer.promises.contains(acceptor);
     }
     bool knowsNot(const Learner& learner, const Proposal& proposal) const {
@@ -251,6 +253,8 @@ bool Paxos::interchangeable(const World& world, ServerId a, ServerId b) {
     const auto both = [](const auto* one, const auto* other) {
         return (one != nullptr) == (other != nullptr);
     };
+    // Configurations name their members.
+    if (world.dials.alpha != 0 && world.acceptorOn(a)) return a == b;
     return a == b || (!world.proposerOn(a) && !world.proposerOn(b) &&
                       both(world.acceptorOn(a), world.acceptorOn(b)) &&
                       both(world.learnerOn(a), world.learnerOn(b)));

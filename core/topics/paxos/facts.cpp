@@ -3,6 +3,7 @@
 
 #include "kernel/number.h"
 #include "paxos/paxos.h"
+#include "paxos/reconfiguration.h"
 #include "paxos/text.h"
 
 namespace lockstep::paxos {
@@ -35,6 +36,10 @@ void eachLearner(const World& world, const Glob& glob,
 
 void theObserver(const World& world, const Glob&, VisitRole<Learner> visit) {
     visit({}, world.ghosts.observer);
+}
+
+void withAlpha(const World& world, const Glob& glob, VisitRole<Learner> visit) {
+    if (world.dials.alpha != 0) theObserver(world, glob, visit);
 }
 
 // Those that there are only with a log.
@@ -98,6 +103,12 @@ Value chosen(const World& world, const InSlot<Learner>& observed) {
         list.add(world.setup->symbols.text(value));
     return list.value();
 }
+Value slotMembers(const World& world, const InSlot<Learner>& observed) {
+    ListValue list;
+    for (const ServerId member : membersOf(world, observed.slot))
+        list.add(textOf(world, member));
+    return list.value();
+}
 Value accepted(const World& world, const InSlot<Acceptor>& at) {
     return textOf(world, at.of.accepted[at.slot]);
 }
@@ -120,11 +131,8 @@ Value waiting(const World& world, const Proposer& proposer) {
     return list.value();
 }
 
-}  // namespace
-
-FactTable<World> facts() {
+void addObserverFacts(FactTable<World>& facts) {
     using enum FactKind;
-    FactTable<World> facts;
     facts.addOf(theObserver,
                 {{"chosen", list, "",
                   FactMeaning("The chosen value",
@@ -134,6 +142,20 @@ FactTable<World> facts() {
     facts.addOf(eachSlot<Learner, theObserver>,
                 {{"chosen.SLOT", list, "",
                   "The value that is chosen in slot SLOT.", chosen}});
+    facts.addOf(
+        eachSlot<Learner, withAlpha>,
+        {{"members.SLOT", list, "SERVER",
+          FactMeaning("The acceptors that decide slot SLOT",
+                      ", once the log determines them. Requires alpha."),
+          slotMembers}});
+}
+
+}  // namespace
+
+FactTable<World> facts() {
+    using enum FactKind;
+    FactTable<World> facts;
+    addObserverFacts(facts);
     facts.addOf(
         eachProposer,
         {{"PROPOSER.phase", word, "idle preparing accepting done",

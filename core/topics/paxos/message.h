@@ -24,9 +24,13 @@ struct Ballot {
     Round round = 0;
     std::uint16_t proposer = 0;  // from 0: P1 is 0
 
-    bool none() const { return round == 0; }
+    bool none() const { return round == 0 && proposer == 0; }
     auto operator<=>(const Ballot&) const = default;
 };
+
+// The ballot of a value whose real ballot was forgotten. It is written "0", is
+// below every real ballot, and belongs to no proposer.
+inline constexpr Ballot lostBallot{0, 1};
 
 // What an acceptor has accepted in a slot: a ballot and its value.
 struct Vote {

@@ -8,7 +8,14 @@ namespace lockstep::paxos {
 void sayPromise(const Acceptor& acceptor, const Promise& promise,
                 const Ballot& before, Outbox& out) {
     if (!out.narrating()) return;
-    if (promise.ballot < before) {
+    if (promise.ballot < before && !out.has(Flaw::sharedBallots)) {
+        out.say(events.promiseGiven,
+                {Flaw::idFirstBallots,
+                 "{acceptor} promises ballot {ballot} despite having promised "
+                 "{promised}. It compares proposer IDs first, but a correct "
+                 "acceptor would refuse the lower round."},
+                acceptor, promise.ballot, before);
+    } else if (promise.ballot < before) {
         out.say(events.promiseGiven,
                 {Flaw::sharedBallots,
                  "{acceptor} promises ballot {ballot} despite having promised "
@@ -51,6 +58,21 @@ void sayAccepted(const Acceptor& acceptor, const Proposal& proposal,
                  "{acceptor} accepts {value} in ballot {ballot} despite having "
                  "promised {promised}. A correct acceptor would keep its "
                  "promise and reject the lower ballot [§2.2]."},
+                acceptor, proposal.value, proposal.ballot, before);
+    } else if (out.below(acceptor.promised, proposal.ballot)) {
+        out.say(
+            events.proposalAccepted,
+            {Flaw::acceptKeepsPromise,
+             "{acceptor} accepts {value} in ballot {ballot} without raising "
+             "its promise. A correct acceptor would now reject ballots below "
+             "{ballot}, so that no older proposal can overwrite {value}."},
+            acceptor, proposal.value, proposal.ballot);
+    } else if (proposal.ballot < before && !out.has(Flaw::sharedBallots)) {
+        out.say(events.proposalAccepted,
+                {Flaw::idFirstBallots,
+                 "{acceptor} accepts {value} in ballot {ballot} despite having "
+                 "promised {promised}. It compares proposer IDs first, but a "
+                 "correct acceptor would refuse the lower round."},
                 acceptor, proposal.value, proposal.ballot, before);
     } else if (proposal.ballot < before) {
         out.say(
@@ -99,6 +121,15 @@ void sayIfReportIgnored(const Proposer& proposer, const Proposal& report,
                         const Vote& kept, Outbox& out) {
     if (!out.narrating()) return;
     if (report.ballot <= kept.ballot || report.value == kept.value) return;
+    if (!out.has(Flaw::sharedBallots)) {
+        out.say(events.reportIgnored,
+                {Flaw::idFirstBallots,
+                 "{proposer} ignores the report of {value} in ballot {ballot}, "
+                 "because {other} has a higher proposer ID. A correct proposer "
+                 "would compare the rounds first."},
+                proposer, report.value, report.ballot, kept.ballot);
+        return;
+    }
     out.say(events.reportIgnored,
             {Flaw::sharedBallots,
              "{proposer} ignores the report of {value} in ballot {ballot}, "
@@ -161,6 +192,15 @@ void sayChosen(const Proposal& proposal, ServerSet voters, Outbox& out) {
                 proposal.value, voters, proposal.ballot, voters.size(),
                 out.acceptorCount());
     }
+}
+
+void sayIfReconfigured(const Proposal& chosen, ServerSet members, Outbox& out) {
+    if (members.empty()) return;
+    out.say(events.reconfigured,
+            "{members} will decide the slots from {first} on. The change was "
+            "chosen in slot {slot}, and α is {alpha} [§3].",
+            members, chosen.slot + out.dials.alpha, chosen.slot,
+            Slot{out.dials.alpha});
 }
 
 void sayDone(const Proposer& proposer, Outbox& out) {

@@ -18,6 +18,7 @@ void sayIfReportIgnored(const Proposer& proposer, const Proposal& report,
 void sayWrongValue(const Proposer& proposer, Symbol value, Symbol correct,
                    Outbox& out);
 void sayChosen(const Proposal& proposal, ServerSet voters, Outbox& out);
+void sayIfReconfigured(const Proposal& chosen, ServerSet members, Outbox& out);
 void sayDone(const Proposer& proposer, Outbox& out);
 void saySlotDone(const Proposer& proposer, const Proposal& proposal,
                  ServerSet voters, Outbox& out);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "kernel/outbox.h"
+#include "paxos/reconfiguration.h"
 #include "paxos/text.h"
 
 namespace lockstep::paxos {
@@ -29,13 +30,17 @@ public:
                voters.size() < world_.correctQuorum2();
     }
     bool narrating() const { return narrating_; }
-    std::size_t acceptorCount() const { return world_.acceptors.size(); }
+    int acceptorCount() const { return world_.memberCount(); }
     Symbol noop() const { return world_.noop; }
 
     void sendToAcceptors(const Message& message) {
         for (const Acceptor& acceptor : world_.acceptors) {
             send(acceptor.server, message);
         }
+    }
+    // The configuration of a slot, according to what a server has learned.
+    ServerSet membersOf(const Learner& known, Slot slot) const {
+        return paxos::membersOf(world_, known, slot);
     }
     void sendToProposerOf(const Ballot& ballot, const Message& message) {
         send(world_.proposerOf(ballot).server, message);

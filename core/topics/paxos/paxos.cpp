@@ -7,22 +7,24 @@
 #include "paxos/outbox.h"
 
 namespace lockstep::paxos {
-namespace {
 
 // [chosen]
 // A value is chosen as soon as a quorum has accepted it in the same ballot,
 // even if no server knows that yet (§2.2).
 void observe(World& world, const Acceptor& acceptor, const Proposal& proposal,
              Outbox& out) {
-    const Vote vote{proposal.ballot, proposal.value};
-    if (!(acceptor.accepted[proposal.slot] == vote)) return;
     Learner& observer = world.ghosts.observer;
     const auto [news, chosen, voters] =
         countVote(observer, proposal, acceptor.server, out.quorum2());
     if (!chosen) return;
     sayChosen(proposal, voters, out);
+    if (world.dials.alpha != 0)
+        sayIfReconfigured(proposal, configurationIn(world, proposal.value),
+                          out);
 }
 // [chosen]
+
+namespace {
 
 // With a log, proposers are learners too; whose ballot it is hears anyway.
 void learn(World& world, const Learn& message, ServerId acceptor, Outbox& out) {
@@ -56,7 +58,10 @@ void Paxos::receive(World& world, const Packet<Message>& packet,
         },
         packet.body);
     if (const auto* accept = std::get_if<Accept>(&packet.body)) {
-        observe(world, *world.acceptorOn(packet.to), accept->proposal, out);
+        const Acceptor& acceptor = *world.acceptorOn(packet.to);
+        const Proposal& proposal = accept->proposal;
+        if (acceptor.accepted[proposal.slot] == proposal.vote())
+            observe(world, acceptor, proposal, out);
     }
 }
 

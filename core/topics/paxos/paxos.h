@@ -6,12 +6,17 @@
 
 namespace lockstep::paxos {
 
-enum class PaxosVerb : std::uint16_t { propose, prepare, send };
+enum class PaxosVerb : std::uint16_t { propose, prepare, send, decide };
 
 // What the topic declares, each beside what it does.
 std::vector<DeclaredVerb<World>> verbs();
+DeclaredVerb<World> decideVerb();
 FactTable<World> facts();
 std::vector<DeclaredClaim<World>> claims();
+
+// Tells the observer that the acceptor has accepted the proposal.
+void observe(World& world, const Acceptor& acceptor, const Proposal& proposal,
+             Outbox& out);
 
 // Paxos as a topic: what core/kernel/simulate.h asks for.
 struct Paxos : DeclaredTopic<Paxos, World> {
@@ -77,7 +82,7 @@ struct Paxos : DeclaredTopic<Paxos, World> {
     static std::uint64_t ghostMark(const World& world);
     // What is sent by hand changes the proposer in whose name it is sent.
     static bool actsAlone(std::size_t verb) {
-        return static_cast<PaxosVerb>(verb) != PaxosVerb::send;
+        return static_cast<PaxosVerb>(verb) < PaxosVerb::send;
     }
     // What others are makes no difference to any claim.
     static bool checksAlone(const World&, const World&, ServerId) {

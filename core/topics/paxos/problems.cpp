@@ -23,7 +23,7 @@ struct SlotChecker {
 
     bool check() {
         for (const Acceptor& acceptor : world.acceptors) {
-            if (acceptor.accepted[slot].none()) continue;
+            if (acceptor.accepted[slot].ballot <= lostBallot) continue;
             if (checkPromised(acceptor)) return true;
             for (const Acceptor& other : world.acceptors)
                 if (checkValue(acceptor, other)) return true;
@@ -86,7 +86,8 @@ struct SlotChecker {
     bool checkValue(const Acceptor& acceptor, const Acceptor& other) {
         const Vote& vote = acceptor.accepted[slot];
         const Vote& earlier = other.accepted[slot];
-        if (earlier.none() || earlier.value == vote.value) return false;
+        if (earlier.ballot <= lostBallot || earlier.value == vote.value)
+            return false;
         if (earlier.ballot == vote.ballot && other.number < acceptor.number) {
             return add(Kind::twoValuesInBallot, agreement, acceptor.number,
                        other.number,

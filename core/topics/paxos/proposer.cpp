@@ -201,6 +201,12 @@ bool leads(const Proposer& proposer) {
     return proposer.phase == Phase::accepting || proposer.phase == Phase::done;
 }
 
+void continueLeading(Proposer& proposer, Outbox& out) {
+    if (out.dials.alpha != 0) return advanceWindow(proposer, out);
+    proposeWishes(proposer, out);
+    updatePhase(proposer);
+}
+
 // A client's command.
 void proposeCommand(Proposer& proposer, Symbol value, Outbox& out) {
     proposer.wishes.push_back({value, 0});
@@ -209,8 +215,7 @@ void proposeCommand(Proposer& proposer, Symbol value, Outbox& out) {
                 "{proposer} receives the command {value}. It is already the "
                 "leader with ballot {ballot}, so it skips phase 1 [§3].",
                 proposer, value, proposer.ballot);
-        proposeWishes(proposer, out);
-        updatePhase(proposer);
+        continueLeading(proposer, out);
     } else {
         out.say(events.valueProposed,
                 "{proposer} receives the command {value}. It is not the leader "
@@ -303,7 +308,7 @@ void prepare(Proposer& proposer, Outbox& out) {
                 "It picks a round above any it has used or seen [§2.5].",
                 proposer, proposer.ballot);
     }
-    out.sendToAcceptors(request);
+    sendPrepare(proposer, request, out);
     ++proposer.attempts;
     if (wantsMore(proposer, out)) out.startRetry(proposer, false);
 }
@@ -313,7 +318,7 @@ void prepare(Proposer& proposer, Outbox& out) {
 // Phase 2 begins once a quorum of acceptors has promised (§2.2).
 void receive(Proposer& proposer, const Promise& promise, ServerId acceptor,
              Outbox& out) {
-    if (!proposer.isIn(Phase::preparing, promise.ballot)) {
+    if (!proposer.collectsPromises(promise.ballot, out.dials.alpha != 0)) {
         out.say(events.promiseIgnored,
                 "{proposer} ignores {acceptor}'s promise for ballot {ballot}. "
                 "It is no longer collecting promises for that ballot.",
@@ -322,6 +327,7 @@ void receive(Proposer& proposer, const Promise& promise, ServerId acceptor,
     }
     proposer.promises.insert(acceptor);
     noteReports(proposer, promise, out);
+    if (out.dials.alpha != 0) return countMember(proposer, acceptor, out);
     sayPromiseCounted(proposer, acceptor, out);
     if (proposer.promises.size() < out.quorum1()) return;
     if (out.dials.multi) {
@@ -404,6 +410,7 @@ void crash(Proposer& proposer) {
 void hear(Proposer& proposer, const Proposal& proposal, ServerId acceptor,
           Outbox& out) {
     Learner& known = proposer.known;
+    const Slot executed = known.executed;
     const auto [news, chosen, voters] =
         hearVote(known, proposal, acceptor, out.quorum2());
     if (!news) {
@@ -425,11 +432,11 @@ void hear(Proposer& proposer, const Proposal& proposal, ServerId acceptor,
     }
     saySlotDone(proposer, proposal, voters, out);
     settleWish(proposer, proposal.slot, proposal.value);
+    if (out.dials.alpha != 0) return slideWindow(proposer, executed, out);
     if (!leads(proposer)) return;
     proposer.next =
         std::max(proposer.next, std::max(known.executed, proposal.slot) + 1);
-    proposeWishes(proposer, out);
-    updatePhase(proposer);
+    continueLeading(proposer, out);
 }
 // [leader-learns]
 

@@ -51,6 +51,11 @@ struct Proposer {
     bool isIn(Phase which, const Ballot& of) const {
         return phase == which && ballot == of;
     }
+    // With reconfiguration, a leader also needs promises from new members.
+    bool collectsPromises(const Ballot& of, bool reconfigures) const {
+        return ballot == of && (phase == Phase::preparing ||
+                                (reconfigures && phase != Phase::idle));
+    }
     // Whether its ballot may still bring something through: with a log, that of
     // a leader always may.
     bool isTrying(bool multi) const {

@@ -8,6 +8,7 @@
 #include "kernel/settings_play.h"
 #include "paxos/paxos.h"
 #include "paxos/problems.h"
+#include "paxos/reconfiguration.h"
 #include "paxos/text.h"
 
 namespace lockstep::paxos {
@@ -36,7 +37,7 @@ Place placeOf(const World& world, std::string_view dial) {
 // proposer hears about any value that may be chosen. This holds for
 // majorities, and for any two sizes whose sum exceeds the number of acceptors.
 void checkQuorums(const World& world, std::vector<Fault>& faults) {
-    const auto count = static_cast<int>(world.acceptors.size());
+    const int count = world.memberCount();
     const int first = world.quorum1();
     const int asked = world.dials.quorum2;
     const int second = asked == 0 ? count / 2 + 1 : asked;
@@ -62,6 +63,37 @@ void checkQuorums(const World& world, std::vector<Fault>& faults) {
     }
 }
 // [quorums]
+
+void checkReconfiguration(const World& world, std::vector<Fault>& faults) {
+    const Dials& dials = world.dials;
+    if (dials.alpha != 0 && !dials.multi) {
+        faults.push_back({placeOf(world, "alpha"),
+                          "alpha applies only to Multi-Paxos; turn multi on"});
+    } else if (dials.members > dials.acceptors) {
+        faults.push_back(
+            {placeOf(world, "members"),
+             "there are more members than acceptors; lower members"});
+    } else if (dials.members != 0 && dials.alpha == 0) {
+        faults.push_back(
+            {placeOf(world, "members"),
+             "members applies only to reconfiguration; set alpha"});
+    }
+    if (dials.alpha == 0 || world.has(Flaw::ignoresAlpha)) return;
+    for (const Acceptor& acceptor : world.acceptors) {
+        for (Slot slot = 1; slot <= acceptor.accepted.last(); ++slot) {
+            if (acceptor.accepted[slot].none()) continue;
+            const ServerSet members = membersOf(world, slot);
+            if (members.empty() || members.contains(acceptor.server)) continue;
+            faults.push_back(
+                {placeOf(world, "alpha"),
+                 text::message(
+                     "{acceptor} is not a member for slot {slot}; remove the "
+                     "proposal that it accepted there",
+                     {{"acceptor", textOf(world, acceptor)}, {"slot", slot}})});
+            return;
+        }
+    }
+}
 
 struct SlotRange {
     Slot first = 1;
@@ -145,10 +177,18 @@ private:
         if (text == "none") return;
         const auto vote = readVote(text, world_, why);
         if (!vote) return;
+        if (vote->ballot == lostBallot &&
+            !world_.has(Flaw::forgetsAcceptedBallot)) {
+            why =
+                "ballot 0 needs the forgets-accepted-ballot flaw; write, for "
+                "example, 2.P1=x";
+            return;
+        }
         world_.noteUsed(vote->ballot);
         world_.ghosts.noteProposed(vote->value);
         for (Slot slot = slots.first; slot <= slots.last; ++slot) {
             acceptor_->accepted.set(slot, *vote);
+            if (vote->ballot == lostBallot) continue;
             countVote(world_.ghosts.observer, {slot, vote->ballot, vote->value},
                       acceptor_->server, world_.quorum2());
         }
@@ -215,6 +255,7 @@ void readGivens(World& world, std::vector<Fault>& faults) {
     for (ServerId server : unknownsAtStart(world).promises) {
         Acceptor& acceptor = *world.acceptorOn(server);
         for (Slot slot = 1; slot <= acceptor.accepted.last(); ++slot) {
+            if (acceptor.accepted[slot].ballot == lostBallot) continue;
             acceptor.promised =
                 std::max(acceptor.promised, acceptor.accepted[slot].ballot);
         }
@@ -285,6 +326,7 @@ void Paxos::start(World& world, std::vector<Fault>& faults) {
     if (dials.multi) world.ghosts.noteProposed(world.noop);
     checkQuorums(world, faults);
     readGivens(world, faults);
+    checkReconfiguration(world, faults);
 }
 
 }  // namespace lockstep::paxos

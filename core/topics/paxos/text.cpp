@@ -21,6 +21,7 @@ const char* phaseText(Phase phase) {
 
 std::string ballotText(const Ballot& ballot) {
     if (ballot.none()) return "none";
+    if (ballot == lostBallot) return "0";
     return std::to_string(ballot.round) + '.' + roleName('P', ballot.proposer);
 }
 
@@ -106,9 +107,32 @@ std::optional<Vote> readVote(std::string_view text, const World& world,
             {{"text", firstCharacters(text, 40)}});
         return std::nullopt;
     }
-    const auto ballot = readBallot(text.substr(0, equals), world, why);
+    const auto ballot = text.starts_with("0=")
+                            ? lostBallot
+                            : readBallot(text.substr(0, equals), world, why);
     if (!ballot) return std::nullopt;
     return Vote{*ballot, world.setup->symbols.intern(text.substr(equals + 1))};
+}
+
+std::string joinAcceptors(const World& world, ServerSet acceptors) {
+    std::string joined;
+    for (const ServerId server : acceptors)
+        joined += (joined.empty() ? "" : "+") + textOf(world, server);
+    return joined.empty() ? "none" : joined;
+}
+
+ServerSet readAcceptors(std::string_view text, const World& world) {
+    static_assert(mostOfARole < 10, "each name has one digit");
+    if (text.size() % 3 != 2) return {};
+    ServerSet acceptors;
+    for (std::size_t at = 0; at < text.size(); at += 3) {
+        const auto number = static_cast<std::size_t>(text[at + 1] - '1');
+        const bool isJoined = at == 0 || text[at - 1] == '+';
+        if (!isJoined || text[at] != 'A' || number >= world.acceptors.size())
+            return {};
+        acceptors.insert(world.acceptors[number].server);
+    }
+    return acceptors;
 }
 
 }  // namespace lockstep::paxos

@@ -47,4 +47,9 @@ std::optional<Ballot> readBallot(std::string_view text, const World& world,
 std::optional<Vote> readVote(std::string_view text, const World& world,
                              std::string& why);
 
+// "A1+A2+A3", or "none".
+std::string joinAcceptors(const World& world, ServerSet acceptors);
+// Empty if the text is not such a list.
+ServerSet readAcceptors(std::string_view text, const World& world);
+
 }  // namespace lockstep::paxos

@@ -44,6 +44,17 @@ std::vector<DeclaredDial<World>> dials() {
         Dial("backoff", &Dials::backoff, "off on",
              "Whether a proposer whose ballot fails retries after a random, "
              "exponentially growing delay."),
+        Dial("alpha", &Dials::alpha, oneOrMore,
+             "Turns on reconfiguration in Multi-Paxos: a command such as "
+             "A2+A3+A4 in slot i sets the members from slot i + alpha on.")
+            .orUnset("off")
+            .inHead(),
+        Dial(
+            "members", &Dials::members, oneOrMore,
+            "The number of acceptors in every configuration. The first "
+            "configuration starts with A1, and the other acceptors are spares.")
+            .orUnset("all")
+            .inHead(),
     };
 }
 
@@ -78,6 +89,22 @@ const std::vector<FlawSpec> flaws{
     {"promises-choose", "Proposers count promises as acceptances",
      "A proposer concludes that its value is chosen before any acceptor has "
      "accepted it.",
+     true},
+    {"accept-keeps-promise", "Accepting does not raise the promise",
+     "A delayed proposal from a lower ballot can overwrite the chosen value, "
+     "so a second value can be chosen.",
+     true},
+    {"forgets-accepted-ballot", "Restarts lose the accepted ballot",
+     "A restarted acceptor reports its value with ballot 0, so an older value "
+     "can outrank the chosen one.",
+     true},
+    {"id-first-ballots", "Ballots compare the ID first",
+     "A proposer can never outbid one with a higher ID, even one that has "
+     "crashed. Agreement holds if the whole run uses this order.",
+     false},
+    {"ignores-alpha", "Leaders run more than α slots ahead",
+     "During a reconfiguration, the old and the new members can choose "
+     "different commands for one slot.",
      true},
 };
 
@@ -131,6 +158,11 @@ const std::vector<ProtocolRule> protocol{
      "A new leader proposes the reported values again and fills the remaining "
      "gaps with no-ops.",
      "Paxos Made Simple 3", "paxos/proposer#fill-gaps", "paxos.gap_filled"},
+    {"Reconfigure",
+     "A configuration that is chosen in slot i takes effect in slot i + α, so "
+     "the leader stays within α slots of the commands that it knows.",
+     "Paxos Made Simple 3", "paxos/reconfiguration#members",
+     "paxos.reconfigured"},
 };
 
 std::vector<GivenSpec> givens() {
@@ -183,7 +215,21 @@ void addTo(Catalog& catalog) {
         {"most-reports-win", "propose=1",
          "learners 0\ngiven A1 accepted=1.P1=x\ngiven A2 accepted=2.P2=y\n"
          "given A3 accepted=2.P2=y\ngiven P1 highest=2\n",
-         "", "Starts with y chosen while A1 still holds the older value x."}};
+         "", "Starts with y chosen while A1 still holds the older value x."},
+        {"accept-keeps-promise", "propose=0,prepare=1", "learners 0\n",
+         "propose P1 x\ndeliver prepare P1->A1\ndeliver prepare P1->A2\n"
+         "deliver promise A1->P1\ndeliver promise A2->P1\n"
+         "propose P2 y\ndeliver prepare P2->A1\ndeliver prepare P2->A2\n"
+         "deliver promise A1->P2\ndeliver promise A2->P2\n",
+         "Starts after two proposers have completed phase 1 without A3."},
+        {"forgets-accepted-ballot", "propose=1,crash=1",
+         "learners 0\ngiven A1 accepted=1.P1=x\ngiven A2 accepted=2.P2=y\n"
+         "given A3 accepted=2.P2=y\ngiven P1 highest=2\n",
+         "", "Starts with y chosen while A1 still holds the older value x."},
+        {"ignores-alpha", "propose=2",
+         "learners 0\nacceptors 2\nmulti on\nalpha 1\nmembers 1\n",
+         "propose P1 A2\n",
+         "Starts as P1 proposes to replace the only member, A1, with A2."}};
     catalog.add(std::make_unique<TopicOf<Paxos>>(),
                 explorer::of<Paxos>(
                     {6, {{"propose", 2}}, trials, &planning::planner()}));

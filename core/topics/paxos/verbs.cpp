@@ -24,6 +24,16 @@ std::string noProposer(const World& world, const Action& action) {
 std::string cannotPropose(const World& world, const Action& action) {
     const auto value = world.setup->symbols.text(symbolOf(action.n));
     std::string why = noProposer(world, action);
+    const bool namesMembers = world.dials.alpha != 0 && value.size() > 1 &&
+                              value[0] == 'A' && value[1] >= '0' &&
+                              value[1] <= '9';
+    if (namesMembers && configurationIn(world, symbolOf(action.n)).empty()) {
+        return text::message(
+            "a configuration must name exactly {count} of the acceptors; "
+            "write, for example, {example}",
+            {{"count", world.memberCount()},
+             {"example", joinAcceptors(world, membersOf(world, 1))}});
+    }
     if (!why.empty() || value != "none") return why;
     return "none is reserved to mean no value; propose a different value";
 }
@@ -38,7 +48,9 @@ std::optional<Message> messageOf(const World& world, const Action& action,
         if (ballot) return Prepare{*ballot, {}};
     } else if (kind == "accept") {
         const auto vote = readVote(text, world, why);
-        if (vote) return Accept{{1, vote->ballot, vote->value}};
+        if (vote && vote->ballot != lostBallot)
+            return Accept{{1, vote->ballot, vote->value}};
+        if (vote) why = "ballot 0 cannot be sent; write, for example, 2.P1=x";
     } else {
         why = text::message(
             "'{kind}' cannot be sent manually; write send prepare 2.P1 A1 or "
@@ -68,9 +80,12 @@ void send(World& world, const Action& action, const Playing& playing) {
 
 std::string cannotSend(const World& world, const Action& action) {
     std::string why;
-    if (!messageOf(world, action, why) || world.acceptorOn(action.a)) {
+    if (!messageOf(world, action, why) ||
+        membersOf(world, 1).contains(action.a)) {
         return why;
     }
+    if (world.acceptorOn(action.a))
+        return "manual requests are for slot 1; send to one of its members";
     return text::message("{server} is not an acceptor; send to one, such as A1",
                          {{"server", world.setup->label(action.a)}});
 }
@@ -129,6 +144,7 @@ std::vector<DeclaredVerb<World>> verbs() {
          "Sends one request directly to an acceptor: send prepare 2.P1 A1, or "
          "send accept 2.P1=x A1.",
          send, cannotSend},
+        decideVerb(),
     };
 }
 

@@ -5,24 +5,25 @@
 
 namespace lockstep::paxos {
 void World::noteUsed(const Ballot& ballot) {
+    if (ballot == lostBallot) return;
     Proposer& proposer = proposerOf(ballot);
     proposer.tried = std::max(proposer.tried, ballot.round);
     proposer.seen = std::max(proposer.seen, ballot.round);
 }
 
 int World::correctQuorum1() const {
-    const auto count = static_cast<int>(acceptors.size());
+    const int count = memberCount();
     return dials.quorum1 == 0 ? count / 2 + 1 : dials.quorum1;
 }
 
 int World::quorum1() const {
-    if (has(Flaw::waitsForAll)) return static_cast<int>(acceptors.size());
+    if (has(Flaw::waitsForAll)) return memberCount();
     return correctQuorum1();
 }
 
 // The two quorums overlap by at least one acceptor.
 int World::correctQuorum2() const {
-    const auto count = static_cast<int>(acceptors.size());
+    const int count = memberCount();
     const int asked = dials.quorum2 == 0 ? count / 2 + 1 : dials.quorum2;
     return std::max(asked, count - quorum1() + 1);
 }
@@ -30,7 +31,7 @@ int World::correctQuorum2() const {
 // With the flaw, the acceptors outside a phase 1 quorum are enough.
 int World::quorum2() const {
     if (!has(Flaw::disjointQuorums)) return correctQuorum2();
-    const auto count = static_cast<int>(acceptors.size());
+    const int count = memberCount();
     const int asked = dials.quorum2 == 0 ? count / 2 + 1 : dials.quorum2;
     return std::max(1, std::min(asked, count - quorum1()));
 }

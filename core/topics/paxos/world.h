@@ -24,6 +24,10 @@ struct Dials {
     std::uint16_t quorum2 = 0;
     bool multi = false;    // a log of slots instead of one decision
     bool backoff = false;  // a proposer tries again by itself
+    // Reconfiguration: how many slots later a change takes effect (0 turns it
+    // off), and how many acceptors decide each slot (0 means all).
+    std::uint16_t alpha = 0;
+    std::uint16_t members = 0;
 
     bool operator==(const Dials&) const = default;
 };
@@ -38,6 +42,10 @@ enum class Flaw : std::uint8_t {
     waitsForAll,
     mostReportsWin,
     promisesChoose,
+    acceptKeepsPromise,
+    forgetsAcceptedBallot,
+    idFirstBallots,
+    ignoresAlpha,
 };
 
 // The distinct values proposed so far, in order. A long run has thousands, so
@@ -128,6 +136,11 @@ struct World {
     // It was used, outside the protocol: its proposer goes on above it.
     void noteUsed(const Ballot& ballot);
 
+    // How many acceptors decide each slot.
+    int memberCount() const {
+        return dials.members == 0 ? static_cast<int>(acceptors.size())
+                                  : dials.members;
+    }
     // Acceptors needed in phase 1 and in phase 2. Any two quorums of the two
     // kinds intersect, unless that rule is broken (2.2; for sizes other than
     // majorities: Howard, Malkhi and Spiegelman, "Flexible Paxos", 2016).
@@ -142,9 +155,13 @@ struct World {
     SmallVector<Symbol, 1> chosenIn(Slot slot) const;
 
     // Ballots compare by round, then by proposer; with the flaw
-    // shared-ballots by round alone.
+    // shared-ballots by round alone, and with id-first-ballots by proposer
+    // first.
     bool below(const Ballot& a, const Ballot& b) const {
         if (has(Flaw::sharedBallots)) return a.round < b.round;
+        if (has(Flaw::idFirstBallots) && a.proposer != b.proposer &&
+            a.round != 0 && b.round != 0)
+            return a.proposer < b.proposer;
         return a < b;
     }
 
