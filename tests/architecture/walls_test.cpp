@@ -16,8 +16,9 @@
 namespace lockstep::testing {
 namespace {
 
-const std::set<std::string> coreServices = {"kernel",   "catalog",  "script",  "lesson",
-                                            "explorer", "practice", "grading", "authoring"};
+const std::set<std::string> coreServices = {"kernel",  "catalog",   "script",
+                                            "lesson",  "explorer",  "practice",
+                                            "grading", "authoring", "exercises"};
 
 bool isQt(const std::string& include) {
     static const std::regex qt(R"(^(Q[A-Z]\w*(/.*)?|q[a-z]+\.h)$)");
