@@ -13,7 +13,6 @@ namespace lockstep::practice {
 namespace {
 
 using exercises::Sheet;
-using exercises::Values;
 using lesson::Stop;
 
 std::vector<std::size_t> pollOrder(std::size_t size, Random& random) {
@@ -42,7 +41,7 @@ std::vector<exercises::NodeView::Field> visibleFields(const Sheet& sheet) {
 // copied one from the message, so does this one.
 std::string translated(const Sheet& sheet, std::size_t index,
                        const Sheet& other, const exercises::Item& source) {
-    Values candidates;
+    exercises::Values candidates;
     for (const auto& theirs : visibleFields(other)) {
         if (theirs.value != source.answer) continue;
         for (const auto& ours : visibleFields(sheet)) {
@@ -60,8 +59,8 @@ std::string translated(const Sheet& sheet, std::size_t index,
     return sheet.items[index].answer;
 }
 
-Values decisionLike(const Sheet& sheet, const Sheet* other) {
-    Values values = solutionOf(sheet);
+exercises::Values decisionLike(const Sheet& sheet, const Sheet* other) {
+    exercises::Values values = solutionOf(sheet);
     if (!other || other->node.input.title != sheet.node.input.title)
         return values;
     for (std::size_t index = 0; index < values.size(); ++index) {
@@ -74,8 +73,8 @@ Values decisionLike(const Sheet& sheet, const Sheet* other) {
     return values;
 }
 
-Values wrongValues(const exercises::Item& item, Random& random) {
-    Values values;
+exercises::Values wrongValues(const exercises::Item& item, Random& random) {
+    exercises::Values values;
     for (const std::size_t index : pollOrder(item.options.size(), random))
         if (item.options[index].value != item.answer)
             values.push_back(item.options[index].value);
@@ -83,17 +82,19 @@ Values wrongValues(const exercises::Item& item, Random& random) {
 }
 
 // Empty where the decisions differ.
-Values sharedValues(const std::vector<Values>& decisions) {
-    Values shared = decisions.front();
-    for (const Values& values : decisions) {
+exercises::Values sharedValues(
+    const std::vector<exercises::Values>& decisions) {
+    exercises::Values shared = decisions.front();
+    for (const exercises::Values& values : decisions) {
         for (std::size_t index = 0; index < shared.size(); ++index)
             if (values[index] != shared[index]) shared[index].clear();
     }
     return shared;
 }
 
-std::vector<lesson::Node> decisionText(const Sheet& sheet, const Values& values,
-                                       const Values& shared) {
+std::vector<lesson::Node> decisionText(const Sheet& sheet,
+                                       const exercises::Values& values,
+                                       const exercises::Values& shared) {
     std::vector<lesson::Node> nodes;
     for (std::size_t index = 0; index < values.size(); ++index) {
         if (!shared[index].empty()) continue;
@@ -127,25 +128,26 @@ Stop systemStop(const Stop& asked, std::string title) {
 
 }  // namespace
 
-std::vector<Values> pollDecisions(const Sheet& sheet, const Sheet* other,
-                                  Random& random) {
+std::vector<exercises::Values> pollDecisions(const Sheet& sheet,
+                                             const Sheet* other,
+                                             Random& random) {
     constexpr std::size_t maxDecisions = 4;
-    const Values correct = solutionOf(sheet);
+    const exercises::Values correct = solutionOf(sheet);
     std::vector<std::size_t> open = pollOrder(correct.size(), random);
     std::erase_if(open, [&](std::size_t index) {
         return sheet.items[index].isGiven ||
                sheet.items[index].options.size() < 2;
     });
-    std::vector<Values> decisions{correct};
+    std::vector<exercises::Values> decisions{correct};
     if (open.empty()) return decisions;
-    const Values wrong = wrongValues(sheet.items[open[0]], random);
+    const exercises::Values wrong = wrongValues(sheet.items[open[0]], random);
     if (open.size() == 1) {
         for (const std::string& value : wrong)
             if (decisions.size() < maxDecisions)
                 decisions.emplace_back(correct)[open[0]] = value;
         return decisions;
     }
-    Values rival = decisionLike(sheet, other);
+    exercises::Values rival = decisionLike(sheet, other);
     if (rival == correct) rival[open[0]] = wrong[0];
     // The last two decisions repeat the first two with one field changed.
     decisions = {correct, rival, correct, rival};
@@ -196,14 +198,14 @@ std::vector<Stop> Poll::start(const lesson::Lesson& round) {
         choices_[positions[index]] = decisions[index];
 
     // What all choices agree on is drawn in the diagram instead.
-    const Values shared = sharedValues(choices_);
+    const exercises::Values shared = sharedValues(choices_);
     question_.view.work =
         std::make_shared<const exercises::Work>(exercises::Work{sheet, shared});
     question_.view.panels = asked[1].view.panels;
     lesson::Ask& ask = *question_.ask;
     ask.kind = lesson::AskKind::one;
     lesson::AnswerKey key;
-    for (const Values& values : choices_) {
+    for (const exercises::Values& values : choices_) {
         ask.choices.emplace_back().text = decisionText(*sheet, values, shared);
         question_.choiceOrder.push_back(key.right.size());
         key.right.push_back(values == decisions[0]);
