@@ -179,7 +179,7 @@ bool suitsClient(const Situation& situation, const protocol::World& world) {
         before.placement->plan != after.placement->plan)
         return false;
     const bool isBounded = !after.placement->capacities.empty();
-    if (before.placement == after.placement)
+    if (before.changes == after.changes)
         return keys.size() == 1 && after.replicas <= (isBounded ? 1U : 3U) &&
                !(isBounded && after.placement->keys->names.find(keys[0]));
     return keys.size() <= 4 && !isBounded &&
@@ -217,7 +217,7 @@ std::optional<Sheet> buildClientView(const Request& request,
         options.push_back({server.first});
     }
     if (options.size() < 4) options.push_back({"none", "No server"});
-    if (before.placement == after.placement) {
+    if (before.changes == after.changes) {
         askForWrite(sheet, decision, request.run.setup());
     } else {
         askForRoutes(sheet, decision, world);

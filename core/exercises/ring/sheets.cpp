@@ -200,9 +200,9 @@ std::optional<Sheet> buildMoved(const Request& request, std::string& error) {
     const auto situation = readKeys(request, error);
     if (!situation) return {};
     const auto& [before, after, keys] = *situation;
-    if (before.placement == after.placement ||
+    if (before.changes == after.changes ||
         before.hasRing() != after.hasRing() ||
-        before.placement->keys != after.placement->keys) {
+        before.placement->keys->places != after.placement->keys->places) {
         error =
             "follow the question with a 'do' block that only adds, removes "
             "or moves servers";
