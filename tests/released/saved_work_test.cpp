@@ -160,8 +160,8 @@ TEST_P(SavedCourse, KeepsItsAnswersAndItsScore) {
 INSTANTIATE_TEST_SUITE_P(SavedWork, SavedCourse, ::testing::ValuesIn(builtInCourses()),
                          [](const auto& course) { return course.param; });
 
-// Both files were written by the code of 0.4.0, for a student who skipped some lessons.
-const grading::Score raftScoreIn040{0, 0, 0, 0, 0, 0};
+// The writers of 0.4.0 made both files, for a simulated student who skipped some lessons.
+const grading::Score raftScoreIn040{162, 86, 86, 125};
 
 TEST(SavedWork, AResultsFileOf040GetsTheSameScore) {
     const Catalog catalog = allTopics();
