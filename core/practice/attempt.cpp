@@ -313,6 +313,8 @@ std::uint64_t Attempt::fingerprint(const Variant& variant) {
     digest.add(lesson::plainText(ask.text));
     if (const auto& sheet = variant.key.sheet) {
         digest.add(sheet->note);
+        for (const std::string& row : sheet->rows)
+            digest.add(row);
         for (const std::string& column : sheet->columns)
             digest.add(column);
         for (const exercises::Item& item : sheet->items) {
