@@ -172,9 +172,12 @@ void addBand(Figure& figure, const std::vector<Calls::const_iterator>& shown, Po
 }
 
 Phrase countsOf(const core::World& world) {
+    const char* failed = world.starved > 0 ? " failed" : " of them failed";
     Phrase counts = revealing("passed", std::to_string(world.passed) + " sent") +
-                    revealing("failed", " · " + std::to_string(world.failed) + " of them failed") +
+                    revealing("failed", " · " + std::to_string(world.failed) + failed) +
                     revealing("rejected", " · " + std::to_string(world.rejected) + " rejected");
+    if (world.starved > 0)
+        counts += revealing("starved", " · " + std::to_string(world.starved) + " blocked");
     if (world.around.fallback)
         counts += revealing("fallbacks", " · " + text::count(world.fallbacks, "fallback"));
     return counts;

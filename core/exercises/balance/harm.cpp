@@ -29,9 +29,9 @@ public:
         result_.summary =
             isRouting ? "We sent more requests and repeated your mistake, but "
                         "no server ended up with a higher load."
-                      : "We sent more requests while this server worked, "
-                        "crashed, and recovered. Your decision caused no extra "
-                        "errors or overload in these runs.";
+                      : "We compared this server's health and the next "
+                        "requests after both decisions, and found no extra "
+                        "errors or overload.";
         return result_;
     }
 
@@ -160,6 +160,14 @@ private:
     }
 
     bool afterHealth() {
+        if (!play("")) return false;
+        // A retry elsewhere shifts the rotation, which is no harm in itself.
+        if (wrong().server(mistake_.server) == right().server(mistake_.server))
+            return wrong().retried > right().retried &&
+                   overloads(
+                       "Each extra attempt adds load just when servers are "
+                       "failing.",
+                       1);
         std::string round =
             mistake_.input == BalanceVerb::check ? "check\n" : "burst 3\n";
         if (start_.settings.outlierFailures &&

@@ -335,9 +335,7 @@ bool isInstructive(Branch branch, const Routing& routing) {
 }
 
 std::string drawServers(Policy policy, Random& random) {
-    const bool hasWeights = policy == Policy::weightedRoundRobin ||
-                            keepsScores(policy) ||
-                            policy == Policy::weightedLeastConnections;
+    const bool hasWeights = usesWeights(policy);
     std::string header = "topic balance\nservers";
     for (const char name : {'a', 'b', 'c'})
         header +=

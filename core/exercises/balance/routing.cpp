@@ -239,20 +239,49 @@ std::string Routing::reason() const {
     for (const ServerId id : serversOf(world))
         if (!healthy(world, id) || world.server(id).fails > 0)
             result = availabilityReason(world, id) + ' ';
-    result += textOf(policy).rule;
+    if (world.settings.panic && !inPanic(world))
+        result = "Enough servers are healthy to avoid panic mode. ";
+    if (policy == Policy::weightedRoundRobin &&
+        world.turn.last == pick->index && world.turn.left > 0)
+        return result + fmt::format("Server {} still has {} left.", answer(),
+                                    text::count(world.turn.left, "turn"));
+    if (policy <= Policy::weightedRoundRobin || policy == Policy::ringHash)
+        return result + fmt::format("The next available server {} is {}.",
+                                    policy == Policy::ringHash
+                                        ? "clockwise"
+                                        : "in the rotation",
+                                    answer());
     if (policy == Policy::sourceHash)
-        return result + fmt::format(" Here, {} mod {} = {}.", shortHash(*this),
-                                    scores.size(),
-                                    shortHash(*this) % scores.size());
-    for (const auto& line : workingLines(*this, {}))
-        result += fmt::format(" {}{}: {}.",
-                              findLabel(world, line.label) ? "Server " : "",
-                              line.label, line.value);
-    return result;
+        return result + fmt::format(
+                            "The hash selects available server number {} mod "
+                            "{} = {}, counting from 0.",
+                            shortHash(*this), scores.size(),
+                            shortHash(*this) % scores.size());
+    std::vector<std::string> values;
+    bool isTied = false;
+    for (const core::Score& score : scores) {
+        const ServerId id{score.server};
+        values.push_back(
+            fmt::format("{} ({})", setup->label(id), workingOf(world, score)));
+        isTied |= isTiedWithPick(id);
+    }
+    return result + fmt::format("The algorithm considers {} {}. Server {} {}.",
+                                text::noun(values.size(), "server"),
+                                text::list(values), answer(),
+                                isTied ? "wins the tie"
+                                : policy == Policy::boundedHash
+                                    ? "is the first with room"
+                                : keepsScores(policy) ? "has the highest score"
+                                                      : "has the lowest load");
 }
 
 const PolicyText& textOf(Policy policy) {
     return policyTexts[static_cast<std::size_t>(policy)];
+}
+
+bool usesWeights(Policy policy) {
+    return keepsScores(policy) || policy == Policy::weightedRoundRobin ||
+           policy == Policy::weightedLeastConnections;
 }
 
 bool keepsScores(Policy policy) {
@@ -327,7 +356,7 @@ Fields knowledgeOf(const World& world) {
     const core::Settings& settings = world.settings;
     const Policy policy = settings.policy;
     bool hasFailures = false;
-    bool hasWeights = keepsScores(policy);
+    bool hasWeights = usesWeights(policy);
     bool hasStatus = false;
     for (const core::Server& server : world.servers) {
         hasFailures |= server.fails > 0 && settings.maxFails > 0;

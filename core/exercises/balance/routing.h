@@ -43,6 +43,7 @@ struct PolicyText {
     const char* rule;  // null if a pick cannot be worked out by hand
 };
 const PolicyText& textOf(Policy policy);
+bool usesWeights(Policy policy);
 bool keepsScores(Policy policy);
 // What a request adds to a server's score.
 std::int64_t gainOf(const World& world, ServerId id);

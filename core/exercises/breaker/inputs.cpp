@@ -100,8 +100,9 @@ Analysis analyzeProbe(const Input& input) {
     if (!isPending && rules.trip != Trip::consecutive)
         return {Branch::probeRate, compareRate(probes, rules, "probe")};
     return {isPending ? Branch::probesPending : Branch::probesSucceed,
-            fmt::format("This is probe result {} of the {} needed.",
-                        probes.calls, probesNeeded(rules))};
+            fmt::format("The breaker now has {}, and it needs {}.",
+                        text::count(probes.calls, "probe result"),
+                        probesNeeded(rules))};
 }
 
 }  // namespace

@@ -16,8 +16,12 @@ struct Future {
     const char* call;  // the command for each later call
     int errors = 0;    // before those calls
     Duration pause{};
+    bool stalls = false;  // the calls in progress never end
 
-    bool isHealthy() const { return call == std::string_view("succeed"); }
+    bool isHealthy() const {
+        return call == std::string_view("succeed") ||
+               call == std::string_view("call");
+    }
 };
 
 constexpr int laterCalls = 5;
@@ -47,7 +51,8 @@ Playout playFuture(const Timeline& start, const std::string& decision,
                        world().failed > before.failed && isUp(before, {});
     const bool isDown = future.call == std::string_view("fail");
     play(isDown ? "down\n" : "up\n");
-    const auto pending = world().calls;
+    auto pending = world().calls;
+    if (future.stalls) pending.clear();
     for (const core::Call& call : pending)
         play(fmt::format("{} {}\n", isDown ? "fail" : "finish", call.number));
     if (future.pause > Duration{}) play("run " + toText(future.pause) + '\n');
@@ -75,6 +80,8 @@ std::string describeHarm(const Future& future, const Playout& wrong,
     return fmt::format(
         "{}. Your breaker rejects {}, whereas a correct breaker rejects {}.",
         wrong.overloads ? "The extra call overloads the recovering service"
+        : future.stalls
+            ? "In this run, the service recovers, but the probe never ends"
         : future.errors > 0
             ? "In this run, the service is healthy apart from a brief glitch"
             : "In this run, the service is healthy from here on",
@@ -128,7 +135,8 @@ Consequence findHarm(const Timeline& run, const Input& input,
                                : "fail"},
           Future{input.arrives ? "fail" : "succeed"},
           Future{"succeed", 0, rest}, Future{"fail", 0, rest / 2},
-          Future{"succeed", 1}, Future{"succeed", 2}, Future{"succeed", 3}}) {
+          Future{"succeed", 1}, Future{"succeed", 2}, Future{"succeed", 3},
+          Future{"call"}, Future{"succeed", 0, rest, true}}) {
         const Playout wrong = playFuture(run, result.script, future);
         const Playout right = playFuture(run, result.correctScript, future);
         const auto harm = [&](int at) {
@@ -177,15 +185,19 @@ void addSettings(Fields& state, const Input& input) {
         return;
     }
     const core::Rules window = windowRules(breaker, rules);
-    auto& field =
-        addField(state, breaker.state == State::closed ? "Oldest first"
-                                                       : "Probe results");
+    auto& field = addField(
+        state, breaker.state == State::closed ? "Window" : "Probe results");
     breaker.window.visit(window, core::never, [&](const core::Outcome& one) {
         field.cells.emplace_back(resultText(one));
         if (window.trip == Trip::timeWindow)
             field.headings.push_back(seconds(one.at));
     });
-    if (field.cells.empty()) field.value = "no results";
+    if (field.cells.size() > 1 && field.headings.empty()) {
+        field.headings.resize(field.cells.size());
+        field.headings.front() = "old";
+        field.headings.back() = "new";
+    }
+    if (field.cells.empty()) field.value = "none";
 }
 
 void addWaitDecision(Sheet& sheet, const Input& input) {
@@ -215,7 +227,7 @@ void addStateDecisions(Sheet& sheet, const Input& input) {
     Fields& state = sheet.node.state;
     const core::Breaker& before = input.before;
     const Analysis analysis = analyze(input);
-    const std::string reason = reasonFor(input, analysis);
+    const std::string& reason = analysis.evidence;
     if (before.state == State::closed &&
         input.rules.trip == Trip::consecutive) {
         const std::uint32_t count = before.failuresInARow;
@@ -237,13 +249,15 @@ void addStateDecisions(Sheet& sheet, const Input& input) {
         const bool isIgnored = analysis.branch == Branch::lateIgnored ||
                                analysis.branch == Branch::manual;
         addField(state, "New result");
-        addDecision(sheet, row, "result", "record=Record it|ignore=Ignore it",
-                    isIgnored ? "ignore" : "record",
-                    input.isLate() || isIgnored
-                        ? reason
-                        : fmt::format("Call {} began in the current state, so "
-                                      "its result counts.",
-                                      input.call.number));
+        addDecision(
+            sheet, row, "result", "record=Record it|ignore=Ignore it",
+            isIgnored ? "ignore" : "record",
+            isIgnored ? reason
+            : input.isLate()
+                ? "The result is late, but this breaker counts late results."
+                : fmt::format("Call {} began in the current state, so "
+                              "its result counts.",
+                              input.call.number));
     }
     addField(state, "State", stateText(before.state));
     addDecision(sheet, row, "state",
@@ -266,8 +280,7 @@ void addMessages(Sheet& sheet, const Input& input) {
         addField(node.reply.fields, "The call");
         addDecision(sheet, NodeView::replyRow, "call",
                     "pass=Let it through|reject=Reject it",
-                    input.passes ? "pass" : "reject",
-                    reasonFor(input, analyze(input)));
+                    input.passes ? "pass" : "reject", analyze(input).evidence);
     } else if (input.result) {
         node.input = {fmt::format("Result of call {}", number),
                       input.timesOut ? "" : node.others[1]};

@@ -301,7 +301,7 @@ std::optional<Round> generate(std::size_t rule, Random& random,
                               const Catalog& catalog) {
     const Recipe& recipe = recipes[rule];
     const auto branch = static_cast<Branch>(rule);
-    for (int attempt = 0; attempt < 60; ++attempt) {
+    for (int attempt = 0; attempt < 300; ++attempt) {
         Round round;
         round.header = drawHeader(branch, recipe, random);
         // A late result would otherwise always be slow as well.

@@ -187,7 +187,8 @@ std::string startText(const Input& input) {
     if (breaker.state == State::halfOpen)
         start +=
             ", " + text::count(breaker.probesLetThrough, "probe") + " sent";
-    if (counts.calls > 0) start += ", after " + windowText(input, breaker);
+    if (counts.calls > 0)
+        start += ". Earlier results: " + windowText(input, breaker);
     return start;
 }
 
