@@ -178,9 +178,21 @@ void ComparisonRun::choosePanels(const figures::FigureCatalog& figures) {
         const bool isAdded = std::erase(panels, name) == 0;
         if (isAdded && panels.size() > 1) panels.pop_back();
         panels.insert(panels.begin(), name);
+        // A panel leaves out details when it has to share its space.
+        if (factsDrawnIn(panels, *topic).empty()) panels = {name};
         break;
     }
+    const bool comparesTime = facts_ == std::vector<std::string>{"time"};
     facts_ = factsDrawnIn(panels, *topic);
+    // Few diagrams have a clock, so the headers say how long each run takes.
+    if (comparesTime) {
+        facts_ = {"time"};
+        for (Side& side : sides_) {
+            if (!side.settings.empty()) side.settings += " · ";
+            side.settings +=
+                text::message("Ends at {time}", {{"time", toText(side.trial.run->time())}});
+        }
+    }
     view_.panels.clear();
     for (const std::string& name : panels)
         view_.panels.push_back({name, {}});

@@ -41,7 +41,7 @@ bool isDrawnAs(const std::string& value, const std::string& word, FactKind kind)
     };
     const bool isFraction = kind == FactKind::share || kind == FactKind::ratio;
     return roundsTo(*exact) || (isFraction && roundsTo(*exact * 100)) ||
-           (kind == FactKind::time && roundsTo(*exact / 1000));
+           ((kind == FactKind::time || kind == FactKind::list) && roundsTo(*exact / 1000));
 }
 
 }  // namespace
@@ -68,10 +68,29 @@ void DrawnDifferences::collect(std::size_t side, const drawing::Figure& own,
 }
 
 bool DrawnDifferences::show(const lesson::Contrast& contrast) const {
-    if (std::count(facts_.begin(), facts_.end(), contrast.fact.name) > 0) return true;
+    const bool isTagged = std::count(facts_.begin(), facts_.end(), contrast.fact.name) > 0;
     std::array<std::vector<std::string>, 2> values;
     appendDrawnWords(contrast.left, values[0]);
     appendDrawnWords(contrast.right, values[1]);
+    // A small number can be drawn as objects to count, and its digit can appear by coincidence.
+    // A large one has to be printed.
+    constexpr double maxCountable = 9;
+    bool hasWords = false;
+    bool isLarge = false;
+    for (const std::vector<std::string>& words : values) {
+        for (const std::string& word : words) {
+            const auto number = parseDouble(word);
+            hasWords = hasWords || (!number && word != "none");
+            isLarge =
+                isLarge || (number && (*number > maxCountable || *number != std::floor(*number)));
+        }
+    }
+    if (isTagged && (hasWords || !isLarge)) return true;
+    const std::string noun = contrast.name.substr(0, contrast.name.find('.'));  // "2 lookups"
+    const bool isNamed =
+        contrast.fact.name[0] >= 'a' && std::count(words_[1].begin(), words_[1].end(), noun) > 0;
+    if (!hasWords && !isLarge && !isNamed) return false;
+
     bool isAnyDrawn = false;
     for (std::size_t side = 0; side < 2; ++side) {
         const std::vector<std::string>& others = values[1 - side];

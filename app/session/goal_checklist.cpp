@@ -304,8 +304,11 @@ std::string GoalChecklist::format(const Condition& condition, const std::string&
     if (!isNumeric || !number)
         return isNumeric && value == "none" ? "–" : run_.setup().label(value);
     if (kind == FactKind::share) return text::percent(*number);
-    if (kind != FactKind::time) return text::decimal(*number, std::abs(*number) < 100 ? 2 : 0);
-    return std::abs(*number) < 1000 ? text::decimal(*number, 1) + " ms"
+    const bool isSmall = std::abs(*number) < 100;
+    if (kind != FactKind::time && *number >= 1000)
+        return text::grouped(static_cast<std::uint64_t>(std::llround(*number)));
+    if (kind != FactKind::time) return text::decimal(*number, isSmall ? 2 : 0);
+    return std::abs(*number) < 1000 ? text::decimal(*number, isSmall ? 1 : 0) + " ms"
                                     : text::decimal(*number / 1000) + " s";
 }
 

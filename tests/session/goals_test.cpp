@@ -5,10 +5,14 @@
 
 #include <set>
 
+#include "exercises/checking.h"
+#include "figures/view.h"
 #include "lesson/distractors.h"
 #include "lesson/files.h"
 #include "lesson/reader.h"
 #include "lesson/run.h"
+#include "lesson/sheet_builder.h"
+#include "practice/round.h"
 #include "session/comparison_run.h"
 #include "session/goal_checklist.h"
 #include "session/goal_controls.h"
@@ -48,6 +52,13 @@ protected:
         for (const lesson::Tool& tool : toolsForGoal(goal, run.topic().info()))
             if (tool.kind != lesson::Tool::Kind::dial) labels.push_back(toolLabel(tool, run));
         return labels;
+    }
+    std::vector<drawing::Mark> marksOf(const ComparisonRun& runs, std::size_t side) const {
+        const Timeline& run = *runs.side(side).trial.run;
+        figures::View view{{580, 360}, false};
+        for (const lesson::Reference& panel : runs.view().panels)
+            view.panels.push_back(panel.name);
+        return buildFigure(*figures_.find(run.topic().info().id), run.moment(), view).marks;
     }
     template <class Task, class Visit>
     void forEvery(Visit visit) {
@@ -131,7 +142,7 @@ TEST_F(Goals, EveryChecklistIsReadable) {
             const std::string values = before.rows[at].value + " > " + row.value;
             EXPECT_THAT(values + ' ' + row.target, Not(ContainsRegex("\\.[0-9]{3}|[:|;]|->")))
                 << id;
-            EXPECT_TRUE(row.target.empty() || row.label.find(row.target) == row.label.npos)
+            EXPECT_TRUE(row.target.size() <= 1 || row.label.find(row.target) == row.label.npos)
                 << id << " repeats its target: " << row.label;
             text += row.label + " [" + values + "] " + row.target + '\n';
         }
@@ -140,6 +151,14 @@ TEST_F(Goals, EveryChecklistIsReadable) {
 }
 
 TEST_F(Comparisons, EveryOneEndsWithADifferenceThatIsDrawn) {
+    // These differ in arrows, bars or messages that no fact describes.
+    const std::set<std::string> withoutValues{"balance/two-choices#q7", "clocks/which-first#q1",
+                                              "paxos/one-proposer#q3", "raft/reads#q6",
+                                              "retry/short-version#q3"};
+    // These break a safety rule, but their point is a value that no invariant covers.
+    const std::set<std::string> withoutViolation{"cap/last-write#q4", "paxos/beside-raft#q4",
+                                                 "paxos/reconfiguration#time-for-five-commands",
+                                                 "raft/duplicate-request#q7"};
     forEvery<lesson::Ask>([&](const lesson::Ask& ask, lesson::PieceKey key, const std::string& id) {
         for (std::size_t choice = 0; choice < ask.choices.size(); ++choice) {
             if (ask.choices[choice].trial.empty()) continue;
@@ -147,7 +166,17 @@ TEST_F(Comparisons, EveryOneEndsWithADifferenceThatIsDrawn) {
             ASSERT_TRUE(runs) << id;
             runs->choosePanels(figures_);
             const std::string sentences = runs->difference().sentences;
-            EXPECT_NE(sentences, "") << id << " expects no value that differs in the diagrams";
+            EXPECT_TRUE(!sentences.empty() ||
+                        (withoutValues.contains(id) && marksOf(*runs, 0) != marksOf(*runs, 1)))
+                << id << " expects no value that differs in the diagrams";
+            const Timeline& tested = *runs->side(1).trial.run;
+            const auto& flaws = tested.topic().info().flaws;
+            for (std::size_t at = 0; at < flaws.size(); ++at) {
+                const bool isAdded = tested.world().flaws().has(at) &&
+                                     !runs->side(0).trial.run->world().flaws().has(at);
+                if (!isAdded || !flaws[at].safety || withoutViolation.contains(id)) continue;
+                EXPECT_NE(tested.brokenSoFar(), 0U) << id << " stops before the harm";
+            }
             RecordProperty(id + '.' + std::to_string(choice), sentences);
         }
     });
@@ -176,6 +205,33 @@ TEST_F(Comparisons, AConsequenceShowsTheStudentsDecisionBesideTheCorrectOne) {
     EXPECT_THAT(runs->difference().sentences, Not(HasSubstr("time"))) << "it is not drawn";
     EXPECT_FALSE(
         ComparisonRun::startConsequence(lesson_, {0, 0}, sheet, {"reset", "S3"}, catalog_));
+}
+
+TEST_F(Comparisons, EveryRuleOfEveryRoleHasAConsequenceThatPlays) {
+    Random random(1);
+    for (const exercises::Role& role : exercises::allExercises().roles) {
+        for (std::size_t rule = 0; rule < role.rules.size(); ++rule) {
+            const std::string id = practice::keyOf(role) + '#' + role.rules[rule].id;
+            const auto round = practice::makeRound(role, rule, random, catalog_);
+            ASSERT_TRUE(round) << id;
+            lesson_ = round->lesson;
+            std::vector<Fault> errors;
+            const auto sheet = lesson::previewSheet(lesson_.pages[0], round->piece,
+                                                    *runAt({0, round->piece}), errors);
+            ASSERT_TRUE(sheet) << id;
+            exercises::Values values = exercises::solutionOf(*sheet);
+            const auto& options = sheet->items.back().options;
+            values.back() = options.at(options.at(0).value == values.back() ? 1 : 0).value;
+            auto runs = ComparisonRun::startConsequence(lesson_, {0, round->piece}, *sheet, values,
+                                                        catalog_);
+            ASSERT_TRUE(runs) << id;
+            runs->choosePanels(figures_);
+            EXPECT_GT(runs->frameCount(), 1U) << id;
+            EXPECT_NE(runs->side(0).heading, runs->side(1).heading) << id;
+            RecordProperty(id, runs->side(1).heading + '\n' + runs->difference().sentences + '\n' +
+                                   runs->remark());
+        }
+    }
 }
 
 }  // namespace

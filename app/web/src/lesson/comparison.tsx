@@ -60,7 +60,7 @@ export function ComparisonView({ comparison }: { comparison: Comparison }) {
                 ))}
             </div>
             <div
-                class="difference"
+                class={`difference ${isAtEnd ? 'final' : ''}`}
                 tabIndex={0}
                 role="log"
                 aria-label="Differences"
