@@ -75,6 +75,8 @@ std::vector<SearchLimit> searchLimits(const explorer::Explorable& explorable,
     std::vector<SearchLimit> limits;
     for (std::size_t i = 0; i < kinds.size(); ++i) {
         if (defaults[i] < 0 || defaults[i] > largestSearchLimit) continue;
+        const auto hides = [&](const VerbSpec& v) { return v.unlisted && v.name == kinds[i]; };
+        if (counts[i] == 0 && std::any_of(topic.verbs.begin(), topic.verbs.end(), hides)) continue;
         limits.push_back({kinds[i], std::clamp(counts[i], 0, largestSearchLimit)});
     }
     return limits;
