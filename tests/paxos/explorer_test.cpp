@@ -90,6 +90,11 @@ TEST_P(PaxosExplorer, FindsNothingWithoutTheFlaw) {
 // With acceptors folded as short a path, and without the flaw nothing.
 TEST_P(PaxosExplorer, FindsTheSameWithAcceptorsFolded) {
     const explorer::Report found = explore(true, true);
+    // Configurations name their members, so acceptors must not be folded.
+    if (std::string_view(GetParam().flaw) == "ignores-alpha") {
+        EXPECT_THAT(found.error, ::testing::HasSubstr("no interchangeable servers"));
+        return;
+    }
     ASSERT_EQ(found.status, 3) << found.output << found.error;
     EXPECT_TRUE(found.result.bySymmetry);
     EXPECT_EQ(found.result.depth, GetParam().actions) << found.output;

@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-#include "paxos/world.h"
+#include "paxos/reconfiguration.h"
 
 namespace lockstep::paxos {
 namespace {
@@ -114,7 +114,9 @@ TEST(PaxosRandomWalk, ReconfigurationIsSafeAndRecovers) {
         walk.plays("propose P1 last\nrun 60 s");
         EXPECT_TRUE(walk.broken().empty()) << walk.failure();
         EXPECT_THAT(walk.fact("chosen"), ::testing::HasSubstr("=last")) << "seed " << seed;
-        changes += walk.count("paxos.reconfigured");
+        const auto& world = walk.world<World>();
+        for (Slot slot = 1; slot < world.ghosts.observer.executed; ++slot)
+            changes += membersOf(world, slot) != membersOf(world, slot + 1) ? 1U : 0U;
     }
     EXPECT_GT(changes, 3 * walks());
 }

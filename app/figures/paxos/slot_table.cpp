@@ -213,11 +213,12 @@ private:
     void addDelayArrow(Mark& band, Slot from, Slot to) const {
         constexpr double inset = 5;
         const double gap = grid_.rowPitch - grid_.cellHeight;
+        if (gap < inset) return;  // it would cover the text
         const double x = grid_.cell(from, 0).center().x - grid_.left(to);
         const Style line = stroked(Ink::text, 1.4);
         band.add("from", segment({x, -gap}, {x, -gap / 2}), line);
         band.add("delay", segment({x, -gap / 2}, {inset, -gap / 2}), line);
-        band.add("tip", arrowHead({inset, 7 - gap / 2}, {0, 1}, 8, 8), filled(Ink::text));
+        band.add("tip", arrowHead({inset, 2}, {0, 1}, 2 + gap / 2, 8), filled(Ink::text));
     }
 
     Slot lastChosen() const {

@@ -215,9 +215,9 @@ private:
         if (const auto* nack = arrival_.message<Nack>())
             return askRejection(was, now, *nack);
         const int needed = isPreparing ? world_.quorum1() : world_.quorum2();
-        show("quorum", text::message("{needed} of {all}",
-                                     {{"needed", needed},
-                                      {"all", world_.memberCount()}}));
+        show("quorum size", text::message("{needed} of {all}",
+                                          {{"needed", needed},
+                                           {"all", world_.memberCount()}}));
         if (const auto* promise = arrival_.message<Promise>())
             return askPromise(was, now, *promise);
         showMessage("Accepted");

@@ -166,9 +166,7 @@ bool fitsOtherAlpha(World world, std::size_t item, const Values& values) {
     return false;
 }
 
-}  // namespace
-
-std::optional<Sheet> buildValues(const Request& request, std::string& error) {
+Snapshot worldAtQuestion(const Request& request) {
     Snapshot snapshot = request.run.world().clone();
     if (request.start < request.run.step()) {
         request.run.visitSteps(
@@ -177,6 +175,59 @@ std::optional<Sheet> buildValues(const Request& request, std::string& error) {
                 snapshot = before.clone();
             });
     }
+    return snapshot;
+}
+
+// The most acceptors that hold one proposal, and the most that hold one value.
+std::pair<int, int> countMatches(const World& world, Slot slot) {
+    int sameVote = 0;
+    int sameValue = 0;
+    for (const Acceptor& acceptor : world.acceptors) {
+        const Vote& vote = acceptor.accepted[slot];
+        if (vote.none()) continue;
+        int votes = 0;
+        int values = 0;
+        for (const Acceptor& other : world.acceptors) {
+            votes += other.accepted[slot] == vote ? 1 : 0;
+            values += other.accepted[slot].value == vote.value ? 1 : 0;
+        }
+        sameVote = std::max(sameVote, votes);
+        sameValue = std::max(sameValue, values);
+    }
+    return {sameVote, sameValue};
+}
+
+Sheet startLog(const World& world, const std::vector<Arrival>& promises,
+               const Values& waiting, bool hasLearned) {
+    Sheet sheet;
+    sheet.note = "Waiting commands: " +
+                 (waiting.empty() ? "none" : text::join(waiting, ", ")) + '.';
+    for (const Arrival& promise : promises)
+        sheet.columns.push_back(acceptorName(world, promise.packet()->from) +
+                                " reports");
+    if (hasLearned) sheet.columns.emplace_back("Learned");
+    sheet.columns.emplace_back("Proposes");
+    return sheet;
+}
+
+Selection addReports(Sheet& sheet, const std::vector<Arrival>& promises,
+                     Slot slot, std::vector<Option>& options) {
+    const World& world = promises[0].was();
+    Selection selection;
+    std::size_t column = 0;
+    for (const Arrival& promise : promises) {
+        const Vote vote = reportIn(*promise.message<Promise>(), slot);
+        addGiven(sheet, column++, voteText(world, vote));
+        addOption(options, valueText(world, vote.value));
+        if (!vote.none()) selection.reports.push_back(vote);
+    }
+    return selection;
+}
+
+}  // namespace
+
+std::optional<Sheet> buildValues(const Request& request, std::string& error) {
+    const Snapshot snapshot = worldAtQuestion(request);
     const auto& world = snapshot->as<World>();
     if (world.dials.multi)
         return fail(error, "this exercise is for one decision; turn multi off");
@@ -238,21 +289,10 @@ std::optional<Sheet> buildChosen(const Request& request, std::string& error) {
     for (Slot slot = last - std::min(last, maxRows) + 1; slot <= last; ++slot) {
         const std::string number = std::to_string(slot);
         sheet.rows.push_back("Slot " + number);
-        int sameVote = 0;
-        int sameValue = 0;
-        for (const Acceptor& acceptor : world.acceptors) {
-            const Vote& vote = acceptor.accepted[slot];
-            addGiven(sheet, acceptor.number, voteText(world, vote));
-            if (vote.none()) continue;
-            int votes = 0;
-            int values = 0;
-            for (const Acceptor& other : world.acceptors) {
-                votes += other.accepted[slot] == vote ? 1 : 0;
-                values += other.accepted[slot].value == vote.value ? 1 : 0;
-            }
-            sameVote = std::max(sameVote, votes);
-            sameValue = std::max(sameValue, values);
-        }
+        for (const Acceptor& acceptor : world.acceptors)
+            addGiven(sheet, acceptor.number,
+                     voteText(world, acceptor.accepted[slot]));
+        const auto [sameVote, sameValue] = countMatches(world, slot);
         const bool isChosen = !world.chosenIn(slot).empty();
         if (isChosen && sameVote < world.quorum2())
             return fail(error,
@@ -308,27 +348,15 @@ std::optional<Sheet> buildLog(const Request& request, std::string& error) {
         return fail(error,
                     "more than 10 slots are open; let the proposer learn more "
                     "of the log first");
-    Sheet sheet;
-    sheet.note = "Waiting commands: " +
-                 (waiting.empty() ? "none" : text::join(waiting, ", ")) + '.';
     const bool hasLearned = leader.known.tallies.last() >= first;
-    for (const Arrival& promise : promises)
-        sheet.columns.push_back(acceptorName(world, promise.packet()->from) +
-                                " reports");
-    if (hasLearned) sheet.columns.emplace_back("Learned");
-    sheet.columns.emplace_back("Proposes");
+    Sheet sheet = startLog(world, promises, waiting, hasLearned);
     std::vector<Selection> selections;
     for (Slot slot = first; slot <= last; ++slot) {
         const std::string number = std::to_string(slot);
         sheet.rows.push_back("Slot " + number);
-        Selection& selection = selections.emplace_back();
-        std::size_t column = 0;
-        for (const Arrival& promise : promises) {
-            const Vote vote = reportIn(*promise.message<Promise>(), slot);
-            addGiven(sheet, column++, voteText(world, vote));
-            addOption(options, valueText(world, vote.value));
-            if (!vote.none()) selection.reports.push_back(vote);
-        }
+        Selection& selection =
+            selections.emplace_back(addReports(sheet, promises, slot, options));
+        std::size_t column = promises.size();
         if (hasLearned)
             addGiven(sheet, column++,
                      valueText(world, leader.known.learned(slot)));

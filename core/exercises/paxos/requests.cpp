@@ -150,6 +150,29 @@ bool followsInGrants(const std::vector<Arrival>& arrivals, std::size_t index,
     return false;
 }
 
+// Offers every ballot and proposal that the trace mentions.
+void addTraceOptions(Sheet& sheet, const World& world,
+                     const std::vector<Arrival>& arrivals,
+                     const Acceptor& first) {
+    std::vector<Option> options[2] = {{{"none"}}, {{"none"}}};
+    for (const Arrival& arrival : arrivals) {
+        if (const Envelope* packet = arrival.packet())
+            addOption(options[0], ballotText(ballotOf(packet->body)));
+        const auto* accept = arrival.message<Accept>();
+        const Vote vote = accept ? accept->proposal.vote() : first.accepted[1];
+        addOption(options[1], voteText(world, vote));
+        if (world.has(Flaw::forgetsAcceptedBallot) && !vote.none())
+            addOption(options[1],
+                      voteText(world, {protocol::lostBallot, vote.value}));
+    }
+    for (const Item& item : sheet.items)
+        addOption(options[item.column], item.answer);
+    for (Item& item : sheet.items) {
+        item.isGiven |= options[item.column].size() == 1;
+        if (!item.isGiven) item.options = options[item.column];
+    }
+}
+
 }  // namespace
 
 std::optional<Sheet> buildTrace(const Request& request, std::string& error) {
@@ -174,7 +197,6 @@ std::optional<Sheet> buildTrace(const Request& request, std::string& error) {
     const Acceptor& first = *arrivals[0].was().acceptorOn(server);
     addGiven(sheet, 0, ballotText(first.promised));
     addGiven(sheet, 1, voteText(world, first.accepted[1]));
-    std::vector<Option> options[2] = {{{"none"}}, {{"none"}}};
     for (const Arrival& arrival : arrivals) {
         const std::string number = std::to_string(sheet.rows.size());
         sheet.rows.push_back(number + ". " + requestText(arrival));
@@ -186,21 +208,8 @@ std::optional<Sheet> buildTrace(const Request& request, std::string& error) {
                 "the accepted proposal after event " + number,
                 voteText(world, after.accepted[1]))
             .reason = explainRequest(arrival, true).text;
-        if (const Envelope* packet = arrival.packet())
-            addOption(options[0], ballotText(ballotOf(packet->body)));
-        const auto* accept = arrival.message<Accept>();
-        const Vote vote = accept ? accept->proposal.vote() : first.accepted[1];
-        addOption(options[1], voteText(world, vote));
-        if (world.has(Flaw::forgetsAcceptedBallot) && !vote.none())
-            addOption(options[1],
-                      voteText(world, {protocol::lostBallot, vote.value}));
     }
-    for (const Item& item : sheet.items)
-        addOption(options[item.column], item.answer);
-    for (Item& item : sheet.items) {
-        item.isGiven |= options[item.column].size() == 1;
-        if (!item.isGiven) item.options = options[item.column];
-    }
+    addTraceOptions(sheet, world, arrivals, first);
     sheet.follows = [arrivals](std::size_t item, const Values& values) {
         return followsInTrace(arrivals[item / 2 - 1], item, values);
     };

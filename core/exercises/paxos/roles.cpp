@@ -112,8 +112,7 @@ constexpr Situation acceptorSituations[] = {
       "paxos/forgetful"},
      {"start L; phase1 Lab; accept Lc; start M; phase1 Mab; accept Mab; reboot "
       "La",
-      "start L; phase1 Lbc; accept La; start M; phase1 Mbc; start H; phase1 "
-      "Hab; reboot La"}},
+      "start L; phase1 Lab; start M; phase1 Mac; reboot La"}},
 };
 
 constexpr Situation proposerSituations[] = {
@@ -229,16 +228,20 @@ void readStory(std::string_view story,
     }
 }
 
-Round castRound(const Situation& situation, bool isAcceptor, Random& random) {
-    const char* story = nullptr;
-    while (!story)
-        story = situation.stories[random.below(std::size(situation.stories))];
+bool needsFiveAcceptors(const char* story) {
     bool hasFive = false;
     readStory(story, [&](const StoryStep&, std::string_view actors) {
         hasFive |= actors.find('e') != actors.npos;
     });
+    return hasFive;
+}
+
+Round castRound(const Situation& situation, bool isAcceptor, Random& random) {
+    const char* story = nullptr;
+    while (!story)
+        story = situation.stories[random.below(std::size(situation.stories))];
     const std::string acceptors =
-        shuffledLetters(hasFive ? "12345" : "123", random);
+        shuffledLetters(needsFiveAcceptors(story) ? "12345" : "123", random);
     const std::string values = shuffledLetters("xyz", random);
     std::string proposers = shuffledLetters("123", random);
     const bool isTie = std::string_view(situation.rule.id) == "tie";
