@@ -31,8 +31,13 @@ Phrase evidenceOf(const Scene& scene) {
     };
     if (rules.trip == core::Trip::consecutive) {
         const std::uint32_t failures = breaker.failuresInARow;
-        if (breaker.state == State::open && failures < rules.amount)
-            return failures == 0 ? "The probes did not finish in time" : "A probe failed";
+        // A script can also open a breaker that has never sent a probe.
+        const bool hasProbed = breaker.period > 1 || !scene.after.setup->scenario.givens.empty();
+        if (breaker.state == State::open && failures < rules.amount && hasProbed) {
+            if (failures > 0) return "A probe failed";
+            return rules.halfOpenWait ? "The probes did not finish in time"
+                                      : "Opened without a failure";
+        }
         return counted("failures", text::count(failures, "failure") + " in a row");
     }
     const core::Tally tally = scene.tally();

@@ -30,7 +30,8 @@ void askRouting(Sheet& sheet, const Routing& routing, const World& after) {
     node.state = knowledgeOf(world);
     node.input = {fmt::format("Request {}", after.asked), "Client",
                   routing.inputs()};
-    node.caption = fmt::format("Request {} arrives.", after.asked);
+    node.caption = fmt::format("Request {} arrives. Algorithm: {}.",
+                               after.asked, textOf(policy).name);
     addDestination(sheet, world, false, routing.answer(), routing.reason());
     if (policy == Policy::weightedRoundRobin && after.turn.left <= 3) {
         addDecision(
@@ -219,7 +220,7 @@ struct HealthInput {
         addField(sheet.node.input.fields, "Servers tried",
                  text::join(tried, ", "));
         show("Attempts allowed", limit);
-        addField(sheet.node.state, "Available", poolText(before));
+        addField(sheet.node.state, "Round robin over", poolText(before));
         addField(sheet.node.state, "Last pick", last);
         const bool retries = after.picked > before.picked;
         addDestination(
@@ -355,7 +356,6 @@ std::optional<Sheet> buildNode(const Request& request, std::string& error) {
     }
     sheet.layout = Sheet::Layout::node;
     sheet.node.name = "Balancer";
-    sheet.node.role = textOf(run.world().as<World>().settings.policy).name;
     sheet.node.others.emplace_back("Client");
     for (const ServerId id : serversOf(run.world().as<World>()))
         sheet.node.others.push_back(run.setup().label(id));

@@ -148,7 +148,9 @@ Consequence findHarm(const Timeline& run, const Input& input,
             --calls;
         const std::string later =
             repeat(std::string(future.call) + '\n', calls);
-        result.script = wrong.script + later + "expect state != none\n";
+        result.script = wrong.script + later +
+                        (future.isHealthy() ? "expect rejected > 0\n"
+                                            : "expect passed > 0\n");
         result.correctScript = right.script + later;
         result.isHarmful = true;
         result.summary = describeHarm(future, wrong, right, calls);
@@ -205,7 +207,7 @@ void addWaitDecision(Sheet& sheet, const Input& input) {
     const bool opens =
         input.after.state == State::open && before.state != State::open;
     addField(
-        sheet.node.state, "Wait began at",
+        sheet.node.state, "Start of the wait",
         before.openedAt == core::never ? "none" : seconds(before.openedAt));
     addDecision(
         sheet, NodeView::stateRow, "wait",
