@@ -23,7 +23,8 @@ public:
         std::map<std::ptrdiff_t, ChoiceOrder> byLength;
         ChoiceOrder notYes;
         for (std::size_t at = 0; at < order.size(); ++at) {
-            pick(fmt::format("position {}", at + 1), {order[at]}, key);
+            pick(at < 3 ? fmt::format("position {}", at + 1) : "a later position", {order[at]},
+                 key);
             const std::string words = wordsOf(ask.choices[at]);
             const auto isCharacter = [](unsigned char byte) { return (byte & 0xC0U) != 0x80U; };
             byLength[std::count_if(words.begin(), words.end(), isCharacter)].push_back(at);
@@ -36,15 +37,15 @@ public:
     }
 
     void expectChance(const std::string& audience, double timesAsked = 1) const {
-        // With fewer questions, a single one is worth more than half of the tolerance.
-        constexpr double minQuestions = 40;
-        ASSERT_GE(tallies_.at("last").count, minQuestions * timesAsked);
+        // With fewer answers, a single one is worth more than half of the tolerance.
+        constexpr double minAnswers = 40;
+        ASSERT_GE(tallies_.at("last").count, minAnswers * timesAsked);
         for (const auto& [name, tally] : tallies_) {
             const double score = 100 * tally.score / tally.count;
             const double chance = 100 * tally.chance / tally.count;
             fmt::print("{}, {}: {:.1f}% (chance {:.1f}%, {} questions)\n", audience, name, score,
                        chance, tally.count / timesAsked);
-            if (tally.count < minQuestions) continue;
+            if (tally.count < minAnswers) continue;
             EXPECT_NEAR(score, chance, 5) << audience << ", " << name;
         }
     }

@@ -101,6 +101,41 @@ TEST(SavedWork, EveryReleaseIsArchived) {
         EXPECT_TRUE(history.find(entry.path().filename().string())) << "run archive_lessons";
 }
 
+TEST(SavedWork, AnAnswerThat040HidIsShownButNotScored) {
+    const lesson::LessonFile file = *lesson::embeddedLessonFile("balance/hashing");
+    const lesson::Lesson played = lesson::readLesson(file).lesson;
+    const lesson::Outline now = builtInOutline(file);
+    // As 0.2.0 saved it, and as a later release set it aside.
+    for (const char* saved :
+         {"lockstep progress 1\nedition 8490290286423660250\nanswer 0 2 wrong 1\n",
+          "lockstep progress 2\nheading 1\nformer\n"
+          "ask 2 one eda81159 0 81ea54ef.e79a9b36 eaf8106.12ad5cfa\nanswer wrong 1\n"}) {
+        const Progress progress = readProgress(writeProgress(readProgress(saved, now), now), now);
+        EXPECT_THAT(
+            session::toMarkdown({{}, "", "", resultsOf(played, now, progress, allTopics())}),
+            HasSubstr(
+                "server twice?\n\n- Answer: No\n- Score: Not counted\n- Correct answer: Yes"));
+        EXPECT_EQ(scoreOf(now, progress).attempted, 0U);
+    }
+}
+
+TEST(SavedWork, EveryAnswerThatAReleaseSavedIsRestored) {
+    for (const char* version : {"0.2.0", "0.3.0", "0.4.0"}) {
+        const lesson::ProgressStore store(testing::sourceFolder() / "tests/compat" / version /
+                                          "home/progress");
+        for (const std::string& id : lesson::embeddedLessonIds()) {
+            std::ifstream file(store.fileOf(id));
+            if (!file) continue;
+            std::size_t saved = 0;
+            for (std::string line; std::getline(file, line);)
+                saved += line.starts_with("answer ") ? 1 : 0;
+            EXPECT_EQ(store.load(builtInOutline(*lesson::embeddedLessonFile(id))).answers.size(),
+                      saved)
+                << id << " of " << version;
+        }
+    }
+}
+
 class SavedCourse : public ::testing::TestWithParam<std::string> {
 protected:
     grading::Score handIn(std::size_t index, const grading::LessonWork& work) {
