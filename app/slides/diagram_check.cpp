@@ -115,6 +115,8 @@ private:
     void checkQuestion(PagePlayer& player) {
         const std::size_t piece = player.questions().back().piece;
         lesson::View view = lesson::viewOfQuestion(lesson_, page_, piece);
+        // The text before the question appears with the topic's own diagram.
+        if (player.questions().back().sheet) inspect(view);
         view.work = lesson::displayedSheet(player.questions().back().sheet, false);
         const drawing::Figure figure = inspect(view);
         player.answer({});

@@ -65,6 +65,14 @@ std::vector<Placement> placementsForText(std::span<const Slide> slides, PageLayo
         if (layout != lesson::SlideLayout::beside && below < 5 * line)
             allowed.push_back(widePlacement(page, below));
         if (tallest(shortText.text.width) <= shortText.text.height) allowed.push_back(shortText);
+    } else if (slides.front().view.work) {
+        // A node's view is wide, and the decisions to vote on are short.
+        constexpr double shift = 40;
+        Placement poll = standard;
+        poll.diagram.width += shift;
+        poll.text.x += shift / 2;
+        poll.text.width -= shift / 2;
+        return {poll};
     } else if (const double question = pages.questionHeight(slides.front()); question > 0) {
         const Placement poll = pollPlacement(page, question);
         const auto fits = [&](const Slide& slide) {

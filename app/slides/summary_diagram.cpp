@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "drawing/spoilers.h"
 #include "figures/picture.h"
 #include "figures/view.h"
 #include "lesson/run.h"
@@ -44,6 +45,7 @@ drawing::Figure summaryDiagram(const lesson::Course& course, const Catalog& cata
     }
     figure.title = course.diagram.caption;
     figure.description = diagram.description;
+    drawing::hideFacts(figure, {});  // removes the placeholders for hidden values
     return figures::cropped(figure);
 }
 

@@ -38,6 +38,18 @@ Stop noteStop(const Note& note, const std::shared_ptr<Timeline>& run,
     return stop;
 }
 
+// A slide has no room for a table below the diagram, unless the author asks.
+std::shared_ptr<const exercises::Sheet> sheetOnSlide(
+    const PagePlayer::Question& question) {
+    if (!question.sheet || !question.sheet->showsDiagram ||
+        question.ask->sheet.showsDiagram.has_value() ||
+        question.sheet->layout != exercises::Sheet::Layout::grid)
+        return question.sheet;
+    auto alone = std::make_shared<exercises::Sheet>(*question.sheet);
+    alone->showsDiagram = false;
+    return alone;
+}
+
 // Reads a lesson as it is shown, and cuts it where it says something new.
 class StopFinder {
 public:
@@ -111,11 +123,12 @@ private:
             return;
         } else if (const auto* ask = std::get_if<Ask>(&piece)) {
             close(true);
+            sheet_ = sheetOnSlide(player.questions().back());
+            if (sheet_ != player.questions().back().sheet) showDiagramFirst();
             open(Kind::question);
             stop_.ask = *ask;
             stop_.view = viewOfQuestion(lesson_, page_, piece_);
-            stop_.view.work =
-                displayedSheet(player.questions().back().sheet, false);
+            stop_.view.work = displayedSheet(sheet_, false);
             // Right below a question they are for it, and for its answer.
             const auto& pieces = lesson_.pages[page_].pieces;
             const std::size_t below = player.shown();
@@ -123,6 +136,16 @@ private:
         } else {
             watch(player);
         }
+    }
+
+    void showDiagramFirst() {
+        const Stop* last = stops_.empty() ? nullptr : &stops_.back();
+        if (last && last->run == run_ && last->at == positionOf(*run_) &&
+            !last->view.work && showsDiagram(last->view.layout))
+            return;
+        open(Kind::page);
+        stop_.view = viewOfQuestion(lesson_, page_, piece_);
+        stops_.push_back(stop_);
     }
 
     void startSlideIfAny() {
@@ -183,7 +206,7 @@ private:
         stop_.ask = *question.ask;
         stop_.key = question.key;
         stop_.view = viewOfFeedback(lesson_, page_, question.piece);
-        stop_.view.work = displayedSheet(question.sheet, true);
+        stop_.view.work = displayedSheet(sheet_, true);
         if (!question.ask->explain.empty()) {
             stop_.text = {paragraph(question.ask->explain)};
         }
@@ -254,6 +277,7 @@ private:
     std::map<std::pair<int, Step>, std::size_t> notesRead_;
     std::vector<Node> notes_;  // for the teacher, the last on the page
     Stop stop_;
+    std::shared_ptr<const exercises::Sheet> sheet_;  // of the last question
     bool isOver_ = false;  // something was played since
     std::vector<Stop> stops_;
 };

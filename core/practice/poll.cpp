@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/message.h"
+#include "base/text.h"
 #include "exercises/runs.h"
 #include "lesson/run.h"
 
@@ -92,18 +93,50 @@ exercises::Values sharedValues(
     return shared;
 }
 
+// The values that are not shared, with their names or in the question's order.
 std::vector<lesson::Node> decisionText(const Sheet& sheet,
                                        const exercises::Values& values,
-                                       const exercises::Values& shared) {
+                                       const exercises::Values& shared,
+                                       bool hasNames) {
     std::vector<lesson::Node> nodes;
     for (std::size_t index = 0; index < values.size(); ++index) {
         if (!shared[index].empty()) continue;
-        const char* separator = nodes.empty() ? "" : ", ";
-        nodes.emplace_back().text = separator + sheet.items[index].label + ": ";
+        if (!nodes.empty() && hasNames) {
+            nodes.emplace_back().kind = lesson::NodeKind::lineBreak;
+        } else if (!nodes.empty()) {
+            nodes.emplace_back().text = " · ";
+        }
+        if (hasNames)
+            nodes.emplace_back().text = sheet.items[index].label + ": ";
         nodes.emplace_back().kind = lesson::NodeKind::strong;
         nodes.back().children = pollText(values[index]);
     }
     return nodes;
+}
+
+// The situation moves to the title, which leaves the column for the choices.
+void askForVotes(Stop& stop, const std::vector<exercises::Values>& choices) {
+    constexpr std::size_t maxNamedValues = 2;
+    const auto sheet = stop.view.work->sheet;
+    // What all choices agree on is drawn in the diagram instead.
+    const exercises::Values shared = sharedValues(choices);
+    stop.view.work =
+        std::make_shared<const exercises::Work>(exercises::Work{sheet, shared});
+    std::vector<std::string> names;
+    for (std::size_t index = 0; index < shared.size(); ++index)
+        if (shared[index].empty()) names.push_back(sheet->items[index].label);
+    const bool hasNames = names.size() <= maxNamedValues;
+    lesson::Ask& ask = *stop.ask;
+    stop.title += ". " + plainText(ask.text);
+    stop.view.layout = lesson::SlideLayout::beside;
+    ask.kind = lesson::AskKind::one;
+    ask.text = pollText(hasNames ? "What do you decide?"
+                                 : "Choose: " + text::join(names, " · "));
+    for (const exercises::Values& values : choices) {
+        stop.choiceOrder.push_back(ask.choices.size());
+        ask.choices.emplace_back().text =
+            decisionText(*sheet, values, shared, hasNames);
+    }
 }
 
 // A round's question and answer, or nothing.
@@ -197,19 +230,11 @@ std::vector<Stop> Poll::start(const lesson::Lesson& round) {
     for (std::size_t index = 0; index < decisions.size(); ++index)
         choices_[positions[index]] = decisions[index];
 
-    // What all choices agree on is drawn in the diagram instead.
-    const exercises::Values shared = sharedValues(choices_);
-    question_.view.work =
-        std::make_shared<const exercises::Work>(exercises::Work{sheet, shared});
+    askForVotes(question_, choices_);
     question_.view.panels = asked[1].view.panels;
-    lesson::Ask& ask = *question_.ask;
-    ask.kind = lesson::AskKind::one;
     lesson::AnswerKey key;
-    for (const exercises::Values& values : choices_) {
-        ask.choices.emplace_back().text = decisionText(*sheet, values, shared);
-        question_.choiceOrder.push_back(key.right.size());
+    for (const exercises::Values& values : choices_)
         key.right.push_back(values == decisions[0]);
-    }
     std::vector<Stop> stops{question_, question_,
                             systemStop(asked[1], "The whole system")};
     stops[1].kind = Stop::Kind::answer;
@@ -266,7 +291,8 @@ std::vector<Stop> Poll::consequenceOf(std::size_t choice) const {
     Stop after = before;
     before.text = pollText("Suppose you make this decision instead:");
     before.text.emplace_back().kind = lesson::NodeKind::paragraph;
-    before.text.back().children = question_.ask->choices[choice].text;
+    before.text.back().children =
+        decisionText(sheet, choices_[choice], sharedValues(choices_), true);
     // A violated invariant is the point here, not an error.
     lesson::play({result.script, {}}, *after.run);
     after.at = lesson::positionOf(*after.run);
