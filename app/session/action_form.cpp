@@ -206,8 +206,8 @@ private:
             if (const auto action = parse(line); action && recall(*action, isGoal)) return;
     }
 
-    // A goal's text does not spell out a toggle, so turn on any that the goal would fail without.
-    InputValues withRequiredToggles(InputValues values) const {
+    // Turns on any toggle that the goal would fail without, or else leaves the text to the student.
+    InputValues withoutFailing(InputValues values) const {
         const auto failsGoal = [&] {
             std::string ignored;
             const std::string line = start_ + writeInputs(inputs_, values, ignored);
@@ -218,6 +218,9 @@ private:
             values[i] = "on";
             if (failsGoal()) values[i].clear();
         }
+        if (!failsGoal()) return values;
+        for (std::size_t i = 0; i < inputs_.size(); ++i)
+            if (inputs_[i].kind == Input::Kind::text) values[i].clear();
         return values;
     }
 
@@ -235,7 +238,7 @@ private:
             return effect == Effect::none || ++trials == maxGoalTrials;
         };
         search(inputs_, consider);
-        if (best && bestEffect == Effect::fails) return withRequiredToggles(*best);
+        if (best && bestEffect == Effect::fails) return withoutFailing(*best);
         return best;
     }
 

@@ -120,10 +120,17 @@ int checkGoalForms(const lesson::Goal& goal, const session::FormGuide& guide, Ti
             const auto form = session::responseTo(*offer, run, guide).form;
             EXPECT_TRUE(form);
             if (!form) continue;
-            const std::string preset = checkActionForm(*form, run);
-            // A goal that needs a message dropped fails for any value if all messages arrive.
-            constexpr auto fails = session::FormGuide::Effect::fails;
-            EXPECT_TRUE(guide.effectOf(preset) != fails || guide.effectOf(line) == fails) << preset;
+            // If every suggestion would fail the goal, the student has to type a value.
+            const bool isBlank = form->fields.back().value.empty() &&
+                                 !form->fields.back().label.ends_with("(optional)") &&
+                                 form->fields.back().kind == figures::FormField::Kind::text;
+            if (!isBlank) {
+                const std::string preset = checkActionForm(*form, run);
+                // A goal that needs a message dropped fails for any value if all messages arrive.
+                constexpr auto fails = session::FormGuide::Effect::fails;
+                EXPECT_TRUE(guide.effectOf(preset) != fails || guide.effectOf(line) == fails)
+                    << preset;
+            }
             const figures::Edit edit = form->submit(session::formValuesFor(*action, run), 0);
             EXPECT_TRUE(!edit.isEmpty() && acceptedAction(edit.actions[0], run) == action);
             ++forms;

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "session/narration.h"
+
 namespace lockstep::web {
 
 ComparisonScreen::ComparisonScreen(Context& context, session::ComparisonRun runs)
@@ -61,7 +63,10 @@ Json ComparisonScreen::view() const {
     for (std::size_t index = 0; index < 2; ++index) {
         const session::ComparisonRun::Side& side = runs_.side(index);
         sides.push_back(
-            {{"title", side.title}, {"heading", side.heading}, {"settings", side.settings}});
+            {{"title", side.title},
+             {"heading", side.heading},
+             {"settings", side.settings},
+             {"narration", session::narrate(side.trial.run->moment(), Citations::omit).what}});
     }
     return {
         {"question", runs_.question()}, {"remark", runs_.remark()}, {"sides", sides},

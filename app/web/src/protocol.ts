@@ -209,7 +209,7 @@ export interface Goal {
 export interface Comparison {
     question: string;
     remark: string;
-    sides: { title: string; heading: string; settings: string }[];
+    sides: { title: string; heading: string; settings: string; narration: string }[];
     difference: string;
     frame: number;
     frames: number;

@@ -43,7 +43,7 @@ export function ComparisonView({ comparison }: { comparison: Comparison }) {
                         </button>
                     ))}
                 </div>
-                {comparison.sides.map(({ title, heading, settings }, index) => (
+                {comparison.sides.map(({ title, heading, settings, narration }, index) => (
                     <section
                         key={title}
                         class={`side ${index === shownSide ? '' : 'wide-only'}`}
@@ -54,6 +54,7 @@ export function ComparisonView({ comparison }: { comparison: Comparison }) {
                                 <p class="caps wide-only">{title}</p>
                                 <h2>{heading}</h2>
                                 <p class="muted small">{settings}</p>
+                                <p class="small side-step">{narration}</p>
                             </div>
                         </Diagram>
                     </section>
