@@ -10,10 +10,11 @@ namespace lockstep::session {
 
 namespace {
 
-// Adds a line that starts with `lead` in bold.
-void addCardLine(PageScreens::Text& nodes, const std::string& lead, const std::string& rest) {
+// Adds a paragraph that starts with `lead` in bold.
+void addCardLine(PageScreens::Text& text, const std::string& lead, const std::string& rest) {
     if (lead.empty() && rest.empty()) return;
-    if (!nodes.empty()) nodes.emplace_back().kind = lesson::NodeKind::lineBreak;
+    text.emplace_back().kind = lesson::NodeKind::paragraph;
+    PageScreens::Text& nodes = text.back().children;
     if (!lead.empty()) {
         nodes.emplace_back().kind = lesson::NodeKind::strong;
         nodes.back().children.emplace_back().text = lead + ' ';
@@ -65,17 +66,22 @@ AnswerRow gradeDecisions(const DecisionGroup& group, const exercises::Sheet& she
         const exercises::Item& item = sheet.items[at];
         const bool isCorrect = check.verdicts[at] == exercises::Verdict::correct;
         if (isCorrect && !check.isCorrect()) continue;
-        std::string reason = item.reason == previousReason ? "" : item.reason;
+        const std::string reason = item.reason == previousReason ? "" : item.reason;
         previousReason = item.reason;
-        if (!isCorrect && !values.empty()) {
-            const bool follows =
-                check.verdicts[at] == exercises::Verdict::follows && row.status != Status::wrong;
-            row.status = follows ? Status::follows : Status::wrong;
-            row.tag = follows ? "Follows from a mistake" : "Incorrect";
-            reason = text::message("You chose “{choice}.” {reason}",
-                                   {{"choice", chosenLabel(item, values[at])}, {"reason", reason}});
+        const std::string answer = chosenLabel(item, item.answer);
+        if (isCorrect || values.empty()) {
+            addCardLine(row.detail, item.label + ": " + answer + '.', reason);
+            continue;
         }
-        addCardLine(row.detail, item.label + ": " + chosenLabel(item, item.answer) + '.', reason);
+        const bool follows =
+            check.verdicts[at] == exercises::Verdict::follows && row.status != Status::wrong;
+        row.status = follows ? Status::follows : Status::wrong;
+        row.tag = follows ? "Follows from a mistake" : "Incorrect";
+        addCardLine(row.detail, item.label + ':',
+                    text::message("You chose “{choice}” instead of “{answer}.” {reason}",
+                                  {{"choice", chosenLabel(item, values[at])},
+                                   {"answer", answer},
+                                   {"reason", reason}}));
     }
     return row;
 }
@@ -118,8 +124,8 @@ std::string describeInput(const lesson::Ask& ask, const TaskState& task) {
     }
     if (filled == 0) return instructionFor(ask.kind);
     return text::message(work.sheet->isMarking
-                             ? "{filled} of {all} selected. Only your first check is scored."
-                             : "{filled} of {all} filled in. Only your first check is scored.",
+                             ? "{filled} of {all} selected. Only your first check counts."
+                             : "{filled} of {all} filled in. Only your first check counts.",
                          {{"filled", filled}, {"all", blanks}});
 }
 
@@ -145,6 +151,7 @@ void addSheetResult(const exercises::Sheet& sheet, const exercises::Values& valu
     const exercises::Check check = exercises::check(sheet, values);
     for (const DecisionGroup& group : decisionGroups(sheet))
         result.rows.push_back(gradeDecisions(group, sheet, values, check));
+    if (!result.rows.empty() && values.empty()) result.verdict = "Here is the correct decision.";
     if (!result.rows.empty() || values.empty()) return;
     result.rows = tallyRows(sheet, check);
     for (AnswerRow& row : result.rows) {

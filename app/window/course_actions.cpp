@@ -105,8 +105,10 @@ CourseActions::CourseActions(Parts parts) : parts_(std::move(parts)) {
     connect(&parts_.review, &ReviewPage::coursePracticeRequested, this, &CourseActions::practice);
     connect(&parts_.review.bar(), &PracticeBar::pollRequested, this, [this] {
         if (!parts_.presenting.audienceWindow())
-            parts_.presenting.presentPoll(parts_.review.role(), &parts_.review.round());
+            parts_.presenting.presentPoll(parts_.review.roles().role(),
+                                          &parts_.review.roles().round());
     });
+    connect(&parts_.review.bar(), &PracticeBar::rulesRequested, this, &CourseActions::listRules);
     connect(view, &CourseView::handInRequested, this, &CourseActions::handIn);
     connect(view, &CourseView::quizRequested, this, &CourseActions::exportQuiz);
     connect(view, &CourseView::removalRequested, &parts_.packs, &PackFiles::confirmAndRemove);
@@ -160,6 +162,25 @@ void CourseActions::chooseRole() {
                   [this, key = offer.key] { playRole(key); });
     }
     parts_.sheets.open(tr("You are the node"), {}, grid)->focusFirst();
+}
+
+void CourseActions::listRules() {
+    using lockstep::practice::RuleStatus;
+    const session::RoleView view = parts_.review.roles().view();
+    auto* grid = new ActionGrid(parts_.look, parts_.sheets, 4);
+    for (const RuleStatus status : {RuleStatus::missed, RuleStatus::correct, RuleStatus::unseen}) {
+        if (std::count(view.statuses.begin(), view.statuses.end(), status) == 0) continue;
+        grid->beginGroup(QString::fromUtf8(session::describeRuleStatus(status)));
+        for (std::size_t at = 0; at < view.statuses.size(); ++at) {
+            if (view.statuses[at] != status) continue;
+            const exercises::Rule& rule = parts_.review.roles().role().rules[at];
+            const QString id = QString::fromUtf8(rule.lesson);
+            grid->add(QString::fromUtf8(rule.title),
+                      tr("Lesson: %1").arg(titleOf(*parts_.lessons.shelf().find(id))),
+                      [this, id] { Q_EMIT lessonRequested(id); });
+        }
+    }
+    parts_.sheets.open(QString::fromStdString(view.progress), {}, grid, 1080)->focusFirst();
 }
 
 void CourseActions::playRole(const std::string& key) {

@@ -65,12 +65,14 @@ public:
 Q_SIGNALS:
     void reviewPageRequested();
     void courseRequested(const QString& key, const QString& lesson);
+    void lessonRequested(const QString& id);
     void newLectureRequested();
 
 private:
     const ShelfCourse* courseOnScreen() const;
     void withCourse(const QString& title, const std::function<void(const ShelfCourse&)>& action);
     void playRole(const std::string& key);
+    void listRules();
     void reportSaved(const HandInDialog* dialog);
     void edit(const ShelfLesson& lesson, std::size_t page, bool asCopy);
 

@@ -278,7 +278,7 @@ void MainWindow::connectCourses() {
     connect(courses_.get(), &CourseActions::reviewPageRequested, this,
             [this] { leaveRunFor(reviewPage_); });
     connect(courses_.get(), &CourseActions::courseRequested, this, &MainWindow::showLessons);
-    connect(&reviewPage_->bar(), &PracticeBar::lessonRequested, this, &MainWindow::openLesson);
+    connect(courses_.get(), &CourseActions::lessonRequested, this, &MainWindow::openLesson);
     connect(&files_->packs(), &PackFiles::changed, this, [this](const QString& key) {
         sheets_.close();
         learnPage_->reloadCourses();

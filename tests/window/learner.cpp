@@ -32,7 +32,10 @@ void Learner::tabTo(QWidget* widget) {
         const auto* button = qobject_cast<QAbstractButton*>(here);
         const bool isNear =
             wanted && button && wanted->group() && wanted->group() == button->group();
-        if (!isNear) {
+        if (here == page().footer().primary() && widget == page().footer().secondary()) {
+            // Going forward would pass every message in the diagram, and there can be a thousand.
+            QTest::keyClick(here, Qt::Key_Backtab);
+        } else if (!isNear) {
             QTest::keyClick(here, Qt::Key_Tab);
         } else if (wanted->y() != button->y()) {
             QTest::keyClick(here, wanted->y() > button->y() ? Qt::Key_Down : Qt::Key_Up);

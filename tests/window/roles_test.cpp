@@ -62,12 +62,14 @@ TEST_F(PlayingTheNode, AMistakeIsListedAndCanBePlayedOut) {
     play("paxos/acceptor");
     decide(false);
     ASSERT_NE(page().feedbackCard(), nullptr);
-    QMenu* rules = screen().bar().findChild<QMenu*>();
-    Q_EMIT rules->aboutToShow();
-    int missed = 0;
-    for (const QAction* rule : rules->actions())
-        missed += rule->text().endsWith(u"Missed"_s) ? 1 : 0;
-    EXPECT_EQ(missed, 1);
+    click(buttonIn(&screen(), QString::fromStdString(screen().roles().view().progress)));
+    ASSERT_NE(window->sheet(), nullptr);
+    QStringList headings;
+    for (const QLabel* label : window->sheet()->findChildren<QLabel*>())
+        headings << label->text();
+    EXPECT_TRUE(headings.contains(u"Missed"_s));
+    EXPECT_FALSE(headings.contains(u"Learned"_s));
+    window->sheets().close();
     click(page().footer().secondary());
     settle();
     EXPECT_NE(screen().findChild<window::TrialView*>(), nullptr);

@@ -118,7 +118,7 @@ void ReviewPage::showRound() {
     mode_ = Mode::role;
     exit_->setText(tr("Exit practice"));
     count_->setText(tr("%1 · ROUND %2")
-                        .arg(QString::fromUtf8(role().title).toUpper())
+                        .arg(QString::fromUtf8(roles_.role().title).toUpper())
                         .arg(roles_.view().number));
     showScore();
     setSceneShown(true);
@@ -133,7 +133,7 @@ void ReviewPage::showPractice() {
 }
 
 void ReviewPage::showScore() {
-    if (mode_ == Mode::role) bar_->showRole(role(), roles_.view());
+    if (mode_ == Mode::role) bar_->showRole(roles_.view());
     if (mode_ != Mode::practice) return;
     const QString score = QString::fromStdString(coursePractice_.view().score);
     origin_->setText(score.isEmpty() ? tr("Practice as long as you like. Nothing here is graded.")

@@ -38,8 +38,7 @@ public:
     bool practiceCourse(const ShelfCourse& course, std::uint64_t seed);
     // Returns false if there is no such role. Leaving returns to the course, which may be empty.
     bool playRole(const std::string& key, const QString& courseKey, std::uint64_t seed);
-    const exercises::Role& role() const { return roles_.role(); }
-    const lesson::Lesson& round() const { return roles_.round(); }
+    const session::RoleController& roles() const { return roles_; }
     // Empty during a review.
     const QString& practicedCourse() const { return courseKey_; }
 

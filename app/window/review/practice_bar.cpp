@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/review/practice_bar.h"
 
+#include <QPainter>
 #include <algorithm>
 
-#include "window/lesson/status_icon.h"
-#include "window/widgets/menu_button.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -43,11 +42,10 @@ private:
 
 PracticeBar::PracticeBar(const Look& look, QWidget* parent)
     : QFrame(parent),
-      look_(look),
       unopened_(new QCheckBox(tr("Include lessons I haven’t opened"), this)),
       roles_(makeButton(tr("You are the node…"), nullptr, this,
                         QString::fromUtf8(session::rolesIntroduction))),
-      progress_(new MenuButton({}, look, this)),
+      progress_(makeButton({}, nullptr, this, tr("See your progress for each rule"))),
       segments_(new RuleSegments(look, this)),
       score_(makeLabel({}, "muted", this)),
       poll_(makeButton(tr("Present as a poll"), nullptr, this,
@@ -61,7 +59,7 @@ PracticeBar::PracticeBar(const Look& look, QWidget* parent)
     connect(unopened_, &QCheckBox::clicked, this, &PracticeBar::unopenedToggled);
     connect(roles_, &QPushButton::clicked, this, &PracticeBar::rolesRequested);
     connect(poll_, &QPushButton::clicked, this, &PracticeBar::pollRequested);
-    connect(progress_->menu(), &QMenu::aboutToShow, this, &PracticeBar::listRules);
+    connect(progress_, &QPushButton::clicked, this, &PracticeBar::rulesRequested);
 }
 
 void PracticeBar::setRoleShown(bool isShown) {
@@ -79,8 +77,7 @@ void PracticeBar::showPractice(const session::PracticeView& view, bool hasRoles)
     setVisible(view.hasUnopened || hasRoles);
 }
 
-void PracticeBar::showRole(const exercises::Role& role, const session::RoleView& view) {
-    rules_ = role.rules;
+void PracticeBar::showRole(const session::RoleView& view) {
     segments_->statuses = view.statuses;
     progress_->setText(QString::fromStdString(view.progress));
     score_->setText(QString::fromStdString(view.score));
@@ -88,28 +85,6 @@ void PracticeBar::showRole(const exercises::Role& role, const session::RoleView&
     unopened_->hide();
     roles_->hide();
     show();
-}
-
-void PracticeBar::listRules() {
-    constexpr int iconSize = 48;
-    QMenu& menu = *progress_->menu();
-    menu.clear();
-    menu.addAction(tr("Select a rule to open its lesson"))->setEnabled(false);
-    for (std::size_t at = 0; at < segments_->statuses.size(); ++at) {
-        const RuleStatus status = segments_->statuses[at];
-        QPixmap icon(iconSize, iconSize);
-        icon.fill(Qt::transparent);
-        if (status != RuleStatus::unseen) {
-            QPainter painter(&icon);
-            painter.setRenderHint(QPainter::Antialiasing);
-            paintStatusIcon(painter, look_, icon.rect(), status == RuleStatus::correct);
-        }
-        const QAction* entry =
-            menu.addAction(QIcon(icon), QString::fromUtf8(rules_[at].title) + u'\t' +
-                                            QString::fromUtf8(session::describeRuleStatus(status)));
-        connect(entry, &QAction::triggered, this,
-                [this, id = QString::fromUtf8(rules_[at].lesson)] { Q_EMIT lessonRequested(id); });
-    }
 }
 
 }  // namespace lockstep::window

@@ -22,20 +22,17 @@ public:
     PracticeBar(const Look& look, QWidget* parent);
 
     void showPractice(const session::PracticeView& view, bool hasRoles);
-    void showRole(const exercises::Role& role, const session::RoleView& view);
+    void showRole(const session::RoleView& view);
 
 Q_SIGNALS:
     void unopenedToggled(bool isIncluded);
     void rolesRequested();
     void pollRequested();
-    void lessonRequested(const QString& id);
+    void rulesRequested();
 
 private:
     void setRoleShown(bool isShown);
-    void listRules();
 
-    const Look& look_;
-    std::vector<exercises::Rule> rules_;
     QCheckBox* unopened_;
     QPushButton* roles_;
     QPushButton* progress_;
