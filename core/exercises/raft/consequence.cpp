@@ -100,9 +100,8 @@ public:
         play("settle");
         result_.summary = text::message(
             "No harm was found in {states} states with further elections, "
-            "writes and network partitions. "
-            "Your decision differs from Raft's, but in this situation it may "
-            "cost only time or messages.",
+            "writes and network partitions. Your decision may still waste time "
+            "or messages, or be unsafe in another situation.",
             {{"states", text::grouped(states_)}});
     }
 
@@ -205,6 +204,9 @@ private:
             worst = &one;
             break;
         }
+        if (worst->invariant != protocol::electionSafety &&
+            (isSevere() || worst->invariant == protocol::logMatching))
+            result_.panels = {"logs", "cluster"};
         const auto& invariants = wrong_.topic().info().invariants;
         result_.summary = text::message(
             "{invariant} is violated: {how}",

@@ -176,6 +176,15 @@ void addStateRow(Table& table, const Request& request, const Server& node) {
         role.options.push_back({"precandidate"});
 }
 
+// The server as it was in its last election.
+Server lastCandidacy(const Request& request, ServerId id) {
+    Server node = finalWorld(request).server(id);
+    if (node.role == protocol::Role::candidate) return node;
+    for (const ServerStep& step : stepsAt(request, id))
+        if (step.before.role == protocol::Role::candidate) node = step.before;
+    return node;
+}
+
 }  // namespace
 
 std::optional<Sheet> buildVotes(const Request& request, std::string& error) {
@@ -183,13 +192,7 @@ std::optional<Sheet> buildVotes(const Request& request, std::string& error) {
     if (!id) return {};
     const World& world = finalWorld(request);
     const Setup& setup = *world.setup;
-    // The candidate as it was in its last election.
-    Server candidate = world.server(*id);
-    for (const ServerStep& step : stepsAt(request, *id))
-        if (step.before.role == protocol::Role::candidate)
-            candidate = step.before;
-    if (world.server(*id).role == protocol::Role::candidate)
-        candidate = world.server(*id);
+    const Server candidate = lastCandidacy(request, *id);
     std::vector<ServerStep> votes;
     for (const Server& voter : world.servers) {
         for (const ServerStep& step : stepsAt(request, voter.id)) {
@@ -257,9 +260,16 @@ std::optional<Sheet> buildStates(const Request& request, std::string& error) {
     table.sheet.columns = {"currentTerm", "votedFor", "role"};
     table.sheet.showsDiagram = true;
     ServerSet listed;
+    std::vector<std::string> votes;
     const auto add = [&](ServerId id) {
-        if (world.up(id) && !listed.contains(id))
-            addStateRow(table, request, world.server(id));
+        if (!world.up(id) || listed.contains(id)) return;
+        addStateRow(table, request, world.server(id));
+        const auto steps = stepsAt(request, id);
+        const Server& before =
+            steps.empty() ? world.server(id) : steps[0].before;
+        if (before.votedFor)
+            votes.push_back(world.setup->label(id) + " for " +
+                            voteOf(before, *world.setup));
         listed.insert(id);
     };
     for (std::size_t at = 0; at < request.arguments.size(); ++at) {
@@ -267,9 +277,12 @@ std::optional<Sheet> buildStates(const Request& request, std::string& error) {
         if (!id) return {};
         add(*id);
     }
-    if (listed.empty())
+    if (request.arguments.empty())
         for (const Server& node : world.servers)
             add(node.id);
+    // The diagram does not show earlier votes.
+    if (!votes.empty() && request.start < request.run.step())
+        table.sheet.note = "Votes beforehand: " + text::join(votes, ", ") + '.';
     // A wrong term spreads to the servers that share it.
     table.sheet.follows = [answers = solutionOf(table.sheet)](
                               std::size_t item, const Values& values) {

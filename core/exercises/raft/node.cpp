@@ -122,7 +122,9 @@ private:
         for (const Index value : values) {
             const std::string number = to_string(value);
             const bool keeps = value == current && variable < Variable::reply;
-            offer(number, keeps ? "Keep " + number : "", id + '=' + number);
+            const char* change = variable == Variable::term ? "Change to " : "";
+            offer(number, (keeps ? "Keep " : change) + number,
+                  id + '=' + number);
         }
         ask(variable, to_string(answer));
     }
@@ -175,7 +177,8 @@ private:
             argument += " length=" + to_string(length);
         }
         const std::string terms = logText(log);
-        const char* label = length == 0 ? "Empty" : "";
+        const std::string label =
+            length == 0 ? "Empty" : text::join(termsOf(log), ", ");
         offer(terms, options_.empty() ? "Unchanged" : label, argument);
     }
 
@@ -222,6 +225,13 @@ private:
                 count == 0 ? "" : "store=" + to_string(prev + 1);
             offerLog(stored, prev + count, store);
             offerLog(stored, stored.lastIndex(), store);
+        }
+        // Otherwise, a correct change would always be the second option.
+        if (options_.size() > 2) {
+            const std::size_t other =
+                1 + (append.term + node_.id.index) % (options_.size() - 1);
+            std::swap(options_[1], options_[other]);
+            std::swap(offered_[1], offered_[other]);
         }
         ask(Variable::log, logText(step_.after.log));
         askNumber(Variable::commit,

@@ -126,8 +126,8 @@ const char* voteReplyReason(Variable variable, const ServerStep& step) {
         return isLeader(step.after)
                    ? "A new leader sends heartbeats immediately, before "
                      "another server times out."
-                   : "You have not won, and only a timeout starts another "
-                     "election.";
+                   : "You have not won, and your vote requests have already "
+                     "been sent.";
     }
     if (step.before.role == protocol::Role::follower)
         return "You are no longer a candidate, so votes do not matter.";

@@ -12,7 +12,7 @@ namespace lockstep::exercises::raft {
 namespace {
 
 constexpr const char* logNotation =
-    "Each cell is an entry's term. Type - where there is no entry.";
+    "Each cell is an entry's term. Write a dash for no entry.";
 
 std::string termText(const Log& log, Index index) {
     return log.stores(index) ? std::to_string(log.termAt(index)) : "none";
@@ -37,18 +37,11 @@ std::vector<ServerStep> appendSteps(const Request& request,
     return steps;
 }
 
-Explanation explainEntry(const ServerStep& step, Index index, FlawSet flaws) {
+Explanation ruleForEntry(const ServerStep& step, Index index, FlawSet flaws) {
     const AppendEntries& append = requestIn(step);
     const Log& log = step.before.log;
     const Index prev = append.prevLogIndex;
     const Index changed = Log::firstDifference(log, step.after.log);
-    if (append.term < step.before.currentTerm) {
-        return {"Compare the terms first",
-                "A follower rejects a request from an earlier term, even if "
-                "the logs match.",
-                {{"Request's term", std::to_string(append.term), true},
-                 {"Follower's term", std::to_string(step.before.currentTerm)}}};
-    }
     Explanation result;
     const auto say = [&](const char* title, const char* text) {
         result.title = title;
@@ -84,6 +77,22 @@ Explanation explainEntry(const ServerStep& step, Index index, FlawSet flaws) {
             "This entry lies beyond the request, and nothing in the request "
             "conflicts with the log.");
     }
+    return result;
+}
+
+Explanation explainEntry(const ServerStep& step, Index index, FlawSet flaws) {
+    const AppendEntries& append = requestIn(step);
+    const Log& log = step.before.log;
+    const Index prev = append.prevLogIndex;
+    const Index changed = Log::firstDifference(log, step.after.log);
+    if (append.term < step.before.currentTerm) {
+        return {"Compare the terms first",
+                "A follower rejects a request from an earlier term, even if "
+                "the logs match.",
+                {{"Request's term", std::to_string(append.term), true},
+                 {"Follower's term", std::to_string(step.before.currentTerm)}}};
+    }
+    Explanation result = ruleForEntry(step, index, flaws);
     if (prev > 0) {
         result.lines.push_back(
             {"Leader's term at index " + std::to_string(prev),
@@ -123,6 +132,20 @@ void addRequestRow(Table& table, const AppendEntries& append) {
     }
     for (const auto& entry : append.entries)
         table.addEntry(++index, entry.term);
+}
+
+void addEntryBlanks(Table& table, const ServerStep& step, std::size_t number,
+                    FlawSet flaws) {
+    for (Index index = 1; index <= table.lastIndex; ++index) {
+        const auto fill = [&](const char* format) {
+            return text::message(format,
+                                 {{"index", index}, {"request", number}});
+        };
+        table.addBlank(index - 1, fill("request{request}-entry{index}"),
+                       fill("Entry {index} after request {request}"),
+                       termText(step.after.log, index),
+                       explainEntry(step, index, flaws));
+    }
 }
 
 void addReplyRow(Table& table, const ServerStep& step, const AppendReply& reply,
@@ -301,17 +324,7 @@ std::optional<Sheet> buildAppends(const Request& request, std::string& error) {
         starts.push_back(table.sheet.items.size());
         requests.push_back(
             append.term < step.before.currentTerm ? AppendEntries{} : append);
-        for (Index index = 1; index <= last; ++index) {
-            const auto fill = [&](const char* format) {
-                return text::message(
-                    format, {{"index", index}, {"request", starts.size()}});
-            };
-            table.addBlank(
-                index - 1, fill("request{request}-entry{index}"),
-                fill("Entry {index} after request {request}"),
-                termText(step.after.log, index),
-                explainEntry(step, index, request.run.world().flaws()));
-        }
+        addEntryBlanks(table, step, starts.size(), finalWorld(request).flaws);
     }
     table.sheet.note = std::string(logNotation) +
                        " “prev” marks prevLogIndex and prevLogTerm.";
