@@ -42,6 +42,13 @@ public:
             if (isLost) event.kind = Kind::loss;
             if (!isLost) event.received = action.n;
             cause = &message;
+        } else if (isTopicVerb(action.verb) && !events.empty() && events[0].cause != 0) {
+            // A topic's own action can receive a message too.
+            event.received = events[0].cause;
+            SequenceMessage& message = messages_[events[0].cause];
+            message.endedAt = step;
+            message.status = Status::delivered;
+            cause = &message;
         }
         if (after.messagesSent() > before.messagesSent() || action.verb == Verb::delay) {
             after.visitMessages([&](const MessageView& view) {
