@@ -65,9 +65,11 @@ Figure joined(Figure first, Figure second, double gap, bool isBeside = false) {
 Figure drawNote(const Sheet& sheet, double width) {
     Figure note;
     if (sheet.note.empty()) return note;
-    note.size = noteFont.measure(sheet.note, width);
+    constexpr Font font;
+    width = std::min(width, 500.0);
+    note.size = font.measure(sheet.note, width);
     addText(addMark(note, {"sheet", "note"}, Role::note, Point(), sheet.note), sheet.note,
-            {note.size.width / 2, note.size.height / 2}, noteFont, Anchor::middle, width);
+            {note.size.width / 2, note.size.height / 2}, font, Anchor::middle, width);
     return note;
 }
 
@@ -77,11 +79,14 @@ Block fitSheet(const Cells& cells, Size space, double maxScale) {
     Figure note = drawNote(cells.sheet, space.width);
     if (!note.marks.empty()) space.height -= note.size.height + gap;
     space = {std::max(space.width, 1.0), std::max(space.height, 1.0)};
+    // A ring uses spare space for its radius.
+    if (cells.sheet.layout == Sheet::Layout::ring) maxScale = std::max(1.0, 0.8 * maxScale);
+    const double enough = maxScale > 1 && !cells.work.check ? 1 : legibleScale;
     Block best;
     for (Figure& one : arrangements(cells, {space.width / maxScale, space.height / maxScale})) {
         const double scale =
             std::min({maxScale, space.width / one.size.width, space.height / one.size.height});
-        if (best.scale < legibleScale && scale > best.scale) best = {std::move(one), scale};
+        if (best.scale < enough && scale > best.scale) best = {std::move(one), scale};
     }
     return {joined(std::move(note), scaled(std::move(best.figure), best.scale), gap), best.scale};
 }
@@ -130,23 +135,26 @@ Figure drawCallout(const Work& work, double width, Detail detail) {
 Figure fitWithCallout(const Cells& cells, Size space, double maxScale) {
     constexpr double widthBelow = 372;
     constexpr double widthBeside = 270;
+    const bool savesHeight = showsTopic(cells.sheet) || cells.sheet.layout == Sheet::Layout::ring;
     Block alone = fitSheet(cells, space, maxScale);
     for (const Detail detail : {Detail::working, Detail::text, Detail::title}) {
         Block best;
-        for (const bool isBeside : {false, true}) {
+        for (const bool isBeside : {savesHeight, !savesHeight}) {
             Figure callout = drawCallout(
                 cells.work, isBeside ? widthBeside : std::min(widthBelow, space.width), detail);
             if (callout.marks.empty() || callout.size.height > space.height) continue;
             const Size rest =
                 isBeside ? Size{space.width - widthBeside - calloutGap, space.height}
                          : Size{space.width, space.height - callout.size.height - calloutGap};
-            if (rest.width < widthBeside) continue;
+            if (isBeside && rest.width < widthBeside) continue;
             Block block = fitSheet(cells, rest, maxScale);
             if (block.scale <= 1.15 * best.scale) continue;
             best = {joined(std::move(block.figure), std::move(callout), calloutGap, isBeside),
                     block.scale};
         }
-        if (best.scale >= std::min(legibleScale, alone.scale)) return std::move(best.figure);
+        const double tolerance = detail == Detail::title && !showsTopic(cells.sheet) ? 0.88 : 1;
+        if (best.scale >= tolerance * std::min(legibleScale, alone.scale))
+            return std::move(best.figure);
     }
     return std::move(alone.figure);
 }
@@ -160,7 +168,7 @@ void pointCallout(Figure& figure, const Work& work, const Rect& area) {
     const Rect item = boundsOf(*target);
     Rect box = boundsOf(callout);
     const bool isBelow = std::all_of(figure.marks.begin(), figure.marks.end() - 1, [&](auto& mark) {
-        return mark.role != Role::entry || mark.place.y < box.y;
+        return mark.id.kind() != "blank" || mark.place.y < box.y;
     });
     const auto limit = [](double x, double low, double high) {
         return std::max(low, std::min(x, high));
@@ -178,10 +186,14 @@ void pointCallout(Figure& figure, const Work& work, const Rect& area) {
         isBelow ? Point{item.center().x, item.bottom()} : Point{item.right(), item.center().y};
     const Rect corridor = isBelow ? Rect{start.x, start.y + 6, 1, box.y - start.y - 12}
                                   : Rect{start.x + 6, start.y, box.x - start.x - 12, 1};
+    const bool isBlocked = std::any_of(figure.marks.begin(), figure.marks.end(), [&](auto& mark) {
+        return mark.layer >= Layer::labels && overlap(boundsOf(mark), corridor);
+    });
     const bool isAdjacent = std::max(corridor.width, corridor.height) < 30;
-    if (!isAdjacent && !isSpotFree(figure, corridor))
-        start =
-            isBelow ? Point{item.x - 3, item.center().y} : Point{item.right(), item.bottom() + 2};
+    // The blanks of a node line up on their right.
+    const double sideX = work.sheet->layout == Sheet::Layout::node ? item.right() + 4 : item.x - 3;
+    if (!isAdjacent && isBlocked)
+        start = isBelow ? Point{sideX, item.center().y} : Point{item.right(), item.bottom() + 2};
     const Point base = isBelow ? Point{limit(start.x, box.x + 16, box.right() - 16), box.y}
                                : Point{box.x, limit(start.y, box.y + 16, box.bottom() - 16)};
     const Point local = base - callout.place;
@@ -194,13 +206,13 @@ void pointCallout(Figure& figure, const Work& work, const Rect& area) {
 
 // The nearest free place around an item. Empty if there is none.
 Rect findPlaceNear(const Figure& obstacles, const Rect& anchor, Size size) {
-    for (int gap = -8; gap <= 64; gap += 6) {
+    for (int gap = 6; gap <= 64; gap += 6) {
         for (const Point side :
-             {Point{1, 0}, {-1, 0}, {0, -1}, {0, 1}, {1, -1}, {-1, -1}, {1, 1}, {-1, 1}}) {
+             {Point{0, 1}, {0, -1}, {1, 0}, {-1, 0}, {1, -1}, {-1, -1}, {1, 1}, {-1, 1}}) {
             const Point offset{side.x * ((anchor.width + size.width) / 2 + gap),
                                side.y * ((anchor.height + size.height) / 2 + gap)};
             const Rect place = around(anchor.center() + offset, size);
-            if (isSpotFree(obstacles, place)) return place;
+            if (isSpotFree(obstacles, grown(place, 2))) return place;
         }
     }
     return {};
@@ -241,6 +253,48 @@ void addCentered(Figure& figure, Figure block, const Rect& area, const Work& wor
     pointCallout(figure, work, area);
 }
 
+// At most size::small, which is large enough.
+double smallestText(const Figure& figure) {
+    double smallest = size::small;
+    for (const Mark& mark : figure.marks) {
+        for (const Part& part : mark.parts)
+            if (const auto* text = std::get_if<Text>(&part.shape))
+                smallest = std::min(smallest, text->size);
+    }
+    return smallest;
+}
+
+// Puts the sheet below or beside the topic's diagram, wherever the text of both stays largest.
+// `area` is the figure without its margins, and becomes the sheet's part of it.
+Figure shareWithTopic(const Cells& cells, Rect& area, Figure& block, const DrawTopic& drawTopic) {
+    const Rect whole = area;
+    const double margin = whole.x;
+    Figure topic;
+    double best = -1;
+    for (const Size share :
+         {Size{1, 0.42}, {0.41, 1}, {0.36, 1}, {1, 0.35}, {1, 0.31}, {1, 0.27}}) {
+        const bool isBeside = share.width < 1;
+        if (isBeside && whole.width < 1.3 * whole.height) continue;
+        const double width = share.width * whole.width;
+        Figure sheet = fitWithCallout(cells, {width, share.height * whole.height}, 1);
+        const double height = isBeside ? whole.height : sheet.size.height;
+        const Rect part{whole.right() - width, whole.bottom() - height, width, height};
+        Figure rest =
+            drawTopic(isBeside ? Size{part.x - margin, whole.bottom() + margin}
+                               : Size{whole.right() + margin, std::max(part.y - margin, 1.0)});
+        const double smallest = std::min(smallestText(sheet), smallestText(rest));
+        if (smallest <= best) continue;
+        best = smallest;
+        area = part;
+        block = std::move(sheet);
+        topic = std::move(rest);
+        if (best >= size::small) break;
+    }
+    addShape(addMark(topic, "sheet-panel", Role::decoration, Layer::backdrop),
+             Box{grown(area, margin / 2), 10}, outlined(Ink::panel, Ink::line, 1));
+    return topic;
+}
+
 Figure compose(const Cells& cells, Size size, const DrawTopic& drawTopic) {
     // A large space enlarges the sheet, and leaves wider margins.
     const double spare = std::min(size.width / 560, size.height / 400);
@@ -266,14 +320,8 @@ Figure compose(const Cells& cells, Size size, const DrawTopic& drawTopic) {
     Figure block;
     if (!showsTopic(cells.sheet)) {
         block = fitWithCallout(cells, {area.width, area.height}, std::clamp(spare, 1.0, 1.6));
-    } else if (size.width > 2 * size.height) {
-        block = fitWithCallout(cells, {area.width / 2, area.height}, 1);
-        area = {area.right() - block.size.width, area.y, block.size.width, area.height};
-        figure = drawTopic({area.x, size.height});
     } else {
-        block = fitWithCallout(cells, {area.width, 0.42 * area.height}, spare > 1 ? 1.05 : 1);
-        area = stripFor(block);
-        figure = drawTopic({size.width, std::max(area.y - sheetMargin, 1.0)});
+        figure = shareWithTopic(cells, area, block, drawTopic);
     }
     figure.size = size;
     addCentered(figure, std::move(block), area, cells.work);
@@ -296,17 +344,15 @@ Size sheetSize(const exercises::Work& work, double width) {
 }
 
 Figure sheetFigure(const exercises::Work& work, Size size, const DrawTopic& drawTopic) {
-    std::size_t topicMarks = 0;
-    Figure figure = sheets::compose(sheets::Cells(work), size, [&](Size space) {
-        Figure topic = drawTopic(space);
-        topicMarks = topic.marks.size();
-        return topic;
-    });
+    Figure figure = sheets::compose(sheets::Cells(work), size, drawTopic);
     figure.title = work.sheet->node.caption;
-    for (std::size_t i = topicMarks; i < figure.marks.size(); ++i) {
-        if (figure.marks[i].description.empty()) continue;
+    for (const Mark& mark : figure.marks) {
+        const std::string_view kind = mark.id.kind();
+        const bool isOfSheet =
+            kind == "sheet" || kind == "blank" || kind == "given" || kind == "explanation";
+        if (!isOfSheet || mark.description.empty()) continue;
         if (!figure.description.empty()) figure.description += ' ';
-        figure.description += figure.marks[i].description;
+        figure.description += mark.description;
     }
     return figure;
 }

@@ -60,9 +60,7 @@ public:
         for (std::size_t i = 0; i < items_.size(); ++i) {
             const Rect box = around(turned(centerOf(i)), box_);
             cells_.add(figure, i, box);
-            cells_.addCaption(figure, i,
-                              box.corner() + (isVertical_ ? Point{-4, 3} : Point{0, -10}),
-                              isVertical_ ? Anchor::end : Anchor::start);
+            addCaption(figure, i, box);
         }
         for (const exercises::Arrow& arrow : cells_.sheet.arrows)
             addMessageLabel(figure, arrow);
@@ -78,6 +76,34 @@ private:
     }
     const std::string& nameOf(std::size_t i) const {
         return items_[i].caption.empty() ? items_[i].label : items_[i].caption;
+    }
+
+    // A caption stays out of the way of its event's messages.
+    void addCaption(Figure& figure, std::size_t item, const Rect& box) const {
+        bool isCrossed = false;
+        for (const exercises::Arrow& arrow : cells_.sheet.arrows) {
+            const bool descends = items_[arrow.from].row < items_[arrow.to].row;
+            if (descends ? item == arrow.to : item == arrow.from && !isVertical_) isCrossed = true;
+        }
+        if (isVertical_) {
+            return cells_.addCaption(
+                figure, item, {box.x - 4, isCrossed ? box.bottom() - 3 : box.y + 3}, Anchor::end);
+        }
+        const bool isBelow =
+            isCrossed && captionWidth_ > box.width / 3 && cells_.remarkOn(item).empty();
+        cells_.addCaption(figure, item, {box.x, isBelow ? box.bottom() + 10 : box.y - 11},
+                          Anchor::start);
+    }
+
+    // How far beside an event a message can cross its lane, so that it does not seem to touch it.
+    double clearanceAt(std::size_t item, double direction) const {
+        double clearance = half_.x + 32;
+        for (std::size_t other = 0; other < items_.size(); ++other) {
+            const double offset = centerOf(other).x - centerOf(item).x;
+            if (items_[other].row == items_[item].row && offset * direction > 0)
+                clearance = std::min(clearance, std::abs(offset) / 2);
+        }
+        return std::copysign(clearance, direction);
     }
 
     // Packs the columns, spreads them over the length, and returns the length that they need.
@@ -111,8 +137,11 @@ private:
         Point from = centerOf(arrow.from);
         Point to = centerOf(arrow.to);
         const double side = to.y > from.y ? 1 : -1;
-        from = from + Point{half_.x / 3, side * half_.y};
-        to = to + Point{half_.x / 3, -side * (half_.y + 1)};
+        from = from + Point{isVertical_ ? half_.x / 3 : half_.x - 14, side * half_.y};
+        if (!isVertical_ && side > 0) from.x += 8;
+        to = to + Point{isVertical_ ? 0 : half_.x / 2, -side * (half_.y + 1)};
+        if (!isVertical_ && side < 0) to.x = centerOf(arrow.to).x - half_.x + 8;
+        to.x = std::max(to.x, from.x);
         std::vector<Point> route{turned(from)};
         for (std::size_t row = items_[arrow.from].row; row != items_[arrow.to].row;) {
             row = side > 0 ? row + 1 : row - 1;
@@ -122,7 +151,7 @@ private:
                 const double slope = (to.x - from.x) / (to.y - from.y);
                 const double offset = from.x + slope * (center.y - from.y) - center.x;
                 if (std::abs(offset) > half_.x + std::abs(slope) * half_.y + 3) continue;
-                from.x = center.x + std::copysign(half_.x + 5, offset);
+                from.x = std::clamp(center.x + clearanceAt(i, offset), headLength() + 4, extent_.x);
                 for (const double end : {-side, side}) {
                     from.y = center.y + end * (half_.y + 5);
                     route.push_back(turned(from));
@@ -141,7 +170,9 @@ private:
             arrow.label.empty() && showsValue ? cells_.textOf(arrow.from) : arrow.label;
         if (label.empty()) return;
         const std::vector<Point> route = routeOf(arrow);
-        Rect box = around(between(route[0], route[1], 0.5), {font.widthOf(label) + 10, 18});
+        const bool crossesLane = std::abs(turned(route[1] - route[0]).y) > pitch_;
+        Rect box = around(between(route[0], route[1], crossesLane ? 0.25 : 0.5),
+                          {font.widthOf(label) + 10, 18});
         bool isFree = false;
         for (const double shift : {8, -8, 16, -16, 28, -28}) {
             const double reach = turned({box.width, box.height}).x / 2;

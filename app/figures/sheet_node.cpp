@@ -262,7 +262,7 @@ private:
             Mark& mark = addMark(figure_, {"sheet", "field", rows_++}, Role::note, Point(),
                                  field.name + ": " + field.value);
             const bool continuesTable = !field.cells.empty() && field.headings.empty();
-            if (isWide_ && &fields == &node_.state && !continuesTable)
+            if (style_ != NodeStyle::columns && &fields == &node_.state && !continuesTable)
                 addShape(mark, segment({left, y}, {right, y}), stroked(Ink::line, 0.8));
             const double top = y + (field.headings.empty() ? 0 : smallLine);
             y += entriesHeight(field);

@@ -217,6 +217,10 @@ void Cells::addVerdict(Mark& mark, std::size_t item, const Rect& box) const {
     const std::string remark =
         elided(remarkOn(item), std::max(box.width, 36.0) + 8, font.size, font.weight);
     const Point below{0, box.bottom() + smallLine / 2 + 1};
+    // A line may pass behind the remark.
+    if ((sheet.layout == Sheet::Layout::lanes || !sheet.items[item].anchor.empty()) &&
+        !remark.empty())
+        addShape(mark, Box{around(below, {font.widthOf(remark) + 4, 11}), 3}, filled(Ink::ground));
     addText(mark, remark, below, font, Anchor::middle);
     if (work.showsAnswers && isWrong(item)) {
         const Point half{font.widthOf(remark) / 2 + 3, -1.5};

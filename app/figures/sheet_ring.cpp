@@ -47,8 +47,11 @@ Figure drawRing(const Cells& cells, const std::vector<RingLabel>& labels, double
     Mark& ring = addScenery(figure, "ring");
     addShape(ring, Arc{{}, radius}, stroked(Ink::line, 5));
     addShape(ring, segment({0, -radius - 7}, {0, -radius + 7}), stroked(Ink::muted, 1.5));
-    addShape(ring, Arc{{}, 11, 0, 270}, stroked(Ink::muted, 1.5));
-    addShape(ring, arrowHead({-11, -2}, {0, -1}, 8, 8), filled(Ink::muted));
+    for (const double degrees : {45, 135, 225, 315}) {
+        addShape(ring,
+                 arrowHead(onCircle({}, radius, degrees), onCircle({}, 1, degrees + 90), 13, 14),
+                 filled(Ink::line));
+    }
     Rect used = around({}, {2 * radius + 16, 2 * radius + 16});
     for (const RingLabel& label : labels) {
         const Item& item = cells.sheet.items[label.item];
@@ -69,7 +72,7 @@ Figure drawRing(const Cells& cells, const std::vector<RingLabel>& labels, double
         addShape(dot, Circle{point, item.row == 0 ? 6.5 : 3.5},
                  item.row == 0 ? filled(ink) : outlined(Ink::panel, ink, 1.6));
         cells.add(figure, label.item, box);
-        cells.addCaption(figure, label.item, {box.center().x, box.y - 10}, Anchor::middle);
+        cells.addCaption(figure, label.item, {box.center().x, box.y - 11}, Anchor::middle);
         used = united(used, grown(bounds, 2));
     }
     Figure placed;
@@ -81,7 +84,7 @@ Figure drawRing(const Cells& cells, const std::vector<RingLabel>& labels, double
 }  // namespace
 
 std::vector<Figure> drawRings(const Cells& cells, Size space) {
-    constexpr double minRadius = 84;
+    constexpr double minRadius = 88;
     constexpr int maxAttempts = 24;
     std::vector<RingLabel> labels;
     Size largest;

@@ -27,6 +27,18 @@ std::optional<std::string> optionTyped(const exercises::Item& item, const std::s
     return matches.size() == 1 ? std::optional(matches.front()) : std::nullopt;
 }
 
+// "230" stands for [2 3 0] where a vector has three counters.
+std::string withSpacedCounters(const exercises::Item& item, const std::string& typed) {
+    const auto counters = std::count(item.answer.begin(), item.answer.end(), ' ') + 1;
+    if (item.format != exercises::Item::Format::vector || std::ssize(typed) != counters ||
+        typed.find_first_not_of("0123456789") != std::string::npos)
+        return typed;
+    std::string spaced;
+    for (const char digit : typed)
+        spaced += {' ', digit};
+    return spaced.substr(1);
+}
+
 }  // namespace
 
 std::optional<std::size_t> blankAt(const LessonFlow& flow, const std::string& markId) {
@@ -55,7 +67,7 @@ figures::Form blankForm(LessonFlow& flow, std::size_t item) {
     for (const exercises::Option& option : sheet->items[item].options)
         form.buttons.push_back({option.label.empty() ? option.value : option.label, {}});
     form.submit = [&flow, sheet, item](const figures::FormValues& values, std::size_t) {
-        std::optional<std::string> value = values.front();
+        std::optional<std::string> value = withSpacedCounters(sheet->items[item], values.front());
         if (value->size() > exercises::maxValueLength)
             return figures::rejected("This answer is too long.");
         if (!value->empty() && !sheet->items[item].options.empty())

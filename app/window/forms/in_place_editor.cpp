@@ -59,10 +59,11 @@ public:
         const QRect bounds = parentWidget()->rect();
         const QSize least(fontMetrics().horizontalAdvance(text()) + look_.pixels(22),
                           fontMetrics().height() + look_.pixels(10));
-        QRect box({}, anchor.size()
-                          .boundedTo({look_.pixels(260), look_.pixels(48)})
-                          .expandedTo(least)
-                          .boundedTo(bounds.size()));
+        QRect box({},
+                  anchor.size()
+                      .boundedTo({look_.pixels(260), look_.pixels(current()->isBlank ? 96 : 48)})
+                      .expandedTo(least)
+                      .boundedTo(bounds.size()));
         box.moveCenter(parentWidget()->mapFromGlobal(anchor.center()));
         box.moveLeft(std::clamp(box.left(), 0, bounds.width() - box.width()));
         setGeometry(box);

@@ -18,7 +18,7 @@ const FIELD = {
     textWidth: 132,
     maxWidth: 260,
     height: 36,
-    maxHeight: 48,
+    maxHeight: 60,
 };
 
 const clamp = (value: number, min: number, max: number) => Math.max(min, Math.min(value, max));
