@@ -136,7 +136,10 @@ private:
         const double height = bodyArea_.height() / scale_;
         columnEdges_ = {0};
         for (QTextBlock block = body_.begin(); block.isValid(); block = block.next()) {
-            const QRectF bounds = body_.documentLayout()->blockBoundingRect(block);
+            QRectF bounds = body_.documentLayout()->blockBoundingRect(block);
+            // A heading, which alone has a top margin, stays with the text below it.
+            if (block.blockFormat().topMargin() > 0 && block.next().isValid())
+                bounds |= body_.documentLayout()->blockBoundingRect(block.next());
             if (bounds.height() > height) return false;
             if (bounds.bottom() > columnEdges_.back() + height)
                 columnEdges_.push_back(bounds.top());

@@ -117,6 +117,7 @@ std::vector<lesson::Node> decisionText(const Sheet& sheet,
 // The situation moves to the title, which leaves the column for the choices.
 void askForVotes(Stop& stop, const std::vector<exercises::Values>& choices) {
     constexpr std::size_t maxNamedValues = 2;
+    constexpr std::size_t maxNameBytes = 30;
     const auto sheet = stop.view.work->sheet;
     // What all choices agree on is drawn in the diagram instead.
     const exercises::Values shared = sharedValues(choices);
@@ -125,7 +126,8 @@ void askForVotes(Stop& stop, const std::vector<exercises::Values>& choices) {
     std::vector<std::string> names;
     for (std::size_t index = 0; index < shared.size(); ++index)
         if (shared[index].empty()) names.push_back(sheet->items[index].label);
-    const bool hasNames = names.size() <= maxNamedValues;
+    const bool hasNames = names.size() <= maxNamedValues &&
+                          text::join(names, "").size() <= maxNameBytes;
     lesson::Ask& ask = *stop.ask;
     stop.title += ". " + plainText(ask.text);
     stop.view.layout = lesson::SlideLayout::beside;
