@@ -43,7 +43,9 @@ if(EMSCRIPTEN)
   # These do little work per step, so they trade more speed for size.
   lockstep_folders_with(topicFigures "${PROJECT_SOURCE_DIR}/app/figures" CMakeLists.txt)
   list(TRANSFORM topicFigures PREPEND figures_)
-  foreach(library grading lesson practice script session slides ${topicFigures})
+  lockstep_folders_with(exercises "${PROJECT_SOURCE_DIR}/core/exercises" CMakeLists.txt)
+  list(TRANSFORM exercises PREPEND exercises_)
+  foreach(library grading lesson practice script session sheets slides ${topicFigures} ${exercises})
     target_compile_options(lockstep_${library} PRIVATE -Oz)
   endforeach()
   target_link_options(engine PRIVATE --no-entry "-Wl,--compress-relocations"
