@@ -66,7 +66,7 @@ TEST_F(Presenting, PageDownGoesFromStopToStop) {
     EXPECT_THAT(words(), HasSubstr("S3's election timeout will expire first."));
     press(Qt::Key_PageDown);
     EXPECT_THAT(words(), HasSubstr("How many votes should S3 need"));
-    EXPECT_THAT(words(), HasSubstr("B Three of five"));
+    EXPECT_THAT(words(), HasSubstr("C Three of five"));
     press(Qt::Key_PageDown);
     EXPECT_EQ(player().stop()->kind, lesson::Stop::Kind::answer);
     EXPECT_THAT(words(), HasSubstr("S3 wins with a majority."));
@@ -372,7 +372,8 @@ TEST_F(Presenting, TheStartPageAsksWhat) {
     EXPECT_EQ(window->presenting().audienceWindow(), nullptr) << "also when a run is open";
     // Its own run, a lecture for each topic and the tour, a topic, a file.
     EXPECT_EQ(picker->findChildren<window::EntryButton*>().size(),
-              1 + static_cast<int>(window->lessonPanel().shelf().lectures().size()) + 2);
+              1 + static_cast<int>(window->lessonPanel().shelf().lectures().size()) +
+                  static_cast<int>(exercises::allExercises().roles.size()) + 2);
 }
 
 TEST_F(Presenting, ItsKeysAreInTheListOfKeys) {
