@@ -19,10 +19,6 @@ std::span<const EmbeddedFile> embeddedSources();
 // The lessons and the images beside them; ordered by path.
 std::span<const EmbeddedFile> embeddedLessons();
 
-// Two files: what the lessons of release 0.2.0 asked, and the ids of all
-// released questions. See lesson/outline.h.
-std::span<const EmbeddedFile> releasedLessons();
-
 // The standard figures, as "TOPIC/NAME.lockstep-figure". They are linked with
 // the figure builder, so that programs without it do not contain them.
 std::span<const EmbeddedFile> embeddedGallery();
