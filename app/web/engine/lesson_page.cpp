@@ -2,6 +2,7 @@
 #include "web/engine/lesson_page.h"
 
 #include <utility>
+#include "session/sheet_input.h"
 #include "web/engine/forms.h"
 #include "web/engine/rich_text.h"
 #include "web/engine/settings.h"
@@ -117,6 +118,7 @@ bool LessonPage::tick(double seconds) {
 
 bool LessonPage::takeClick(const std::string& markId) {
     if (page_.screen() == PageScreen::goal || stage_.flow.hasLeft()) return false;
+    if (session::blankAt(stage_.flow, markId)) return false;
     const drawing::Mark* mark = drawing::findMark(stage_.figure(), markId);
     // A touch screen has no tooltips.
     if (mark && !page_.pickItem(markId) && !page_.pickItem(mark->of.key()))

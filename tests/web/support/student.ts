@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Plays a lesson as a student would, with one kind of input.
 import type { Locator, Page } from '@playwright/test';
-import { pointOf } from './diagram';
+import { diagram, pointOf } from './diagram';
 import { button, expect } from './fixtures';
 
 export type Input = 'mouse' | 'touch' | 'keyboard';
@@ -59,7 +59,18 @@ export class Student {
             await this.activate(page.locator('.lesson .canvas'), 'ArrowDown');
             await page.keyboard.press('Enter');
         } else {
-            const { x, y } = await pointOf(page.locator('[data-i^="blank/"]').first());
+            const blank = page.locator('[data-i^="blank/"]').first();
+            // The previous screen's marks may still be moving or fading out.
+            await expect(async () => {
+                const before = await diagram(page).innerHTML();
+                await page.evaluate(() =>
+                    new Promise(requestAnimationFrame).then(
+                        () => new Promise(requestAnimationFrame),
+                    ),
+                );
+                expect(await diagram(page).innerHTML()).toBe(before);
+            }).toPass({ timeout: 20_000 });
+            const { x, y } = await pointOf(blank);
             await (this.input === 'touch' ? page.touchscreen.tap(x, y) : page.mouse.click(x, y));
         }
         const editor = page.locator('.in-place');

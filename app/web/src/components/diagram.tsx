@@ -70,7 +70,7 @@ function connect(
                 !prefersStill.matches;
             if (picture.getAttribute('viewBox') !== viewBox)
                 for (const svg of [picture, overlay]) svg.setAttribute('viewBox', viewBox);
-            picture.setAttribute('aria-label', figure.description);
+            picture.setAttribute('aria-label', figure.description || 'Diagram');
             player.show(templates, time, animates);
             onFigure(figure);
         },

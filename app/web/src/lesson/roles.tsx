@@ -64,6 +64,7 @@ export function RolesPage() {
     );
 }
 
+const ruleClasses = { right: 'right', wrong: 'wrong', unseen: '' };
 const ruleIcons = { right: 'check', wrong: 'cross', unseen: 'minus' } as const;
 
 export function RoleScreen({ view }: { view: RoleView }) {
@@ -86,7 +87,7 @@ export function RoleScreen({ view }: { view: RoleView }) {
                 >
                     <span class="rule-segments">
                         {rules.map((rule) => (
-                            <span key={rule.title} class={rule.status} />
+                            <span key={rule.title} class={ruleClasses[rule.status]} />
                         ))}
                     </span>
                     <span class="wide-only">{progress}</span>
@@ -110,7 +111,10 @@ export function RoleScreen({ view }: { view: RoleView }) {
                         </p>
                         <ul class="plain">
                             {rules.map((rule) => (
-                                <li key={rule.title} class={`condition ${rule.status}`}>
+                                <li
+                                    key={rule.title}
+                                    class={`condition ${ruleClasses[rule.status]}`}
+                                >
                                     <span class="badge">
                                         <Icon name={ruleIcons[rule.status]} />
                                     </span>
