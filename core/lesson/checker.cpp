@@ -17,6 +17,7 @@
 #include "lesson/pack.h"
 #include "lesson/reader.h"
 #include "lesson/rehearsal.h"
+#include "lesson/run.h"
 #include "lesson/sandbox_checker.h"
 #include "lesson/warnings.h"
 #include "script/compare.h"
@@ -143,7 +144,7 @@ void moveInto(std::vector<Item>& target, std::vector<Item>& items) {
 
 // A pack contributes only the files that belong to it.
 OpenedPaths openForChecking(const std::vector<std::string>& paths,
-                            CheckResult& result) {
+                            const Catalog& catalog, CheckResult& result) {
     std::vector<std::string> others;
     std::vector<PackReading> packs;
     for (const std::string& path : paths) {
@@ -155,11 +156,16 @@ OpenedPaths openForChecking(const std::vector<std::string>& paths,
     std::erase_if(opened.courses, [&](const LessonFile& course) {
         if (!packFolderOf(course.folder)) return false;
         PackReading& nested = packs.emplace_back(readPack(course.folder));
-        nested.pack = {};
+        nested.pack = {{}, nested.pack.course, nested.pack.file, {}, {}, {}};
         return true;
     });
     const auto isBuiltIn = [](const LessonFile& file) { return file.embedded; };
     for (PackReading& reading : packs) {
+        const Code& diagram = reading.pack.course.diagram.script;
+        std::vector<Fault> errors;
+        if (!diagram.empty()) playScript(diagram, catalog, errors);
+        for (const Fault& error : errors)
+            reading.errors.push_back({reading.pack.file.name, error});
         moveInto(result.faults, reading.errors);
         moveInto(result.warnings, reading.warnings);
         result.lessons += std::erase_if(reading.pack.lessons, isBuiltIn);
@@ -278,7 +284,7 @@ CheckResult check(const std::vector<std::string>& paths,
         opened.sandboxes = embeddedSandboxFiles();
         opened.practice = embeddedPracticeFiles();
     } else {
-        opened = openForChecking(paths, result);
+        opened = openForChecking(paths, catalog, result);
     }
     checkFiles(std::move(opened), options, catalog, result);
     return result;

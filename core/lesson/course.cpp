@@ -77,10 +77,7 @@ void readFields(const YamlNode& node, Course& course, Faults& faults) {
         text::message(
             "'able' must list three short learning objectives, not {count}",
             {{"count", course.able.size()}}));
-    course.diagram.script = fields.code("diagram", false);
-    course.diagram.caption = fields.textIfAny("caption");
-    for (const YamlNode& panel : fields.texts("panels"))
-        course.diagram.panels.push_back(panel.text);
+    course.diagram = readSummaryDiagram(fields);
     fields.finish();
 }
 
@@ -110,6 +107,15 @@ std::vector<SummarySection> readSummary(std::string_view text, int firstLine,
 }
 
 }  // namespace
+
+SummaryDiagram readSummaryDiagram(Fields& fields) {
+    SummaryDiagram diagram;
+    diagram.script = fields.code("diagram", false);
+    diagram.caption = fields.textIfAny("caption");
+    for (const YamlNode& panel : fields.texts("panels"))
+        diagram.panels.push_back(panel.text);
+    return diagram;
+}
 
 CourseReading readCourse(const LessonFile& file) {
     CourseReading reading;

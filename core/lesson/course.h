@@ -22,6 +22,9 @@ struct SummaryDiagram {
     std::string caption;
 };
 
+class Fields;
+SummaryDiagram readSummaryDiagram(Fields& fields);
+
 // What a topic's lessons are for: lessons/<topic>/course.md.
 struct Course {
     std::string topic;              // the folder's name

@@ -57,6 +57,7 @@ void readManifestFields(const YamlNode& node, const LessonFile& file,
     for (const YamlNode& objective : fields.texts("able"))
         course.able.push_back(objective.text);
     if (fields.has("order")) course.order = fields.number("order", 1, 99);
+    course.diagram = readSummaryDiagram(fields);
     manifest.lessons = fields.texts("lessons");
     fields.finish();
 
