@@ -51,7 +51,7 @@ std::string actionsOf(const TopicInfo& topic) {
     std::string text;
     for (const VerbSpec& verb : topic.verbs) {
         const std::string arguments = verb.arguments.empty() ? "" : ' ' + verb.arguments;
-        text += explained(verb.name + arguments, verb.summary);
+        text += explained(wrapped(wordsOf(verb.name + arguments), 6, 2), verb.summary);
     }
     return text;
 }

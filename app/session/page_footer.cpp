@@ -38,7 +38,7 @@ std::string sheetToggleLabel(const PageScreens& screens, const TaskState& task, 
     if (screens.screen() != PageScreens::Screen::feedback || !task.work()) return {};
     if (!showsSheet) return task.isNodeDecision() ? "Show my view" : "Show answers";
     const auto& recording = screens.question()->recording;
-    return recording && !recording->isEmpty() ? "Watch it run" : "Show the system";
+    return recording && !recording->isEmpty() ? "Watch it run" : "Show the simulation";
 }
 
 }  // namespace lockstep::session

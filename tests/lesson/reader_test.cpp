@@ -240,7 +240,8 @@ const std::vector<Wrong> wrongLessons{
                 fenced("ask", "kind: many\ntext: T\n")),
      {"14:5: unsupported link 'x:1'; use an https:, show:, do:, term: or code: link",
       "15:9: unsupported link 'file:///etc/passwd'; use an https:, show:, do:, term: or code: link",
-      "18:7: 'kind' cannot be 'many'; expected one, some, number, click, order or next"}},
+      "18:7: 'kind' cannot be 'many'; expected one, some, number, click, order, next, fill or "
+      "mark"}},
     {"ARightChoiceWithAWrongReason",
      lessonWith(fenced("ask", asking + "    reason: wrong\n") +
                 fenced("ask",

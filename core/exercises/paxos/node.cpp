@@ -131,7 +131,13 @@ private:
         offer(was.promised);
         offer(ballot);
         offer(Ballot{});
+        askVoteAndReply(was, now, ballot);
+    }
 
+    void askVoteAndReply(const Acceptor& was, const Acceptor& now,
+                         Ballot ballot) {
+        const auto* accept = arrival_.message<Accept>();
+        const bool isGranted = now.promised == ballot;
         const Vote& vote = was.accepted[1];
         const std::string kept = voteText(world_, now.accepted[1]);
         const std::string refusal = "You promised to reject ballots below " +
