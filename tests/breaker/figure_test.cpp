@@ -60,11 +60,12 @@ TEST(BreakerFigure, TheTransitionThatWasTakenIsLit) {
 TEST(BreakerFigure, ARefusedCallSaysWhy) {
     Lab lab("topic breaker\ntrip consecutive 1\nthreads 1\n");
     lab.plays("fail\nrun 1 s\ncall");
-    EXPECT_THAT(wordsOf(mark(figureOf(lab), "call/2")), ::testing::HasSubstr("open for\n4 s"));
+    EXPECT_THAT(wordsOf(mark(figureOf(lab), "call/2")), ::testing::HasSubstr("rejected\n4 s left"));
     lab.plays("run 4 s\ncall\ncall");
     EXPECT_THAT(wordsOf(mark(figureOf(lab), "call/4")), ::testing::HasSubstr("no thread"));
     lab.plays("threads 9\ncall");
-    EXPECT_THAT(wordsOf(mark(figureOf(lab), "call/5")), ::testing::HasSubstr("probe\nlimit"));
+    EXPECT_THAT(wordsOf(mark(figureOf(lab), "call/5")),
+                ::testing::HasSubstr("rejected\nover limit"));
     lab.plays("open\ncall");
     EXPECT_THAT(wordsOf(mark(figureOf(lab), "call/6")), ::testing::HasSubstr("manual"));
 }

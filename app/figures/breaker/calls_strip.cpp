@@ -44,15 +44,17 @@ void refuse(Seen& seen, const Event& event) {
     const Field& last = event.fields[event.fields.size() - 1];
     if (event.fields.size() < 3) {
         seen.state = State::forcedOpen;
-        seen.word = "manual";
+        seen.more = "manually";
     } else if (last.kind == Field::Kind::duration) {
         seen.state = State::open;
-        seen.word = "open for";
-        seen.more = shortTime(lockstep::Duration(last.value));
+        // "500 ms left" would touch the next cell.
+        const double seconds = static_cast<double>(last.value) / 1e6;
+        seen.more = seconds >= 0.1 && seconds < 1 ? text::decimal(seconds, 2) + " s"
+                                                  : shortTime(lockstep::Duration(last.value));
+        seen.more += " left";
     } else {
         seen.state = State::halfOpen;
-        seen.word = "probe";
-        seen.more = "limit";
+        seen.more = "over limit";
     }
 }
 
@@ -69,6 +71,7 @@ void note(Seen& seen, const Event& event, const core::World& world) {
         seen.state = State::halfOpen;
         seen.probe = true;
         seen.word = "pending";
+        seen.more = "probe";
     }
     if (event.kind == &core::events.refused) refuse(seen, event);
     if (event.kind == &core::events.throttled) {
@@ -119,7 +122,7 @@ Calls callsOf(const Scene& scene, bool countsFailures = false) {
                                   topicAction(core::BreakerVerb::decide).verb;
         if (isOverridden && last->step == 0 && last->state && !last->probe) {
             last->state = breaker.state;
-            if (event.kind == &core::events.refused) last->word = "rejected";
+            if (event.kind == &core::events.refused) last->more.clear();
         }
         const std::string sentence = toText(event, *world.setup);
         last->sentence = event.kind == &core::events.probePassed
@@ -177,7 +180,7 @@ Phrase countsOf(const core::World& world) {
                     revealing("failed", " · " + std::to_string(world.failed) + failed) +
                     revealing("rejected", " · " + std::to_string(world.rejected) + " rejected");
     if (world.starved > 0)
-        counts += revealing("starved", " · " + std::to_string(world.starved) + " blocked");
+        counts += revealing("starved", " · " + std::to_string(world.starved) + " no thread");
     if (world.around.fallback)
         counts += revealing("fallbacks", " · " + text::count(world.fallbacks, "fallback"));
     return counts;

@@ -73,7 +73,7 @@ std::string waitRule(const Scene& scene) {
     const core::Breaker& breaker = scene.breaker();
     if (breaker.openedAt == core::never) return "The opening time was not recorded.";
     const lockstep::Time end = core::waitEnds(breaker, scene.after.rules);
-    if (scene.after.cluster.now >= end) return "The wait is over. The next call is a probe.";
+    if (scene.after.cluster.now >= end) return "The wait is over, but no call has arrived.";
     return fmt::format("Rejects all calls for {}.", shortTime(end - breaker.openedAt));
 }
 
