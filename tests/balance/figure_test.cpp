@@ -153,6 +153,14 @@ TEST(BalanceFigure, AnOpenQuestionHidesWhoIsNext) {
     EXPECT_THAT(wordsOf(asking, "requests/a"), ::testing::Not(HasSubstr("100%")));
 }
 
+TEST(BalanceFigure, TheCardShowsProgressTowardAHealthThreshold) {
+    Lab lab("topic balance\nservers a b c\nhealth-check 2 s\n");
+    lab.plays("crash b\nrun 5 s");
+    EXPECT_EQ(wordsOf(figureOf(lab), "score/b"), "b|2/3 checks failed");
+    lab.plays("run 2 s\nrestart b\nrun 2 s");
+    EXPECT_EQ(wordsOf(figureOf(lab), "score/b"), "b|1/2 checks passed");
+}
+
 // The narration names only twelve servers, and seeking replays earlier steps without it.
 TEST(BalanceFigure, EveryScoreIsShownAfterSteppingBack) {
     Lab lab("topic balance\nservers 14\npolicy least-connections\n");

@@ -219,8 +219,21 @@ private:
                warmthText(id);
     }
 
+    // Progress toward the threshold at which active checks change the server's status.
+    Phrase checksOf(const core::Server& server) const {
+        const core::Settings& settings = world_.settings;
+        return revealing("health.SERVER",
+                         fmt::format("{}/{} checks {}", server.checksInARow,
+                                     server.checkedDown ? settings.rise : settings.fall,
+                                     server.checkedDown ? "passed" : "failed"));
+    }
+
     Input inputOf(ServerId id) const {
         const core::Score* score = scene_.score(id);
+        const core::Server& server = world_.server(id);
+        if (!pick_ && world_.settings.checkEvery && server.checksInARow > 0 && !server.down &&
+            (server.checkedDown || policy_ == Policy::roundRobin))
+            return {checksOf(server)};
         if (!scene_.usable(seen_, id) && !wins(id))
             return {revealing("health.SERVER", exclusionOf(seen_, id))};
         const bool isSampling = policy_ == Policy::twoChoices || policy_ == Policy::ewma;
@@ -228,6 +241,9 @@ private:
         switch (policy_) {
             case Policy::random: return {warmthText(id).empty() ? "equal odds" : "lower odds"};
             case Policy::roundRobin:
+                if (wins(id) && !scene_.usable(world_, id))
+                    return {revealing("health.SERVER", "now " + exclusionOf(world_, id),
+                                      "current pick")};
                 if (wins(id)) return {"current pick"};
                 if (next_ == id) return {revealing("picks", "next pick", "in rotation")};
                 return {lastPicked_ == id ? Phrase("previous pick")

@@ -99,12 +99,16 @@ void addWords(Mark& mark, const Scene& scene, ServerId id, double width) {
                {width / 2, 13}, size::small, Weight::semibold, Ink::text, Anchor::middle);
 }
 
+double plateWidth(const std::string& text) {
+    return textWidth(text, size::small, Weight::semibold) + 6;
+}
+
 // The server's condition and its open requests, on top of the bar.
 void addState(Mark& mark, const Scene& scene, ServerId id, const Rect& gauge) {
     constexpr double plateHeight = 16;
     double y = gauge.bottom() - plateHeight / 2 - 2;
     const auto add = [&](const std::string& key, const Phrase& text, Ink ink) {
-        const double width = textWidth(text.text, size::small, Weight::semibold) + 6;
+        const double width = plateWidth(text.text);
         if (text.empty() || width > gauge.width || y - plateHeight / 2 < gauge.y) return;
         const Point center{gauge.center().x, y};
         const std::string_view fact = text.spoilers.front().fact;
@@ -113,8 +117,11 @@ void addState(Mark& mark, const Scene& scene, ServerId id, const Rect& gauge) {
         mark.label(key, text, center, size::small, Weight::semibold, ink);
         y -= plateHeight + 2;
     };
-    if (const std::uint32_t open = scene.after.server(id).conns; open > 0)
-        add("count", revealing("active.SERVER", std::to_string(open) + " open"), Ink::text);
+    if (const std::uint32_t open = scene.after.server(id).conns; open > 0) {
+        std::string count = std::to_string(open);
+        if (plateWidth(count + " open") <= gauge.width) count += " open";
+        add("count", revealing("active.SERVER", count), Ink::text);
+    }
     add("state", conditionOf(scene.after, id), Ink::candidate);
 }
 

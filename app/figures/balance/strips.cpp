@@ -64,7 +64,9 @@ void addStrip(Figure& figure, const Scene& scene, const char* kind, const std::s
         const Ink ink = Scene::ink(cell.server);
         const std::string name = scene.names.shortened(scene.label(cell.server), width - 6,
                                                        size::label, Weight::semibold);
-        mark.label("top", cell.above, {width / 2, 10}, size::label, Weight::regular, Ink::muted);
+        if (!cell.above.empty())
+            mark.label("top", cell.above, {width / 2, 10}, size::label, Weight::regular,
+                       Ink::muted);
         mark.add("bottom-ground", Box{grown({0, 20, width, 26}, -1.5), 4},
                  outlined(ink.soft(), ink, 1));
         mark.label("bottom", name, {width / 2, 33}, size::label, Weight::semibold, Ink::text);
@@ -76,13 +78,15 @@ void addStrip(Figure& figure, const Scene& scene, const char* kind, const std::s
 std::vector<StripCell> picksOf(const Scene& scene, std::size_t room) {
     const core::World& world = scene.after;
     std::vector<StripCell> cells;
+    // Numbers above the cells read as request numbers, so they are shown only while the two agree.
+    const bool isNumbered = world.picked == world.asked && world.retried == 0;
     const std::size_t kept = std::min(world.picks.size(), room);
     for (std::size_t i = 0; i < kept; ++i) {
         const std::uint64_t number = world.picked - kept + i;
         const ServerId id{world.picks[number % core::picksKept]};
         const std::string above = std::to_string(number + 1);
         cells.push_back({{"pick", number + 1},
-                         above,
+                         isNumbered ? above : "",
                          id,
                          number >= scene.before.picked,
                          "Pick " + above + " was " + scene.label(id) + '.'});

@@ -51,12 +51,12 @@ void askRouting(Sheet& sheet, const Routing& routing, const World& after) {
         std::int64_t total = 0;
         for (const core::Score& score : routing.scores)
             total += gainOf(world, {score.server});
-        addField(node.state, "The winner loses");
+        addField(node.state, "Lower its score by");
         addDecision(sheet, stateRow, "subtract",
                     "0=Nothing|own=Its own weight|total=The total weight",
                     "total",
                     fmt::format("The scores have just gained {0} in total, so "
-                                "the winner loses {0}.",
+                                "the chosen server's score drops by {0}.",
                                 total));
     }
 }
