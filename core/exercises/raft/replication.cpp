@@ -22,6 +22,10 @@ const AppendEntries& requestIn(const ServerStep& step) {
     return *step.input<AppendEntries>();
 }
 
+bool startsAtFirstEntry(const ServerStep& step) {
+    return requestIn(step).prevLogIndex == 0;
+}
+
 // The AppendEntries requests that reach the server in the first argument.
 std::vector<ServerStep> appendSteps(const Request& request,
                                     std::string& error) {
@@ -328,6 +332,8 @@ std::optional<Sheet> buildAppends(const Request& request, std::string& error) {
     }
     table.sheet.note = std::string(logNotation) +
                        " “prev” marks prevLogIndex and prevLogTerm.";
+    if (std::any_of(steps.begin(), steps.end(), startsAtFirstEntry))
+        table.sheet.note += " Without it, both are 0.";
     table.sheet.follows = [starts, requests, last](std::size_t item,
                                                    const Values& values) {
         std::size_t row = starts.size() - 1;
