@@ -185,14 +185,23 @@ TEST(RingFigure, AnOpenQuestionHidesCountsAndOwners) {
 }
 
 TEST(RingFigure, HiddenOwnersLeaveGrayKeysAndNamedPoints) {
-    const RingRun run(3, {{"vnodes", "1"}, {"keys", "6"}});
+    const RingRun run(3, {{"vnodes", "2"}, {"keys", "6"}});
     EXPECT_TRUE(labelsOf(*findMark(run.figure(), "points")).empty());
     const Figure figure = run.figure({960, 640}, {"owner.KEY"});
     EXPECT_EQ(findMark(figure, "key/k1")->parts.front().style.fill, drawing::Ink::muted);
     EXPECT_EQ(findMark(figure, "ring")->parts.size(), 1U);
     std::vector<std::string> names = labelsOf(*findMark(figure, "points"));
     std::sort(names.begin(), names.end());
-    EXPECT_EQ(names, (std::vector<std::string>{"S1", "S2", "S3"}));
+    EXPECT_EQ(names, (std::vector<std::string>{"S1", "S1", "S2", "S2", "S3", "S3"}));
+}
+
+TEST(RingFigure, PointsOfASmallRingShowPositionsAndSelectTheirServers) {
+    const testing::ScriptedPicture picture("topic ring\nservers a b c\nvnodes 1\nkeys 6",
+                                           {.panels = {"ring", "shares"}});
+    const Mark& label = picture.mark("point-name/a/0");
+    EXPECT_EQ(labelsOf(label), (std::vector<std::string>{"a", "43%"}));
+    EXPECT_EQ(label.of.key(), "server/a");
+    EXPECT_EQ(picture.mark("point-target/a/0").of.key(), "server/a");
 }
 
 TEST(RingFigure, ShowsLongNamesAndStoryNamesInFull) {

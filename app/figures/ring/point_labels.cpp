@@ -12,6 +12,8 @@ namespace lockstep::figures::ring {
 namespace {
 
 constexpr std::size_t maxLabeledPoints = 24;
+constexpr std::size_t maxTextbookPoints = 8;
+constexpr std::size_t maxTextbookKeys = 8;
 constexpr double pointLabelHeight = 27;
 constexpr int maxLabelShift = 40;  // degrees
 
@@ -54,6 +56,32 @@ void addPositionScale(Figure& figure, const Scene& scene, std::vector<Rect> take
     }
 }
 
+// Few points, which either have numbered positions or belong to one server each. With many keys,
+// the subject is load, and a position such as 43% would be mistaken for a share.
+bool isTextbookRing(const protocol::Placement& placement) {
+    return placement.ring.size() <= maxTextbookPoints &&
+           (isNumbered(placement.plan.points) ||
+            (placement.ring.size() == placement.servers.size() &&
+             placement.keys->size() <= maxTextbookKeys));
+}
+
+// Lessons give whole percentages. Only the editor needs the decimals.
+std::string positionLabel(const Scene& scene, protocol::Position position) {
+    const protocol::PointRule& rule = scene.placement().plan.points;
+    if (scene.isSetUp || isNumbered(rule)) return positionText(position, rule);
+    return std::to_string(std::lround(degreesOf(position) / 360 * 100)) + '%';
+}
+
+// Lets a click on a point's head select its server. A drag handle, which is larger, covers this.
+void addPointTarget(Figure& figure, const Scene& scene, const protocol::Point& point) {
+    constexpr double targetRadius = 5;
+    const std::string server = scene.name(point.server);
+    Mark& mark = addMark(figure, {"point-target", server, point.number}, Role::decoration,
+                         Layer::table, scene.at(degreesOf(point.position), headDistance));
+    mark.of = {"server", server};
+    mark.add("reach", Circle{{}, targetRadius}, filled(Ink::ground)).style.opacity = 0;
+}
+
 }  // namespace
 
 bool isLaidOutByHand(const protocol::Placement& placement) {
@@ -67,7 +95,7 @@ bool isLaidOutByHand(const protocol::Placement& placement) {
 bool labelsPoints(const Scene& scene) {
     const protocol::Placement& placement = scene.placement();
     return !placement.ring.empty() && placement.ring.size() <= maxLabeledPoints &&
-           (scene.isSetUp || isLaidOutByHand(placement));
+           (scene.isSetUp || isLaidOutByHand(placement) || isTextbookRing(placement));
 }
 
 std::vector<Rect> textBounds(const Figure& figure, double margin) {
@@ -84,9 +112,10 @@ void addPointLabels(Figure& figure, const Scene& scene) {
     std::vector<Rect> taken = textBounds(figure, 4);
     const double maxWidth = scene.circle.width / 2 - scene.radius - outsideGap - 6;
     for (const protocol::Point& point : scene.placement().ring.points()) {
+        if (!scene.isSetUp) addPointTarget(figure, scene, point);
         const std::string label = scene.label(point.server);
         const std::string name = scene.names.shortened(label, maxWidth, size::label, Weight::bold);
-        const std::string position = positionText(point.position, scene.placement().plan.points);
+        const std::string position = positionLabel(scene, point.position);
         const double width =
             std::max(textWidth(name, size::label, Weight::bold), textWidth(position, size::small)) +
             3;
@@ -97,6 +126,7 @@ void addPointLabels(Figure& figure, const Scene& scene) {
             Mark& mark =
                 addMark(figure, {"point-name", scene.name(point.server), point.number}, Role::note,
                         Layer::table, rect.center(), label + " is at position " + position + '.');
+            if (!scene.isSetUp) mark.of = {"server", scene.name(point.server)};
             mark.label("name", name, {0, -7}, size::label, Weight::bold, scene.ink(point.server));
             addMuted(mark, "position", position, {0, 7.5});
             break;

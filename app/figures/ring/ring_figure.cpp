@@ -142,13 +142,17 @@ Figure legend(Size room) {
 
 Panel ringPanel(const Scene& scene, const Moment& moment, Controls* controls) {
     const RingEdits edits(*moment.after, scene.isSetUp);
+    const bool isCustom = scene.isSetUp || isLaidOutByHand(scene.placement());
+    const double positionWidth = isCustom ? 40 : 24;
     // Names beside the ring get their full width, up to a limit that grows with the panel.
-    const auto sideMargin = [widest = labelsPoints(scene)
-                                          ? std::max(40.0, widestName(scene, size::label)) + 6
-                                          : widestName(scene, size::small)](double limit) {
-        return std::max(ringMargin, outsideGap + std::min(widest, limit) + 1);
-    };
-    const double minSide = sideMargin(minNameRoom);
+    const auto sideMargin =
+        [widest = labelsPoints(scene) ? std::max(positionWidth, widestName(scene, size::label)) + 6
+                                      : widestName(scene, size::small)](double limit) {
+            return std::max(ringMargin, outsideGap + std::min(widest, limit) + 1);
+        };
+    // Short labels take their room from the ring, so that the bars still fit beside it on a phone.
+    const double minSide =
+        sideMargin(minNameRoom) - (labelsPoints(scene) && !isCustom ? pointLabelMargin : 0);
     const double minWidth = hasBoxes(scene) ? minBoxesWidth : 2 * (minRadius + minSide);
     const auto draw = [=](Figure& figure, const Rect& area) {
         Scene placed = scene;

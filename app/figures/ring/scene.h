@@ -91,7 +91,7 @@ inline constexpr double keyRow = 22;  // inward from the ring's middle line
 
 // A ring with numbered positions whose size or points the user chose.
 bool isLaidOutByHand(const protocol::Placement& placement);
-// A small ring that was laid out by hand has a name and a position at each point.
+// Whether each point shows its server's name and its position, as on small rings.
 bool labelsPoints(const Scene& scene);
 void addPointLabels(Figure& figure, const Scene& scene);
 // The bounds of all text that has been drawn so far.

@@ -54,16 +54,18 @@ void addHeading(Figure& figure, const ItemId& id, const std::string& title, std:
 
 // A server's number of keys, with its weight before and its lookups after where they matter.
 std::string loadText(const Scene& scene, ServerIndex server, const std::string& weight,
-                     const std::string& keys) {
+                     const std::string& keys, bool compact = false) {
     const auto& member = scene.after.members[server];
     std::string text = keys;
     if (member.weight != 1) text = weight + std::to_string(member.weight) + " · " + text;
+    // With only one lookup so far, there are no counts to compare.
+    if (compact && scene.after.lookups <= 1) return text;
     if (member.lookups != 0 && !scene.isChange) text += " · " + counted(member.lookups, "lookup");
     return text;
 }
 
 std::string shortLoadText(const Scene& scene, ServerIndex server) {
-    return loadText(scene, server, "×", text::grouped(scene.placement().loads[server]));
+    return loadText(scene, server, "×", text::grouped(scene.placement().loads[server]), true);
 }
 
 double minCellWidth(const Scene& scene) {
@@ -202,9 +204,14 @@ private:
         const std::string flow = changes.empty() ? "" : " (" + text::join(changes, ", ") + ')';
         const auto load = scene_.placement().loads[server];
         const std::string keys = counted(load, "key") + flow;
+        const std::string bucket = scene_.after.dials.scheme == protocol::Scheme::jump
+                                       ? "bucket " + std::to_string(server) + " · "
+                                       : "";
         const std::string text = firstThatFits(
-            {loadText(scene_, server, "weight ", keys), loadText(scene_, server, "×", keys),
-             loadText(scene_, server, "×", text::grouped(load) + flow)},
+            {bucket + loadText(scene_, server, "weight ", keys),
+             bucket + loadText(scene_, server, "×", bucket.empty() ? keys : counted(load, "key")),
+             loadText(scene_, server, "×", keys, true),
+             loadText(scene_, server, "×", text::grouped(load) + flow, true)},
             width, size::small);
         return text.empty() ? shortLoadText(scene_, server) : text;
     }
