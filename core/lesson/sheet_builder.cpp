@@ -63,8 +63,7 @@ std::unique_ptr<Timeline> runAtNote(const Timeline& run, Step start,
 std::size_t indexOfHeading(std::vector<std::string>& headings,
                            const std::string& title) {
     const auto index = static_cast<std::size_t>(
-        std::find(headings.begin(), headings.end(), title) -
-        headings.begin());
+        std::find(headings.begin(), headings.end(), title) - headings.begin());
     if (index == headings.size()) headings.push_back(title);
     return index;
 }

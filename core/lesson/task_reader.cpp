@@ -136,11 +136,10 @@ void readConditions(Fields& fields, Goal& goal, Faults& faults) {
     constexpr std::size_t maxConditions = 6;
     for (const YamlNode& node : fields.list("conditions")) {
         Fields condition(node, "a condition", faults);
-        goal.conditions.push_back({inlineOf(condition, "text", true, faults),
-                                   condition.code("when", true),
-                                   condition.code("deadline", false),
-                                   condition.code("value", false),
-                                   condition.textIfAny("unit")});
+        goal.conditions.push_back(
+            {inlineOf(condition, "text", true, faults),
+             condition.code("when", true), condition.code("deadline", false),
+             condition.code("value", false), condition.textIfAny("unit")});
         Condition& added = goal.conditions.back();
         added.hidesValue = added.value.text == "none";
         if (added.hidesValue) added.value = {};
