@@ -15,6 +15,7 @@ namespace {
 constexpr double sheetMargin = 6;
 constexpr double calloutGap = 14;
 constexpr double legibleScale = 0.9;
+constexpr double touchScale = 0.95;  // keeps a blank 32 pixels high
 constexpr Font noteFont{size::label, Weight::regular, Ink::muted};
 
 // A part of the figure, and the scale that has been applied to it.
@@ -22,6 +23,8 @@ struct Block {
     Figure figure;
     double scale = 0;
 };
+
+double minScaleOf(const Sheet& sheet) { return showsTopic(sheet) ? touchScale : legibleScale; }
 
 std::vector<Figure> arrangements(const Cells& cells, Size space) {
     switch (cells.sheet.layout) {
@@ -62,26 +65,50 @@ Figure joined(Figure first, Figure second, double gap, bool isBeside = false) {
     return both;
 }
 
-Figure drawNote(const Sheet& sheet, double width) {
+// Never breaks a line next to an equals sign or inside brackets.
+std::vector<std::string> wrapNote(std::string_view text, const Font& font, double width) {
+    std::vector<std::string> lines;
+    std::size_t start = 0;
+    bool isInBrackets = false;
+    for (std::size_t end = 1; end <= text.size(); ++end) {
+        const char last = text[end - 1];
+        if (last == '[' || last == ']') isInBrackets = last == '[';
+        const bool isTied = isInBrackets || last == '=' || text.substr(end).starts_with(" =");
+        if (end < text.size() && (text[end] != ' ' || isTied)) continue;
+        const std::string phrase(text.substr(start, end - start));
+        start = end + 1;
+        if (!lines.empty() && font.widthOf(lines.back() + ' ' + phrase) <= width) {
+            lines.back() += ' ' + phrase;
+        } else {
+            lines.push_back(phrase);
+        }
+    }
+    return lines;
+}
+
+Figure drawNote(const Sheet& sheet, double width, const Font& font = {}) {
     Figure note;
     if (sheet.note.empty()) return note;
-    constexpr Font font;
-    width = std::min(width, 500.0);
-    note.size = font.measure(sheet.note, width);
-    addText(addMark(note, {"sheet", "note"}, Role::note, Point(), sheet.note), sheet.note,
-            {note.size.width / 2, note.size.height / 2}, font, Anchor::middle, width);
+    width = std::min(width, 44 * font.size);
+    Mark& mark = addMark(note, {"sheet", "note"}, Role::note, Point(), sheet.note);
+    for (const std::string& line : wrapNote(sheet.note, font, width)) {
+        const Size size = font.measure(line, width);
+        addText(mark, line, {0, note.size.height + size.height / 2}, font, Anchor::middle, width);
+        note.size = {std::max(note.size.width, size.width), note.size.height + size.height};
+    }
+    mark.place.x = note.size.width / 2;
     return note;
 }
 
 // The note, above the first arrangement that is legible or else the largest.
-Block fitSheet(const Cells& cells, Size space, double maxScale) {
+Block fitBelowNote(const Cells& cells, Size space, double maxScale, const Font& font) {
     const double gap = maxScale > 1.1 ? 18 : 6;
-    Figure note = drawNote(cells.sheet, space.width);
+    Figure note = drawNote(cells.sheet, space.width, font);
     if (!note.marks.empty()) space.height -= note.size.height + gap;
     space = {std::max(space.width, 1.0), std::max(space.height, 1.0)};
     // A ring uses spare space for its radius.
     if (cells.sheet.layout == Sheet::Layout::ring) maxScale = std::max(1.0, 0.8 * maxScale);
-    const double enough = maxScale > 1 && !cells.work.check ? 1 : legibleScale;
+    const double enough = maxScale > 1 && !cells.work.check ? 1 : minScaleOf(cells.sheet);
     Block best;
     for (Figure& one : arrangements(cells, {space.width / maxScale, space.height / maxScale})) {
         const double scale =
@@ -89,6 +116,14 @@ Block fitSheet(const Cells& cells, Size space, double maxScale) {
         if (best.scale < enough && scale > best.scale) best = {std::move(one), scale};
     }
     return {joined(std::move(note), scaled(std::move(best.figure), best.scale), gap), best.scale};
+}
+
+// Where there is room, the note is as large as the values.
+Block fitSheet(const Cells& cells, Size space, double maxScale) {
+    Block block = fitBelowNote(cells, space, maxScale, {});
+    if (cells.sheet.note.empty() || block.scale < 1 || showsTopic(cells.sheet)) return block;
+    Block larger = fitBelowNote(cells, space, maxScale, {size::body * block.scale});
+    return std::move(larger.scale >= 1 ? larger : block);
 }
 
 enum class Detail : std::uint8_t { working, text, title };
@@ -132,7 +167,7 @@ Figure drawCallout(const Work& work, double width, Detail detail) {
 }
 
 // The callout has a space of its own. It says less rather than make the sheet illegible.
-Figure fitWithCallout(const Cells& cells, Size space, double maxScale) {
+Block fitWithCallout(const Cells& cells, Size space, double maxScale) {
     constexpr double widthBelow = 372;
     constexpr double widthBeside = 270;
     const bool savesHeight = showsTopic(cells.sheet) || cells.sheet.layout == Sheet::Layout::ring;
@@ -153,10 +188,9 @@ Figure fitWithCallout(const Cells& cells, Size space, double maxScale) {
                     block.scale};
         }
         const double tolerance = detail == Detail::title && !showsTopic(cells.sheet) ? 0.88 : 1;
-        if (best.scale >= tolerance * std::min(legibleScale, alone.scale))
-            return std::move(best.figure);
+        if (best.scale >= tolerance * std::min(minScaleOf(cells.sheet), alone.scale)) return best;
     }
-    return std::move(alone.figure);
+    return alone;
 }
 
 // Slides the callout toward its item, and joins them with a line that avoids the other items.
@@ -271,18 +305,28 @@ Figure shareWithTopic(const Cells& cells, Rect& area, Figure& block, const DrawT
     const double margin = whole.x;
     Figure topic;
     double best = -1;
-    for (const Size share :
-         {Size{1, 0.42}, {0.41, 1}, {0.36, 1}, {1, 0.35}, {1, 0.31}, {1, 0.27}}) {
+    for (const Size share : {Size{1, 0.42},
+                             {0.41, 1},
+                             {0.36, 1},
+                             {1, 0.35},
+                             {1, 0.31},
+                             {1, 0.27},
+                             {1, 0.5},
+                             {0.5, 1},
+                             {0.58, 1}}) {
         const bool isBeside = share.width < 1;
         if (isBeside && whole.width < 1.3 * whole.height) continue;
         const double width = share.width * whole.width;
-        Figure sheet = fitWithCallout(cells, {width, share.height * whole.height}, 1);
+        auto [sheet, scale] = fitWithCallout(cells, {width, share.height * whole.height}, 1);
         const double height = isBeside ? whole.height : sheet.size.height;
         const Rect part{whole.right() - width, whole.bottom() - height, width, height};
         Figure rest =
             drawTopic(isBeside ? Size{part.x - margin, whole.bottom() + margin}
                                : Size{whole.right() + margin, std::max(part.y - margin, 1.0)});
-        const double smallest = std::min(smallestText(sheet), smallestText(rest));
+        // On a phone, blanks that are too small to tap are the last resort.
+        const bool isHardToTap = whole.width < 430 && scale < touchScale;
+        const double smallest =
+            isHardToTap ? scale : std::min(smallestText(sheet), smallestText(rest));
         if (smallest <= best) continue;
         best = smallest;
         area = part;
@@ -319,7 +363,8 @@ Figure compose(const Cells& cells, Size size, const DrawTopic& drawTopic) {
     }
     Figure block;
     if (!showsTopic(cells.sheet)) {
-        block = fitWithCallout(cells, {area.width, area.height}, std::clamp(spare, 1.0, 1.6));
+        block =
+            fitWithCallout(cells, {area.width, area.height}, std::clamp(spare, 1.0, 1.6)).figure;
     } else {
         figure = shareWithTopic(cells, area, block, drawTopic);
     }
@@ -339,7 +384,7 @@ bool showsTopic(const exercises::Sheet& sheet) {
 Size sheetSize(const exercises::Work& work, double width) {
     const double margins = 2 * sheets::sheetMargin;
     const Figure block =
-        sheets::fitWithCallout(sheets::Cells(work), {width - margins, 2 * width}, 1);
+        sheets::fitWithCallout(sheets::Cells(work), {width - margins, 2 * width}, 1).figure;
     return {width, std::ceil(block.size.height + margins)};
 }
 

@@ -57,11 +57,9 @@ public:
                     "A message goes from " + nameOf(arrow.from) + " to " + nameOf(arrow.to) + '.'),
                 routeOf(arrow), Ink::request);
         }
-        for (std::size_t i = 0; i < items_.size(); ++i) {
-            const Rect box = around(turned(centerOf(i)), box_);
-            cells_.add(figure, i, box);
-            addCaption(figure, i, box);
-        }
+        for (std::size_t i = 0; i < items_.size(); ++i)
+            cells_.add(figure, i, around(turned(centerOf(i)), box_));
+        addCaptions(figure);
         for (const exercises::Arrow& arrow : cells_.sheet.arrows)
             addMessageLabel(figure, arrow);
         return figure;
@@ -78,21 +76,56 @@ private:
         return items_[i].caption.empty() ? items_[i].label : items_[i].caption;
     }
 
-    // A caption stays out of the way of its event's messages.
-    void addCaption(Figure& figure, std::size_t item, const Rect& box) const {
-        bool isCrossed = false;
+    // Points along every message, a few pixels apart.
+    std::vector<Point> messagePoints() const {
+        std::vector<Point> points;
         for (const exercises::Arrow& arrow : cells_.sheet.arrows) {
-            const bool descends = items_[arrow.from].row < items_[arrow.to].row;
-            if (descends ? item == arrow.to : item == arrow.from && !isVertical_) isCrossed = true;
+            const std::vector<Point> route = routeOf(arrow);
+            for (std::size_t leg = 1; leg < route.size(); ++leg) {
+                for (int step = 0; step <= 32; ++step)
+                    points.push_back(between(route[leg - 1], route[leg], step / 32.0));
+            }
         }
+        return points;
+    }
+
+    // Where a caption of this width can start, in order of preference.
+    std::vector<Point> captionStarts(std::size_t item, double width) const {
+        const Rect box = around(turned(centerOf(item)), box_);
         if (isVertical_) {
-            return cells_.addCaption(
-                figure, item, {box.x - 4, isCrossed ? box.bottom() - 3 : box.y + 3}, Anchor::end);
+            const double x = box.x - 4 - width;
+            return {{x, box.y + 3}, {x, box.bottom() - 3}, {box.right() + 4, box.bottom() - 6}};
         }
-        const bool isBelow =
-            isCrossed && captionWidth_ > box.width / 3 && cells_.remarkOn(item).empty();
-        cells_.addCaption(figure, item, {box.x, isBelow ? box.bottom() + 10 : box.y - 11},
-                          Anchor::start);
+        std::vector<Point> starts;
+        for (const double x : {box.x, box.x - 8, box.right() - width, box.x + 8 - width}) {
+            starts.push_back({x, box.y - 11});
+            if (cells_.remarkOn(item).empty()) starts.push_back({x, box.bottom() + 10});
+        }
+        return starts;
+    }
+
+    // Each caption takes the place where it is least in the way of messages and other captions.
+    void addCaptions(Figure& figure) const {
+        const std::vector<Point> points = messagePoints();
+        std::vector<Rect> taken;
+        for (std::size_t item = 0; item < items_.size(); ++item) {
+            const double width = captionFont.widthOf(items_[item].caption);
+            Rect best;
+            int lowest = -1;
+            for (const Point start : captionStarts(item, width)) {
+                const Rect place{start.x, start.y - 5, width, 10};
+                int cost = place.x < 0 || place.right() > figure.size.width ? 1000 : 0;
+                for (const Rect& other : taken)
+                    if (overlap(grown(place, 3), other)) cost += 1000;
+                for (const Point point : points)
+                    if (overlap(place, around(point, {12, 12}))) ++cost;
+                if (lowest >= 0 && cost >= lowest) continue;
+                lowest = cost;
+                best = place;
+            }
+            taken.push_back(best);
+            cells_.addCaption(figure, item, {best.x, best.center().y}, Anchor::start);
+        }
     }
 
     // How far beside an event a message can cross its lane, so that it does not seem to touch it.

@@ -14,10 +14,10 @@
 #include "lesson/stopwatch.h"
 #include "session/goal_controls.h"
 #include "session/lesson_status.h"
+#include "session/sheet_input.h"
 #include "session/timed_replay.h"
 
 namespace lockstep::session {
-
 namespace {
 
 constexpr double reactionSeconds = 0.6;
@@ -123,16 +123,16 @@ void PageController::drive(const std::function<void()>& work) {
 
 void PageController::startTask() {
     task_ = std::make_unique<TaskState>(*screens_);
-    if (screens_->ask()) {
+    if (screens_->ask())
         task_->setChoiceOrder(lesson::learnerOrder(lesson_->lesson, taskKey(), owner_->choiceSeed(),
                                                    simulation_.run.catalog()));
-    }
     comparisonsShown_ = 0;
     showsSheet_ = true;
     ++taskId_;
-    if (draftLesson_.lock() != lesson_ || draftKey_ != taskKey()) return;
-    for (std::size_t item = 0; item < draft_.size(); ++item)
-        task_->setValue(item, draft_[item]);
+    const bool hasDraft = draftLesson_.lock() == lesson_ && draftKey_ == taskKey();
+    if (!task_->work() || screens_->isAnswered() || (isOnlySection_ && !hasDraft)) return;
+    resumeSheet(*task_, *screens_->ask(), owner_->progress().attemptsAt(taskKey()).latest,
+                hasDraft ? &draft_ : nullptr);
 }
 
 void PageController::updateDiagram() {
@@ -289,10 +289,13 @@ void PageController::finishQuestion(const lesson::GivenAnswer& given, bool isNew
     if (task_->work()) draft_.clear();
     showsSheet_ = task_->work() && !task_->isNodeDecision();
     drive([&] {
+        const Time askedAt = simulation_.run.shownTime();
         screens_->answer(given, isNewAttempt);
         // A sheet shows its verdicts at once, and the learner can watch the outcome afterward.
         while (showsSheet_ && screens_->watching())
             screens_->finishWatching();
+        // Time that passed before the question must not pass again.
+        if (screens_->watching()) simulation_.run.showTime(askedAt);
     });
 }
 
@@ -305,6 +308,8 @@ void PageController::showHint() {
 void PageController::tryAgain() {
     if (screen() != Screen::feedback) return;
     owner_->progress().reopen(taskKey());
+    std::tie(draftLesson_, draftKey_) = std::pair(lesson_, taskKey());
+    draft_.clear();
     open(*owner_, lesson_, page_, {screens_->section(), true, isOnlySection_});
 }
 
@@ -319,7 +324,7 @@ void PageController::replay() {
     if (!isHere()) simulation_.flow.returnToPage();
     replay_ = screens_->question()->recording;
     showsSheet_ = false;
-    simulation_.run.goTo(replay_->end.branch, replay_->start);
+    simulation_.run.goTo(replay_->end.branch, replay_->start + (task_->isNodeDecision() ? 1 : 0));
     simulation_.playback.playRecording(*replay_);
     changed.notify(Change::playback);
 }
@@ -342,8 +347,7 @@ void PageController::followLink(lesson::LinkKind kind, const std::string& target
 void PageController::setValue(std::size_t item, const std::string& value) {
     if (!task_ || !task_->work() || screens_->isAnswered()) return;
     task_->setValue(item, value);
-    draftLesson_ = lesson_;
-    draftKey_ = taskKey();
+    std::tie(draftLesson_, draftKey_) = std::pair(lesson_, taskKey());
     draft_ = task_->work()->values;
     updateDiagram();
     changed.notify(Change::task);

@@ -6,6 +6,7 @@
 #include "figures/sheet.h"
 #include "kernel/suggestion.h"
 #include "session/lesson_flow.h"
+#include "session/task_state.h"
 
 namespace lockstep::session {
 namespace {
@@ -40,6 +41,18 @@ std::string withSpacedCounters(const exercises::Item& item, const std::string& t
 }
 
 }  // namespace
+
+void resumeSheet(TaskState& task, const lesson::Ask& ask, const lesson::GivenAnswer& last,
+                 const exercises::Values* draft) {
+    const bool wasChecked = last.state == lesson::AnswerState::wrong && !task.isNodeDecision();
+    if (draft ? draft->empty() : !wasChecked) return;
+    const exercises::Sheet& sheet = *task.work()->sheet;
+    const std::string saved = wasChecked ? lesson::answerFrom(ask, last.given).typed : "";
+    const exercises::Values values = draft ? *draft : exercises::decode(sheet, saved);
+    for (std::size_t item = 0; item < values.size(); ++item)
+        task.setValue(item, values[item]);
+    if (exercises::encode(sheet, values) == saved) task.checkSheet();
+}
 
 std::optional<std::size_t> blankAt(const LessonFlow& flow, const std::string& markId) {
     const exercises::Work* work = flow.openWork();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The blanks of a question that is answered in the diagram, for DiagramController.
+// The blanks of a question that is answered in the diagram.
 #pragma once
 
 #include <optional>
@@ -7,10 +7,18 @@
 
 #include "exercises/checking.h"
 #include "figures/form.h"
+#include "lesson/lesson.h"
+#include "lesson/progress.h"
 
 namespace lockstep::session {
 
 class LessonFlow;
+class TaskState;
+
+// Continues an unfinished sheet from its draft, or without one, from its last saved check.
+// An empty draft starts over.
+void resumeSheet(TaskState& task, const lesson::Ask& ask, const lesson::GivenAnswer& last,
+                 const exercises::Values* draft);
 
 // The item that a mark stands for, if the learner can change it now.
 std::optional<std::size_t> blankAt(const LessonFlow& flow, const std::string& markId);

@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "drawing/legibility.h"
+#include "exercises/checking.h"
 #include "figures/view.h"
 
 namespace lockstep::slides {
@@ -118,6 +119,22 @@ std::optional<Placement> widestBesideText(std::span<const Slide> slides, PageLay
     return placement;
 }
 
+// A table and a diagram compete for space, so the placement with the largest labels wins.
+Placement mostLegible(std::span<const Slide> slides, const std::vector<Placement>& allowed,
+                      const DrawSlideDiagram& draw) {
+    for (const double minPoints : {16.0, 14.0, 13.0, 12.0}) {
+        for (Placement placement : allowed) {
+            placement.labelPoints = std::max(minPoints, standardLabelPoints);
+            const double minSize = drawing::size::small * minPoints / placement.labelPoints;
+            const auto isLegible = [&](const Slide& slide) {
+                return legibilityProblems(draw(slide, placement).figure, minSize).empty();
+            };
+            if (std::all_of(slides.begin(), slides.end(), isLegible)) return placement;
+        }
+    }
+    return allowed.front();
+}
+
 }  // namespace
 
 bool sharePlacement(const Slide& first, const Slide& second) {
@@ -150,6 +167,8 @@ Placement choosePlacement(std::span<const Slide> slides, PageLayout& pages,
         return true;
     };
     const std::vector<Placement> allowed = placementsForText(slides, pages);
+    if (isAnsweredInDiagram(slides.front()) && slides.front().view.work->sheet->showsDiagram)
+        return mostLegible(slides, allowed, draw);
     std::optional<Placement> widest = widestBesideText(slides, pages);
     for (const double points : {18.0, 16.0, standardLabelPoints}) {
         for (Placement placement : allowed) {

@@ -38,18 +38,6 @@ Stop noteStop(const Note& note, const std::shared_ptr<Timeline>& run,
     return stop;
 }
 
-// A slide has no room for a table below the diagram, unless the author asks.
-std::shared_ptr<const exercises::Sheet> sheetOnSlide(
-    const PagePlayer::Question& question) {
-    if (!question.sheet || !question.sheet->showsDiagram ||
-        question.ask->sheet.showsDiagram.has_value() ||
-        question.sheet->layout != exercises::Sheet::Layout::grid)
-        return question.sheet;
-    auto alone = std::make_shared<exercises::Sheet>(*question.sheet);
-    alone->showsDiagram = false;
-    return alone;
-}
-
 // Reads a lesson as it is shown, and cuts it where it says something new.
 class StopFinder {
 public:
@@ -123,8 +111,7 @@ private:
             return;
         } else if (const auto* ask = std::get_if<Ask>(&piece)) {
             close(true);
-            sheet_ = sheetOnSlide(player.questions().back());
-            if (sheet_ != player.questions().back().sheet) showDiagramFirst();
+            sheet_ = player.questions().back().sheet;
             open(Kind::question);
             stop_.ask = *ask;
             stop_.view = viewOfQuestion(lesson_, page_, piece_);
@@ -136,16 +123,6 @@ private:
         } else {
             watch(player);
         }
-    }
-
-    void showDiagramFirst() {
-        const Stop* last = stops_.empty() ? nullptr : &stops_.back();
-        if (last && last->run == run_ && last->at == positionOf(*run_) &&
-            !last->view.work && showsDiagram(last->view.layout))
-            return;
-        open(Kind::page);
-        stop_.view = viewOfQuestion(lesson_, page_, piece_);
-        stops_.push_back(stop_);
     }
 
     void startSlideIfAny() {

@@ -123,6 +123,9 @@ protected:
                 for (const std::size_t item : blanks) {
                     const drawing::Mark* blank = findMark(figure, figures::blankId(item).key());
                     ASSERT_NE(blank, nullptr) << name;
+                    if (size == phone && findMark(figure, "sheet-panel")) {
+                        EXPECT_GE(boundsOf(*blank).height, 32) << name << stage;
+                    }
                     EXPECT_FALSE(callout && overlap(boundsOf(*callout), boundsOf(*blank))) << name;
                 }
             }
@@ -190,6 +193,32 @@ TEST_F(SheetDiagram, BadInputIsRefusedAndADraftSurvivesLeavingThePage) {
     diagram.pressButton(0);
     page.open(*this, page.lesson(), 0);
     EXPECT_THAT(work().values, ElementsAre("1", "", "follower"));
+}
+
+TEST_F(SheetDiagram, ACheckedSheetIsRestoredFromTheSavedAttempt) {
+    ask(fillFields);
+    type({"7", "", "l"});
+    page.pressPrimary();
+    page.open(*this, std::make_shared<ShelfLesson>(*page.lesson()), 0);
+    EXPECT_THAT(work().values, ElementsAre("7", "", "leader"));
+    EXPECT_EQ(nameOf("explanation"), "Add 1.");
+    page.pressPrimary();
+    EXPECT_EQ(progress().attemptsAt(page.taskKey()).count, 1U);
+    page.pressSecondary();
+    page.tryAgain();
+    EXPECT_THAT(work().values, ElementsAre("", "", ""));
+}
+
+TEST_F(SheetDiagram, ANoteDoesNotWrapInsideAnEquation) {
+    ask(fillFields);
+    const auto sheet = std::make_shared<exercises::Sheet>(*work().sheet);
+    sheet->note = "The weights of the servers are S1 = 100, S2 = 50, S3 = 25, and S4 = 10.";
+    const Work state{sheet};
+    for (int width = 200; width < 400; width += 5) {
+        const drawing::Figure figure = draw({static_cast<double>(width), 400}, &state);
+        EXPECT_THAT(exporting::svgDocument(figure, {}),
+                    ::testing::ContainsRegex("S2 = 50[^<]*</text>"));
+    }
 }
 
 TEST_F(SheetDiagram, ClickingAnAnchorMarksIt) {

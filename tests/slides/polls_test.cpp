@@ -46,9 +46,8 @@ The election continues.
     std::vector<Fault> errors;
     session::PresentationController talk(
         simulation, {"", stopsOf(reading.lesson, catalog, errors), {}}, [] { return true; });
-    EXPECT_FALSE(simulation.flow.view().work) << "the diagram comes before its table";
-    talk.forward();
     ASSERT_TRUE(simulation.flow.view().work);
+    EXPECT_TRUE(simulation.flow.view().work->sheet->showsDiagram);
     EXPECT_FALSE(simulation.flow.view().work->showsAnswers);
     EXPECT_THAT(plainText(slideOf(*talk.stop()).blocks), HasSubstr("follower or candidate"));
     EXPECT_EQ(talk.votes(), nullptr);

@@ -119,7 +119,9 @@ void addState(Mark& mark, const Scene& scene, ServerId id, const Rect& gauge) {
     };
     if (const std::uint32_t open = scene.after.server(id).conns; open > 0) {
         std::string count = std::to_string(open);
-        if (plateWidth(count + " open") <= gauge.width) count += " open";
+        // Narrow tiles all omit the word, which would cover their bars.
+        if (plateWidth(std::string(count.size() + 1, '0') + " open") <= gauge.width)
+            count += " open";
         add("count", revealing("active.SERVER", count), Ink::text);
     }
     add("state", conditionOf(scene.after, id), Ink::candidate);

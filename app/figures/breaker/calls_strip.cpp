@@ -180,7 +180,7 @@ Phrase countsOf(const core::World& world) {
                     revealing("failed", " · " + std::to_string(world.failed) + failed) +
                     revealing("rejected", " · " + std::to_string(world.rejected) + " rejected");
     if (world.starved > 0)
-        counts += revealing("starved", " · " + std::to_string(world.starved) + " no thread");
+        counts += revealing("starved", " · " + std::to_string(world.starved) + " got no thread");
     if (world.around.fallback)
         counts += revealing("fallbacks", " · " + text::count(world.fallbacks, "fallback"));
     return counts;
