@@ -64,7 +64,8 @@ void keepFocusInSight(QScrollArea* area, int margin) {
     QObject::connect(qApp, &QApplication::focusChanged, area, [=](QWidget*, QWidget* now) {
         // A press gives the focus too. What moves from under the mouse then loses its click.
         if (QApplication::mouseButtons() != Qt::NoButton) return;
-        if (now && area->widget()->isAncestorOf(now)) area->ensureWidgetVisible(now, 0, margin);
+        if (now && area->widget() && area->widget()->isAncestorOf(now))
+            area->ensureWidgetVisible(now, 0, margin);
     });
 }
 
