@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "exercises/sheet.h"
 #include "lesson/goal_script.h"
 #include "session/lesson_status.h"
 
@@ -220,6 +221,10 @@ void PageScreens::answer(const lesson::GivenAnswer& given, bool isNewAttempt) {
     progress_.answers[place] = given;
     player_.answer(given);
     play();
+    // A node's outcome opens at its first step, since the one before belongs to the hidden setup.
+    const auto& sheet = player_.questions().back().sheet;
+    const bool isNode = sheet && sheet->layout == exercises::Sheet::Layout::node;
+    if (isNode && watching() && !watching()->isEmpty()) change_([this] { run_->forward(); });
 }
 
 // What the learner did for a goal stays on screen until the page needs its own run again.

@@ -69,7 +69,9 @@ void Playback::playTo(Step step, double seconds) {
     pause();
     const Timeline& timeline = run_.timeline();
     if (step <= timeline.step()) return;
-    const auto length = (timeline.timeAt(step) - timeline.time()).count();
+    const Time end = timeline.timeAt(step);
+    const auto length =
+        (end - (run_.shownTime() < end ? run_.shownTime() : timeline.time())).count();
     target_ = step;
     if (length > 0) {
         targetSpeed_ = std::max(static_cast<double>(length) / (seconds * 1e6), slowest);

@@ -5,6 +5,7 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "kernel/suggestion.h"
 
 namespace lockstep::session {
 
@@ -92,9 +93,10 @@ std::vector<DecisionGroup> decisionGroups(const exercises::Sheet& sheet) {
     if (sheet.layout != exercises::Sheet::Layout::node) return {};
     const exercises::NodeView& node = sheet.node;
     const bool isReply = !node.input.peer.empty() && node.reply.peer == node.input.peer;
-    std::vector<DecisionGroup> groups{
-        {"How does your state change?", "State change", {}},
-        {isReply ? "What do you reply?" : "What do you do?", isReply ? "Reply" : "Action", {}}};
+    std::vector<DecisionGroup> groups{{"How does your state change?", "How your state changes", {}},
+                                      {isReply ? "What do you reply?" : "What do you do?",
+                                       isReply ? "What you reply" : "What you do",
+                                       {}}};
     for (std::size_t at = 0; at < sheet.items.size(); ++at) {
         const exercises::Item& item = sheet.items[at];
         if (!item.isGiven)
@@ -158,7 +160,11 @@ void addSheetResult(const exercises::Sheet& sheet, const exercises::Values& valu
         row.item.reset();
         if (row.status != AnswerRow::Status::wrong) continue;
         const exercises::Item& item = sheet.items[*check.firstMistake];
-        if (!item.reason.empty()) addCardLine(row.detail, item.label + ':', item.reason);
+        const std::string reason = inSmallLetters(item.reason);
+        const std::string label = inSmallLetters(item.label);
+        const bool namesItem = reason.starts_with(label + ' ') || reason.starts_with(label + "'s");
+        if (!reason.empty())
+            addCardLine(row.detail, namesItem ? "" : item.label + ':', item.reason);
     }
 }
 

@@ -119,15 +119,20 @@ AnswerText describeAnswer(const lesson::PagePlayer::Question& question, const Se
             name = setup.label(name);
         if (!isRight) rows.push_back({text::join(right, " or "), Status::missed, "Correct answer"});
     } else {
-        const char* missedTag =
-            ask.kind == lesson::AskKind::some && !isSkipped ? "You missed this" : "Correct answer";
+        // There can be several mistakes, so each is explained below its own choice.
+        const bool explainsRows = ask.kind == lesson::AskKind::some && !isSkipped &&
+                                  feedback.verdict != Feedback::Verdict::correct;
+        const char* missedTag = explainsRows ? "You missed this" : "Correct answer";
         for (const std::size_t at : order) {
             const bool isPicked = std::count(answer.picked.begin(), answer.picked.end(), at) > 0;
             if (!isPicked && !question.key->right[at]) continue;
             const Status ifPicked = question.key->right[at] ? Status::right : Status::wrong;
             rows.push_back({lesson::wordsOf(ask.choices[at]), isPicked ? ifPicked : Status::missed,
                             isPicked ? "Your answer" : missedTag});
+            if (explainsRows && rows.back().status != Status::right)
+                rows.back().detail = ask.choices[at].feedback;
         }
+        if (explainsRows) result.explanation = ask.explain;
     }
     return result;
 }

@@ -189,6 +189,9 @@ void MainWindow::connectParts() {
     connect(lessonPanel_, &LessonPanel::lessonsAsked, this, &MainWindow::showLessons);
     connect(startPage_, &StartPage::playAsked, this, &MainWindow::play);
     connect(presenting_.get(), &Presenting::workspaceAsked, this, &MainWindow::enterWorkspace);
+    connect(&learnPage_->course(), &CourseView::sandboxRequested, this, [this](const QString& id) {
+        if (const TopicInterface* topic = catalog_.find(id.toStdString())) startTopic(*topic);
+    });
     connect(presenting_.get(), &Presenting::topicAsked, this, [this] {
         chooseTopic(tr("Choose a topic to present"), [this](const TopicInterface& topic) {
             startTopic(topic, false);

@@ -55,6 +55,28 @@ void addToQuantity(std::string word, Quantity& quantity) {
     }
 }
 
+// Sorts names such as "b", "Server c" or "S10". Empty for any other choices.
+ChoiceOrder orderByName(const std::vector<std::string>& texts) {
+    std::map<std::string, std::size_t> byName;
+    std::string noun;
+    for (const std::string& choice : texts) {
+        const std::string words = inSmallLetters(choice);
+        const std::size_t start = words.rfind(' ') + 1;
+        std::string name = words.substr(start);
+        if (byName.empty()) noun = words.substr(0, start);
+        if (name[0] < 'a' || name[0] > 'z' || name.size() > 4 ||
+            name.find_first_not_of("0123456789", 1) != name.npos ||
+            noun != words.substr(0, start))
+            return {};
+        name.insert(1, 4 - name.size(), '0');
+        if (!byName.emplace(name, byName.size()).second) return {};
+    }
+    ChoiceOrder order;
+    for (const auto& [name, index] : byName)
+        order.push_back(index);
+    return order;
+}
+
 ChoiceOrder ascendingOrder(const Ask& ask) {
     std::vector<std::string> texts;
     for (const Choice& choice : ask.choices)
@@ -117,6 +139,7 @@ bool refersToOtherChoices(const Choice& choice) {
 }
 
 ChoiceOrder numericOrder(const std::vector<std::string>& texts) {
+    if (ChoiceOrder names = orderByName(texts); !names.empty()) return names;
     std::map<double, std::size_t> byValue;
     std::optional<std::string> pattern;
     for (const std::string& choice : texts) {
@@ -144,7 +167,9 @@ ChoiceOrder shuffledOrder(const Ask& ask, std::uint64_t seed) {
     const bool isOrdering = ask.kind == AskKind::order;
     ChoiceOrder order = isOrdering ? ChoiceOrder() : ascendingOrder(ask);
     if (!order.empty()) {
-        if (random.below(2) == 1) std::reverse(order.begin(), order.end());
+        // With a single answer, a fixed direction would reward guessing "S1".
+        if (ask.kind != AskKind::some && random.below(2) == 1)
+            std::reverse(order.begin(), order.end());
         return order;
     }
     // Two steps that were never in the correct order would always be reversed.

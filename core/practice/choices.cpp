@@ -159,7 +159,13 @@ void shuffleChoices(Ask& ask, AnswerKey& key, Random& random) {
                               ask.kind == AskKind::next;
     if (listsChoices && std::none_of(ask.choices.begin(), ask.choices.end(),
                                      lesson::refersToOtherChoices)) {
-        selectChoices(ask, key, permutation(ask.choices.size(), random));
+        const auto shuffled = permutation(ask.choices.size(), random);
+        std::vector<std::string> texts;
+        for (const lesson::Choice& choice : ask.choices)
+            texts.push_back(lesson::plainText(choice.text));
+        const auto sorted = lesson::numericOrder(texts);
+        const bool sorts = ask.kind == AskKind::some && !sorted.empty();
+        selectChoices(ask, key, sorts ? sorted : shuffled);
     }
 }
 

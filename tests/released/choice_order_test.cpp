@@ -105,6 +105,14 @@ TEST(ChoiceOrders, NumbersAscendOrDescend) {
     EXPECT_EQ(ordersOf({"S1 wins", "S2 crashes", "S3 waits"}).size(), 6U);
 }
 
+TEST(ChoiceOrders, NamesAreSorted) {
+    EXPECT_EQ(ordersOf({"Server b", "Server a", "Server c"}),
+              (std::set<ChoiceOrder>{{1, 0, 2}, {2, 0, 1}}));
+    lesson::Ask ask;
+    ask.kind = lesson::AskKind::some;
+    EXPECT_EQ(ordersOf({"S10", "S2", "C1"}, ask), (std::set<ChoiceOrder>{{2, 1, 0}}));
+}
+
 TEST(ChoiceOrders, TheAuthorsOrderStaysWhereItMatters) {
     const std::set<ChoiceOrder> written{{0, 1, 2}};
     EXPECT_EQ(ordersOf({"Raft", "Paxos", "None of the above"}), written);

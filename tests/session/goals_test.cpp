@@ -200,7 +200,7 @@ TEST_F(Comparisons, AConsequenceShowsTheStudentsDecisionBesideTheCorrectOne) {
     runs->choosePanels(figures_);
     EXPECT_EQ(runs->side(0).heading, "Candidate: S1");
     EXPECT_EQ(runs->side(1).heading, "Candidate: Server 2");
-    EXPECT_EQ(runs->remark(), "S2 wins.");
+    EXPECT_EQ(runs->remark(), "How your run ends: S2 wins.");
     EXPECT_THAT(runs->difference().sentences, HasSubstr("leader after your decision"));
     EXPECT_THAT(runs->difference().sentences, Not(HasSubstr("time"))) << "it is not drawn";
     EXPECT_FALSE(

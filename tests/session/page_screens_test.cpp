@@ -8,6 +8,7 @@
 #include "session/goal_checklist.h"
 #include "session/goal_controls.h"
 #include "session/lesson_status.h"
+#include "session/task_text.h"
 
 namespace lockstep::session {
 namespace {
@@ -166,6 +167,21 @@ TEST_F(PageScreensTest, AWrongAnswersExplanationBeginsWithItsMistake) {
     const Feedback right =
         feedbackOn(*question.ask, *question.key, {lesson::AnswerState::right, "0", {}});
     EXPECT_EQ(lesson::plainText(right.explanation), "S1 asked first.");
+}
+
+TEST_F(PageScreensTest, SelectAllExplainsEveryMistake) {
+    open();
+    answer("1");
+    lesson::PagePlayer::Question question = *screens_->question();
+    lesson::Ask ask = *question.ask;
+    ask.kind = lesson::AskKind::some;
+    question.ask = &ask;
+    const AnswerText shown = describeAnswer(question, run_->setup(), {0, 1});
+    ASSERT_EQ(shown.rows.size(), 2U);
+    EXPECT_EQ(shown.rows[0].tag, "You missed this");
+    EXPECT_THAT(lesson::plainText(shown.rows[0].detail), testing::Not(IsEmpty()));
+    EXPECT_EQ(lesson::plainText(shown.rows[1].detail), "S2 never timed out.");
+    EXPECT_EQ(lesson::plainText(shown.explanation), "S1 asked first.");
 }
 
 TEST_F(PageScreensTest, ALessonIsCompleteWhenItsQuestionsAreAnswered) {

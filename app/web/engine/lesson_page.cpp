@@ -94,8 +94,11 @@ void LessonPage::showChange(session::PageController::Change change) {
         comparison_.reset();
         stage_.highlight({});
         page_.layOut([this](const session::PageScreens::Text& text, bool withTask) {
-            return !withTask || lesson::plainText(text).size() <=
-                                    (context.isPhone ? textBesideTaskOnPhone : textBesideTask);
+            // A practice problem's text has the numbers that its question needs.
+            const bool isPractice = page_.lesson()->lesson.meta.id.starts_with("practice/");
+            return !withTask || isPractice ||
+                   lesson::plainText(text).size() <=
+                       (context.isPhone ? textBesideTaskOnPhone : textBesideTask);
         });
     }
 }

@@ -84,6 +84,15 @@ QWidget* CourseView::makeActions(const ShelfCourse& course) {
     connect(
         add(tr("Practice"), tr("Answer as many new questions as you like. They are not graded.")),
         &QPushButton::clicked, this, &CourseView::practiceRequested);
+    const QString topic = QString::fromStdString(course.course.topic);
+    if (!course.course.summary.empty()) {
+        connect(add(tr("Summary"), tr("Read the key terms, rules and trade-offs on one page")),
+                &QPushButton::clicked, this, [this, topic] { Q_EMIT summaryAsked(topic); });
+    }
+    if (!course.pack) {
+        connect(add(tr("Sandbox"), tr("Experiment freely with this course's simulation")),
+                &QPushButton::clicked, this, [this, topic] { Q_EMIT sandboxRequested(topic); });
+    }
     if (!course.lessons.empty()) {
         connect(add(tr("Hand in…"), tr("Save your results in a file for your teacher")),
                 &QPushButton::clicked, this, &CourseView::handInRequested);
@@ -103,8 +112,12 @@ QWidget* CourseView::makeAble(const lesson::Course& course) {
     setRole(frame, "callout");
     auto* column = columnIn(frame, {16, 12, 16, 12}, 6);
     column->addWidget(makeLabel(tr("What you'll learn to do"), "heading", frame));
-    for (const std::string& line : course.able)
-        column->addWidget(makeLabel(u"✓  "_s + QString::fromStdString(line), "body", frame));
+    for (const std::string& line : course.able) {
+        auto* row = rowIn(nullptr, {}, 8);
+        column->addLayout(row);
+        row->addWidget(makeLabel(u"✓"_s, "body", frame), 0, Qt::AlignTop);
+        row->addWidget(makeLabel(QString::fromStdString(line), "body", frame), 1, Qt::AlignTop);
+    }
     return frame;
 }
 

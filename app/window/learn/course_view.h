@@ -36,6 +36,7 @@ Q_SIGNALS:
     void roleRequested(const QString& key);
     void handInRequested();
     void quizRequested();
+    void sandboxRequested(const QString& topic);
     void removalRequested(const QString& key);
 
 protected:

@@ -5,6 +5,7 @@
 #include <QDesktopServices>
 #include <QGuiApplication>
 #include <QKeyEvent>
+#include <QRegularExpression>
 #include <QScrollBar>
 #include <QStyle>
 #include <QTextBlock>
@@ -184,7 +185,11 @@ QString htmlOf(const std::vector<Node>& nodes, const Look& look, int imageWidth)
     };
     options.codeStyle =
         fmt::format("font-family:'JetBrains Mono'; font-size:{}px", look.pixels(12.5));
-    return QString::fromStdString(slides::toHtml(nodes, options));
+    // A number stays on one line with its unit. Tags and code are left as they are.
+    static const QRegularExpression spaceBeforeUnit(
+        uR"((?<=\d) (?=(ms|s|min|h|[KMGT]B)\b)(?![^<]*(>|</code|</pre)))"_s);
+    return QString::fromStdString(slides::toHtml(nodes, options))
+        .replace(spaceBeforeUnit, u"\u00A0"_s);
 }
 
 void followLinksIn(QLabel& label, const FollowLink& follow) {

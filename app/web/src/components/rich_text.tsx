@@ -46,7 +46,8 @@ function toElement(node: TextNode, follow: (link: TextNode) => void): ComponentC
     const children = node.children.map((child) => toElement(child, follow));
     switch (node.kind) {
         case 'text':
-            return node.text;
+            // A number stays on one line with its unit.
+            return node.text.replace(/(\d) (?=(?:ms|s|min|h|[KMGT]B)\b)/g, '$1\u00a0');
         case 'code':
             return <code>{node.text}</code>;
         case 'listing':

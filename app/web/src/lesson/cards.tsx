@@ -253,6 +253,25 @@ export function GoalCard({ goal }: { goal: Goal }) {
     return (
         <section class="task" aria-label="Goal">
             <RichText nodes={goal.text} className="question" />
+            <div data-controls class="stack">
+                <div class="row">
+                    {goal.tools.map(({ index, label }) => (
+                        <button
+                            type="button"
+                            class="accent"
+                            key={index}
+                            onClick={() => {
+                                send({ call: 'tool', index });
+                            }}
+                        >
+                            {label}
+                        </button>
+                    ))}
+                </div>
+                {goal.settings.map((setting) => (
+                    <SettingEditor key={setting.dial} setting={setting} />
+                ))}
+            </div>
             <div class="row nowrap">
                 <p class="muted small grow" role="status">
                     {goal.summary}
@@ -288,25 +307,6 @@ export function GoalCard({ goal }: { goal: Goal }) {
                     </li>
                 ))}
             </ul>
-            <div data-controls class="stack">
-                {goal.settings.map((setting) => (
-                    <SettingEditor key={setting.dial} setting={setting} />
-                ))}
-                <div class="row">
-                    {goal.tools.map(({ index, label }) => (
-                        <button
-                            type="button"
-                            class="accent"
-                            key={index}
-                            onClick={() => {
-                                send({ call: 'tool', index });
-                            }}
-                        >
-                            {label}
-                        </button>
-                    ))}
-                </div>
-            </div>
             <div ref={result} role="status">
                 {goal.explanation.length > 0 && (
                     <RichText nodes={goal.explanation} className="hint right explained" />

@@ -98,43 +98,56 @@ function Reading({ page, children }: PageProps) {
     );
 }
 
-/** Appears while any choice or goal control is below the fold, and scrolls to the last one. */
-function MoreBelow({ page: { visit, question, goal, hasLeft } }: { page: Page }) {
-    const [below, setBelow] = useState<Element | null>(null);
-    const hasTask = question !== undefined || (goal !== undefined && !hasLeft);
-    useEffect(() => {
-        setBelow(null);
-        const controls = document.querySelector('.task [data-controls]');
-        if (!hasTask || !controls) return;
-        const observer = new IntersectionObserver(
-            (entries) => {
-                setBelow((entries.at(-1)?.intersectionRatio ?? 0) < 0.98 ? controls : null);
-            },
-            // The top margin makes what has scrolled past count as seen.
-            { root: controls.closest('.reading'), rootMargin: '10000px 0px 0px', threshold: 0.98 },
-        );
-        observer.observe(controls);
-        return () => {
-            observer.disconnect();
+/** The reading pane, if it has text, choices or controls below the fold. */
+function paneWithMore(): Element | null {
+    const pane = document.querySelector('.reading');
+    const content = pane?.querySelectorAll('.prose, .choices, .condition, [data-controls]') ?? [];
+    const fold = (pane?.getBoundingClientRect().bottom ?? 0) + 4;
+    return [...content].some((part) => part.getBoundingClientRect().bottom > fold) ? pane : null;
+}
+
+/** Scrolls down by one screen. Returns false if there is nothing more to see. */
+function showMore(): boolean {
+    const pane = paneWithMore();
+    pane?.scrollBy({
+        top: pane.clientHeight * 0.9,
+        behavior: prefersStill.matches ? 'auto' : 'smooth',
+    });
+    return pane !== null;
+}
+
+function MoreBelow({ page }: { page: Page }) {
+    const [hasMore, setHasMore] = useState(false);
+    const { visit, hasLeft } = page;
+    const hasQuestion = page.question !== undefined;
+    const hasFeedback = page.feedback !== undefined;
+    useLayoutEffect(() => {
+        setHasMore(false);
+        const pane = document.querySelector('.reading');
+        if (!pane) return;
+        let frame = 0;
+        // The button resizes the pane, which must not happen inside the observer's callback.
+        const update = () => {
+            cancelAnimationFrame(frame);
+            frame = requestAnimationFrame(() => {
+                setHasMore(paneWithMore() !== null);
+            });
         };
-    }, [visit, hasTask]);
+        const observer = new ResizeObserver(update);
+        for (const part of [pane, ...pane.children]) observer.observe(part);
+        pane.addEventListener('scroll', update);
+        return () => {
+            cancelAnimationFrame(frame);
+            observer.disconnect();
+            pane.removeEventListener('scroll', update);
+        };
+    }, [visit, hasLeft, hasQuestion, hasFeedback, page.isWatching]);
+    if (!hasMore) return null;
     return (
-        below && (
-            <button
-                type="button"
-                class="more-below accent"
-                tabIndex={-1}
-                onClick={() => {
-                    below.scrollIntoView({
-                        block: 'end',
-                        behavior: prefersStill.matches ? 'auto' : 'smooth',
-                    });
-                }}
-            >
-                {goal ? 'Controls below' : 'More below'}
-                <Icon name="down" />
-            </button>
-        )
+        <button type="button" class="more-below accent" tabIndex={-1} onClick={showMore}>
+            More below
+            <Icon name="down" />
+        </button>
     );
 }
 
@@ -204,6 +217,8 @@ export function LessonPage({ page, children }: PageProps) {
                         class="primary"
                         aria-disabled={!page.isPrimaryEnabled}
                         onClick={() => {
+                            const isText = !page.question && !page.feedback && !page.goal;
+                            if (isText && showMore()) return;
                             send({ call: 'primary' });
                         }}
                     >
