@@ -71,7 +71,7 @@ BuilderPage::BuilderPage(builder::Document document, const figures::TopicFigures
 }
 
 // The widgets use the controller, so they must be destroyed before it.
-BuilderPage::~BuilderPage() { delete takeWidget(); }
+BuilderPage::~BuilderPage() { delete widget(); }
 
 std::vector<QWidget*> BuilderPage::areas() const { return {preview_, frames_, side_}; }
 
