@@ -262,7 +262,8 @@ private:
                  text::message(reason, {{"ballot", ballotText(ballot)},
                                         {"current", ballotText(current)},
                                         {"peer", view_.input.peer}}));
-        offer(acceptorNames(world_, was), joinAcceptors(world_, was));
+        offer(acceptorNames(world_, was), joinAcceptors(world_, was),
+              "No change");
         was.insert(packet_->from);
         offer(acceptorNames(world_, was), joinAcceptors(world_, was),
               "Add " + view_.input.peer);

@@ -109,6 +109,36 @@ Explanation explainRequest(const Arrival& arrival, bool isAboutVote) {
         "After accepting a ballot, an acceptor must reject lower ones.");
 }
 
+// Also traces a rejection back to the request that raised the promise.
+Explanation explainGrant(const std::vector<Arrival>& arrivals,
+                         std::size_t index) {
+    const Arrival& arrival = arrivals[index];
+    Explanation result = explainRequest(arrival, !arrival.message<Prepare>());
+    Acceptor acceptor = *arrival.was().acceptorOn(arrival.at);
+    if (handle(arrival, acceptor)) return result;
+    int number = 0;
+    for (std::size_t i = 0; i < index; ++i) {
+        const Arrival& earlier = arrivals[i];
+        if (earlier.at != arrival.at) continue;
+        ++number;
+        if (!earlier.packet() ||
+            earlier.was().acceptorOn(arrival.at)->promised ==
+                acceptor.promised ||
+            earlier.now().acceptorOn(arrival.at)->promised != acceptor.promised)
+            continue;
+        result.text = text::message(
+            "Event {number} raised the promise to {promised}{why}. The "
+            "acceptor now rejects lower ballots, including {ballot}.",
+            {{"number", number},
+             {"promised", ballotText(acceptor.promised)},
+             {"why", earlier.message<Accept>()
+                         ? ", because accepting a ballot also promises it"
+                         : ""},
+             {"ballot", ballotText(ballotOf(arrival.packet()->body))}});
+    }
+    return result;
+}
+
 // Each row has two items: the promise, and then the accepted proposal.
 bool followsInTrace(const Arrival& arrival, std::size_t item,
                     const Values& values) {
@@ -262,8 +292,7 @@ std::optional<Sheet> buildGranted(const Request& request, std::string& error) {
         return followsInGrants(arrivals, item - givens, &values[givens]);
     };
     sheet.explain = [arrivals, givens](std::size_t item, const Values&) {
-        const Arrival& arrival = arrivals[item - givens];
-        return explainRequest(arrival, !arrival.message<Prepare>());
+        return explainGrant(arrivals, item - givens);
     };
     return sheet;
 }
