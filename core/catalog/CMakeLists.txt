@@ -57,6 +57,9 @@ add_library(lockstep_embedded STATIC embedded.cpp embedded.h
   "${CMAKE_CURRENT_BINARY_DIR}/embedded_sources.cpp"
   "${CMAKE_CURRENT_BINARY_DIR}/embedded_lessons.cpp")
 target_link_libraries(lockstep_embedded PUBLIC lockstep_options)
+# A file can exceed the 64 KB that the standard guarantees for a string literal.
+set_source_files_properties("${CMAKE_CURRENT_BINARY_DIR}/embedded_lessons.cpp"
+  PROPERTIES COMPILE_OPTIONS -Wno-overlength-strings)
 
 lockstep_write_calls("${CMAKE_CURRENT_BINARY_DIR}/all_topics.cpp"
   CLASS Catalog HEADER catalog/catalog.h NAMESPACE lockstep

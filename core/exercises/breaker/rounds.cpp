@@ -182,20 +182,22 @@ static_assert(std::size(recipes) ==
 // By Trigger.
 constexpr const char* prompts[] = {
     "A new call arrives. You cannot see whether the service is healthy.",
-    "A call that you let through has ended. Decide using only its result and "
-    "your state.",
+    "A call that you let through has ended. Use its result and your state.",
     "Your timer has expired. You cannot see whether the service is healthy."};
 constexpr const char* hints[] = {
-    "A closed or disabled breaker passes every call. An open one rejects calls "
-    "until its wait is over, and then becomes half-open. A half-open one "
-    "passes calls up to its probe limit. One that was forced open passes none.",
-    "While closed, open at the threshold. A success resets a count of failures "
-    "in a row, and a rate needs the minimum number of calls. While half-open, "
-    "wait for all probes, but if you count failures in a row, reopen at the "
-    "first. A result is late if its call began before your last state change. "
-    "While open, ignore results.",
-    "The end of the wait starts a test with probes, and a test that runs out "
-    "of time has failed. Every opening starts a new wait."};
+    ("A closed or disabled breaker passes every call. An open one rejects "
+     "calls "
+     "until its wait is over, and then becomes half-open. A half-open one "
+     "passes calls up to its probe limit. One that was forced open passes "
+     "none."),
+    ("While closed, open at the threshold. A success resets a count of "
+     "failures "
+     "in a row, and a rate needs the minimum number of calls. While half-open, "
+     "wait for all probes, but if you count failures in a row, reopen at the "
+     "first. A result is late if its call began before your last state change. "
+     "While open, ignore results."),
+    ("The end of the wait starts a test with probes, and a test that runs out "
+     "of time has failed. Every opening starts a new wait.")};
 
 std::string drawHeader(Branch branch, const Recipe& recipe, Random& random) {
     Counting counting = recipe.counting;
