@@ -60,6 +60,18 @@ std::string canonical(Item::Format format, std::string_view value) {
     return joined;
 }
 
+// "acd" becomes "a c d". Empty unless the text has only letters and spaces.
+std::string spaceLetters(const std::string& text) {
+    std::string spaced;
+    for (const char letter : text) {
+        if (letter == ' ') continue;
+        if (letter < 'a' || letter > 'z') return {};
+        if (!spaced.empty()) spaced += ' ';
+        spaced += letter;
+    }
+    return spaced;
+}
+
 std::string escape(std::string_view text) {
     std::string result;
     for (const char letter : text) {
@@ -119,7 +131,12 @@ std::string normalize(const Item& item, std::string_view value) {
         if (option.value == value) return option.value;
     std::string result = canonical(item.format, value);
     if (result.empty()) return result;
-    if (result == canonical(item.format, item.answer)) return item.answer;
+    const std::string answer = canonical(item.format, item.answer);
+    // A list of one-letter names needs no separators.
+    if (answer.size() > 1 && spaceLetters(answer) == answer &&
+        spaceLetters(result).size() == answer.size() && result != "none")
+        result = canonical(item.format, spaceLetters(result));
+    if (result == answer) return item.answer;
     for (const Option& option : item.options)
         if (result == canonical(item.format, option.value)) return option.value;
     return result;

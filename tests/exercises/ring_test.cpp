@@ -48,6 +48,7 @@ TEST(RingSheets, APreferenceListSkipsARepeatedServer) {
     const auto asked = ask("replicas 2", "kind: fill\nexercise: replicas k5");
     ASSERT_TRUE(asked.sheet) << asked.error;
     EXPECT_TRUE(check(*asked.sheet, {"a, b"}).isCorrect());
+    EXPECT_TRUE(check(*asked.sheet, {"ab"}).isCorrect());
     EXPECT_EQ(check(*asked.sheet, {"A A"}).explanation.title, "Replicas need distinct servers");
 }
 
