@@ -24,14 +24,34 @@ struct Block {
     double scale = 0;
 };
 
+struct ShapedCells : Cells {
+    using Cells::Cells;
+    std::string shape;  // if set, a grid must have this shapeOf()
+};
+
+// Whether each cell is above, beside or below the previous one, regardless of scale and spacing.
+std::string shapeOf(const Figure& figure) {
+    std::string shape;
+    const Mark* previous = nullptr;
+    for (const Mark& mark : figure.marks) {
+        if (mark.id.kind() != "blank" && mark.id.kind() != "given") continue;
+        const double drop = previous ? mark.place.y - previous->place.y : 0;
+        shape += drop > 0.01 ? 'v' : drop < -0.01 ? '^' : '-';
+        previous = &mark;
+    }
+    return shape;
+}
+
 double minScaleOf(const Sheet& sheet) { return showsTopic(sheet) ? touchScale : legibleScale; }
 
-std::vector<Figure> arrangements(const Cells& cells, Size space) {
+std::vector<Figure> arrangements(const ShapedCells& cells, Size space) {
     switch (cells.sheet.layout) {
         case Sheet::Layout::lanes: return drawLanes(cells, space);
         case Sheet::Layout::ring: return drawRings(cells, space);
         case Sheet::Layout::node: return drawNodeViews(cells);
-        case Sheet::Layout::grid: return drawGrids(cells, space);
+        case Sheet::Layout::grid:
+            // Nothing fits an empty space, so it yields every arrangement.
+            return drawGrids(cells, cells.shape.empty() ? space : Size{});
         case Sheet::Layout::anchors: break;
     }
     // Without their places in the topic's diagram, the items form a list.
@@ -101,7 +121,7 @@ Figure drawNote(const Sheet& sheet, double width, const Font& font = {}) {
 }
 
 // The note, above the first arrangement that is legible or else the largest.
-Block fitBelowNote(const Cells& cells, Size space, double maxScale, const Font& font) {
+Block fitBelowNote(const ShapedCells& cells, Size space, double maxScale, const Font& font) {
     const double gap = maxScale > 1.1 ? 18 : 6;
     Figure note = drawNote(cells.sheet, space.width, font);
     if (!note.marks.empty()) space.height -= note.size.height + gap;
@@ -111,6 +131,7 @@ Block fitBelowNote(const Cells& cells, Size space, double maxScale, const Font& 
     const double enough = maxScale > 1 && !cells.work.check ? 1 : minScaleOf(cells.sheet);
     Block best;
     for (Figure& one : arrangements(cells, {space.width / maxScale, space.height / maxScale})) {
+        if (!cells.shape.empty() && shapeOf(one) != cells.shape) continue;
         const double scale =
             std::min({maxScale, space.width / one.size.width, space.height / one.size.height});
         if (best.scale < enough && scale > best.scale) best = {std::move(one), scale};
@@ -119,7 +140,7 @@ Block fitBelowNote(const Cells& cells, Size space, double maxScale, const Font& 
 }
 
 // Where there is room, the note is as large as the values.
-Block fitSheet(const Cells& cells, Size space, double maxScale) {
+Block fitSheet(const ShapedCells& cells, Size space, double maxScale) {
     Block block = fitBelowNote(cells, space, maxScale, {});
     if (cells.sheet.note.empty() || block.scale < 1 || showsTopic(cells.sheet)) return block;
     Block larger = fitBelowNote(cells, space, maxScale, {size::body * block.scale});
@@ -167,7 +188,7 @@ Figure drawCallout(const Work& work, double width, Detail detail) {
 }
 
 // The callout has a space of its own. It says less rather than make the sheet illegible.
-Block fitWithCallout(const Cells& cells, Size space, double maxScale) {
+Block fitWithCallout(const ShapedCells& cells, Size space, double maxScale) {
     constexpr double widthBelow = 372;
     constexpr double widthBeside = 270;
     const bool savesHeight = showsTopic(cells.sheet) || cells.sheet.layout == Sheet::Layout::ring;
@@ -253,7 +274,7 @@ Rect findPlaceNear(const Figure& obstacles, const Rect& anchor, Size size) {
 }
 
 // Returns false unless every item has found a place.
-bool addAnchoredCells(Figure& figure, const Cells& cells) {
+bool addAnchoredCells(Figure& figure, const ShapedCells& cells) {
     Figure obstacles = figure;
     std::erase_if(obstacles.marks, [](const Mark& mark) { return mark.layer == Layer::backdrop; });
     for (std::size_t i = 0; i < cells.sheet.items.size(); ++i) {
@@ -300,7 +321,8 @@ double smallestText(const Figure& figure) {
 
 // Puts the sheet below or beside the topic's diagram, wherever the text of both stays largest.
 // `area` is the figure without its margins, and becomes the sheet's part of it.
-Figure shareWithTopic(const Cells& cells, Rect& area, Figure& block, const DrawTopic& drawTopic) {
+Figure shareWithTopic(const ShapedCells& cells, Rect& area, Figure& block,
+                      const DrawTopic& drawTopic) {
     const Rect whole = area;
     const double margin = whole.x;
     Figure topic;
@@ -339,7 +361,7 @@ Figure shareWithTopic(const Cells& cells, Rect& area, Figure& block, const DrawT
     return topic;
 }
 
-Figure compose(const Cells& cells, Size size, const DrawTopic& drawTopic) {
+Figure compose(const ShapedCells& cells, Size size, const DrawTopic& drawTopic) {
     // A large space enlarges the sheet, and leaves wider margins.
     const double spare = std::min(size.width / 560, size.height / 400);
     const double margin = spare > 1 ? 3 * sheetMargin : sheetMargin;
@@ -373,6 +395,25 @@ Figure compose(const Cells& cells, Size size, const DrawTopic& drawTopic) {
     return figure;
 }
 
+// A checked grid keeps the rows and columns that the student filled in, unless the remarks would
+// make it too small to read or tap.
+Figure composeKeepingShape(const Work& work, Size size, const DrawTopic& drawTopic) {
+    ShapedCells cells(work);
+    Figure best = compose(cells, size, drawTopic);
+    if (!work.check || cells.sheet.layout != Sheet::Layout::grid) return best;
+    const Work unchecked{work.sheet, work.values};
+    cells.shape = shapeOf(compose(ShapedCells(unchecked), size, drawTopic));
+    if (shapeOf(best) == cells.shape) return best;
+    Figure kept = compose(cells, size, drawTopic);
+    const bool isPhone = size.width < 430;
+    if (shapeOf(kept) != cells.shape || smallestText(kept) < (isPhone ? 8 : 9.5)) return best;
+    if (isPhone && showsTopic(cells.sheet)) {
+        for (const Mark& mark : kept.marks)
+            if (mark.id.kind() == "blank" && boundsOf(mark).height < 32) return best;
+    }
+    return kept;
+}
+
 }  // namespace
 }  // namespace sheets
 
@@ -384,12 +425,12 @@ bool showsTopic(const exercises::Sheet& sheet) {
 Size sheetSize(const exercises::Work& work, double width) {
     const double margins = 2 * sheets::sheetMargin;
     const Figure block =
-        sheets::fitWithCallout(sheets::Cells(work), {width - margins, 2 * width}, 1).figure;
+        sheets::fitWithCallout(sheets::ShapedCells(work), {width - margins, 2 * width}, 1).figure;
     return {width, std::ceil(block.size.height + margins)};
 }
 
 Figure sheetFigure(const exercises::Work& work, Size size, const DrawTopic& drawTopic) {
-    Figure figure = sheets::compose(sheets::Cells(work), size, drawTopic);
+    Figure figure = sheets::composeKeepingShape(work, size, drawTopic);
     figure.title = work.sheet->node.caption;
     for (const Mark& mark : figure.marks) {
         const std::string_view kind = mark.id.kind();

@@ -152,6 +152,11 @@ private:
             return textWidth(longer, size::label, Weight::semibold) <= width ? longer : shorter;
         };
         if (!service) {
+            // Requests that were open from the start do not count as picks.
+            for (const auto& given : scene_.after.setup->scenario.givens) {
+                for (const auto& option : given.settings)
+                    if (option.name == "active") return "Open requests";
+            }
             const std::string count = "Received " + std::to_string(server_.picks);
             const double share = static_cast<double>(server_.picks) /
                                  std::max(1.0, static_cast<double>(scene_.after.picked));

@@ -226,6 +226,9 @@ Explanation Routing::explain(const std::string& chosen) const {
         problem = "does not have the highest score";
     } else if (policy >= Policy::leastConnections) {
         problem = "does not have the lowest load";
+    } else if (policy == Policy::weightedRoundRobin && pick &&
+               world.turn.last == pick->index && world.turn.left > 0) {
+        problem = "must wait for its turn";
     }
     result.title = fmt::format("Server {} {}", chosen, problem);
     return result;

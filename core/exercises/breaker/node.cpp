@@ -301,6 +301,20 @@ void addMessages(Sheet& sheet, const Input& input) {
     addField(node.input.fields, "Time now", seconds(input.now));
 }
 
+// A call arrives at a closed breaker. The items are the state and the call.
+void explainStayingClosed(Sheet& sheet, const Input& input) {
+    const core::Rules& rules = input.rules;
+    const auto calls = input.before.window.tally(rules, input.now).calls;
+    sheet.items[0].reason =
+        rules.trip != Trip::consecutive && calls < callsNeeded(rules)
+            ? fmt::format("The window holds {}, and the minimum is {}.",
+                          text::count(calls, "call"), callsNeeded(rules))
+            : "Only a call's result can open the breaker.";
+    sheet.follows = [](std::size_t item, const Values& values) {
+        return item == 1 && values[0] == "open" && values[1] == "reject";
+    };
+}
+
 }  // namespace
 
 std::optional<Sheet> buildNode(const Request& request, std::string& error) {
@@ -325,6 +339,8 @@ std::optional<Sheet> buildNode(const Request& request, std::string& error) {
     addSettings(sheet.node.state, input);
     addStateDecisions(sheet, input);
     addMessages(sheet, input);
+    if (input.arrives && input.before.state == State::closed)
+        explainStayingClosed(sheet, input);
     sheet.consequence = [input, items = sheet.items](Timeline& run,
                                                      const Values& values,
                                                      const Catalog&) {

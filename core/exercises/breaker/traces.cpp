@@ -160,6 +160,9 @@ Explanation explainBlank(const Input& input, Quantity quantity) {
     const Analysis analysis =
         isArrival ? analyzeArrival(input) : analyze(input);
     Explanation result{ruleOf(analysis.branch).title, analysis.evidence};
+    if (analysis.branch == Branch::rejectOpen &&
+        input.before.halfOpenAt > Time{})
+        result.text += " Reopening after a probe restarts the wait.";
     if (quantity == Quantity::failures) result = explainCount(input);
     if (!input.flawText.empty()) result = {"Remember the flaw", input.flawText};
     result.lines.push_back({"State before", stateText(input.before.state)});

@@ -105,8 +105,8 @@ Pick pickLeastConnections(Pool& pool) {
     }
     return Choice{
         {*best},
-        "Request {request} goes to {server} because no server has a lower "
-        "count of open requests. Counts before this pick: {scores}."};
+        "Request {request} goes to {server} because no available server has "
+        "a lower count of open requests. Counts before this pick: {scores}."};
 }
 // [least-connections]
 
