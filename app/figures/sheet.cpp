@@ -396,7 +396,7 @@ Figure compose(const ShapedCells& cells, Size size, const DrawTopic& drawTopic) 
 }
 
 // A checked grid keeps the rows and columns that the student filled in, unless the remarks would
-// make it too small to read or tap.
+// make it too small to read or tap, or leave no room for the callout.
 Figure composeKeepingShape(const Work& work, Size size, const DrawTopic& drawTopic) {
     ShapedCells cells(work);
     Figure best = compose(cells, size, drawTopic);
@@ -405,6 +405,7 @@ Figure composeKeepingShape(const Work& work, Size size, const DrawTopic& drawTop
     cells.shape = shapeOf(compose(ShapedCells(unchecked), size, drawTopic));
     if (shapeOf(best) == cells.shape) return best;
     Figure kept = compose(cells, size, drawTopic);
+    if (findMark(best, "explanation") && !findMark(kept, "explanation")) return best;
     const bool isPhone = size.width < 430;
     if (shapeOf(kept) != cells.shape || smallestText(kept) < (isPhone ? 8 : 9.5)) return best;
     if (isPhone && showsTopic(cells.sheet)) {
