@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
+# "Releasing" in CONTRIBUTING.md lists the repository settings that a release needs.
 name: CI
 
 on:
   push:
     branches: [main]
-    tags: ['v*']
+    tags: ['v[0-9]*']
   pull_request:
   workflow_dispatch:
 
@@ -15,81 +16,89 @@ concurrency:
   group: ${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
+defaults:
+  run:
+    shell: bash
+
 jobs:
-  build:
-    name: Test and package on Debian 12
+  native:
+    uses: ./.github/workflows/debian.yml
+    with:
+      name: native
+      command: tests/run --no-skips
+
+  browser:
+    uses: ./.github/workflows/debian.yml
+    with:
+      name: browser
+      command: tests/run --web
+
+  sanitizers:
+    uses: ./.github/workflows/debian.yml
+    with:
+      name: sanitizers
+      command: tests/run --asan
+      minutes: 180
+
+  lint:
+    uses: ./.github/workflows/debian.yml
+    with:
+      name: lint
+      command: tests/run --lint
+
+  package:
+    uses: ./.github/workflows/debian.yml
+    with:
+      name: package
+      command: .github/build_release build/dist
+      artifact: build/dist
+
+  release:
+    if: startsWith(github.ref, 'refs/tags/v')
+    needs: [native, browser, sanitizers, lint, package]
     runs-on: ubuntu-latest
-    container:
-      image: debian:12
-      # Chromium needs more shared memory than a container's default of 64 MB.
-      options: --init --shm-size=2g
-    timeout-minutes: 90
-    defaults:
-      run:
-        shell: bash
+    timeout-minutes: 15
+    permissions:
+      contents: write
     steps:
-      # Without Git, the checkout would have no history. The scripts install everything else.
-      - name: Install Git
-        run: |
-          apt-get update
-          apt-get install -y --no-install-recommends ca-certificates git xz-utils
-          git config --global --add safe.directory "$GITHUB_WORKSPACE"
-
-      - uses: actions/checkout@v5
+      - uses: actions/download-artifact@v4
         with:
-          # The linter needs the history to find what changed.
-          fetch-depth: 0
-          persist-credentials: false
+          name: package
 
-      - name: Install micromamba, which provides Emscripten
-        uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
-
-      - name: Run the tests and linters
-        run: .ci/run
+      # The release exists already if this is a rerun, or if the tag was created on the website.
+      - name: Attach the files to the release
         env:
-          LOCKSTEP_LINT_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
-
-      # The site goes first because it fails without Emscripten. The packages would only warn.
-      - name: Build the site
-        run: app/package --web build/dist/site
-
-      - name: Build the Debian package
-        run: app/package build/dist
-
-      - name: Build and test the portable archive
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
         run: |
-          apt-get install -y --no-install-recommends xauth xdotool xvfb
-          archive=$(app/package --portable build/dist)
-          tests/package/check_portable "$archive"
+          files=(./*.deb ./*.tar.gz lockstep.html SHA256SUMS)
+          if gh release view "$GITHUB_REF_NAME" >/dev/null 2>&1; then
+            gh release upload "$GITHUB_REF_NAME" --clobber "${files[@]}"
+          else
+            gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes \
+              --title "Lockstep ${GITHUB_REF_NAME#v}" "${files[@]}"
+          fi
 
-      - uses: actions/upload-artifact@v4
+  pages:
+    if: startsWith(github.ref, 'refs/tags/v')
+    needs: release
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
+      pages: write
+      id-token: write
+    concurrency: pages
+    environment:
+      name: github-pages
+      url: ${{ steps.deploy.outputs.page_url }}
+    steps:
+      - uses: actions/download-artifact@v4
         with:
-          name: lockstep-deb
-          path: build/dist/*.deb
-          if-no-files-found: error
-          compression-level: 0
+          name: package
 
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-pages-artifact@v4
         with:
-          name: lockstep-portable
-          path: build/dist/*.tar.gz
-          if-no-files-found: error
-          compression-level: 0
+          path: site
 
-      - uses: actions/upload-artifact@v4
-        with:
-          name: lockstep-site
-          path: build/dist/site
-          if-no-files-found: error
-          # lockstep publish needs the hidden manifest to update the site.
-          include-hidden-files: true
-
-      - name: Upload the logs
-        if: failure()
-        uses: actions/upload-artifact@v4
-        with:
-          name: logs
-          path: build/*.log
-          retention-days: 7
+      - id: deploy
+        uses: actions/deploy-pages@v4

@@ -1,0 +1,80 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# One job of ci.yml: runs a command in a fresh checkout on Debian 12.
+name: Run on Debian
+
+on:
+  workflow_call:
+    inputs:
+      name:
+        description: Names the job's artifacts
+        type: string
+        required: true
+      command:
+        type: string
+        required: true
+      minutes:
+        description: The time limit
+        type: number
+        default: 90
+      artifact:
+        description: A folder to keep
+        type: string
+        default: ''
+
+permissions:
+  contents: read
+
+jobs:
+  run:
+    name: Debian 12
+    runs-on: ubuntu-latest
+    container:
+      image: debian:12
+      # Chromium needs more shared memory than a container's default of 64 MB.
+      options: --init --shm-size=2g
+    timeout-minutes: ${{ inputs.minutes }}
+    defaults:
+      run:
+        shell: bash
+    steps:
+      # Without Git, the checkout would have no history. The scripts install everything else.
+      - name: Install Git
+        run: |
+          apt-get update
+          apt-get install -y --no-install-recommends ca-certificates git xz-utils
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+
+      - uses: actions/checkout@v5
+        with:
+          # The linter needs the history to find what changed.
+          fetch-depth: 0
+          persist-credentials: false
+
+      - name: Install micromamba, which provides Emscripten
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+
+      - run: ${{ inputs.command }}
+        env:
+          LOCKSTEP_LINT_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
+
+      - if: inputs.artifact != ''
+        uses: actions/upload-artifact@v4
+        with:
+          name: ${{ inputs.name }}
+          path: ${{ inputs.artifact }}
+          if-no-files-found: error
+          overwrite: true
+          compression-level: 0
+          # lockstep publish needs the hidden manifest to update the site.
+          include-hidden-files: true
+
+      - name: Upload the logs
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: ${{ inputs.name }}-logs
+          path: build/*.log
+          overwrite: true
+          retention-days: 7
