@@ -109,6 +109,7 @@ void assignGiven(Scenario& header, const std::string& node, const GivenOption& o
         for (const Given& given : std::vector(header.givens))
             setGiven(header, given.server, option.name, "");
     }
+    if (!option.dependent.empty() && value != "yes") setGiven(header, node, option.dependent, "");
     for (auto at = value.find(", "); at != std::string::npos; at = value.find(", "))
         value.erase(at + 1, 1);
     setGiven(header, node, option.name, value);

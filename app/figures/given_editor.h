@@ -26,6 +26,7 @@ struct GivenOption {
     // For nodeItems with at most one item per node, which are edited in a form. It lists the values
     // for one other node. The first stands for no item, and an empty list omits the node.
     std::function<std::vector<std::string>(const AnyWorld&, ServerId)> itemValues = {};
+    std::string dependent = {};  // an option that is cleared unless this one is set to "yes"
 };
 
 // A setting that only the header can change, shown as the drop-down list "setting/NAME".

@@ -56,5 +56,13 @@ TEST(ByzantineDiagram, SetUpCanLieToTheClient) {
     EXPECT_EQ(user.textOf("given/R1/tells"), "client:99");
 }
 
+TEST(ByzantineDiagram, MakingATraitorLoyalClearsItsLies) {
+    Driver user("topic byzantine\ngiven L3 tells=L2:retreat\ngiven C tells=L1:attack");
+    user.openSetUp();
+    EXPECT_EQ(user.type("given/L3/traitor", "no"), "");
+    EXPECT_EQ(user.fact("traitors"), "C");
+    EXPECT_EQ(user.textOf("given/C/tells"), "L1:attack");
+}
+
 }  // namespace
 }  // namespace lockstep::testing

@@ -100,6 +100,7 @@ std::vector<GivenOption> traitorGivens() {
     traitor.suggestions = [](const AnyWorld&, ServerId) {
         return std::vector<std::string>{"yes", "no"};
     };
+    traitor.dependent = "tells";
     GivenOption tells{
         "tells", "Lies that it tells the other nodes", {}, GivenOption::Kind::nodeItems};
     tells.value = [](const AnyWorld& any, ServerId id) {
