@@ -46,6 +46,12 @@ jobs:
       name: lint
       command: tests/run --lint
 
+  includes:
+    uses: ./.github/workflows/debian.yml
+    with:
+      name: includes
+      command: tests/run --includes
+
   package:
     uses: ./.github/workflows/debian.yml
     with:
@@ -55,7 +61,7 @@ jobs:
 
   release:
     if: startsWith(github.ref, 'refs/tags/v')
-    needs: [native, browser, sanitizers, lint, package]
+    needs: [native, browser, sanitizers, lint, includes, package]
     runs-on: ubuntu-latest
     timeout-minutes: 15
     permissions:

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Library and kernel headers are compiled once for all targets. Only GCC does
-# this, so that a build with Clang reveals missing includes.
+# Library and kernel headers are compiled once for all targets, with GCC only.
+# This hides missing includes, which `tests/run --includes` finds.
 
 if(NOT LOCKSTEP_JUMBO OR NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   return()
