@@ -37,7 +37,7 @@ jobs:
     uses: ./.github/workflows/debian.yml
     with:
       name: sanitizers
-      command: tests/run --asan
+      command: tests/run --asan --exhaustive
       minutes: 180
 
   lint:
