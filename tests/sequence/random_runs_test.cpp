@@ -122,8 +122,7 @@ void checkFrames(const Timeline& run, bool isBlank) {
     const ViewState view{.isFrame = true, .isBlank = isBlank};
     expectFitsItsMinimum(spaceTimePanel(moment, 0, view));
     const std::string& topic = run.topic().info().id;
-    if (topic != "raft" && topic != "paxos")
-        expectFitsItsMinimum(all.find(topic)->diagram(moment, view).panels.front());
+    expectFitsItsMinimum(all.find(topic)->diagram(moment, view).panels.front());
 }
 
 void checkDiagrams(const Timeline& run, Size size) {
