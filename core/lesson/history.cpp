@@ -9,6 +9,7 @@
 #include "catalog/embedded.h"
 #include "kernel/hash.h"
 #include "lesson/files.h"
+#include "lesson/reader.h"
 #include "script/text.h"
 
 namespace lockstep::lesson {
@@ -70,6 +71,23 @@ bool hasRetiredWork(const Progress& progress) {
     return progress.answers.lower_bound(first) != progress.answers.end() ||
            progress.attempts.lower_bound(first) != progress.attempts.end() ||
            progress.goals.lower_bound(first) != progress.goals.end();
+}
+
+std::vector<AskedMark> tasksWithoutPlaces(std::vector<AskedMark> tasks) {
+    std::erase_if(tasks,
+                  [](const AskedMark& task) { return isRetired(task.place); });
+    for (AskedMark& task : tasks)
+        task.place = {};
+    return tasks;
+}
+
+// Editing the prose of a built-in lesson does not make it another lesson.
+bool asksTheSameAs(const Outline& lesson, const LessonFile& builtIn) {
+    if (Digest().add(builtIn.text).value() == lesson.edition) return true;
+    const Outline original =
+        outlineOf(readLesson(builtIn).lesson, builtIn.text);
+    return tasksWithoutPlaces(original.asked) ==
+           tasksWithoutPlaces(lesson.asked);
 }
 
 void collectRetired(History& history) {
@@ -166,7 +184,7 @@ std::vector<Release> releasesOf(const std::string& lesson) {
 
 History::History(const Outline& lesson) : outline(lesson) {
     const auto file = embeddedLessonFile(lesson.lesson);
-    isBuiltIn = file && Digest().add(file->text).value() == lesson.edition;
+    isBuiltIn = file && asksTheSameAs(lesson, *file);
     if (isBuiltIn) releases = releasesOf(lesson.lesson);
     collectRetired(*this);
 }

@@ -56,7 +56,8 @@ std::vector<Release> parseReleases(std::string_view archive,
 std::vector<Release> releasesOf(const std::string& lesson);
 
 struct History {
-    // A teacher's lesson has no history, even if it has a built-in lesson's id.
+    // A teacher's lesson has no history, even if it has a built-in lesson's id,
+    // unless it also has exactly that lesson's tasks.
     explicit History(const Outline& lesson);
     History(Outline lesson, std::vector<Release> earlier);
 

@@ -291,10 +291,12 @@ TEST(ReleasedProgress, OpensWhole) {
         const fs::path kept = store.fileOf(lesson.meta.id);
         if (!fs::exists(kept)) continue;
         ++opened;
-        const Progress progress = store.load(outlineOf(lesson, file.text));
-        EXPECT_EQ(progress.answers.size(), linesWith(kept, "answer ")) << kept;
-        EXPECT_EQ(progress.goals.size(), linesWith(kept, "goal ")) << kept;
-        EXPECT_EQ(progress.done, linesWith(kept, "done") == 1) << kept;
+        for (const char* edit : {"", "\nOne sentence more.\n"}) {
+            const Progress progress = store.load(outlineOf(lesson, file.text + edit));
+            EXPECT_EQ(progress.answers.size(), linesWith(kept, "answer ")) << kept << edit;
+            EXPECT_EQ(progress.goals.size(), linesWith(kept, "goal ")) << kept << edit;
+            EXPECT_EQ(progress.done, linesWith(kept, "done") == 1) << kept << edit;
+        }
     }
     EXPECT_EQ(opened, 8U);
 }
