@@ -38,11 +38,6 @@ void checkSettings(const Sandbox& sandbox, const Timeline& run,
     for (const DialInfo& dial : run.topic().info().dials) {
         names.push_back(dial.name);
         const Sandbox::Control* control = sandbox.find(dial.name);
-        faults.require(
-            control != nullptr, {1, 1},
-            text::message(
-                "the setting {name} has no label; add it under 'settings:'",
-                {{"name", script::shown(dial.name)}}));
         if (!control) continue;
         for (const Sandbox::Option& option : control->options)
             requireKnown(option.value, "choice", dial.choices, faults);
@@ -53,6 +48,17 @@ void checkSettings(const Sandbox& sandbox, const Timeline& run,
     for (const Sandbox::Control& control : sandbox.settings) {
         const bool isShared = control.setting.place == Place();
         if (!isShared) requireKnown(control.setting, "setting", names, faults);
+    }
+}
+
+void requireLabels(const Sandbox& sandbox, const TopicInfo& topic,
+                   Faults& faults) {
+    for (const DialInfo& dial : topic.dials) {
+        faults.require(
+            sandbox.find(dial.name) != nullptr, {1, 1},
+            text::message(
+                "the setting {name} has no label; add it under 'settings:'",
+                {{"name", script::shown(dial.name)}}));
     }
 }
 
@@ -128,8 +134,11 @@ void checkSandboxes(const std::vector<LessonFile>& files,
         Faults faults;
         const Sandbox sandbox = readSandbox(file.text, faults);
         const auto* topic = catalog.find(file.folder.filename().string());
-        if (topic && faults.none())
+        if (topic && faults.none()) {
             checkSandbox(sandbox, topic->info(), catalog, faults);
+            // A file on disk may be older than some of the topic's settings.
+            if (file.embedded) requireLabels(sandbox, topic->info(), faults);
+        }
         for (const Fault& fault : faults.sorted())
             errors.push_back({file.name, fault});
     }

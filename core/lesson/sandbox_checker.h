@@ -10,7 +10,7 @@
 namespace lockstep::lesson {
 
 // Plays each file's scenarios, and checks its names against the topic that the
-// file's folder is named after.
+// file's folder is named after. Only a built-in file must label every setting.
 void checkSandboxes(const std::vector<LessonFile>& files,
                     const Catalog& catalog, std::vector<FileFault>& errors);
 

@@ -3,6 +3,7 @@
 
 #include <set>
 
+#include "lesson/sandbox_checker.h"
 #include "samples.h"
 #include "support/paths.h"
 
@@ -59,6 +60,41 @@ TEST(Lessons, ABuiltInCourseAlsoPassesFromItsFolder) {
     const CheckResult result = check({folder}, {true}, allTopics());
     EXPECT_THAT(toTexts(result), IsEmpty());
     EXPECT_GE(result.lessons, 3U);
+}
+
+// Such a file is what any older one looks like after enough settings and flaws have been added.
+TEST(Lessons, ASandboxFileOnDiskNeedNotKnowEverySettingOrFlaw) {
+    const Catalog catalog = allTopics();
+    for (const auto& topic : catalog.topics()) {
+        const std::string& id = topic->info().id;
+        LessonFile file;
+        file.folder = id;
+        file.text = "scenarios:\n  - {name: A, description: B, script: topic " + id + "}\n";
+        std::vector<FileFault> errors;
+        checkSandboxes({file}, catalog, errors);
+        for (const FileFault& error : errors)
+            ADD_FAILURE() << id << ": " << toText(error);
+    }
+}
+
+TEST(Lessons, ABuiltInSandboxFileLabelsEverySetting) {
+    LessonFile file;
+    file.folder = "raft";
+    file.text = "scenarios:\n  - {name: A, description: B, script: topic raft}\n";
+    file.embedded = true;
+    std::vector<FileFault> errors;
+    checkSandboxes({file}, allTopics(), errors);
+    ASSERT_FALSE(errors.empty());
+    EXPECT_THAT(toText(errors.front()), ::testing::HasSubstr("has no label"));
+}
+
+TEST(Lessons, TheSandboxFilesOf040StillPass) {
+    const std::string folder = lockstep::testing::sourceFolder() / "tests/compat/0.4.0/lessons";
+    std::vector<std::string> files;
+    for (const char* topic : {"maelstrom", "paxos", "ring"})
+        files.push_back(folder + '/' + topic + "/sandbox.yaml");
+    EXPECT_EQ(openPaths(files).sandboxes.size(), files.size());
+    EXPECT_THAT(toTexts(check(files, {true}, allTopics())), IsEmpty());
 }
 
 TEST(Lessons, AnEscapedControlCharacterDoesNotDisplaceProse) {

@@ -1,0 +1,89 @@
+# How the sandbox presents the example nodes. See resources/manual/writing-lessons.md for the format.
+scenarios:
+  - name: Broadcast with message loss
+    description: The nodes retransmit each value until their neighbors acknowledge it.
+    script: |
+      topic maelstrom
+      servers 3
+      workload broadcast
+      rate 2
+      loss 20 %
+      run until requests = 1
+  - name: Echo
+    description: Each node returns whatever its client sends.
+    script: |
+      topic maelstrom
+      servers 3
+      workload echo
+      rate 2
+      run until requests = 1
+  - name: Partitioned counter
+    description: Both sides keep counting. Heal the network, and the nodes converge.
+    script: |
+      topic maelstrom
+      servers 3
+      workload g-counter
+      rate 2
+      run 1 ms
+      partition n0 n1 | n2
+      add n2 4
+  - name: Stale read
+    description: A backup that cannot reach the primary answers from its own replica.
+    script: |
+      topic maelstrom
+      servers 3
+      workload lin-kv
+      rate 0
+      flaw stale-fallback
+      run 1 ms
+      write n0 x=1
+      run 50 ms
+      partition n0 n1 | n2
+      write n0 x=2
+      run 50 ms
+      read n2 x
+actions:
+  - verb: request
+    label: Send a request
+  - verb: finish
+    label: Finish and check
+  - verb: crash
+    label: Crash a node
+  - verb: cut
+    label: Cut a link
+settings:
+  - name: workload
+    label: Workload
+    tooltip: What the clients request, and which invariants are checked.
+    main: yes
+    choices:
+      - {value: echo, label: Echo, description: A node returns what the client sent.}
+      - {value: unique-ids, label: Unique IDs, description: No ID may be generated twice.}
+      - {value: broadcast, label: Broadcast, description: Every value must reach every node.}
+      - {value: g-set, label: Grow-only set, description: Every element must reach every node.}
+      - {value: g-counter, label: Grow-only counter, description: Every node must reach the correct total.}
+      - {value: pn-counter, label: PN-Counter, description: Clients can also subtract.}
+      - {value: lin-kv, label: Key-value store, description: Every key must be linearizable.}
+  - name: rate
+    label: Requests per second
+    tooltip: How many random requests the clients send, on average.
+    main: yes
+  - name: loss
+    label: Message loss
+    tooltip: The percentage of messages between nodes that the network drops.
+    main: yes
+  - name: topology
+    label: Topology
+    tooltip: Which nodes are neighbors in the broadcast workload.
+    when: dial.workload = broadcast
+  - name: timeout
+    label: Client timeout
+    tooltip: How long a client waits for a response.
+  - name: recovery
+    label: Recovery time
+    tooltip: How long the nodes have to converge before the final reads.
+  # Always hidden, because a setting cannot say which program to run.
+  - name: program
+    label: Program
+    tooltip: Whether the nodes are the built-in examples or your program.
+    when: step < 0

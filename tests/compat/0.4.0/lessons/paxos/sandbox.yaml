@@ -1,0 +1,157 @@
+# How the sandbox presents Paxos. See resources/manual/writing-lessons.md for the format.
+scenarios:
+  - name: Dueling proposers
+    description: Two proposers compete for the same acceptors. One is rejected, backs off, and then adopts the chosen value.
+    script: |
+      topic paxos
+      backoff on
+      seed 3
+      propose P1 x
+      run 12 ms
+      propose P2 y
+  - name: One proposer
+    description: A single ballot goes through both phases without interruption.
+    script: |
+      topic paxos
+      proposers 1
+      seed 1
+      propose P1 x
+  - name: A late proposer
+    description: P2 wants y, but x is already chosen, so the value selection rule makes it propose x.
+    script: |
+      topic paxos
+      given A1 accepted=1.P1=x
+      given A2 accepted=1.P1=x
+      seed 1
+      propose P2 y
+  - name: Two acceptors crash
+    description: Three of five acceptors are still a quorum, so a value is chosen.
+    script: |
+      topic paxos
+      proposers 1
+      acceptors 5
+      seed 3
+      propose P1 x
+      crash A4
+      crash A5
+  - name: Multi-Paxos
+    description: A stable leader runs phase 1 once, and then needs only phase 2 for each slot of the log.
+    script: |
+      topic paxos
+      proposers 1
+      multi on
+      seed 1
+      propose P1 a
+      propose P1 b
+      propose P1 c
+actions:
+  - verb: propose
+    label: Propose a value
+  - verb: prepare
+    label: Start a higher ballot
+  - verb: crash
+    label: Crash a server
+  - verb: partition
+    label: Partition the network
+settings:
+  - name: proposers
+    label: Proposers
+    tooltip: The number of servers that can propose values.
+    main: yes
+  - name: acceptors
+    label: Acceptors
+    tooltip: The number of servers that vote on proposals.
+    main: yes
+  - name: backoff
+    label: Retry with backoff
+    tooltip: A proposer that is rejected or gets no replies tries again after a random delay, whose range doubles each time.
+    main: yes
+  - name: multi
+    label: Multi-Paxos
+    tooltip: Agree on a log of commands instead of a single value.
+    main: yes
+  - name: learners
+    label: Learners
+    tooltip: The number of servers that listen to the acceptors to find out which value is chosen.
+  - name: together
+    label: Share servers between roles
+    tooltip: Runs P1, A1 and L1 on one server, S1, and so on. They crash together.
+  - name: quorum1
+    label: Phase 1 quorum
+    tooltip: The number of promises that a proposer needs. The two quorum sizes must add up to more than the number of acceptors.
+  - name: quorum2
+    label: Phase 2 quorum
+    tooltip: The number of acceptors that must accept a proposal for its value to be chosen.
+rules:
+  - title: 1a. Proposer starts a ballot
+    code: paxos/proposer#prepare
+    lines:
+      - text: b = a ballot above any it has seen
+        events: [paxos.proposed]
+      - text: send Prepare(b) to all acceptors
+        events: [paxos.prepared]
+        values: "{ballot}"
+  - title: 1b. Acceptor receives Prepare(b)
+    code: paxos/acceptor#promise
+    lines:
+      - text: "if b ≥ promised:"
+      - text: "  promised = b"
+        events: [paxos.promised]
+        values: "{ballot}"
+      - text: "  reply Promise(b, accepted)"
+  - title: 2a. Proposer receives a Promise
+    code: paxos/proposer#adopt-value
+    lines:
+      - text: wait for a quorum
+        events: [paxos.promise_counted]
+        values: "{promises} of {needed}"
+      - text: v = value with the highest ballot
+        events: [paxos.value_adopted, paxos.slot_fixed]
+        values: "{value} ({ballot})"
+      - text: "if none: v = its own value"
+        events: [paxos.value_free]
+        values: "{value}"
+      - text: send Accept(b, v) to all acceptors
+        events: [paxos.issued]
+  - title: 2b. Acceptor receives Accept(b, v)
+    code: paxos/acceptor#accept
+    lines:
+      - text: "if b ≥ promised:"
+      - text: "  promised = b; accepted = (b, v)"
+        events: [paxos.accepted]
+      - text: "  send Accepted(b, v) to the"
+      - text: "    proposer and the learners"
+  - title: Acceptor receives a lower ballot
+    code: paxos/acceptor#nack
+    lines:
+      - text: reply Reject(b)
+        events: [paxos.refused]
+        values: "{ballot} < {promised}"
+  - title: Proposer receives Reject(b)
+    code: paxos/proposer#abandon
+    lines:
+      - text: abandon ballot b
+        events: [paxos.abandoned]
+        values: "{ballot} < {promised}"
+      - text: "with backoff: retry after a delay"
+        events: [paxos.retry_scheduled]
+  - title: Any server receives Accepted(b, v)
+    code: paxos/learner#learn
+    lines:
+      - text: count acceptors for b
+        events: [paxos.accept_counted, paxos.vote_counted]
+        values: "{votes} of {needed}"
+      - text: "on a quorum: learn v"
+        events: [paxos.done, paxos.learned]
+        values: "{value}"
+      - text: ignore late or repeated replies
+        events: [paxos.accept_ignored, paxos.vote_known, paxos.promise_ignored, paxos.nack_ignored]
+  - title: Multi-Paxos leader
+    code: paxos/proposer#lead
+    lines:
+      - text: run phase 1 once for all slots
+        events: [paxos.leading, paxos.command_queued]
+      - text: fill gaps with no-ops
+        events: [paxos.gap_filled]
+        values: slot {slot}
+      - text: run phase 2 for each new command

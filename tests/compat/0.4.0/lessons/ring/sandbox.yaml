@@ -1,0 +1,173 @@
+# How the sandbox presents this topic. See resources/manual/writing-lessons.md for the format.
+scenarios:
+  - name: Find a key
+    description: The lookup walks clockwise to the owner and two more replicas. Then add a server.
+    script: |
+      topic ring
+      servers a b c d
+      vnodes 3
+      replicas 3
+      keys 12
+      trace k3
+  - name: Add a server with mod N
+    description: Going from three servers to four moves three quarters of the keys.
+    script: |
+      topic ring
+      servers a b c
+      scheme mod
+      hash number
+      keys 12
+      add d
+  - name: Add a server to a ring
+    description: Only the keys on the new server's arc move.
+    script: |
+      topic ring
+      servers a b c
+      vnodes 1
+      keys 100
+      add e
+  - name: Load imbalance
+    description: With one point per server, the shares differ widely. Add virtual nodes to even them out.
+    script: |
+      topic ring
+      servers a b c d e
+      vnodes 1
+      keys 1000
+  - name: Bounded loads
+    description: A key skips servers that are already full.
+    script: |
+      topic ring
+      servers a b c d e
+      vnodes 3
+      scheme bounded
+      keys 20
+      trace k11
+
+actions:
+  - verb: add
+    label: Add a server
+  - verb: remove
+    label: Remove a server
+  - verb: trace
+    label: Look up a key
+  - verb: weight
+    label: Set a weight
+
+settings:
+  - name: scheme
+    label: Scheme
+    tooltip: How keys are assigned to servers.
+    main: yes
+    choices:
+      - value: ring
+        label: Hash ring
+        description: A key belongs to the next point clockwise.
+      - value: mod
+        label: mod N
+        description: A key belongs to server number hash mod N.
+      - value: jump
+        label: Jump hash
+        description: Calculates a bucket number. Only the last server can be removed cheaply.
+      - value: rendezvous
+        label: Rendezvous hashing
+        description: Each server gets a score for the key, and the highest score wins.
+      - value: maglev
+        label: Maglev hashing
+        description: Servers take turns filling a lookup table.
+      - value: bounded
+        label: Ring with bounded loads
+        description: A ring on which keys skip servers that are full.
+  - name: vnodes
+    label: Virtual nodes
+    tooltip: How many points a server has on the ring for each unit of weight.
+    main: yes
+    when: (dial.scheme = ring or dial.scheme = bounded) and dial.hash != crc32 and dial.hash != md5-ketama
+  - name: keys
+    label: Keys
+    tooltip: The number of keys, or a list of key names.
+    main: yes
+  - name: replicas
+    label: Replication factor
+    tooltip: How many servers store each key, including its owner.
+    main: yes
+  - name: bound
+    label: Load bound
+    tooltip: A server may hold at most this multiple of its fair share.
+    when: dial.scheme = bounded
+  - name: table-size
+    label: Table size
+    tooltip: The number of entries in Maglev's lookup table. It must be prime.
+    when: dial.scheme = maglev
+  - name: hash
+    label: Hash function
+    tooltip: The function that maps keys and servers to positions.
+    choices:
+      - value: xxhash64
+        label: xxHash64
+        description: A fast hash that spreads keys evenly.
+      - value: md5-ketama
+        label: MD5 (ketama)
+        description: As in libmemcached, with 160 points per server on average.
+      - value: crc32
+        label: CRC-32 (nginx)
+        description: As in nginx, with 160 points per unit of weight.
+      - value: java-hashcode
+        label: Java hashCode
+        description: Spreads similar names poorly.
+      - value: number
+        label: Number in the name
+        description: Easy to calculate by hand. The hash of k40 is 40.
+
+rules:
+  - title: Build the ring
+    code: ring/hash_ring#build-ring
+    lines:
+      - text: "for each server and virtual node i:"
+      - text: "  add a point at hash(server, i)"
+      - text: "sort the points, place the keys"
+        events: [ring.rebalanced]
+  - title: Look up a key
+    code: ring/hash_ring#find-owner
+    lines:
+      - text: "h = hash(key)"
+        events: [ring.key_hashed]
+        values: "{key}"
+      - text: "ring: first point at or after h"
+        events: [ring.searched]
+      - text: "mod N: server number h mod N"
+      - text: "that server owns the key"
+        events: [ring.owner_found]
+  - title: Choose replicas
+    code: ring/hash_ring#replicas
+    lines:
+      - text: "continue clockwise"
+      - text: "skip full or already chosen servers"
+        events: [ring.points_passed]
+      - text: "the next server stores a replica"
+        events: [ring.replica_found, ring.replicas_found]
+  - title: A server joins
+    code: ring/change#add-server
+    lines:
+      - text: "add its points"
+        events: [ring.server_added]
+        values: "{server}"
+  - title: A server leaves
+    code: ring/change#remove-server
+    lines:
+      - text: "remove its points"
+        events: [ring.server_removed]
+        values: "{server}"
+  - title: A weight changes
+    code: ring/change#reweigh
+    lines:
+      - text: "points = weight * virtual nodes"
+        events: [ring.weight_changed]
+        values: "weight {weight}"
+  - title: After any change
+    code: ring/change#expected-moves
+    lines:
+      - text: "find each key's owner again"
+      - text: "move the keys whose owner changed"
+        events: [ring.keys_moved]
+      - text: "all other keys stay"
+        events: [ring.keys_stayed]
