@@ -10,27 +10,38 @@
 namespace lockstep::testing {
 namespace {
 
-std::string releasedCourseFile(const std::string& name) {
-    return (sourceFolder() / "tests/compat/0.4.0/course" / name).string();
-}
+struct ReleasedPack {
+    const char* version;
+    const char* pack;
+    const char* results;
+
+    std::string path(const std::string& name) const {
+        return (sourceFolder() / "tests/compat" / version / "course" / name).string();
+    }
+};
+
+constexpr ReleasedPack releasedPacks[] = {
+    {"0.4.0", "cs400", "Test Student - CS 400.txt"},
+    {"0.4.0", "cs400.lockstep.zip", "Test Student - CS 400.txt"},
+    {"0.5.0", "cs500", "Test Student - CS 500.txt"},
+};
 
 TEST(ReleasedCourse, PassesTheCheckAsAFolderAndAsAZipFile) {
-    for (const char* pack : {"cs400", "cs400.lockstep.zip"}) {
-        const Ended ended = lockstep({"check", releasedCourseFile(pack)});
-        EXPECT_EQ(ended.status, 0) << pack << ": " << ended.output << ended.errors;
+    for (const ReleasedPack& course : releasedPacks) {
+        const Ended ended = lockstep({"check", course.path(course.pack)});
+        EXPECT_EQ(ended.status, 0) << course.pack << ": " << ended.output << ended.errors;
     }
 }
 
 TEST(ReleasedCourse, GivesTheSameGrades) {
-    for (const char* pack : {"cs400", "cs400.lockstep.zip"}) {
+    for (const ReleasedPack& course : releasedPacks) {
         const Folder folder;
-        const Ended ended =
-            shell(std::string("lockstep grade ") + pack + " 'Test Student - CS 400.txt' -o '" +
-                      folder.path("grades.csv") + "'",
-                  releasedCourseFile(""));
-        EXPECT_EQ(ended.status, 0) << pack << ": " << ended.errors;
-        EXPECT_EQ(contentOf(folder.path("grades.csv")), contentOf(releasedCourseFile("grades.csv")))
-            << pack;
+        const Ended ended = shell(std::string("lockstep grade ") + course.pack + " '" +
+                                      course.results + "' -o '" + folder.path("grades.csv") + "'",
+                                  course.path(""));
+        EXPECT_EQ(ended.status, 0) << course.pack << ": " << ended.errors;
+        EXPECT_EQ(contentOf(folder.path("grades.csv")), contentOf(course.path("grades.csv")))
+            << course.pack;
     }
 }
 

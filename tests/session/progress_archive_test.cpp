@@ -215,10 +215,16 @@ TEST_F(ProgressArchive, CarriesTheProgressOfEveryRelease) {
     for (const auto& release : fs::directory_iterator(testing::sourceFolder() / "tests/compat")) {
         const std::string version = release.path().filename().string();
         SCOPED_TRACE(version);
-        const LessonShelf released(release.path() / "home/progress");
-        const LessonShelf imported = shelfIn(version);
+        LessonShelf released(release.path() / "home/progress");
+        LessonShelf imported = shelfIn(version);
+        if (const fs::path pack = release.path() / "home/packs/cs-500"; fs::exists(pack)) {
+            released.addPack(lesson::readPack(pack).pack);
+            imported.addPack(lesson::readPack(pack).pack);
+        }
         // This lesson is merged, and the others are copied.
-        const auto merged = released.find(version < "0.4.0" ? "raft/election" : "raft/figure-8");
+        const auto merged = released.find(version < "0.4.0"   ? "raft/election"
+                                          : version < "0.5.0" ? "raft/figure-8"
+                                                              : "cs-500/week1");
         save(imported, *merged, {});
         ASSERT_TRUE(importProgress(imported, exportProgress(released)).succeeded);
         ASSERT_FALSE(released.progressOf(*merged).answers.empty());

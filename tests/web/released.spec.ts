@@ -2,18 +2,44 @@
 // The progress and links that released versions saved in the browser still open in full.
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { item } from './support/diagram';
 import { button, expect, reducedMotion, test } from './support/fixtures';
 import { root } from './support/programs';
 import { Student } from './support/student';
 
-const folder = `${root}/tests/compat/0.4.0/browser`;
-const read = (name: string) => readFileSync(`${folder}/${name}`, 'utf8');
+const fileOf = (version: string, name: string) => `${root}/tests/compat/${version}/browser/${name}`;
+const read = (version: string, name: string) => readFileSync(fileOf(version, name), 'utf8');
 
 test.use(reducedMotion);
 
 async function download(page: Page, label: string) {
     const [file] = await Promise.all([page.waitForEvent('download'), button(page, label).click()]);
     return readFileSync(await file.path(), 'utf8');
+}
+
+async function useStorageOf(page: Page, version: string) {
+    await page.addInitScript(
+        (items) => {
+            for (const [key, value] of Object.entries(items)) localStorage.setItem(key, value);
+        },
+        JSON.parse(read(version, 'localStorage.json')) as Record<string, string>,
+    );
+}
+
+async function importProgressOf(page: Page, version: string, lessons: number) {
+    await page.goto('#/');
+    await button(page, 'Menu').click();
+    await page.locator('input[type=file]').setInputFiles(fileOf(version, 'lockstep-progress.txt'));
+    await expect(page.getByText(`Imported your progress in ${lessons} lessons.`)).toBeVisible();
+}
+
+async function expectSameExport(page: Page, version: string) {
+    await button(page, 'Menu').click();
+    const workIn = (archive: string) =>
+        archive.match(/^(answer|reached|revealed|note|missed|first|latest|node-rule).*/gm)?.sort();
+    expect(workIn(await download(page, 'Export progress'))).toEqual(
+        workIn(read(version, 'lockstep-progress.txt')),
+    );
 }
 
 async function expectProgressOf040(page: Page) {
@@ -29,45 +55,27 @@ async function expectProgressOf040(page: Page) {
         await expect(page.getByText('Lesson complete')).toBeVisible();
     }
     expect(await download(page, 'Save report')).toContain('Two queries per request: 600 / 2.');
-
-    await button(page, 'Menu').click();
-    const workIn = (archive: string) =>
-        archive.match(/^(answer|reached|revealed|note|missed).*/gm)?.sort();
-    expect(workIn(await download(page, 'Export progress'))).toEqual(
-        workIn(read('lockstep-progress.txt')),
-    );
+    await expectSameExport(page, '0.4.0');
 }
 
 test('the local storage of 0.4.0 is restored', async ({ page }) => {
-    await page.addInitScript(
-        (items) => {
-            for (const [key, value] of Object.entries(items)) localStorage.setItem(key, value);
-        },
-        JSON.parse(read('localStorage.json')) as Record<string, string>,
-    );
+    await useStorageOf(page, '0.4.0');
     await expectProgressOf040(page);
 });
 
-async function importProgressOf040(page: Page) {
-    await page.goto('#/');
-    await button(page, 'Menu').click();
-    await page.locator('input[type=file]').setInputFiles(`${folder}/lockstep-progress.txt`);
-    await expect(page.getByText('Imported your progress in 4 lessons.')).toBeVisible();
-}
-
 test('progress exported by 0.4.0 is imported', async ({ page }) => {
-    await importProgressOf040(page);
+    await importProgressOf(page, '0.4.0', 4);
     await expectProgressOf040(page);
 });
 
 test('a link shared by 0.4.0 opens at its step', async ({ page }) => {
-    await page.goto(read('share-fragment.txt').trim());
+    await page.goto(read('0.4.0', 'share-fragment.txt').trim());
     await expect(page.locator('.position')).toContainText('Step 192 ');
     await expect(page.getByRole('log')).toContainText('S4 crashes.');
 });
 
 test('mistakes from 0.4.0 can be redone without changing the grade', async ({ page }) => {
-    await importProgressOf040(page);
+    await importProgressOf(page, '0.4.0', 4);
     await page.goto('#/lesson/scale/up-and-out?page=report');
     const firstTry = page.getByText(/^First try: \d+ of/);
     const before = await firstTry.innerText();
@@ -82,12 +90,45 @@ test('mistakes from 0.4.0 can be redone without changing the grade', async ({ pa
 });
 
 test('the report shows an answer to a retired question', async ({ page }) => {
-    await importProgressOf040(page);
+    await importProgressOf(page, '0.4.0', 4);
     await page.goto('#/lesson/system/order?page=report');
     await button(page, 'View report').click();
     await expect(page.locator('section', { hasText: 'From an earlier version' })).toContainText(
         /✓ \w.*\?Answer: \w/,
     );
+});
+
+async function expectProgressOf050(page: Page) {
+    await page.goto('#/lesson/retry/short-version');
+    await expect(page.locator('.page-count')).toContainText('3 of');
+    await new Student(page, 'mouse').continueToTask();
+    await expect(item(page, 'blank/3')).toContainText('15001');
+    await expect(page.locator('.check .choice')).toHaveText([
+        /3 correct/,
+        /1 mistake/,
+        /1 follows/,
+    ]);
+    await expectSameExport(page, '0.5.0');
+}
+
+test('the local storage of 0.5.0 is restored', async ({ page }) => {
+    await useStorageOf(page, '0.5.0');
+    await expectProgressOf050(page);
+    await page.goto('#/gallery');
+    await page.reload();
+    await page.getByRole('region', { name: 'Your figures' }).getByRole('link').first().click();
+    await expect(page.getByRole('application', { name: /^Preview/ })).toContainText('Slow route');
+});
+
+test('progress exported by 0.5.0 is imported', async ({ page }) => {
+    await importProgressOf(page, '0.5.0', 2);
+    await expectProgressOf050(page);
+});
+
+test('a link shared by 0.5.0 opens at its step', async ({ page }) => {
+    await page.goto(read('0.5.0', 'share-fragment.txt').trim());
+    await expect(page.locator('.position')).toContainText('Step 68 ');
+    await expect(page.getByRole('log')).toContainText('n42 acknowledges the ping from n1.');
 });
 
 test('each learner keeps an order of choices of their own', async ({ page }) => {

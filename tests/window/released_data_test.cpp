@@ -5,7 +5,10 @@
 #include <fstream>
 
 #include "lesson/review.h"
+#include "session/fact_table.h"
+#include "session/rule_progress.h"
 #include "support/paths.h"
+#include "window/builder/figure_files.h"
 #include "window/lesson/panel.h"
 #include "window/opened_window.h"
 #include "window/review/book.h"
@@ -20,6 +23,11 @@ class ReleasedData : public OpenedWindow {
 protected:
     // Starts the program on the home folder that a version left behind.
     void startWithHomeOf(const std::string& version, const std::string& settings = {}) {
+        openHomeOf(version, settings);
+        ASSERT_TRUE(window->lastRuns().restore());
+    }
+
+    void openHomeOf(const std::string& version, const std::string& settings = {}) {
         window.reset();
         const std::filesystem::path data = home.filePath(u"lockstep"_s).toStdString();
         std::filesystem::remove_all(data);
@@ -28,7 +36,6 @@ protected:
         if (!settings.empty()) std::ofstream(data / "lockstep.ini") << settings;
         window = std::make_unique<window::MainWindow>(catalog, figures);
         window->show();
-        ASSERT_TRUE(window->lastRuns().restore());
     }
 
     lesson::Progress progressOf(const QString& id) {
@@ -145,6 +152,55 @@ TEST_F(ReleasedData, Version040KeepsItsProgressAndReview) {
     book.notice();
     EXPECT_EQ(book.nextDay(), QDate(2026, 12, 28));
     EXPECT_EQ(lesson::loadReview(shelf.progressFolder()).missed().size(), 9U);
+}
+
+TEST_F(ReleasedData, Version050KeepsItsSettingsRunsAndDraft) {
+    openHomeOf("0.5.0");
+    EXPECT_FALSE(window->lastRuns().restore()) << "it was left on the start page";
+    EXPECT_EQ(window->look().theme().kind, theme::Kind::dark);
+    EXPECT_EQ(window->settings().learnerName(), u"Test Student"_s);
+    EXPECT_EQ(window->settings().shuffleSeed(), u"3489826270"_s);
+
+    window::RunKeeper& keeper = window->lastRuns().keeper();
+    const auto autosaved = keeper.runs();
+    ASSERT_EQ(autosaved.size(), 6U);
+    keeper.bringBack(autosaved.front().kept);
+    EXPECT_EQ(session().timeline().topic().info().id, "raft");
+    EXPECT_EQ(step(), 21U);
+    EXPECT_DOUBLE_EQ(session().playback().speed(), 0.01);
+
+    settle();
+    click(buttonIn(window.get(), u"Set up"_s));
+    ASSERT_TRUE(session().isSettingUp());
+    const session::FactTable draft(session().shownTimeline()->moment());
+    EXPECT_EQ(draft.find("S1.terms")->value, "1 2 2");
+    EXPECT_EQ(draft.find("S2.terms")->value, "1");
+    EXPECT_EQ(draft.find("S3.terms")->value, "1");
+}
+
+TEST_F(ReleasedData, Version050KeepsItsPackProgressAndFigure) {
+    openHomeOf("0.5.0");
+    const window::LessonShelf& shelf = window->lessonPanel().shelf();
+    ASSERT_NE(shelf.findCourse("cs-500"), nullptr);
+    expectEveryAnswerRestored();
+    const lesson::Progress progress = progressOf(u"cs-500/week1"_s);
+    EXPECT_TRUE(progress.done);
+    const lesson::Attempts attempts = progress.attemptsAt({0, 1});
+    EXPECT_EQ(attempts.first.given, "candidate=1&voter=0");
+    EXPECT_EQ(attempts.latest.given, "candidate=1&voter=1");
+
+    window::ReviewBook book(shelf);
+    book.setCalendar([] { return QDate(2026, 12, 31); });
+    book.notice();
+    EXPECT_EQ(book.questions().size(), 1U);
+    EXPECT_EQ(session::RuleProgress(shelf.progressFolder()).toText(),
+              "node-rule paxos/acceptor/accept correct\nnode-rule paxos/acceptor/promise missed\n");
+
+    const QFileInfoList saved = window::autosavedFigures();
+    ASSERT_EQ(saved.size(), 1);
+    QString error;
+    EXPECT_TRUE(window::loadFigure({{}, saved.front().absoluteFilePath()}, catalog, error))
+        << error.toStdString();
 }
 
 }  // namespace
