@@ -2,6 +2,7 @@
 #include "script/released.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/message.h"
 #include "script/compare.h"
@@ -66,6 +67,18 @@ std::string upgradedLine(std::string_view line) {
     return text;
 }
 
+// PBFT had no stall recovery in 0.5.0. The setting takes the place of the blank
+// line after the header, so that the lines keep their numbers.
+std::string withoutStallRecovery(std::string text) {
+    const std::size_t topic = text.find("\ntopic byzantine");
+    if (topic == text.npos || text.find("\nprotocol pbft") == text.npos ||
+        text.find("\nstall-recovery ") != text.npos)
+        return text;
+    const std::size_t blank = text.find("\n\n", topic);
+    if (blank != text.npos) text.insert(blank + 1, "stall-recovery off");
+    return text;
+}
+
 }  // namespace
 
 std::string recordedBy(std::string_view text) {
@@ -86,7 +99,9 @@ bool isDigestCheck(std::string_view line) {
 }
 
 std::string upgraded(std::string text) {
-    if (recordedBy(text) != "0.2.0") return text;
+    const std::string version = recordedBy(text);
+    if (version == "0.5.0") return withoutStallRecovery(std::move(text));
+    if (version != "0.2.0") return text;
     std::string now;
     now.reserve(text.size());
     for (const std::string_view line : linesOf(text)) {

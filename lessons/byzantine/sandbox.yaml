@@ -180,6 +180,9 @@ settings:
     label: Timeout
     tooltip: How long a lieutenant waits for a missing message, a backup for a request to execute, or the client for a result.
     main: yes
+  - name: stall-recovery
+    label: Stall recovery
+    tooltip: In PBFT, lets the primary time out too, and makes replicas answer one that missed a new view. Without it, a request can stall forever.
 flaws:
   - name: trust-commander
     when: dial.protocol = oral

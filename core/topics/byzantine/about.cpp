@@ -86,10 +86,15 @@ TopicInfo about() {
         "In PBFT, a request's name serves as its digest, and its result is its "
         "sequence number. Signatures cannot be forged. Checkpoints and state "
         "transfer are not simulated, so a run has at most 20 requests, and a "
-        "replica that misses messages catches up only in a view change. Lost "
-        "votes are not resent, so message loss can stall a request while f "
-        "replicas are silent. With n "
+        "replica that misses messages catches up only in a view change. With n "
         "other than 3f + 1, a quorum is more than (n + f)/2 replicas.",
+        "With at most f faulty replicas, every request completes once messages "
+        "arrive in time. Lost votes are not resent; a view change replaces "
+        "them. This takes two rules that §4.4 of the PBFT paper does not have. "
+        "A primary that is waiting for a request starts its own timer when a "
+        "replica leaves its view, and a replica answers a repeated view change "
+        "with its own. With stall-recovery off, which recordings from 0.5.0 "
+        "use, a request can stall forever.",
         "The PBFT paper's client waits for each result before it sends another "
         "request. Here, overlapping requests act as if they came from "
         "different clients, so they can execute in any order.",

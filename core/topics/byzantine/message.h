@@ -51,6 +51,7 @@ struct Message {
     std::vector<Symbol> proposals = {};  // of a new view, from number 1
     // The value that an honest sender would have used. Receivers cannot see it.
     Symbol truth = Symbol::none;
+    bool isAnswer = false;  // to a repeated view change, so it needs none
 
     bool isLie() const { return value != truth; }
     // A traitor's view change withholds the certificates for other requests

@@ -158,6 +158,21 @@ DeclaredDial<World> faultsSetting() {
         }};
 }
 
+DeclaredDial<World> stallRecoverySetting() {
+    return {Dial("stall-recovery", &Settings::protocol, "off on",
+                 "Whether a PBFT primary can time out too, and every replica "
+                 "answers a repeated view change.")
+                .by("on")
+                .inHead()
+                .info(),
+            [](const World& world) {
+                return shownOnDial(world.settings.stallRecovery.isOn);
+            },
+            [](World& world, DialValue value) {
+                setFromDial(world.settings.stallRecovery.isOn, value);
+            }};
+}
+
 Declaration<World> Topic::declare() {
     return {about(),
             verbs(),
@@ -167,7 +182,8 @@ Declaration<World> Topic::declare() {
              faultsSetting(),
              Dial("wait", &Settings::timeout, {10'000, dialHour},
                   "How long a lieutenant, backup or client waits before it "
-                  "times out.")},
+                  "times out."),
+             stallRecoverySetting()},
             facts(),
             invariants(),
             {{"sends", "Messages sent", "messages",

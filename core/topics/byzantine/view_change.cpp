@@ -35,9 +35,57 @@ Symbol describeProposals(const World& world, const std::vector<Symbol>& all) {
     return world.word(text::list(parts));
 }
 
+void recordViewChange(Actor& actor, std::uint32_t view) {
+    Replica& replica = actor.replica();
+    ViewChange& own = replica.viewChanges.at(actor.self().index);
+    if (own.view == view) return;
+    own = {view, {}};
+    for (const Entry& entry : replica.log) {
+        if (entry.certificate) own.certificates.push_back(*entry.certificate);
+    }
+}
+
+Message ownViewChange(const Actor& actor) {
+    const ViewChange& own = actor.replica().viewChanges.at(actor.self().index);
+    Message message{Message::Kind::viewChange, Symbol::none, own.view};
+    message.certificates = own.certificates;
+    return message;
+}
+
+// A sender that repeats its view change has missed the new view. It needs the
+// view changes of the replicas in that view to catch up or to start its timer.
+void answerRepeat(Actor& actor, ServerId from, std::uint32_t view) {
+    const Replica& replica = actor.replica();
+    if (replica.isChangingView || view > replica.view) return;
+    Message answer = ownViewChange(actor);
+    answer.isAnswer = actor.world.settings.stallRecovery.isOn;
+    if (view == replica.view && actor.world.primaryOf(view) == actor.self()) {
+        actor.multicast(answer);
+    } else if (answer.isAnswer) {
+        actor.post(from, answer);
+    }
+}
+
+// A backup suspects the primary if a request takes too long. If the primary
+// never timed out, up to f backups could leave its view, and the rest might
+// have executed the request and see no reason to follow them.
+bool isWatchingRequests(const Actor& actor) {
+    const Replica& replica = actor.replica();
+    if (replica.waiting.empty()) return false;
+    if (actor.world.primaryOf(replica.view) != actor.self()) return true;
+    const auto hasLeft = [&](const ViewChange& change) {
+        return change.view > replica.view;
+    };
+    return actor.world.settings.stallRecovery.isOn &&
+           std::any_of(replica.viewChanges.begin(), replica.viewChanges.end(),
+                       hasLeft);
+}
+
 void enterView(Actor& actor, std::uint32_t view,
                const std::vector<Symbol>& proposals) {
     Replica& replica = actor.replica();
+    // A new view can arrive before the replica has asked for it.
+    if (actor.world.settings.stallRecovery.isOn) recordViewChange(actor, view);
     replica.view = view;
     replica.isChangingView = false;
     for (Entry& entry : replica.log) {
@@ -101,11 +149,7 @@ void leaveView(Actor& actor, std::uint32_t next) {
     replica.isChangingView = true;
     ++replica.failedViews;
     replica.timer.stop();
-    ViewChange& own = replica.viewChanges.at(actor.self().index);
-    own = {next, {}};
-    for (const Entry& entry : replica.log) {
-        if (entry.certificate) own.certificates.push_back(*entry.certificate);
-    }
+    recordViewChange(actor, next);
     sendViewChange(actor);
 }
 
@@ -116,10 +160,9 @@ void updateTimer(Actor& actor) {
     const auto movedOn = std::count_if(
         replica.viewChanges.begin(), replica.viewChanges.end(),
         [&](const ViewChange& change) { return change.view >= replica.view; });
-    const bool isBackup = actor.world.primaryOf(replica.view) != actor.self();
     const bool shouldRun = replica.isChangingView
                                ? movedOn >= quorum(actor.world)
-                               : isBackup && !replica.waiting.empty();
+                               : isWatchingRequests(actor);
     if (!shouldRun) return replica.timer.stop();
     const int factor = 1 << (std::clamp(replica.failedViews, 1U, 16U) - 1);
     if (!replica.timer.running)
@@ -138,24 +181,15 @@ void timeOut(Actor& actor) {
     updateTimer(actor);
 }
 
-void sendViewChange(Actor& actor) {
-    const ViewChange& own = actor.replica().viewChanges.at(actor.self().index);
-    Message message{Message::Kind::viewChange, Symbol::none, own.view};
-    message.certificates = own.certificates;
-    actor.multicast(message);
-}
+void sendViewChange(Actor& actor) { actor.multicast(ownViewChange(actor)); }
 // [view-change]
 
 // [join]
 void receiveViewChange(Actor& actor, ServerId from, const Message& message) {
     Replica& replica = actor.replica();
     ViewChange& latest = replica.viewChanges.at(from.index);
-    // A sender that repeats itself missed the new view, and may need the
-    // primary's view change to start its timer.
-    if (message.view == latest.view && message.view == replica.view &&
-        !replica.isChangingView &&
-        actor.world.primaryOf(replica.view) == actor.self())
-        sendViewChange(actor);
+    if (message.view == latest.view && !message.isAnswer)
+        answerRepeat(actor, from, message.view);
     if (message.view > latest.view)
         latest = {message.view, message.shownCertificates()};
     actor.say(events.changeReceived,

@@ -105,10 +105,19 @@ struct Client {
     bool operator==(const Client&) const = default;
 };
 
+// This is fixed by the header, so it stays out of the digests in recordings.
+struct StallRecovery {
+    static constexpr bool isDerived = true;
+    bool isOn = true;
+
+    bool operator==(const StallRecovery& /*other*/) const { return true; }
+};
+
 struct Settings {
     Protocol protocol = Protocol::oral;
     std::optional<std::uint32_t> faults;
     Duration timeout{200'000};
+    StallRecovery stallRecovery;
 
     bool operator==(const Settings&) const = default;
 };
