@@ -115,7 +115,7 @@ actions:
     prefix: Starting at
   - verb: join
     label: Join the ring
-    when: outside > 0
+    when: outside > 0 or rings > 1
   - verb: stabilize-all
     label: Stabilize all
   - verb: fix-all-fingers

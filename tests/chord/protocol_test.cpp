@@ -2,6 +2,7 @@
 // Tests the worked examples of both Chord papers, and then one rule at a time.
 #include <gmock/gmock.h>
 
+#include "kernel/random.h"
 #include "support/lab.h"
 
 namespace lockstep::testing {
@@ -148,6 +149,45 @@ TEST(ChordNetwork, EarlyTimeoutsDoNotCauseAMessageStorm) {
         EXPECT_LT(lab.timeline().world().messagesSent(), 1200U);
         EXPECT_THAT(lab.broken(), IsEmpty());
     }
+}
+
+TEST(ChordSplit, ACutOffNodeIsReportedAndCanJoinAgain) {
+    for (const std::string join : {"join n21 n8", "join n21", "crash n21\nrestart n21\njoin n21",
+                                   "join n8", "cut n21->n8\njoin n21 n8\nrun 2 s\nheal"}) {
+        SCOPED_TRACE(join);
+        Lab lab(
+            "topic chord\nservers n8 n21 n32 n42 n56\npartition n21 | n8 n32 n42 n56\nrun 2 s\n"
+            "put n8 20\nput n21 40\nrun 1 s\nheal\nrun 10 s\nexpect rings = 2");
+        EXPECT_EQ(lab.count("chord.split"), 1U);
+        EXPECT_NE(lab.refusal("join n8 n32"), "");
+        lab.plays(join + "\nrun 20 s\nexpect rings = 1 and stable = yes");
+        lab.plays("expect n21.keys = 20 and n42.keys = 40");
+        EXPECT_EQ(lab.count("chord.merged"), 1U);
+        EXPECT_NE(lab.refusal("join n21 n8"), "");
+    }
+}
+
+TEST(ChordSplit, JoiningMergesRingsOfAnySize) {
+    const std::vector<std::string> names{"n1", "n8", "n14", "n21", "n32", "n38", "n42", "n48"};
+    int splits = 0;
+    for (unsigned seed = 0; seed < 30; ++seed) {
+        Random random(seed);
+        std::string servers;
+        std::string sides[2];
+        for (const std::string& name : names) {
+            servers += ' ' + name;
+            sides[random.below(2)] += ' ' + name;
+        }
+        if (sides[0].empty() || sides[1].empty()) continue;
+        Lab lab("topic chord\nservers" + servers + "\npartition" + sides[0] + " |" + sides[1] +
+                "\nrun 8 s\nheal\nrun 2 s");
+        splits += lab.happened("chord.split") ? 1 : 0;
+        for (std::size_t i = 0; i < names.size() && lab.number("rings") > 1; ++i) {
+            lab.plays("join " + names[random.below(names.size())] + "\nrun 20 s");
+        }
+        EXPECT_TRUE(lab.runUntil("stable = yes")) << "seed " << seed;
+    }
+    EXPECT_GT(splits, 20);
 }
 
 }  // namespace

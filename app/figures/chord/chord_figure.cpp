@@ -67,6 +67,17 @@ void addPeer(RingGraph& ring, const dht::World& world, ServerId id) {
             {{"predecessor", name}, Arrow::previous, id.index, previous.index, predecessorFact});
 }
 
+void addSplit(RingGraph& ring, const dht::World& world) {
+    const std::vector<ServerSet> rings = findRings(world);
+    if (rings.size() < 2) return;
+    ring.summary = {"Split into " + text::count(rings.size(), "ring"), successorFact};
+    for (std::size_t i = 1; i < rings.size(); ++i)
+        for (const ServerId id : rings[i])
+            ring.nodes[id.index].chips.push_back(
+                {{"ring", world.setup->name(id)},
+                 {"ring " + std::to_string(i + 1), successorFact, Ink::no}});
+}
+
 void addRoute(RingGraph& ring, const dht::World& world) {
     const dht::Lookup& lookup = world.lookup;
     const auto& route = lookup.route;
@@ -96,6 +107,7 @@ Diagram chordDiagram(const Moment& moment, const ViewState& view) {
     RingGraph ring{graphOf(world, {}, 0), world.settings.ringSize};
     for (const ServerId id : world.cluster.servers())
         addPeer(ring, world, id);
+    addSplit(ring, world);
     addRoute(ring, world);
     ring.style = styleMessage;
     constexpr const char* names[] = {"successor", "wrong successor", "predecessor", "", "hop"};

@@ -90,7 +90,10 @@ TopicInfo about() {
         "not shown. A sender that gets none times out, so use run instead of "
         "settle after a crash. A duplicate or expired query is discarded. Keys "
         "are not replicated, and a restarted node "
-        "keeps its tables. A node leaves only by crashing."};
+        "keeps its tables. A node leaves only by crashing.",
+        "A long partition can split the nodes into separate rings, which "
+        "stabilization does not merge. Use join to make one node contact "
+        "another ring."};
     return info;
 }
 

@@ -42,6 +42,8 @@ struct EventKinds {
                            Glyph::clock};
     EventKind allFix{"chord.all_fixing_fingers", Weight::milestone,
                      Glyph::clock};
+    EventKind split{"chord.split", Weight::milestone, Glyph::warning};
+    EventKind merged{"chord.merged", Weight::milestone, Glyph::heal};
 };
 inline constexpr EventKinds events;
 

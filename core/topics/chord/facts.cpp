@@ -134,6 +134,9 @@ std::vector<DeclaredFact<World>> ringFacts() {
          [](const World& world) {
              return Value(isStable(world) ? "yes" : "no");
          }},
+        {"rings", number, "",
+         "The number of separate rings that the nodes form.",
+         [](const World& world) { return Value(ringCount(world)); }},
         {"outside", number, "", "The number of nodes that have not joined yet.",
          outsiders},
         {"stale-fingers", number, "",

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "chord/observer.h"
 
+#include <algorithm>
+
 #include "chord/topic.h"
 
 namespace lockstep::chord {
@@ -84,7 +86,50 @@ const char* whyNoConvergence(const World& /*before*/, const World& world) {
     return "a node or link has failed, and the theorem covers only joins";
 }
 
+std::optional<ServerId> runningSuccessor(const World& world, ServerId node) {
+    for (const ServerId next : world.at(node).successors) {
+        if (world.isMember(next)) return next;
+    }
+    return std::nullopt;
+}
+
+// Adds `start` and its successors to `seen`. Returns the first one that was
+// already there, if any.
+std::optional<ServerId> followSuccessors(const World& world, ServerId start,
+                                         ServerSet& seen) {
+    std::optional<ServerId> node = start;
+    for (; node && !seen.contains(*node); node = runningSuccessor(world, *node))
+        seen.insert(*node);
+    return node;
+}
+
 }  // namespace
+
+std::vector<ServerSet> findRings(const World& world) {
+    std::vector<ServerSet> rings;
+    ServerSet seen;
+    for (const ServerId node : world.cluster.servers()) {
+        if (!world.isMember(node)) continue;
+        const ServerSet earlier = seen;
+        const auto end = followSuccessors(world, node, seen);
+        if (end && !earlier.contains(*end))
+            followSuccessors(world, *end, rings.emplace_back());
+    }
+    std::stable_sort(rings.begin(), rings.end(), [](ServerSet a, ServerSet b) {
+        return a.size() > b.size();
+    });
+    return rings;
+}
+
+bool leadsTo(const World& world, ServerId from, ServerId to) {
+    ServerSet seen;
+    followSuccessors(world, from, seen);
+    return seen.contains(to);
+}
+
+std::size_t ringCount(const World& world) {
+    return std::max<std::size_t>(1, findRings(world).size());
+}
 
 std::optional<ServerId> trueSuccessor(const World& world, Id key) {
     std::optional<ServerId> first;

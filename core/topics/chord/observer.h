@@ -3,6 +3,9 @@
 // judges the nodes, which never use it to route.
 #pragma once
 
+#include <optional>
+#include <vector>
+
 #include "chord/world.h"
 
 namespace lockstep::chord {
@@ -14,5 +17,13 @@ bool hasCorrectSuccessors(const World& world);
 // Every member's successor and predecessor are correct.
 bool isStable(const World& world);
 bool isAtFixedPoint(const World& world);
+
+// The cycles of successor pointers, largest first. Like the next function, this
+// skips the nodes in a successor list that are down.
+std::vector<ServerSet> findRings(const World& world);
+// Whether following successors from `from` reaches `to`.
+bool leadsTo(const World& world, ServerId from, ServerId to);
+// At least 1, even while a failure has left the only ring open.
+std::size_t ringCount(const World& world);
 
 }  // namespace lockstep::chord

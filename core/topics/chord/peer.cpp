@@ -77,6 +77,10 @@ void Peer::timeOut(ServerId silent) {
     for (const Call& failed : calls) {
         if (failed.to != silent || !node_.hasJoined()) continue;
         const Message& message = failed.message;
+        // Only the contact can help it rejoin, so it asks again later.
+        if (node_.contact && message.purpose == Purpose::join &&
+            message.nodes.front() == self())
+            continue;
         if (message.kind == Message::Kind::find) findSuccessor(message);
         if (message.kind == Message::Kind::found) abandonAnswer(message);
         if (message.kind == Message::Kind::keys) store(message.keys);

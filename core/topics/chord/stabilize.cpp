@@ -48,18 +48,23 @@ void Peer::join(ServerId contact) {
 }
 
 void Peer::completeJoin(ServerId first) {
-    if (node_.hasJoined()) {
+    if (!node_.contact) {
         return say(events.ignored,
                    "{node} ignores a second answer to its join request.",
                    self());
     }
+    const bool isRejoining = node_.hasJoined();
+    // A stale finger can lead the query back to a node that is rejoining.
+    // Stabilization finds the right successor from any node of the other ring.
+    setSuccessors({first == self() ? *node_.contact : first});
     node_.contact.reset();
-    setSuccessors({first});
     world_.observed.hasJoins = true;
     say(events.joined,
-        "{node} sets its successor to {successor}. No other node points to "
-        "{node} until stabilization runs.",
-        self(), first);
+        isRejoining ? "{node} sets its successor to {successor}. Stabilization "
+                      "will now merge their rings."
+                    : "{node} sets its successor to {successor}. No other node "
+                      "points to {node} until stabilization runs.",
+        self(), successor());
 }
 // [join]
 
@@ -229,7 +234,8 @@ void Peer::maintain() {
                    "are unacknowledged.",
                    self());
     }
-    if (node_.contact) return join(*node_.contact);
+    if (node_.contact) join(*node_.contact);
+    if (!node_.hasJoined()) return;
     stabilize(false);
     checkPredecessor();
     node_.lastFixed = node_.lastFixed % (world_.idBits() - 1) + 1;

@@ -2,6 +2,7 @@
 #include "chord/topic.h"
 
 #include "catalog/catalog.h"
+#include "chord/observer.h"
 #include "chord/peer.h"
 #include "explorer/explorer.h"
 
@@ -23,6 +24,25 @@ bool isLookupAlive(const World& world) {
             inspect(call.message);
     }
     return isAlive;
+}
+
+// No node can tell that the ring has split, so the narrator says it.
+void reportRings(const World& world, const Playing& playing, auto step) {
+    if (!playing.events) return step();
+    const std::size_t before = ringCount(world);
+    step();
+    const std::size_t count = ringCount(world);
+    if (count > before) {
+        say(playing, events.split,
+            "The nodes have split into {count} separate rings. Stabilization "
+            "cannot merge rings that do not know each other, but {node} can "
+            "join again.",
+            count, *findRings(world).back().begin());
+    } else if (count == 1 && before > 1) {
+        say(playing, events.merged,
+            "Only one ring remains. Stabilization can now link the other "
+            "nodes into it.");
+    }
 }
 
 struct Topic : DeclaredTopic<Topic, World> {
@@ -62,7 +82,13 @@ struct Topic : DeclaredTopic<Topic, World> {
             // Otherwise the copies of a query would multiply at every hop.
             return peer.discard(packet.from, packet.body);
         }
-        peer.receive(packet.from, packet.body);
+        reportRings(world, playing,
+                    [&] { peer.receive(packet.from, packet.body); });
+    }
+    static void apply(World& world, const Action& action,
+                      const Playing& playing) {
+        reportRings(world, playing,
+                    [&] { DeclaredTopic::apply(world, action, playing); });
     }
     static void crash(World& world, ServerId node) {
         world.at(node).calls.clear();

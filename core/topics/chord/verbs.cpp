@@ -41,11 +41,24 @@ void askForKey(Inputs& in) {
     in.number("Key", 0, size - 1, distant);
 }
 
+// Whether a member has lost touch with the contact's ring. A node that has only
+// just joined is not in that ring either, but stabilization will link it in.
+bool isCutOff(const World& world, ServerId node, ServerId contact) {
+    return !leadsTo(world, contact, node) &&
+           (world.observed.hasFalseAlarms || ringCount(world) > 1);
+}
+
 std::optional<ServerId> contactOf(const World& world, const Action& action) {
     if (action.n != 0)
         return world.setup->find(world.setup->symbols.text(symbolOf(action.n)));
+    const bool isNew = !world.at(action.a).hasJoined();
     for (const ServerId node : world.cluster.servers()) {
-        if (world.isMember(node)) return node;
+        if (world.isMember(node) && (isNew || !leadsTo(world, action.a, node)))
+            return node;
+    }
+    for (const ServerId node : world.cluster.servers()) {
+        if (world.isMember(node) && isCutOff(world, action.a, node))
+            return node;
     }
     return std::nullopt;
 }
@@ -59,10 +72,16 @@ void playJoin(World& world, const Action& action, const Playing& playing) {
 }
 
 std::string refuseJoin(const World& world, const Action& action) {
-    if (world.at(action.a).hasJoined())
-        return world.setup->name(action.a) + " is already in the ring";
     const auto contact = contactOf(world, action);
-    if (!contact || !world.at(*contact).hasJoined())
+    const bool hasContact = contact && world.at(*contact).hasJoined();
+    if (world.at(action.a).hasJoined() && world.cluster.up(action.a) &&
+        !(hasContact && isCutOff(world, action.a, *contact))) {
+        return text::message(ringCount(world) > 1
+                                 ? "{node} must contact a node in another ring"
+                                 : "{node} is already in the ring",
+                             {{"node", world.setup->name(action.a)}});
+    }
+    if (!hasContact && !world.at(action.a).hasJoined())
         return "a new node must contact a node that is already in the ring";
     return refuseIfDown(world, action);
 }
@@ -221,7 +240,8 @@ std::vector<DeclaredVerb<World>> verbs() {
            [](Inputs& in) { in.server("Contact"); }}},
          "Join the ring…",
          "A new node looks up its successor through a node that it knows, by "
-         "default the first one that is running.",
+         "default the first one that is running. After a split, a member can "
+         "join another ring in the same way.",
          playJoin,
          refuseJoin},
         Declared(
