@@ -48,12 +48,13 @@ std::optional<Answers> answersOf(const std::string& file, const std::string& tex
     Answers answers;
     for (std::size_t i = 0; i < fitted.size(); ++i)
         answers[i] = factOf(*timeline, fitted[i]);
-    if (!answers.front().empty() && answers.front() != "none") return answers;
-    complain(
-        file +
-        (answers.front().empty()
-             ? needed
-             : ": too few measurements to fit a curve; measure at least three different loads"));
+    const std::string note = factOf(*timeline, "fit-note");
+    const bool hasNote = !note.empty() && note != "none";
+    if (!answers.front().empty() && answers.front() != "none") {
+        if (hasNote) complain(file + ": warning: " + note);
+        return answers;
+    }
+    complain(file + (hasNote ? ": " + note : needed));
     return std::nullopt;
 }
 

@@ -10,6 +10,8 @@
 namespace lockstep::scale {
 namespace {
 
+std::optional<Law> fittedTo(const std::vector<Measured>& points) { return fitLaw(points).law; }
+
 // Amdahl: of a job that is 90 % parallel, two workers do 1.82 times as much.
 TEST(Law, WithoutCoherencyIsAmdahls) {
     const Law law{0.1, 0, 1};
@@ -39,7 +41,7 @@ TEST(ErlangC, MoreWorkersInOneLineWaitLess) {
 }
 
 TEST(Fit, FindsWhatUsl4jFindsInCiscosMeasurements) {
-    const auto law = fitLaw(ciscosMeasurements());
+    const auto law = fittedTo(ciscosMeasurements());
     ASSERT_TRUE(law);
     EXPECT_NEAR(law->contention, 0.02671591, 1e-7);
     EXPECT_NEAR(law->coherency, 7.690945e-4, 1e-9);
@@ -57,7 +59,7 @@ TEST(Fit, FindsTheLawThatMadeThePoints) {
         std::vector<Measured> points;
         for (int load = 1; load <= 64; load *= 2)
             points.push_back({double(load), throughputOf(law, load)});
-        const auto found = fitLaw(points);
+        const auto found = fittedTo(points);
         ASSERT_TRUE(found);
         EXPECT_NEAR(found->contention, law.contention, 1e-6) << i;
         EXPECT_NEAR(found->coherency, law.coherency, 1e-8) << i;
@@ -83,13 +85,15 @@ TEST(Fit, NeverHasACoherencyBelowZero) {
             const double noise = 0.9 + static_cast<double>(random.below(200)) / 1000;
             points.push_back({double(load), noise * 100 * load});
         }
-        const auto law = fitLaw(points);
+        const auto law = fittedTo(points);
         ASSERT_TRUE(law);
         EXPECT_GE(law->coherency, 0);
+        EXPECT_GE(law->contention, 0);
         // No law near it is nearer to the points.
         const double error = errorOf(points, *law);
         for (const double off : {-1e-4, 1e-4}) {
-            EXPECT_LE(error, errorOf(points, {law->contention + off, law->coherency, law->one}));
+            const double contention = std::max(0.0, law->contention + off);
+            EXPECT_LE(error, errorOf(points, {contention, law->coherency, law->one}));
             EXPECT_LE(error, errorOf(points, {law->contention, law->coherency, law->one + off}));
             const double coherency = std::max(0.0, law->coherency + off / 100);
             EXPECT_LE(error, errorOf(points, {law->contention, coherency, law->one}));
@@ -98,9 +102,9 @@ TEST(Fit, NeverHasACoherencyBelowZero) {
 }
 
 TEST(Fit, NeedsThreeLoads) {
-    EXPECT_EQ(fitLaw({{1, 10}, {2, 18}, {2, 19}}), std::nullopt);
-    EXPECT_EQ(fitLaw({{1, 0}, {2, 0}, {3, 0}}), std::nullopt);
-    EXPECT_TRUE(fitLaw({{1, 10}, {2, 18}, {4, 30}}));
+    EXPECT_EQ(fittedTo({{1, 10}, {2, 18}, {2, 19}}), std::nullopt);
+    EXPECT_EQ(fittedTo({{1, 0}, {2, 0}, {3, 0}}), std::nullopt);
+    EXPECT_TRUE(fittedTo({{1, 10}, {2, 18}, {4, 30}}));
 }
 
 TEST(Fit, FindsTheSameLawInThousandsOfRepeatedPoints) {
@@ -109,10 +113,43 @@ TEST(Fit, FindsTheSameLawInThousandsOfRepeatedPoints) {
         std::vector<Measured> many;
         for (int i = 0; i < 999; ++i)
             many.insert(many.end(), few.begin(), few.end());
-        const Law law = *fitLaw(many);
-        EXPECT_NEAR(law.contention, fitLaw(few)->contention, 1e-6);
-        EXPECT_NEAR(law.coherency, fitLaw(few)->coherency, 1e-8);
+        const Law law = *fittedTo(many);
+        EXPECT_NEAR(law.contention, fittedTo(few)->contention, 1e-6);
+        EXPECT_NEAR(law.coherency, fittedTo(few)->coherency, 1e-8);
     }
+}
+
+TEST(Fit, IgnoresZerosAndSaysSo) {
+    std::vector<Measured> points = ciscosMeasurements();
+    EXPECT_EQ(fitLaw(points).note, "");
+    points.insert(points.begin(), {{1, 0}, {2, 0}});
+    points.push_back({32, 0});
+    const Fit fit = fitLaw(points);
+    EXPECT_EQ(fit.law, fittedTo(ciscosMeasurements()));
+    EXPECT_THAT(fit.note, ::testing::HasSubstr("3 measurements"));
+}
+
+TEST(Fit, RefusesMeasurementsThatTheLawCannotDescribe) {
+    const std::vector<Measured> cases[] = {{{2, 0}, {6, 0}, {8, 0}, {10, 4.6}, {10, 4.8}},
+                                           {{2, 0.01}, {6, 0.02}, {8, 0.1}, {10, 4.6}},
+                                           {{1, 10}, {2, 40}, {3, 90}, {4, 160}},
+                                           {{1, 50}, {2, 5}, {3, 90}, {4, 10}, {5, 70}}};
+    for (const auto& points : cases) {
+        const Fit fit = fitLaw(points);
+        EXPECT_EQ(fit.law, std::nullopt) << points[1].throughput;
+        EXPECT_NE(fit.note, "");
+    }
+}
+
+TEST(Fit, KeepsContentionInItsRangeDespiteNoise) {
+    const Fit linear = fitLaw({{1, 99}, {2, 201}, {4, 405}, {8, 812}});
+    ASSERT_TRUE(linear.law);
+    EXPECT_EQ(linear.law->contention, 0);
+    EXPECT_NEAR(linear.law->one, 101, 1);
+    EXPECT_NE(linear.note, "");
+    const Fit flat = fitLaw({{1, 104}, {2, 100}, {4, 99}, {8, 99}});
+    ASSERT_TRUE(flat.law);
+    EXPECT_EQ(flat.law->contention, 1);
 }
 
 }  // namespace

@@ -22,12 +22,12 @@ WorldChart lawChart(const AnyWorld& any) {
     }
     measured.now = points.back().throughput;
     chart.lines.push_back(std::move(measured));
-    if (!world.fitted.value) return chart;
+    if (!world.fittedLaw()) return chart;
     ChartLine law = chartLine("fitted USL", 0);
     constexpr int steps = 120;
     for (int i = 0; i <= steps; ++i) {
         const double load = 1 + (most - 1) * i / steps;
-        law.points.push_back({load, core::throughputOf(*world.fitted, load)});
+        law.points.push_back({load, core::throughputOf(*world.fittedLaw(), load)});
     }
     law.now = law.points.back().value;
     chart.lines.push_back(std::move(law));

@@ -28,7 +28,7 @@ void addLaw(Figure& figure, const World& world, const Rect& area) {
         measured.push_back({point.load, point.throughput});
         most = {std::max(most.x, point.load), std::max(most.y, point.throughput)};
     }
-    const auto& fitted = world.fitted.value;
+    const core::Law* fitted = world.fittedLaw();
     // The peak is in sight if it is not far off. Without one it lies at no end of the load.
     constexpr double none = std::numeric_limits<double>::infinity();
     double peak = fitted ? core::peakOf(*fitted).value_or(none) : none;

@@ -27,7 +27,15 @@ std::vector<MetricCard> tilesOf(const core::Law& law) {
 }
 
 std::vector<MetricCard> tilesOf(const World& world) {
-    if (onlyCurve(world) && world.fitted.value) return tilesOf(*world.fitted);
+    if (onlyCurve(world) && world.fittedLaw()) return tilesOf(*world.fittedLaw());
+    if (onlyCurve(world)) {
+        std::vector<MetricCard> cards = tilesOf(core::Law{});
+        for (MetricCard& card : cards) {
+            card.value = "–";
+            card.note = {"no fit"};
+        }
+        return cards;
+    }
     const core::Averages now = core::averagesOf(world);
     const auto measured = core::measuredTime(world, 99);
     const auto truth = core::trueTime(world, 99);

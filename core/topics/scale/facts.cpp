@@ -43,14 +43,19 @@ Value average(const World& world) {
 // What is fitted to the measurements.
 template <double Law::*Which>
 Value fitted(const World& world) {
-    if (!world.fitted.value) return {};
-    return withDigits((*world.fitted).*Which, 6);
+    if (!world.fittedLaw()) return {};
+    return withDigits(world.fittedLaw()->*Which, 6);
 }
 
 Value peakFact(const World& world) {
-    if (!world.fitted.value) return {};
-    const auto peak = peakOf(*world.fitted);
+    if (!world.fittedLaw()) return {};
+    const auto peak = peakOf(*world.fittedLaw());
     return peak ? Value(withDigits(*peak, 6)) : Value();
+}
+
+Value fitNote(const World& world) {
+    if (!world.fitted.value || world.fitted->note.empty()) return {};
+    return world.fitted->note;
 }
 
 // The number of workers that is asked for, or all that were tried.
@@ -158,6 +163,8 @@ FactTable<World> facts() {
          "The throughput of the fitted USL at a load of 1.", fitted<&Law::one>},
         {"peak", number, "", "The load at which the fitted USL peaks.",
          peakFact},
+        {"fit-note", FactKind::text, "",
+         "Why no USL fits the measurements, or what the fit ignored.", fitNote},
         {"split.workers", number, "",
          "The number of workers in the most recent split job.", splitWorkers},
         {"split.phase", word, "serial parallel exchange done",

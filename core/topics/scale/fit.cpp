@@ -6,6 +6,9 @@
 #include <cmath>
 #include <limits>
 
+#include "base/message.h"
+#include "base/text.h"
+
 namespace lockstep::scale {
 namespace {
 
@@ -90,21 +93,31 @@ Row solved(Normal normal, std::size_t size) {
     return step;
 }
 
+// The coefficients that may change. Lambda always can.
+struct Unknowns {
+    bool contention = true;
+    bool coherency = true;
+};
+
 // [least-squares]
 // Improves an initial guess by damped least squares (Levenberg 1944, Marquardt
 // 1963). The steps grow while they reduce the error, and shrink otherwise. If
 // coherency is fixed at 0, only two parameters remain.
-Law refined(const Points& points, Law law, bool coherent, int steps) {
-    const std::size_t unknowns = coherent ? 3 : 2;
-    if (!coherent) law.coherency = 0;
+Law refined(const Points& points, Law law, Unknowns free, int steps) {
+    const std::size_t unknowns = free.coherency ? 3 : 2;
+    if (!free.coherency) law.coherency = 0;
     double error = errorOf(points, law);
     double damping = 1e-3;
     for (int i = 0; i < steps && damping < 1e15; ++i) {
         Normal normal = normalOf(points, law);
         for (std::size_t k = 0; k < unknowns; ++k)
             normal.matrix[k][k] *= 1 + damping;
+        if (!free.contention) {
+            normal.matrix[1] = {0, 1, 0};
+            normal.slope[1] = 0;
+        }
         const Row step = solved(normal, unknowns);
-        const Law next{law.contention + step[1],
+        const Law next{law.contention + (free.contention ? step[1] : 0),
                        std::max(0.0, law.coherency + step[2]),
                        law.one + step[0]};
         const double nextError = errorOf(points, next);
@@ -131,12 +144,13 @@ bool hasThreeLoads(const Points& points) {
 }
 
 // From several guesses, for a curve may have more than one valley.
-Law bestOfGuesses(const Points& points) {
+Law bestOfGuesses(const Points& points, std::optional<double> fixed) {
     Law best;
     double least = infinite;
-    const auto look = [&](const Law& guess, bool coherent) {
-        const Law law =
-            refined(points, withBestLambda(points, guess), coherent, 500);
+    const auto look = [&](Law guess, bool coherent) {
+        guess.contention = fixed.value_or(guess.contention);
+        const Law law = refined(points, withBestLambda(points, guess),
+                                {!fixed, coherent}, 500);
         const double error = errorOf(points, law);
         if (error >= least) return;
         least = error;
@@ -177,21 +191,76 @@ Points condensed(Points points, std::size_t groups) {
     return means;
 }
 
+// Contention is free unless it is given.
+Law bestLaw(const Points& points, std::optional<double> contention) {
+    constexpr std::size_t fewPoints = 256;
+    if (points.size() <= fewPoints) return bestOfGuesses(points, contention);
+    // A few points find the valley, and all of them its bottom.
+    const Law near = bestOfGuesses(condensed(points, fewPoints), contention);
+    const Law with = refined(points, near, {!contention, true}, 40);
+    const Law without = refined(points, near, {!contention, false}, 40);
+    return errorOf(points, with) < errorOf(points, without) ? with : without;
+}
+
+Fit fitPositive(const Points& points) {
+    if (!hasThreeLoads(points)) {
+        return {{},
+                "There are too few measurements to fit a curve; measure at "
+                "least three different loads."};
+    }
+    const auto count = static_cast<double>(points.size());
+    double mean = 0;
+    for (const Measured& point : points)
+        mean += point.throughput / count;
+    double spread = 0;
+    for (const Measured& point : points)
+        spread += (point.throughput - mean) * (point.throughput - mean);
+    // Whether the typical error exceeds this fraction of the mean throughput.
+    const auto isOffBy = [&](const Law& law, double fraction) {
+        return !(std::sqrt(errorOf(points, law) / count) <= fraction * mean);
+    };
+
+    const Law free = bestLaw(points, {});
+    Fit fit{free, {}};
+    Law& law = *fit.law;
+    law.contention = std::clamp(free.contention, 0.0, 1.0);
+    constexpr double roundingError = 1e-6;
+    if (std::abs(law.contention - free.contention) > roundingError) {
+        // Noise alone can push the contention slightly out of its range.
+        law = bestLaw(points, law.contention);
+        fit.note = text::message(
+            "The best fit has an impossible contention, so the contention is "
+            "held at {limit}%.",
+            {{"limit", free.contention < 0 ? 0 : 100}});
+        if (free.contention < 0 && isOffBy(law, 0.05) &&
+            errorOf(points, law) > 2 * errorOf(points, free)) {
+            return {{},
+                    "Throughput grows faster than the load, which would need a "
+                    "negative contention; remove any measurements from the "
+                    "warm-up."};
+        }
+    }
+    if (isOffBy(law, 0.2) && !(errorOf(points, law) < spread / 2)) {
+        return {{},
+                "The measurements do not follow a scalability curve; check the "
+                "columns, and measure each load in a steady state."};
+    }
+    return fit;
+}
+
 }  // namespace
 
-std::optional<Law> fitLaw(const Points& points) {
-    const auto isIdle = [](const Measured& one) { return one.throughput <= 0; };
-    if (!hasThreeLoads(points) ||
-        std::all_of(points.begin(), points.end(), isIdle)) {
-        return std::nullopt;
-    }
-    constexpr std::size_t fewPoints = 256;
-    if (points.size() <= fewPoints) return bestOfGuesses(points);
-    // A few points find the valley, and all of them its bottom.
-    const Law near = bestOfGuesses(condensed(points, fewPoints));
-    const Law with = refined(points, near, true, 40);
-    const Law without = refined(points, near, false, 40);
-    return errorOf(points, with) < errorOf(points, without) ? with : without;
+Fit fitLaw(const Points& points) {
+    Points positive = points;
+    const std::size_t zeros = std::erase_if(
+        positive, [](const Measured& one) { return one.throughput <= 0; });
+    Fit fit = fitPositive(positive);
+    if (zeros == 0) return fit;
+    if (!fit.note.empty()) fit.note += ' ';
+    fit.note += text::message(
+        "The fit ignores {zeros} with zero throughput, as in a warm-up.",
+        {{"zeros", text::count(zeros, "measurement")}});
+    return fit;
 }
 
 }  // namespace lockstep::scale

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "scale/law.h"
@@ -13,10 +14,16 @@ struct Measured {
     double throughput = 0;
 };
 
-// The law whose curve is nearest to what was measured: the least sum of
-// squares of the throughput itself. Coherency is never below 0. Requires loads
-// above 0. Nothing with fewer than three different loads, or if nothing was
-// ever done.
-std::optional<Law> fitLaw(const std::vector<Measured>& points);
+struct Fit {
+    std::optional<Law> law;
+    // Whole sentences on why there is no law, and on what was ignored or
+    // adjusted. Empty if there is nothing to report.
+    std::string note;
+};
+
+// The least-squares fit of the throughput, with a contention from 0 to 1 and a
+// coherency of at least 0. Requires loads above 0. Measurements without any
+// throughput are ignored, since the law cannot produce them.
+Fit fitLaw(const std::vector<Measured>& points);
 
 }  // namespace lockstep::scale

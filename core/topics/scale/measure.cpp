@@ -123,8 +123,7 @@ std::vector<Measured> pointsOf(const World& world) {
 }
 
 void fitAnew(World& world) {
-    const auto law = fitLaw(pointsOf(world));
-    world.fitted.value = law ? std::make_shared<const Law>(*law) : nullptr;
+    world.fitted.value = std::make_shared<const Fit>(fitLaw(pointsOf(world)));
 }
 
 }  // namespace lockstep::scale

@@ -75,11 +75,14 @@ void givePoints(World& world, const Action& action, const Playing& playing) {
         world.points.pushBack(point);
     world.split.isLatest = false;
     fitAnew(world);
+    const std::string& note = world.fitted->note;
     say(playing, events.given,
-        "New measurements bring the total to {count}. Lockstep fits the "
-        "Universal Scalability Law once they cover at least three different "
-        "loads.",
-        static_cast<std::uint32_t>(world.points.size()));
+        "New measurements bring the total to {count}. {note}",
+        static_cast<std::uint32_t>(world.points.size()),
+        world.setup->symbols.intern(
+            note.empty()
+                ? "Lockstep fits the Universal Scalability Law to them."
+                : note));
 }
 
 std::string isNotAtWork(const World& world, const Action& action) {

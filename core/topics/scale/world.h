@@ -11,6 +11,7 @@
 #include "kernel/shared.h"
 #include "requests/agenda.h"
 #include "requests/slots.h"
+#include "scale/fit.h"
 #include "scale/law.h"
 #include "scale/schedule.h"
 #include "scale/times.h"
@@ -154,11 +155,15 @@ struct World {
 
     ChunkedList<Point> sweep;   // measured here, by workers
     ChunkedList<Point> points;  // measured elsewhere
-    Derived<Law> fitted;        // to them, or to the sweep; or none
+    Derived<Fit> fitted;        // to them, or to the sweep; or none
 
     SplitJob split;  // the most recent one
 
     bool has(Flaw flaw) const { return flaws.has(flaw); }
+    // Null if there are no measurements, or no sensible fit.
+    const Law* fittedLaw() const {
+        return fitted.value && fitted->law ? &*fitted->law : nullptr;
+    }
     bool operator==(const World&) const = default;
 };
 
