@@ -49,7 +49,7 @@ std::vector<LegendItem> chartLegend(const Chart& chart) {
                          }});
     };
     for (const ChartBand& band : chart.bands)
-        if (band.from < std::min(band.until, chart.present))
+        if (band.from <= chart.present && band.until > chart.from)
             add(band.name, chartBandStyle(chart, band));
     for (const ChartLine& line : chart.lines)
         if (chart.bars) add(line.gauge, chartBarStyle(names.size()));
@@ -133,11 +133,18 @@ private:
         addHorizontalAxis(mark, axis, plot_.bottom(), area_.x, area_.right());
     }
 
+    // A state that is too brief to see borrows a little room from the next one.
     void addBands() {
+        constexpr double minWidth = 3;
+        double previousRight = plot_.x;
         for (std::size_t i = 0; i < chart_.bands.size(); ++i) {
             const ChartBand& band = chart_.bands[i];
-            const double left = xOf(band.from);
-            const double width = xOf(std::min(band.until, chart_.present)) - left;
+            if (band.from > chart_.present || band.until <= chart_.from) continue;
+            const double start = xOf(band.from);
+            const double left = std::clamp(previousRight, start, start + 2 * minWidth);
+            const double end = std::max(xOf(std::min(band.until, chart_.present)), left + minWidth);
+            previousRight = std::min(end, plot_.right());
+            const double width = previousRight - left;
             if (width <= 0) continue;
             Mark& mark = addMark(figure_, {"chart-band", chart_.id, i}, Role::note, Layer::backdrop,
                                  {left, plot_.y}, "State: " + band.name + '.');

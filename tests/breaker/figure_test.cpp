@@ -2,6 +2,8 @@
 // The picture of breakers: what it shows, and that nothing leaves it, in every size.
 #include <gmock/gmock.h>
 
+#include <algorithm>
+
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
 #include "drawing/spoilers.h"
@@ -210,6 +212,28 @@ TEST(BreakerFigure, NothingLeavesThePicture) {
               drawing::Size{1366, 768}, drawing::Size{1920, 1080}, drawing::Size{700, 1000}})
             expectInside(figureOf(lab, size), std::string(head) + std::to_string(size.width));
     }
+}
+
+// The names in the strip's band of states, from left to right.
+std::string statesInStrip(const std::string& lines) {
+    Lab lab("topic breaker\ntrip consecutive 1\nwait 2 s\n" + lines);
+    std::string states;
+    for (const Mark& one : figureOf(lab).marks)
+        if (one.id.key().starts_with("band/") || one.id.key().starts_with("idle-band/"))
+            states += wordsOf(one);
+    std::replace(states.begin(), states.end(), '\n', ' ');
+    return states;
+}
+
+TEST(BreakerFigure, TheStripShowsStatesThatNoCallSaw) {
+    EXPECT_EQ(statesInStrip("fail"), "closed open ");
+    EXPECT_EQ(statesInStrip("fail\ncall"), "closed open ");
+    EXPECT_EQ(statesInStrip("fail\nrun 2 s\ncall"), "closed open half-open ");
+    EXPECT_EQ(statesInStrip("fail\nrun 2 s\nfail\nrun 2 s\nsucceed"),
+              "closed open half-open open half-open closed ");
+    EXPECT_EQ(statesInStrip("succeed\nopen\nreset\nsucceed"), "closed forced closed ");
+    EXPECT_EQ(statesInStrip("automatic-half-open on\nfail\nrun 3 s\nreset\nsucceed"),
+              "closed open half-open closed ");
 }
 
 }  // namespace

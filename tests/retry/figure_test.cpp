@@ -128,5 +128,11 @@ TEST(RetryFigure, StaysLegibleInLargeWorlds) {
     }
 }
 
+TEST(RetryFigure, AnOutageBetweenTwoSamplesIsDrawn) {
+    const Lab lab(
+        "topic retry\narrivals 20\nservice 10 ms\nrun 1050 ms\ndown\nrun 80 ms\nup\nrun 1 s");
+    EXPECT_THAT(wordsIn(lab, "outage"), HasSubstr("outage"));
+}
+
 }  // namespace
 }  // namespace lockstep::retry

@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The calls so far, the newest to the right: how each went, why one was refused, and the state in
 // which the breaker was asked.
+#include <algorithm>
 #include <cmath>
+#include <functional>
 #include <map>
 #include <optional>
+#include <utility>
 #include <vector>
 
+#include "base/message.h"
 #include "breaker/events.h"
+#include "drawing/text_width.h"
 #include "figures/breaker/scene.h"
 #include "figures/frame_table.h"
 #include "figures/graph.h"
@@ -31,6 +36,7 @@ struct Seen {
     std::optional<State> state;  // empty if the call never reached a breaker
     bool throttled = false;      // a throttle decided instead
     Step step = 0;
+    Step firstStep = 0;
     lockstep::Time began{};
     const char* given = "";  // what the dependency would do, if the run says so
     State stateAfter = State::closed;
@@ -105,6 +111,7 @@ Calls callsOf(const Scene& scene, bool countsFailures = false) {
         if (!status) return;
         last = &calls[event.fields[0].value];
         if (last->step == 0) {
+            last->firstStep = step;
             last->began = world.cluster.now;
             last->given = givenResponse(scene.moment.history->actionAt(step), world);
         }
@@ -134,6 +141,105 @@ Calls callsOf(const Scene& scene, bool countsFailures = false) {
     return calls;
 }
 
+// A call, or a period that a breaker spent in one state without being called.
+struct StripColumn {
+    std::int64_t number = 0;  // of the call; 0 for a period without calls
+    Seen seen;
+    std::size_t guard = 0;
+    std::optional<lockstep::Duration> length = {};  // of a period that has ended
+};
+using StripColumns = std::vector<StripColumn>;
+
+// Follows one breaker, to find the states that no call has seen.
+class IdlePeriods {
+public:
+    IdlePeriods(std::size_t guard, State state) : current_{0, {}, guard} {
+        current_.seen.state = state;
+    }
+
+    void enter(State state, Step step, lockstep::Time now) {
+        if (current_.seen.state == state) return;
+        current_.length = now - current_.seen.began;
+        if (isIdle_) ended_.push_back(current_);
+        current_ = {0, {}, current_.guard};
+        current_.seen.state = state;
+        current_.seen.step = step;
+        current_.seen.began = now;
+        isIdle_ = true;
+    }
+    void noteCall() { isIdle_ = false; }
+    void moveEndedTo(StripColumns& columns) {
+        columns.insert(columns.end(), ended_.begin(), ended_.end());
+        ended_.clear();
+    }
+    void addCurrentTo(StripColumns& columns) const {
+        if (isIdle_) columns.push_back(current_);
+    }
+
+private:
+    StripColumn current_;
+    bool isIdle_ = false;
+    StripColumns ended_;
+};
+
+// With several breakers, a period is listed just before the next call to its breaker.
+StripColumns columnsOf(const Scene& scene, const Calls& calls, bool showsPresent) {
+    StripColumns columns;
+    std::vector<IdlePeriods> breakers;
+    auto call = calls.begin();
+    const auto read = [&](Step step, const AnyWorld& from, const AnyWorld& to, const Events&) {
+        const auto& before = from.as<core::World>();
+        const auto& world = to.as<core::World>();
+        if (before.guards.size() != world.guards.size()) breakers.clear();
+        for (std::size_t i = breakers.size(); i < world.guards.size(); ++i)
+            breakers.emplace_back(
+                i, (i < before.guards.size() ? before : world).guards[i].breaker.state);
+        // A call that began before these steps has no state, and is first seen when it ends.
+        for (; call != calls.end() && (!call->second.state || call->second.firstStep <= step);
+             ++call) {
+            const Seen& seen = call->second;
+            IdlePeriods& breaker = breakers[world.shown];
+            if (seen.state) {
+                breaker.enter(*seen.state, step, world.cluster.now);
+                breaker.noteCall();
+                breaker.moveEndedTo(columns);
+            }
+            columns.push_back({call->first, seen});
+        }
+        for (std::size_t i = 0; i < breakers.size(); ++i)
+            breakers[i].enter(world.guards[i].breaker.state, step, world.cluster.now);
+    };
+    const Moment& moment = scene.moment;
+    if (!moment.history || moment.step == 0) return columns;
+    moment.history->visitSteps(moment.step > mostSteps ? moment.step - mostSteps : 1, moment.step,
+                               read);
+    if (showsPresent && breakers.size() == 1 && !scene.throttles()) {
+        breakers[0].moveEndedTo(columns);
+        breakers[0].addCurrentTo(columns);
+    }
+    return columns;
+}
+
+std::size_t callsIn(const StripColumns& columns) {
+    return static_cast<std::size_t>(std::count_if(
+        columns.begin(), columns.end(), [](const StripColumn& one) { return one.number != 0; }));
+}
+
+void addIdlePeriod(Figure& figure, const core::World& world, const StripColumn& column, Point at) {
+    const std::string name = world.guards.size() > 1 ? core::nameOf(world, column.guard) : "";
+    const std::string sentence =
+        text::message("No call reached {breaker} while it was {state}.",
+                      {{"breaker", name.empty() ? "the breaker" : "breaker " + name},
+                       {"state", core::stateText(*column.seen.state)}});
+    Mark& mark =
+        addMark(figure, {"idle", column.seen.step, column.guard}, Role::note, at, sentence);
+    mark.reveals = "state";
+    if (!name.empty()) addMuted(mark, "name", elided(name, cellWidth - 4, size::small), {0, -14});
+    addMuted(mark, "word", "no calls", {0, 0});
+    if (column.length > lockstep::Duration())
+        addMuted(mark, "length", shortTime(*column.length), {0, 14});
+}
+
 void addCell(Figure& figure, const Scene& scene, std::int64_t number, const Seen& seen, Point at) {
     Mark& mark = addMark(figure, {"call", number}, Role::entry, at, seen.sentence);
     mark.lit = seen.step == scene.moment.step;
@@ -151,22 +257,25 @@ void addCell(Figure& figure, const Scene& scene, std::int64_t number, const Seen
                Anchor::middle);
 }
 
-// The states in which they were asked, joined where they are the same.
-void addBand(Figure& figure, const std::vector<Calls::const_iterator>& shown, Point at) {
+// The breaker's state in each column, joined where it is the same.
+void addBand(Figure& figure, const StripColumns& shown, Point at) {
     for (std::size_t i = 0; i < shown.size();) {
         std::size_t end = i + 1;
-        const Seen& seen = shown[i]->second;
-        while (end < shown.size() && shown[end]->second.state == seen.state &&
-               shown[end]->second.throttled == seen.throttled)
+        const Seen& seen = shown[i].seen;
+        const bool isIdle = shown[i].number == 0;
+        while (end < shown.size() && !isIdle && shown[end].number != 0 &&
+               shown[end].seen.state == seen.state && shown[end].seen.throttled == seen.throttled)
             ++end;
         if (seen.state || seen.throttled) {
             const double width = cellWidth * static_cast<double>(end - i) - 3;
             const Ink ink = seen.state ? inkOf(*seen.state) : Ink::follower;
             std::string name = seen.state ? core::stateText(*seen.state) : "throttle";
             if (seen.state == State::forcedOpen && end == i + 1) name = "forced";
-            Mark& mark = addMark(figure, {"band", shown[i]->first}, Role::decoration,
+            const ItemId id = isIdle ? ItemId("idle-band", seen.step, shown[i].guard)
+                                     : ItemId("band", shown[i].number);
+            Mark& mark = addMark(figure, id, Role::decoration,
                                  {at.x + cellWidth * static_cast<double>(i), at.y});
-            mark.reveals = "last";
+            mark.reveals = isIdle ? "state" : "last";
             mark.add("state", Box{{0, 0, width, 17}, 4}, outlined(ink.soft(), ink, 1));
             mark.label("name", name, {width / 2, 8.5}, size::small, Weight::semibold, Ink::text);
         }
@@ -196,34 +305,42 @@ void addCalls(Figure& figure, const Scene& scene, const Rect& area) {
     if (spare >= 0)
         head.write("counts", counts, {titleWidth, 10}, size::small, Weight::medium, Ink::muted);
     const Calls calls = callsOf(scene);
-    std::vector<Calls::const_iterator> shown;
-    for (auto one = calls.begin(); one != calls.end(); ++one)
-        shown.push_back(one);
+    StripColumns shown = columnsOf(scene, calls, true);
     keepNewest(shown, area.width, cellWidth);
     const std::size_t made = calls.empty() ? 0 : static_cast<std::size_t>(calls.rbegin()->first);
-    addOmitted(figure, made - shown.size(), "earlier call", {area.right(), area.y + 6}, Anchor::end,
-               "last");
-    for (std::size_t i = 0; i < shown.size(); ++i)
-        addCell(figure, scene, shown[i]->first, shown[i]->second,
-                {area.x + cellWidth * static_cast<double>(i), area.y + 16});
+    addOmitted(figure, made - callsIn(shown), "earlier call", {area.right(), area.y + 6},
+               Anchor::end, "last");
+    Point at{area.x, area.y + 16};
+    for (const StripColumn& column : shown) {
+        if (column.number != 0)
+            addCell(figure, scene, column.number, column.seen, at);
+        else
+            addIdlePeriod(figure, scene.after, column, {at.x + cellWidth / 2, at.y + 52});
+        at.x += cellWidth;
+    }
     addBand(figure, shown, {area.x + 1, area.y + 94});
 }
 
 constexpr std::size_t maxFrameCalls = 10;
+constexpr std::size_t maxFrameIdlePeriods = 4;
 constexpr double callRowHeight = 88;
 
 std::string callTime(const Seen& seen) {
     return text::decimal(static_cast<double>(seen.began.count()) / 1e6, 2) + " s";
 }
 
-void addCallRow(Figure& figure, const std::vector<Calls::const_iterator>& shown, const Rect& area,
-                bool isBlank) {
-    Point at{area.x + cellWidth / 2, area.y};
-    for (const auto& call : shown) {
-        const Seen& seen = call->second;
-        Mark& mark = addMark(figure, {"call", call->first}, Role::entry, at, seen.sentence);
+void addCallRow(Figure& figure, const core::World& world, const StripColumns& shown,
+                const Rect& area, bool isBlank) {
+    Point at{area.x - cellWidth / 2, area.y};
+    for (const StripColumn& call : shown) {
+        const Seen& seen = call.seen;
         at.x += cellWidth;
-        mark.label("number", "call " + std::to_string(call->first), {0, 7}, size::small,
+        if (call.number == 0) {
+            addIdlePeriod(figure, world, call, {at.x, at.y + 38});
+            continue;
+        }
+        Mark& mark = addMark(figure, {"call", call.number}, Role::entry, at, seen.sentence);
+        mark.label("number", "call " + std::to_string(call.number), {0, 7}, size::small,
                    Weight::semibold, Ink::text);
         addMuted(mark, "time", callTime(seen), {0, 21});
         if (isBlank) {
@@ -236,18 +353,19 @@ void addCallRow(Figure& figure, const std::vector<Calls::const_iterator>& shown,
     if (!isBlank) addBand(figure, shown, {area.x + 1.5, area.y + 63});
 }
 
-void addFrameCalls(Figure& figure, const Calls& calls, Rect area, bool isBlank) {
-    if (!calls.empty() && calls.begin()->first > 1) {
-        addOmitted(figure, static_cast<std::uint64_t>(calls.begin()->first - 1), "earlier call",
+void addFrameCalls(Figure& figure, const core::World& world, const StripColumns& calls, Rect area,
+                   bool isBlank) {
+    if (!calls.empty() && calls.front().number > 1) {
+        addOmitted(figure, static_cast<std::uint64_t>(calls.front().number - 1), "earlier call",
                    {area.x, area.y + 7}, Anchor::start);
         area.y += minTableRow;
     }
     const auto columns = static_cast<std::size_t>(std::max(1.0, (area.width + 1) / cellWidth));
     for (auto call = calls.begin(); call != calls.end(); area.y += callRowHeight) {
-        std::vector<Calls::const_iterator> row;
+        StripColumns row;
         while (call != calls.end() && row.size() < columns)
-            row.push_back(call++);
-        addCallRow(figure, row, area, isBlank);
+            row.push_back(*call++);
+        addCallRow(figure, world, row, area, isBlank);
     }
 }
 
@@ -255,6 +373,16 @@ Calls frameCalls(const Scene& scene) {
     Calls calls = callsOf(scene, true);
     keepNewest(calls, maxFrameCalls, 1);
     return calls;
+}
+
+// It starts with a call. On a worksheet, a period without calls would give away the answer.
+StripColumns frameColumns(const Scene& scene, bool isBlank) {
+    const auto isCall = [](const StripColumn& column) { return column.number != 0; };
+    StripColumns columns = columnsOf(scene, frameCalls(scene), false);
+    keepNewest(columns, maxFrameCalls + maxFrameIdlePeriods, 1);
+    columns.erase(columns.begin(), std::find_if(columns.begin(), columns.end(), isCall));
+    if (isBlank) std::erase_if(columns, std::not_fn(isCall));
+    return columns;
 }
 
 }  // namespace
@@ -267,21 +395,21 @@ Panel callsPanel(const Scene& scene) {
 }
 
 Panel callsFramePanel(const Scene& scene, bool isBlank) {
-    const Calls calls = frameCalls(scene);
+    const StripColumns calls = frameColumns(scene, isBlank);
     const auto count = static_cast<double>(std::max<std::size_t>(4, calls.size()));
-    const double top = !calls.empty() && calls.begin()->first > 1 ? minTableRow : 0;
+    const double top = !calls.empty() && calls.front().number > 1 ? minTableRow : 0;
     const Size oneRow{cellWidth * count, top + callRowHeight};
     // Its preferred width is larger, so that the layout chooses one row whenever that fits.
     const Size twoRows{cellWidth * std::ceil(count / 2), top + 2 * callRowHeight};
     Panel panel{
         "calls",
         {{Dock::center, oneRow}, {Dock::center, twoRows, {1.2 * oneRow.width, twoRows.height}}},
-        [calls, isBlank](Figure& figure, const Rect& area) {
-            addFrameCalls(figure, calls, area, isBlank);
+        [&world = scene.after, calls, isBlank](Figure& figure, const Rect& area) {
+            addFrameCalls(figure, world, calls, area, isBlank);
         },
         PanelKind::optional};
     for (const auto& call : calls)
-        if (!isBlank) panel.frame.legend.push_back(signLegend(call.second.sign));
+        if (!isBlank && call.number != 0) panel.frame.legend.push_back(signLegend(call.seen.sign));
     return panel;
 }
 

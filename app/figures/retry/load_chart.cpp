@@ -3,6 +3,9 @@
 // above capacity long after the outage, while goodput stays near zero.
 #include <algorithm>
 #include <array>
+#include <span>
+#include <string_view>
+#include <vector>
 
 #include "figures/chart.h"
 #include "figures/recent.h"
@@ -15,14 +18,33 @@ constexpr Duration chartSpan{20'000'000};
 constexpr Duration sampleInterval{200'000};
 constexpr double seriesLabelWidth = 86;
 
-void addOutages(Figure& figure, const Scene& scene, const TimeScale& scale, const Rect& plot) {
-    const std::vector<double> health =
-        sampleGauge<core::Topic>(scene.moment, "health", scale.first, sampleInterval);
-    const double width = scale.x(scale.first + sampleInterval) - scale.left;
-    const auto isOut = [](double value) {
-        const auto state = static_cast<core::Health>(static_cast<int>(value));
-        return state == core::Health::down || state == core::Health::hangs;
+bool isOut(double health) {
+    const auto state = static_cast<core::Health>(static_cast<int>(health));
+    return state == core::Health::down || state == core::Health::hangs;
+}
+
+// An outage that falls between two samples takes the place of the first.
+std::vector<double> sampleHealth(const Moment& moment, lockstep::Time first) {
+    std::vector<double> health = sampleGauge<core::Topic>(moment, "health", first, sampleInterval);
+    const auto addBriefOutages = [&](std::span<const GaugePoint> points) {
+        for (std::size_t i = 0; i + 1 < points.size() && points[i + 1].step <= moment.step; ++i) {
+            if (points[i].time < first || !isOut(points[i].value)) continue;
+            const auto sample = static_cast<std::size_t>((points[i].time - first) / sampleInterval);
+            if (sample < health.size() &&
+                (sample + 1 == health.size() || !isOut(health[sample + 1])))
+                health[sample] = points[i].value;
+        }
     };
+    const auto& gauges = core::Topic::info().gauges;
+    for (std::size_t i = 0; i < gauges.size() && moment.history; ++i)
+        if (std::string_view(gauges[i].id) == "health")
+            moment.history->visitSeries(i, {}, addBriefOutages);
+    return health;
+}
+
+void addOutages(Figure& figure, const Scene& scene, const TimeScale& scale, const Rect& plot) {
+    const std::vector<double> health = sampleHealth(scene.moment, scale.first);
+    const double width = scale.x(scale.first + sampleInterval) - scale.left;
     for (auto begin = std::find_if(health.begin(), health.end(), isOut); begin != health.end();) {
         const auto end = std::find_if_not(begin, health.end(), isOut);
         const Rect band{plot.x + width * static_cast<double>(begin - health.begin()), plot.y,
