@@ -6,6 +6,7 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "exercises/checking.h"
 #include "session/rule_progress.h"
 
 namespace lockstep::session {
@@ -58,11 +59,24 @@ bool RoleController::askNext() {
     return true;
 }
 
+std::vector<std::string> RoleController::wrongItems() {
+    const lesson::GivenAnswer first = progress().attemptsAt(*progress().attempted().begin()).first;
+    const auto& work = roundPage_.task().work();
+    std::vector<std::string> ids;
+    if (!work || first.state != lesson::AnswerState::wrong) return ids;
+    const exercises::Sheet& sheet = *work->sheet;
+    const exercises::Check check = exercises::check(sheet, exercises::decode(sheet, first.given));
+    for (std::size_t at = 0; at < sheet.items.size(); ++at)
+        if (check.verdicts[at] == exercises::Verdict::mistake) ids.push_back(sheet.items[at].id);
+    return ids;
+}
+
 void RoleController::recordAnswer(bool isRight) {
-    deck_->record(isRight);
+    const std::size_t rule = deck_->ruleJudgedBy(wrongItems());
+    deck_->record(rule, isRight);
     const auto lock = shelf_.lockProgress();
     RuleProgress rules(shelf_.progressFolder());
-    rules.record(role(), deck_->rule(), isRight);
+    rules.record(role(), rule, isRight);
     if (const std::string error = rules.save(); !error.empty()) tell(error);
     saved.notify();
 }

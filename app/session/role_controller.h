@@ -35,7 +35,7 @@ struct RoleView {
 class RoleController final : public QuestionRound {
 public:
     RoleController(PageController& page, const LessonShelf& shelf)
-        : QuestionRound(page), shelf_(shelf) {}
+        : QuestionRound(page), roundPage_(page), shelf_(shelf) {}
 
     // Returns false if there is no such role. The other functions require one.
     bool start(const std::string& key, std::uint64_t seed);
@@ -50,7 +50,9 @@ private:
     void nextPage() override { askNext(); }
     void recordAnswer(bool isRight) override;
     bool askNext();
+    std::vector<std::string> wrongItems();  // the ids of the mistakes in the first answer
 
+    const PageController& roundPage_;
     const LessonShelf& shelf_;
     std::optional<practice::RoundDeck> deck_;
     lesson::Lesson round_;

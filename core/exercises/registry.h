@@ -3,6 +3,8 @@
 // calls lockstep::exercises::TOPIC::addTo(Registry&) for each.
 #pragma once
 
+#include <map>
+#include <string>
 #include <string_view>
 
 #include "exercises/sheet.h"
@@ -49,6 +51,8 @@ struct Round {
     // All the rules for this kind of input, without saying which one applies.
     std::string hint;
     std::vector<std::string> panels = {};  // shown after the answer
+    // The ids of the items that another rule decides, each with that rule's id.
+    std::map<std::string, std::string> otherRules = {};
 };
 
 struct Role {

@@ -2,6 +2,7 @@
 #include "practice/round.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "base/message.h"
@@ -27,6 +28,34 @@ std::string roundField(const std::string& name, const std::string& value) {
     return field + '\n';
 }
 
+std::map<std::string, std::size_t> otherRulesIn(const exercises::Role& role,
+                                                const exercises::Round& round) {
+    std::map<std::string, std::size_t> rules;
+    for (const auto& [item, id] : round.otherRules) {
+        for (std::size_t rule = 0; rule < role.rules.size(); ++rule)
+            if (id == role.rules[rule].id) rules[item] = rule;
+    }
+    return rules;
+}
+
+std::string explainRound(const exercises::Role& role,
+                         const exercises::Rule& rule,
+                         const exercises::Round& round) {
+    std::set<std::size_t> others;
+    for (const auto& [item, other] : otherRulesIn(role, round))
+        others.insert(other);
+    std::vector<std::string> titles;
+    titles.reserve(others.size());
+    for (const std::size_t other : others)
+        titles.emplace_back(role.rules[other].title);
+    return text::message(
+        titles.empty() ? "**Rule: {title}.** {text}"
+                       : "**Rule: {title}.** {text} Also applied: {others}.",
+        {{"title", rule.title},
+         {"text", rule.text},
+         {"others", text::join(titles, "; ")}});
+}
+
 std::string writeRound(const exercises::Role& role, const exercises::Rule& rule,
                        const exercises::Round& round) {
     std::string file = "---\nid: practice/node\n";
@@ -42,9 +71,7 @@ std::string writeRound(const exercises::Role& role, const exercises::Rule& rule,
     ask += roundField("exercise", round.exercise);
     ask += roundField("text", round.text);
     ask += roundField("hint", round.hint);
-    ask += roundField(
-        "explain", text::message("**Rule: {title}.** {text}",
-                                 {{"title", rule.title}, {"text", rule.text}}));
+    ask += roundField("explain", explainRound(role, rule, round));
     return file + roundBlock("ask", ask) + roundBlock("do", round.outcome);
 }
 
@@ -65,7 +92,8 @@ std::optional<RoundLesson> makeRound(const exercises::Role& role,
         lesson::Reading reading = lesson::readLesson("round.md", file);
         if (!reading.faults.empty()) continue;
         return RoundLesson{std::move(reading.lesson),
-                           round->setup.empty() ? 0U : 1U, std::move(file)};
+                           round->setup.empty() ? 0U : 1U, std::move(file),
+                           otherRulesIn(role, *round)};
     }
     return {};
 }
@@ -103,20 +131,29 @@ std::optional<RoundLesson> RoundDeck::next() {
         if (cards_.empty()) startPass();
         current_ = cards_.front();
         cards_.erase(cards_.begin());
-        if (auto round = makeRound(role_, current_.rule, random_, *catalog_))
+        if (auto round = makeRound(role_, current_.rule, random_, *catalog_)) {
+            otherRules_ = round->otherRules;
             return round;
+        }
     }
     return {};
 }
 
-void RoundDeck::record(bool isCorrect) {
-    statuses_[rule()] = isCorrect ? RuleStatus::correct : RuleStatus::missed;
+std::size_t RoundDeck::ruleJudgedBy(
+    const std::vector<std::string>& wrongItems) const {
+    for (const std::string& item : wrongItems)
+        if (!otherRules_.contains(item)) return rule();
+    return wrongItems.empty() ? rule() : otherRules_.at(wrongItems.front());
+}
+
+void RoundDeck::record(std::size_t rule, bool isCorrect) {
+    statuses_[rule] = isCorrect ? RuleStatus::correct : RuleStatus::missed;
     // With one retry per pass, a struggling student still sees every rule.
     if (isCorrect || current_.isRetry || cards_.empty()) return;
     const auto gap =
         std::min<std::uint64_t>(2 + random_.below(2), cards_.size());
     cards_.insert(cards_.begin() + static_cast<std::ptrdiff_t>(gap),
-                  Card{rule(), true});
+                  Card{rule, true});
 }
 
 }  // namespace lockstep::practice

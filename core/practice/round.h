@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -18,6 +19,9 @@ struct RoundLesson {
     lesson::Lesson lesson;
     std::size_t piece = 0;  // the question's index in pages[0].pieces
     std::string text;       // the lesson as a file
+    // By item id, the index of the rule that decides it, unless that is the
+    // round's own rule.
+    std::map<std::string, std::size_t> otherRules = {};
 };
 
 // Identifies a role in links and saved progress: "paxos/acceptor".
@@ -40,9 +44,11 @@ public:
 
     // Nothing if no rule yields a round.
     std::optional<RoundLesson> next();
-    // These two require a current round.
+    // These three require a current round.
     std::size_t rule() const { return current_.rule; }
-    void record(bool isCorrect);
+    // The rule that an answer with these wrong items counts for or against.
+    std::size_t ruleJudgedBy(const std::vector<std::string>& wrongItems) const;
+    void record(std::size_t rule, bool isCorrect);
 
     const exercises::Role& role() const { return role_; }
     const std::vector<RuleStatus>& statuses() const { return statuses_; }
@@ -61,6 +67,7 @@ private:
     std::vector<RuleStatus> statuses_;
     std::vector<Card> cards_;
     Card current_;
+    std::map<std::string, std::size_t> otherRules_;  // of the current round
 };
 
 }  // namespace lockstep::practice

@@ -166,5 +166,29 @@ TEST(PaxosExercises, TypicalMistakesDoRealHarm) {
     }
 }
 
+TEST(PaxosExercises, ADefensibleAnswerIsRuledOutOnScreenOrNotOffered) {
+    const auto node = [](const std::string& setup, const char* name, const char* outcome) {
+        return testing::askSheet("topic paxos",
+                                 "propose P1 x\npropose P2 y\ndeliver prepare P2->A1\n" + setup,
+                                 std::string("kind: fill\nexercise: node ") + name, outcome);
+    };
+    const auto repeat =
+        node("duplicate prepare P2->A2\ndeliver prepare P2->A2", "A2", "deliver prepare P2->A2");
+    const auto rejection = node("deliver prepare P1->A1", "P1", "deliver nack A1->P1");
+    for (const auto& asked : {repeat, rejection}) {
+        ASSERT_TRUE(asked.sheet) << asked.error;
+        EXPECT_NE(asked.sheet->note, "");
+    }
+    // 2.P2 would beat the promise of 2.P1.
+    const auto retry = node(
+        "prepare P1\ndrop prepare P1->A2\ndeliver prepare P1->A2\n"
+        "deliver prepare P2->A2\ndeliver nack A2->P2",
+        "P2", "prepare P2");
+    ASSERT_TRUE(retry.sheet) << retry.error;
+    EXPECT_EQ(retry.sheet->items[0].answer, "3.P2");
+    for (const Option& option : retry.sheet->items[0].options)
+        EXPECT_NE(option.value, "2.P2");
+}
+
 }  // namespace
 }  // namespace lockstep::exercises::paxos_test

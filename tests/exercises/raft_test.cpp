@@ -197,5 +197,25 @@ TEST_F(RaftRounds, TypicalMistakesViolateSafety) {
     }
 }
 
+TEST_F(RaftRounds, AHigherTermAlwaysAsksForTheVoteAndTheReasonsFitTheRound) {
+    for (const Rule& rule : role.rules) {
+        for (int round = 0; round < 4; ++round) {
+            SCOPED_TRACE(rule.id);
+            const auto asked = generate(rule.id);
+            ASSERT_TRUE(asked.sheet) << asked.error;
+            const NodeView& node = asked.sheet->node;
+            bool raisesTerm = false;
+            bool asksVote = false;
+            for (const Item& item : asked.sheet->items) {
+                raisesTerm |= item.id == "term" && item.answer != node.state[0].value;
+                asksVote |= item.id == "voted";
+                EXPECT_THAT(item.reason, Not(HasSubstr(node.name)));
+                EXPECT_THAT(item.reason, Not(HasSubstr("its winner")));
+            }
+            EXPECT_TRUE(asksVote || !raisesTerm);
+        }
+    }
+}
+
 }  // namespace
 }  // namespace lockstep::exercises::raft_test

@@ -92,6 +92,24 @@ TEST_P(Roles, EveryWrongOptionCanBePlayedOut) {
     EXPECT_GT(2 * harmfulRules, role.rules.size());
 }
 
+TEST_P(Roles, EveryRoundAsksAboutItsOwnRule) {
+    for (std::size_t rule = 0; rule < role.rules.size(); ++rule) {
+        for (int draw = 0; draw < 4; ++draw) {
+            const auto round = role.generate(rule, random, testing::catalog());
+            if (!round || round->otherRules.empty()) continue;
+            const auto asked =
+                testing::askSheet(round->header, round->setup,
+                                  "kind: fill\nexercise: " + round->exercise, round->outcome);
+            ASSERT_TRUE(asked.sheet) << asked.error;
+            EXPECT_LT(round->otherRules.size(), asked.sheet->items.size()) << role.rules[rule].id;
+            for (const auto& other : round->otherRules)
+                EXPECT_TRUE(std::any_of(role.rules.begin(), role.rules.end(), [&](const Rule& one) {
+                    return other.second == one.id;
+                })) << other.second;
+        }
+    }
+}
+
 INSTANTIATE_TEST_SUITE_P(, Roles, ::testing::Range(std::size_t{0}, allExercises().roles.size()),
                          [](const auto& test) {
                              const Role role = allExercises().roles[test.param];

@@ -120,6 +120,34 @@ TEST_F(Rounds, AMissedRuleComesFirstAfterARestartAndOnAnotherDevice) {
     }
 }
 
+TEST_F(Rounds, AMistakeCountsAgainstTheRuleThatDecidesIt) {
+    ASSERT_TRUE(roles.start("raft/server", 52));
+    const auto asksCommit = [&] {
+        const auto& items = page.task().work()->sheet->items;
+        return std::any_of(items.begin(), items.end(),
+                           [](auto& item) { return item.id == "commit"; });
+    };
+    for (int round = 0; !rule().starts_with("Rule: Append new") || !asksCommit(); ++round) {
+        ASSERT_LT(round, 300);
+        decide(true);
+        page.pressPrimary();
+    }
+    const auto sheet = page.task().work()->sheet;
+    for (std::size_t at = 0; at < sheet->items.size(); ++at) {
+        const exercises::Item& item = sheet->items[at];
+        const std::size_t wrong = item.options[0].value == item.answer ? 1 : 0;
+        page.setValue(at, item.id == "commit" ? item.options[wrong].value : item.answer);
+    }
+    page.pressPrimary();
+    page.skipAnimation();
+    std::vector<std::string> missed;
+    const auto saved = RuleProgress(shelf.progressFolder()).statusesOf(roles.role());
+    for (std::size_t at = 0; at < saved.size(); ++at)
+        if (saved[at] == RuleStatus::missed) missed.emplace_back(roles.role().rules[at].id);
+    EXPECT_THAT(missed, ElementsAre("learn-commit"));
+    EXPECT_EQ(roles.view().statuses, saved);
+}
+
 TEST_F(Rounds, DamagedLinesAreIgnoredAndUnknownRulesAreKept) {
     RuleProgress progress(folder);
     EXPECT_FALSE(progress.add("node-rule \nnode-rule a/b/c\nnode-rule a/b/c maybe\n\xff"));

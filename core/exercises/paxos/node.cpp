@@ -160,6 +160,7 @@ private:
                                : refusal);
             offer("Accepted", "accepted");
         } else {
+            sheet_.note = "Convention: an equal ballot is not rejected.";
             if (!vote.none()) {
                 askState("accepted", kept,
                          "A Prepare carries no value, so it cannot change what "
@@ -171,16 +172,25 @@ private:
             const std::string promise =
                 "Promise: " + valueText(world_, vote.value);
             askReply("reply", "reply", isGranted ? promise : "Reject",
-                     !isGranted    ? refusal
-                     : vote.none() ? "You reject only ballots that are lower "
-                                     "than your promise."
-                                   : "Your promise must report " + kept +
-                                         ", which may already be chosen.");
+                     isGranted ? promiseReason(was, ballot) : refusal);
             offer("Promise: none", "empty", "Promise, no value");
             offer(promise, "promise",
                   "Promise, report " + valueText(world_, vote.value));
         }
         offer("Reject", "reject");
+    }
+
+    std::string promiseReason(const Acceptor& was, Ballot ballot) const {
+        const Vote& vote = was.accepted[1];
+        const std::string report =
+            vote.none() ? "You have no accepted value to report."
+                        : "Your promise must report " + voteText(world_, vote) +
+                              ", which may already be chosen.";
+        if (ballot != was.promised)
+            return "You can promise any higher ballot. " + report;
+        return "Rejecting a repeated Prepare is also safe, but your first "
+               "reply may have been lost. " +
+               report;
     }
 
     void askRestart(const Acceptor& was, const Acceptor& now) {
@@ -320,12 +330,14 @@ private:
     void askRejection(const Proposer& was, const Proposer& now,
                       const Nack& nack) {
         showMessage("Reject");
+        sheet_.note = "Convention: one rejection ends the rejected ballot.";
         showInput("promised", ballotText(nack.promised));
         show("highest round", std::to_string(was.seen));
         if (was.seen != nack.promised.round) {
             askState(
                 "highest", std::to_string(now.seen),
-                text::message("Your next ballot must beat every round that you "
+                text::message("You choose your next ballot from the highest "
+                              "round that you "
                               "know of, and max({own}, {other}) = {result}.",
                               {{"own", was.seen},
                                {"other", nack.promised.round},
@@ -337,7 +349,9 @@ private:
         askReply(
             "next", "next step", abandons ? "Abandon" : "Wait",
             text::message(abandons ? "{promised} has preempted {own}. Waiting "
-                                     "is safe, but you may never get a quorum."
+                                     "for the other acceptors "
+                                     "is also safe, but our proposers give up "
+                                     "at the first rejection."
                                    : "This rejection is for {ballot}, and you "
                                      "have moved on to {own}.",
                           {{"promised", ballotText(nack.promised)},
@@ -365,8 +379,9 @@ private:
         askReply("round", "ballot", ballotText(now.ballot),
                  text::message(
                      was.seen > was.tried
-                         ? "An acceptor has promised round {round}, so you "
-                           "need a higher one."
+                         ? "An acceptor has promised a ballot in round "
+                           "{round}. The next "
+                           "round beats it, whichever proposer ID is higher."
                          : "You may already have proposed a value in any round "
                            "up to {round}, so you need a higher one.",
                      {{"round", was.seen}}));
@@ -378,6 +393,8 @@ private:
         for (std::size_t i = 0; i < rounds.size(); ++i) {
             const protocol::Round round =
                 rounds[static_cast<std::size_t>((i + shift) % rounds.size())];
+            // A higher proposer ID would win the round that another has used.
+            if (round == was.seen && was.seen > was.tried) continue;
             offer(ballotText({round, was.number}), std::to_string(round));
         }
         askReply("next", "request", "Prepare",

@@ -101,8 +101,8 @@ constexpr Situation acceptorSituations[] = {
      {"start L; phase1 Lab; start M; phase1 Mbc; accept Mba",
       "start L; phase1 Lbc; start M; phase1 Mbc; accept Mba"}},
     {{"repeat", "Answer a repeated Prepare",
-      "A repeated Prepare is not below the promise, so the acceptor sends its "
-      "promise again.",
+      "A repeated Prepare is not below the promise, so our acceptor sends its "
+      "promise again. Rejecting it would also be safe.",
       "paxos/ballots"},
      {"start L; repeat La",
       "start L; phase1 Lab; accept Lab; start M; repeat Ma"}},
@@ -158,14 +158,16 @@ constexpr Situation proposerSituations[] = {
       "start L; phase1 Labc; accept Lab; start M; phase1 Mcde; accept Mcde; "
       "start H; phase1 Habc"}},
     {{"abandon", "Abandon a rejected ballot",
-      "When its current ballot is rejected, a proposer notes the higher round "
-      "and abandons the ballot.",
+      "When its current ballot is rejected, our proposer notes the higher "
+      "round "
+      "and gives up. Waiting for the other acceptors would also be safe.",
       "paxos/duel"},
      {"start L; start M; phase1 Mab; prepare La; reject La",
       "start L; phase1 Lab; start M; phase1 Mab; accept La; reject La"}},
     {{"retry", "Retry with a higher ballot",
-      "A retry starts with phase 1, in a round above every round that the "
-      "proposer has used or seen.",
+      "A retry starts with phase 1, in a new ballot above every ballot that "
+      "the "
+      "proposer has seen. Moving to the next round always achieves that.",
       "paxos/duel"},
      {"start L; start M; phase1 Mab; accept Mab; prepare La; reject La; retry "
       "L"}},
@@ -289,6 +291,8 @@ Round castRound(const Situation& situation, bool isAcceptor, Random& random) {
 std::optional<Round> acceptorRound(std::size_t rule, Random& random,
                                    const Catalog&) {
     Round round = castRound(acceptorSituations[rule], true, random);
+    if (std::string_view(acceptorSituations[rule].rule.id) == "report")
+        round.otherRules["promised"] = "promise";
     round.hint =
         round.outcome.starts_with("restart")
             ? "Keep everything that a proposer may rely on or ask about later."
@@ -301,8 +305,11 @@ std::optional<Round> acceptorRound(std::size_t rule, Random& random,
 std::optional<Round> proposerRound(std::size_t rule, Random& random,
                                    const Catalog&) {
     Round round = castRound(proposerSituations[rule], false, random);
+    const std::string_view id = proposerSituations[rule].rule.id;
+    if (id == "own-value" || id == "adopt" || id == "highest")
+        round.otherRules["counted"] = "wait";
     round.hint =
-        "A ballot must be new, must beat every round that you know of, and "
+        "A ballot must be new, must beat every ballot that you know of, and "
         "needs its own quorum of promises.";
     if (round.outcome.starts_with("deliver promise"))
         round.hint =

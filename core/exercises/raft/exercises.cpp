@@ -45,7 +45,7 @@ constexpr Exercise raftExercises[] = {
     {"raft", "electable", "",
      "Mark every server that could win the next election.", true,
      buildElectable},
-    {"raft", "node", "SERVER [FOLLOWER]",
+    {"raft", "node", "SERVER [FOLLOWER|votedFor]",
      "You are this server. What do you do?", false, buildNode, suggestServers},
 };
 

@@ -41,12 +41,13 @@ std::string logText(const Log& log) {
 // real server did.
 class NodeSheet {
 public:
-    NodeSheet(const ServerStep& step, const Timeline& run)
+    NodeSheet(const ServerStep& step, const Timeline& run, bool asksVote)
         : step_(step),
           node_(step.before),
           run_(run),
           setup_(run.setup()),
-          last_(node_.log.lastIndex()) {}
+          last_(node_.log.lastIndex()),
+          asksVote_(asksVote && step.inputTerm() > node_.currentTerm) {}
 
     // Empty for an input that Figure 2 does not cover.
     std::optional<Sheet> build() {
@@ -215,8 +216,8 @@ private:
                                             true});
         showInput("leaderCommit", append.leaderCommit);
         askTermAndRole(append.term);
-        if (node_.role == protocol::Role::candidate &&
-            append.term == node_.currentTerm)
+        if (asksVote_ || (node_.role == protocol::Role::candidate &&
+                          append.term == node_.currentTerm))
             askVote();
         offerLog(node_.log, last_);
         for (const Index prev : {std::min(append.prevLogIndex, last_), last_}) {
@@ -251,6 +252,7 @@ private:
                                   ? step_.after.peers[step_.sender.index]
                                   : peer;
         askTermAndRole(reply.term);
+        if (asksVote_) askVote();
         askNumber(Variable::match, {peer.matchIndex, reply.index, last_},
                   updated.matchIndex);
         askNumber(Variable::next,
@@ -364,6 +366,7 @@ private:
     const Timeline& run_;
     const Setup& setup_;
     Index last_;
+    bool asksVote_;
     Sheet sheet_;
     std::vector<Values> arguments_;  // by item and option
     std::string unasked_;
@@ -399,7 +402,10 @@ std::optional<Sheet> buildNode(const Request& request, std::string& error) {
         steps[0].sender = *follower;
     }
     if (isBasicRaft(finalWorld(request), steps[0].before)) {
-        if (auto sheet = NodeSheet(steps[0], request.run).build()) return sheet;
+        // This is optional because questions in released packs lack the blank.
+        const bool asksVote = request.arguments.back() == "votedFor";
+        if (auto sheet = NodeSheet(steps[0], request.run, asksVote).build())
+            return sheet;
     }
     error =
         "this step cannot be asked; choose a decision from Figure 2, in a "

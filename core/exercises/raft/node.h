@@ -35,6 +35,10 @@ void completeView(Sheet& sheet, const ServerStep& step, const Timeline& run);
 std::string reasonFor(Variable variable, const ServerStep& step,
                       const Setup& setup);
 
+// The id of the rule that decides this item of the step's sheet. Null if one
+// rule covers the item and the rest of the step.
+const char* ruleFor(std::string_view item, const ServerStep& step);
+
 // Both decisions are commands that start at the run's current step.
 Consequence findConsequence(const Timeline& run, ServerId server,
                             const std::string& decision,

@@ -47,7 +47,8 @@ void showState(Sheet& sheet, const ServerStep& step, const Setup& setup) {
         step.input<AppendReply>() || step.is(RaftVerb::heartbeat);
     showField(sheet, "currentTerm", std::to_string(node.currentTerm));
     if (!showField(sheet, "role", view.role).item) view.state.pop_back();
-    if (!usesProgress) showField(sheet, "votedFor", voteOf(node, setup));
+    if (!showField(sheet, "votedFor", voteOf(node, setup)).item && usesProgress)
+        view.state.pop_back();
     if (node.role == protocol::Role::candidate)
         showField(sheet, "votes from", text::join(votes, ", "));
     NodeView::Field& log = showField(sheet, "log", last == 0 ? "none" : "");

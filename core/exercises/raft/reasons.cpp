@@ -148,8 +148,8 @@ const char* timerReason(Variable variable) {
             return "Every election needs a new term, because servers may "
                    "already have voted in term {term}.";
         case Variable::role:
-            return "You are a candidate until a majority of the {servers} "
-                   "servers has voted for you.";
+            return "You become a candidate, and need votes from a majority of "
+                   "the {servers} servers before you can lead.";
         case Variable::voted:
             return "A candidate votes for itself in its new term.";
         case Variable::timer:
@@ -216,7 +216,8 @@ const char* reasonFormat(Variable variable, const ServerStep& step) {
         return isNewTerm
                    ? "You adopt a higher term from any message ({inputTerm} > "
                      "{term}) before you consider the rest of it."
-                   : "The election and its winner both belong to term {term}.";
+                   : "Only a higher term changes yours, and this reply is from "
+                     "your own term, {term}.";
     }
     if (variable == Variable::role && isNewTerm)
         return "A server that sees a higher term ({inputTerm} > {term}) "
@@ -262,7 +263,7 @@ std::string reasonFor(Variable variable, const ServerStep& step,
         {{"peer", setup.label(step.sender)},
          {"term", node.currentTerm},
          {"inputTerm", step.inputTerm()},
-         {"voted", voteOf(node, setup)},
+         {"voted", node.votedFor == node.id ? "yourself" : voteOf(node, setup)},
          {"last", node.log.lastIndex()},
          {"lastTerm", node.log.lastTerm()},
          {"index", index},

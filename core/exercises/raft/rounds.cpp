@@ -28,12 +28,14 @@ constexpr Prompt messagePrompts[] = {
      "voted. Otherwise, count each voter once. With a majority, become the "
      "leader and send heartbeats."},
     {"{peer} sends you AppendEntries. Each entry is shown as its term.",
-     "Reject a lower term. Otherwise, follow the sender and restart your "
-     "timer. Reject the request unless your entry at prevLogIndex is from "
+     "Reject a lower term. A higher term clears your vote. Follow the sender "
+     "and restart your timer. Reject the request unless your entry at "
+     "prevLogIndex is from "
      "prevLogTerm. Truncate your log only at a conflict, append what is new, "
      "and raise commitIndex to min(leaderCommit, the request's last index)."},
     {"{peer} replies to an AppendEntries. The cluster has {size} servers.",
-     "Step down for a higher term. Ignore a lower term, and any reply about "
+     "A higher term makes you a follower that has not voted. Ignore a lower "
+     "term, and any reply about "
      "entries that are already confirmed. A success raises matchIndex and "
      "nextIndex, and a rejection lowers nextIndex by one. Commit up to the "
      "last entry from your own term that a majority stores."},
@@ -66,7 +68,8 @@ class StoryPlayer {
 public:
     explicit StoryPlayer(Random& random) : random_(random) {}
 
-    std::optional<Round> play(std::string_view story, const Catalog& catalog) {
+    std::optional<Round> play(std::string_view story, std::string_view rule,
+                              const Catalog& catalog) {
         writeHeader(story.starts_with("five") ? 5 : 3,
                     story.starts_with("unbatched") ? 1 : 3);
         run_ = runScript(round_.header, catalog);
@@ -82,7 +85,7 @@ public:
             if (!servers.empty()) playStep(verb, servers);
         }
         clearNetwork();
-        if (hasFailed_) return {};
+        if (hasFailed_ || !findOtherRules(rule)) return {};
         round_.title = "You are " + name(cast_[0]);
         round_.panels = {"cluster", "logs"};
         return round_;
@@ -189,6 +192,7 @@ private:
         if (verb == "keep") return;
         ask(messagePrompts[world().cluster.find(id)->body.index()],
             "deliver " + std::to_string(id), from);
+        round_.exercise += " votedFor";
         if (verb != "repeat") return;
         act(Verb::duplicate, id);
         act(Verb::deliver, newest(from, to));
@@ -240,6 +244,24 @@ private:
         act("idle " + std::to_string(wait) + " ms");
     }
 
+    // Plays the outcome, to see which decisions the round asks for.
+    bool findOtherRules(std::string_view rule) {
+        Request request{*run_, run_->step()};
+        for (std::string_view rest = round_.exercise; !rest.empty();)
+            request.arguments.emplace_back(takeUntil(rest, " "));
+        request.arguments.erase(request.arguments.begin());
+        std::string error;
+        if (!runCommands(round_.outcome, *run_)) return false;
+        const auto sheet = buildNode(request, error);
+        if (!sheet) return false;
+        const ServerStep step = stepsAt(request, cast_[0]).front();
+        for (const Item& item : sheet->items) {
+            const char* other = ruleFor(item.id, step);
+            if (other && other != rule) round_.otherRules[item.id] = other;
+        }
+        return true;
+    }
+
     Random& random_;
     Round round_;
     std::unique_ptr<Timeline> run_;
@@ -255,7 +277,8 @@ std::optional<Round> generateRound(std::size_t rule, Random& random,
     for (std::string_view rest = ruleStories()[rule].stories; !rest.empty();)
         stories.push_back(takeUntil(rest, "|"));
     const auto choice = static_cast<std::size_t>(random.below(stories.size()));
-    return StoryPlayer(random).play(stories[choice], catalog);
+    return StoryPlayer(random).play(stories[choice],
+                                    ruleStories()[rule].rule.id, catalog);
 }
 
 }  // namespace

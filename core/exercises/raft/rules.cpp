@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "exercises/raft/rules.h"
 
+#include "exercises/raft/node.h"
+
 namespace lockstep::exercises::raft {
 namespace {
 
@@ -92,9 +94,9 @@ constexpr RuleStories allRules[] = {
       "logs match.",
       "raft/minority"},
      "elect BA, write+ B, heartbeat B, ask BA, elect CA, write C, sync CA"},
-    {{"step-down", "Step down for a newer request",
-      "A leader or candidate that receives a request with a higher term adopts "
-      "the term, and handles the request as a follower.",
+    {{"step-down", "Adopt a higher term from a request",
+      "A server that receives a request with a higher term adopts the term, "
+      "clears its vote, and handles the request as a follower.",
       "raft/minority"},
      "elect ABC, write A, sync AB, timeout B, ask BA|"
      "elect ABC, write A, sync AC, timeout B, ask BA|"
@@ -150,7 +152,7 @@ constexpr RuleStories allRules[] = {
      "timeout A, elect BC, write? B, heartbeat B, ask BA"},
     {{"newer-reply", "Step down for a newer reply",
       "A leader or candidate that receives a reply with a higher term adopts "
-      "the term and becomes a follower.",
+      "the term, clears its vote, and becomes a follower.",
       "raft/minority"},
      "timeout A, timeout B, elect BC, pass AB, ask BA|"
      "elect AB, write+ A, elect CB, heartbeat A, pass AB, ask BA"},
@@ -205,9 +207,58 @@ constexpr RuleStories allRules[] = {
       "raft/deposed-leader"},
      "five, elect ABC, write A, write A, heartbeat A, pass AB, ask BA, elect "
      "CDE, write C, sync CA, elect ADE, write A, sync AD"},
+    {{"reset-timer", "Restart the timer for the leader",
+      "Every AppendEntries from the current leader restarts your election "
+      "timer, even if the logs do not match.",
+      "raft/election"},
+     "elect BAC, write? B, sync BAC, heartbeat B, ask BA|"
+     "elect CB, write+ C, sync CB, elect BA, heartbeat B, ask BA"},
 };
 
+const char* appendRule(std::string_view item, const ServerStep& step,
+                       const AppendEntries& append) {
+    const Log& log = step.before.log;
+    if (item == "timer") return "reset-timer";
+    if (item == "role" || item == "voted") return "lose-election";
+    if (!step.accepted())
+        return append.prevLogIndex > log.lastIndex() ? "missing-entry"
+                                                     : "mismatch";
+    if (item == "commit")
+        return append.leaderCommit > append.lastIndex() ? "limit-commit"
+                                                        : "learn-commit";
+    if (log == step.after.log)
+        return append.prevLogIndex < log.lastIndex() ? "delayed-append"
+                                                     : "append";
+    return Log::firstDifference(log, step.after.log) <= log.lastIndex()
+               ? "conflict"
+               : "append";
+}
+
 }  // namespace
+
+const char* ruleFor(std::string_view item, const ServerStep& step) {
+    const Server& node = step.before;
+    if (step.inputTerm() < node.currentTerm) return nullptr;
+    const bool isNewTerm = step.inputTerm() > node.currentTerm;
+    const bool adoptsTerm = isNewTerm && (item == "term" || item == "role");
+    if (const auto* append = step.input<AppendEntries>()) {
+        return adoptsTerm || (isNewTerm && item == "voted")
+                   ? "step-down"
+                   : appendRule(item, step, *append);
+    }
+    if (const auto* request = step.input<RequestVote>(); request && isNewTerm) {
+        if (adoptsTerm) return "step-down";
+        if (step.accepted()) return "grant-vote";
+        return request->lastLogTerm < node.log.lastTerm() ? "older-log"
+                                                          : "shorter-log";
+    }
+    const auto* reply = step.input<AppendReply>();
+    const bool isProgress =
+        reply && reply->success && !isNewTerm &&
+        reply->index > node.peers[step.sender.index].matchIndex;
+    return isProgress && (item == "match" || item == "next") ? "await-replicas"
+                                                             : nullptr;
+}
 
 std::span<const RuleStories> ruleStories() { return allRules; }
 
