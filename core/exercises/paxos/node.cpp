@@ -160,7 +160,7 @@ private:
                                : refusal);
             offer("Accepted", "accepted");
         } else {
-            sheet_.note = "Convention: an equal ballot is not rejected.";
+            sheet_.note = "Convention: do not reject the promised ballot.";
             if (!vote.none()) {
                 askState("accepted", kept,
                          "A Prepare carries no value, so it cannot change what "
