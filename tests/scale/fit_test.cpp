@@ -127,6 +127,8 @@ TEST(Fit, IgnoresZerosAndSaysSo) {
     const Fit fit = fitLaw(points);
     EXPECT_EQ(fit.law, fittedTo(ciscosMeasurements()));
     EXPECT_THAT(fit.note, ::testing::HasSubstr("3 measurements"));
+    points.push_back({64, 0});
+    EXPECT_THAT(fitLaw(points).note, ::testing::HasSubstr("collapse"));
 }
 
 TEST(Fit, RefusesMeasurementsThatTheLawCannotDescribe) {

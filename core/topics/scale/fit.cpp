@@ -257,8 +257,18 @@ Fit fitLaw(const Points& points) {
     Fit fit = fitPositive(positive);
     if (zeros == 0) return fit;
     if (!fit.note.empty()) fit.note += ' ';
+    const auto byLoad = [](const Measured& a, const Measured& b) {
+        return a.load < b.load;
+    };
+    const bool collapses =
+        !positive.empty() &&
+        byLoad(*std::max_element(positive.begin(), positive.end(), byLoad),
+               *std::max_element(points.begin(), points.end(), byLoad));
     fit.note += text::message(
-        "The fit ignores {zeros} with zero throughput, as in a warm-up.",
+        collapses
+            ? "The fit ignores {zeros} with zero throughput, so it misses the "
+              "collapse at the highest load."
+            : "The fit ignores {zeros} with zero throughput, as in a warm-up.",
         {{"zeros", text::count(zeros, "measurement")}});
     return fit;
 }
