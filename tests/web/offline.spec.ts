@@ -114,3 +114,49 @@ test('the site can be installed from a subfolder, which saves the tools', async 
     await expectWorker(page, /teaching$/);
     await expectToTeachOffline(page, copy);
 });
+
+const teachLink = (page: Page) => page.getByRole('link', { name: 'Teach', exact: true });
+const fetchLessons = (page: Page) =>
+    page.evaluate(async () => (await fetch('lessons.json')).text());
+const NEWER_LESSONS = '{"files":[],"hasNotes":true}';
+
+test('the site works offline on a host that redirects index.html', async ({ page, copy }) => {
+    copy.redirects.set('index.html', '');
+    await page.goto(copy.url);
+    await expectWorker(page, /sw\.js$/);
+    await visit(page, `${copy.url}index.html`);
+    await expect(page).toHaveURL((url) => !url.pathname.endsWith('index.html'));
+    copy.close();
+    for (const path of ['', 'index.html']) {
+        await visit(page, copy.url + path);
+        await expect(teachLink(page)).toBeVisible();
+    }
+});
+
+test('lessons that download slowly are saved and announced', async ({ page, copy }) => {
+    await page.goto(copy.url);
+    await expectWorker(page, /sw\.js$/);
+    writeFileSync(`${copy.folder}/lessons.json`, NEWER_LESSONS);
+    let finish: () => void = () => undefined;
+    copy.delays.set('lessons.json', new Promise((resolve) => (finish = resolve)));
+    await visit(page, copy.url);
+    await expect(teachLink(page)).toBeVisible();
+    finish();
+    await expect(page.getByText('The lessons have been updated')).toBeVisible();
+    copy.close();
+    expect(await fetchLessons(page)).toBe(NEWER_LESSONS);
+});
+
+test('lessons follow a redirect, but a sign-in page does not replace them', async ({
+    page,
+    copy,
+}) => {
+    await page.goto(copy.url);
+    await expectWorker(page, /sw\.js$/);
+    writeFileSync(`${copy.folder}/moved.json`, NEWER_LESSONS);
+    writeFileSync(`${copy.folder}/sign-in.html`, '<h1>Sign in</h1>');
+    for (const target of ['moved.json', 'sign-in.html']) {
+        copy.redirects.set('lessons.json', target);
+        expect(await fetchLessons(page)).toBe(NEWER_LESSONS);
+    }
+});

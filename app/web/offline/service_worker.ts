@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Makes the site work offline. The page and the teacher's lessons come from the network whenever it
-// answers, so a visit always gets the newest version. Other files have a hash in their names.
+// answers in time, and otherwise from the cache. Other files have a hash in their names.
 
 declare const FILES: Record<'shared' | 'student' | 'teaching' | 'notes', string[]>;
 declare const VERSION: string;
@@ -40,36 +40,70 @@ async function activate() {
     await worker.clients.claim();
 }
 
-async function respond(request: Request, path: string): Promise<Response> {
+/** Resolves to null if the download fails or takes too long. It is not canceled. */
+function inTime<Result>(download: Promise<Result>): Promise<Result | null> {
+    return new Promise((resolve) => {
+        const giveUp = () => {
+            resolve(null);
+        };
+        setTimeout(giveUp, NETWORK_TIMEOUT_MS);
+        download.then(resolve, giveUp);
+    });
+}
+
+async function downloadLessons(cache: Cache): Promise<Blob> {
+    const response = await fetch('lessons.json', { cache: 'no-cache' });
+    if (!response.ok) throw new Error(`lessons.json: error ${response.status}`);
+    const lessons = await response.blob();
+    // A sign-in page must not replace the saved lessons.
+    JSON.parse(await lessons.text());
+    await cache.put('lessons.json', new Response(lessons)).catch(() => undefined);
+    return lessons;
+}
+
+// Visits share a slow download, so that reloading does not make it slower still.
+let slowDownload: Promise<Blob> | null = null;
+
+/** A slow download continues after the page has started with the saved lessons. */
+async function respondWithLessons(event: FetchEvent, cache: Cache, cached: Response) {
+    const download = slowDownload ?? downloadLessons(cache);
+    const lessons = await inTime(download);
+    if (lessons) return new Response(lessons, { headers: { 'content-type': 'application/json' } });
+    slowDownload = download;
+    const saved = cached.clone();
+    const announce = async (newer: Blob) => {
+        if ((await newer.text()) === (await saved.text())) return;
+        (await worker.clients.get(event.clientId))?.postMessage('lessonsUpdated');
+    };
+    event.waitUntil(
+        download
+            .finally(() => (slowDownload = null))
+            .then(announce)
+            .catch(() => undefined),
+    );
+    return cached;
+}
+
+async function respond(event: FetchEvent, path: string): Promise<Response> {
+    const { request } = event;
     const cache = await caches.open(cacheName);
-    const cached = await cache.match(path);
-    if (!cached) {
+    const saved = await cache.match(path);
+    if (!saved) {
         const response = await fetch(request);
         // The site may have been published again, this time with speaker notes.
         if (response.ok && FILES.notes.includes(path))
             await cache.put(path, response.clone()).catch(() => undefined);
         return response;
     }
+    // Many hosts redirect index.html to its folder, and a navigation rejects such a response.
+    const cached = saved.redirected ? new Response(saved.body, saved) : saved;
     if (path.startsWith('assets/')) return cached;
-    const timeout = new AbortController();
-    const timer = setTimeout(() => {
-        timeout.abort();
-    }, NETWORK_TIMEOUT_MS);
-    try {
-        const response = await fetch(request.url, {
-            cache: 'no-cache',
-            signal: timeout.signal,
-            redirect: 'manual',
-        });
-        if (response.status >= 400) return cached;
-        // A newer page is cached only together with its assets, by the next version of this worker.
-        if (response.ok && path === 'lessons.json') await cache.put(path, response.clone());
-        return response;
-    } catch {
-        return cached;
-    } finally {
-        clearTimeout(timer);
-    }
+    if (path === 'lessons.json') return respondWithLessons(event, cache, cached);
+    // A newer page is cached only together with its assets, by the next version of this worker.
+    const response = await inTime(
+        fetch(request.url, { cache: 'no-cache', redirect: request.redirect }),
+    );
+    return response && response.status < 400 ? response : cached;
 }
 
 worker.addEventListener('install', (event) => {
@@ -82,5 +116,5 @@ worker.addEventListener('fetch', (event) => {
     const { request } = event;
     if (request.method !== 'GET' || !request.url.startsWith(scope)) return;
     const path = request.url.slice(scope.length).replace(/[?#].*/, '') || 'index.html';
-    if (knownFiles.has(path)) event.respondWith(respond(request, path));
+    if (knownFiles.has(path)) event.respondWith(respond(event, path));
 });

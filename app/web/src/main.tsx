@@ -5,7 +5,13 @@ import { App } from './app';
 import { isSingleFile, loadEngineCode, loadPublished } from './assets';
 import { allCourses, coursesForFirstVisit, downloadCourse, installCourses } from './courses';
 import { Engine } from './engine';
-import { cacheForStudent, cacheTeaching, installation, isTeachingCached } from './offline';
+import {
+    cacheForStudent,
+    cacheTeaching,
+    installation,
+    isTeachingCached,
+    lessonsUpdated,
+} from './offline';
 import { fitToPlatformFrame } from './platform_frame';
 import { isTeachingLink, links, showInAddressBar } from './routes';
 import { ScormStorage } from './scorm';
@@ -65,6 +71,9 @@ async function start() {
     render(<App store={store} />, document.body.appendChild(document.createElement('div')));
     setTimeout(() => void prefetchCourses(store), PREFETCH_DELAY_MS);
     if (!teaching) void (installation.isInstalled ? cacheTeaching() : cacheForStudent());
+    void lessonsUpdated.then(() => {
+        store.tell('The lessons have been updated. Reload the page to get them.');
+    });
 }
 
 function explain(error: unknown): string {

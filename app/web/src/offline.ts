@@ -21,6 +21,13 @@ function serviceWorkers(): ServiceWorkerContainer | undefined {
     }
 }
 
+/** Resolves if the page started with the saved lessons, and newer ones have since arrived. */
+export const lessonsUpdated = new Promise<void>((resolve) => {
+    serviceWorkers()?.addEventListener('message', ({ data }) => {
+        if (data === 'lessonsUpdated') resolve();
+    });
+});
+
 const cachesTeaching = (worker?: ServiceWorker | null) =>
     worker?.scriptURL.endsWith(TEACHING_WORKER) ?? false;
 
