@@ -33,4 +33,4 @@ add_library(lockstep_builder STATIC
     worksheet_text.cpp)
 target_link_libraries(lockstep_builder PUBLIC lockstep_slides lockstep_palette)
 target_include_directories(lockstep_builder SYSTEM PRIVATE "${LOCKSTEP_UTF8PROC_INCLUDE}")
-target_link_libraries(lockstep_builder PRIVATE "${LOCKSTEP_UTF8PROC}")
+target_link_libraries(lockstep_builder PRIVATE lockstep_io "${LOCKSTEP_UTF8PROC}")

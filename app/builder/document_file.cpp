@@ -4,23 +4,27 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <functional>
 #include <limits>
 #include <map>
 
 #include "base/text.h"
 #include "builder/stock_text.h"
+#include "io/file_kind.h"
 #include "lesson/front_matter.h"
 #include "script/lines.h"
 #include "script/player.h"
 #include "script/reader.h"
 #include "script/recording.h"
 #include "script/released.h"
+#include "script/saved_text.h"
 #include "script/text.h"
 
 namespace lockstep::builder {
 namespace {
 
 constexpr int figureFormat = 1;
+constexpr std::size_t maxFigureKilobytes = 512;  // of the front matter
 // In the order of theme::Kind.
 constexpr const char* figureThemes[] = {"light", "dark", "projector", "print"};
 constexpr std::pair<const char*, bool Document::*> figureSwitches[] = {
@@ -35,7 +39,18 @@ public:
     DocumentReader(lesson::Faults& errors, ReplayLimit limit) : errors_(errors), limit_(limit) {}
 
     Document read(std::string_view text, const Catalog& catalog) {
-        const auto header = lesson::cutFrontMatter(text, "'frames:'", errors_);
+        return readWith(text, [&](std::string_view script) { play(script, catalog); });
+    }
+    // Takes the run that the text was written from, to save the time of replaying it.
+    void check(std::string_view text, const std::shared_ptr<Timeline>& run) {
+        const lesson::RunPosition position = lesson::positionOf(*run);
+        readWith(text, [&](std::string_view) { document_.run = run; });
+        lesson::moveTo(*run, position);
+    }
+
+private:
+    Document readWith(std::string_view text, const std::function<void(std::string_view)>& setRun) {
+        const auto header = lesson::cutFrontMatter(text, "'frames:'", errors_, maxFigureKilobytes);
         if (!header || !header->fields) return {};
         lesson::Fields fields(*header->fields, "a figure", errors_);
         if (fields.has("format") &&
@@ -53,14 +68,13 @@ public:
                 fmt::format("'frames:' must list 1 to {} frames, such as '- at: end'", maxFrames));
         }
         script_ = {header->nextLine, 1};
-        if (errors_.none()) play(text, catalog);
+        if (errors_.none()) setRun(text);
         if (!errors_.none()) return {};
         for (const lesson::YamlNode& frame : frames)
             document_.frames.push_back(readFrame(frame));
         return std::move(document_);
     }
 
-private:
     bool listens() override {
         return !limit_ || std::chrono::steady_clock::now() - started_ < *limit_;
     }
@@ -257,6 +271,10 @@ std::string figureScript(Timeline& run) {
 
 std::optional<Document> readDocument(const std::string& text, const Catalog& catalog,
                                      std::vector<Fault>& errors, ReplayLimit limit) {
+    if (const auto kind = io::recognizeWrongFile(text, io::FileFormat::figure)) {
+        errors.push_back({{1, 1}, kind->message()});
+        return std::nullopt;
+    }
     Fault encodingError;
     const auto clean = script::cleanText(text, encodingError);
     if (!clean) {
@@ -285,6 +303,19 @@ std::string writeDocument(const Document& document) {
     if (const auto stock = stockTextInUse(document); !stock.empty())
         text += "stock-text: " + yamlList(stock) + '\n';
     return text + "---\n" + figureScript(*document.run);
+}
+
+std::string checkSavedDocument(const Document& document, const std::string& text) {
+    if (const std::string limit = script::exceededLimit(text); !limit.empty())
+        return "the figure " + limit + "; shorten its run or its text";
+    Fault error;
+    if (script::cleanText(text, error)) {
+        lesson::Faults errors;
+        DocumentReader(errors, {}).check(text, document.run);
+        if (errors.none()) return {};
+        error = errors.list().front();
+    }
+    return "in the figure's text and callouts, " + error.message;
 }
 
 std::shared_ptr<Timeline> copyOfRun(const Timeline& run) {

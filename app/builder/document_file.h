@@ -17,6 +17,8 @@ using ReplayLimit = std::optional<std::chrono::seconds>;
 std::optional<Document> readDocument(const std::string& text, const Catalog& catalog,
                                      std::vector<Fault>& errors, ReplayLimit limit = {});
 std::string writeDocument(const Document& document);
+// Why the text that writeDocument() returned could not be opened again. Empty if it can be.
+std::string checkSavedDocument(const Document& document, const std::string& text);
 
 // A copy with all branches and the same position. It replays what the run has recorded, so it never
 // executes a user's program.

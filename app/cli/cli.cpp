@@ -13,6 +13,7 @@
 #include "cli/near_misses.h"
 #include "cli/sources.h"
 #include "cli/specs.h"
+#include "io/input_guard.h"
 #include "kernel/suggestion.h"
 #include "platform/platform.h"
 
@@ -101,7 +102,11 @@ Call call(const std::vector<std::string>& arguments) {
     const Words rest(arguments.begin() + 1, arguments.end());
     if (const CommandSpec* command = findCommand(name)) {
         if (asksForHelp(rest)) return {printHelp({name}), {}};
-        return {command->run(rest), {}};
+        // No command may replace a file that it has read.
+        io::InputGuard inputs;
+        int status = unreadable;
+        inputs.record([&] { status = command->run(rest); });
+        return {status, {}};
     }
     for (const std::string& word : arguments) {
         if (!canOpen(word)) return {unreadable, {}};

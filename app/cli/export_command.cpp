@@ -246,14 +246,6 @@ int exportFigure(const Words& words) {
     const auto arguments = Arguments::read(words, "export");
     if (!arguments) return unreadable;
     const std::string target = arguments->value("-o").value_or("");
-    for (const std::string& source : arguments->rest()) {
-        std::error_code none;
-        if (!std::filesystem::equivalent(source, target, none)) continue;
-        complainOf("export",
-                   text::message("{file} is the input file; choose a different output file with -o",
-                                 {{"file", target}}));
-        return unreadable;
-    }
     if (const auto course = courseOfSummaryId(arguments->rest().front()))
         return exportSummary(*arguments, *course);
     if (namesFigure(arguments->rest().front())) return exportSavedFigure(*arguments);

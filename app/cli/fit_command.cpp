@@ -6,6 +6,7 @@
 #include "cli/arguments.h"
 #include "cli/console.h"
 #include "cli/specs.h"
+#include "io/file_kind.h"
 #include "script/importing.h"
 #include "script/player.h"
 #include "script/reader.h"
@@ -32,7 +33,8 @@ std::optional<Answers> answersOf(const std::string& file, const std::string& tex
         ": not a load test; expected two columns of numbers, load and throughput";
     // For a file that is too large, importText reports the limit.
     if (text.size() <= script::longestText && !script::importerFor(text, catalog)) {
-        complain(file + needed);
+        const auto kind = io::recognizeWrongFile(text, io::FileFormat::other);
+        complain(file + (kind ? ": " + kind->message() : needed));
         return std::nullopt;
     }
     std::vector<Fault> faults;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // lockstep import FILE|- [-o RUN.lockstep] [--initial VALUE]
 #include <algorithm>
-#include <filesystem>
 
 #include "base/message.h"
 #include "base/text.h"
@@ -26,18 +25,11 @@ void complainOfAll(const std::string& file, const std::vector<Fault>& faults) {
             {{"file", file}, {"errors", text::count(faults.size() - mostFaults, "more error")}}));
 }
 
-int write(const std::string& source, const std::string& target, const std::string& script) {
+int write(const std::string& target, const std::string& script) {
     if (target == "-") {
         Output output;
         output.write(script);
         return output.finish(succeeded);
-    }
-    std::error_code none;
-    if (std::filesystem::equivalent(source, target, none)) {
-        complainOf("import",
-                   text::message("{file} is the input file; choose a different output file with -o",
-                                 {{"file", target}}));
-        return unreadable;
     }
     return writeFile(target, script) ? succeeded : unreadable;
 }
@@ -57,7 +49,7 @@ int importFile(const Words& words) {
         complainOfAll(file, faults);
         return unreadable;
     }
-    return write(file, arguments->value("-o").value_or("-"), *script);
+    return write(arguments->value("-o").value_or("-"), *script);
 }
 
 }  // namespace lockstep::cli

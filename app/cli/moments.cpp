@@ -12,6 +12,7 @@
 #include "kernel/characters.h"
 #include "lesson/faults.h"
 #include "lesson/files.h"
+#include "lesson/images.h"
 #include "lesson/reader.h"
 #include "lesson/run.h"
 #include "script/reader.h"
@@ -213,7 +214,13 @@ std::optional<lesson::Lesson> readLesson(const std::string& file) {
     const auto text = builtIn ? std::optional(builtIn->text) : readInput(file);
     if (!text) return std::nullopt;
     lesson::Reading reading = lesson::readLesson(file, *text);
-    if (reading.faults.empty()) return std::move(reading.lesson);
+    if (reading.faults.empty()) {
+        // Reading the images makes them inputs, even of an export that does not show them.
+        lesson::Lesson copy = reading.lesson;
+        const auto folder = std::filesystem::absolute(file).parent_path();
+        if (!builtIn) lesson::loadImages(copy, {file, {}, false, folder});
+        return std::move(reading.lesson);
+    }
     complain(lesson::toText({file, reading.faults.front()}));
     return std::nullopt;
 }

@@ -8,6 +8,8 @@
 #include "base/text.h"
 #include "catalog/catalog.h"
 #include "cli/specs.h"
+#include "io/file_kind.h"
+#include "io/read_file.h"
 #include "kernel/suggestion.h"
 #include "lesson/files.h"
 #include "script/text.h"
@@ -118,6 +120,11 @@ std::string aboutUnknownCommand(const std::string& word) {
     if (const std::string file = fileCalled(word); !file.empty())
         return start + didYouMean({file}, {});
     std::error_code ignored;
+    if (std::filesystem::is_regular_file(word, ignored)) {
+        const std::string bytes = io::readFile(word, io::fileKindBytes).bytes;
+        if (const auto kind = io::recognizeWrongFile(bytes, io::FileFormat::script))
+            return word + ": " + kind->message();
+    }
     if (std::filesystem::exists(word, ignored)) {
         return text::message(
             "{file} has a file extension that the app does not open; use .lockstep, .txt or .md, "

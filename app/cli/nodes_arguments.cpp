@@ -11,6 +11,7 @@
 #include "cli/console.h"
 #include "cli/nodes_command.h"
 #include "io/atomic_write.h"
+#include "io/input_guard.h"
 #include "script/beside.h"
 #include "script/text.h"
 #include "script/words.h"
@@ -221,11 +222,9 @@ public:
         std::vector<std::string> inputs = arguments_.rest();
         inputs.push_back(arguments_.value("--script").value_or(""));
         inputs.push_back(arguments_.value("--bin").value_or(""));
-        for (const std::string& input : inputs) {
-            std::error_code ignored;
-            if (std::filesystem::equivalent(*path, input, ignored))
-                return invalid("-o", *path, "; that is an input file, so choose another name");
-        }
+        // The program reads its own files, so any of its arguments may be one.
+        for (const std::string& input : inputs)
+            io::noteInput(input);
         const auto error = io::checkWritable(*path);
         return !error || complainOf("nodes", error->message());
     }

@@ -11,6 +11,7 @@
 #include "catalog/catalog.h"
 #include "cli/complaints.h"
 #include "cli/console.h"
+#include "io/file_kind.h"
 #include "nodes/report.h"
 #include "nodes/saved_run.h"
 #include "platform/platform.h"
@@ -70,6 +71,8 @@ public:
         if (!arguments_.script) return play(arguments_.newSchedule({}));
         const auto bytes = readInput(*arguments_.script);
         if (!bytes) return unreadable;
+        if (const auto kind = io::recognizeWrongFile(*bytes, io::FileFormat::script))
+            return rejectScript(kind->message());
         Fault fault;
         const auto text = script::cleanText(*bytes, fault);
         if (!text) return reject({fault});

@@ -48,14 +48,6 @@ std::string checkQuizFiles(const Arguments& arguments, const quiz::Request& requ
         return "missing required option -o; name a .xml, .zip or .pdf file to write, or use --list";
     if (arguments.has("--key") && request.keyPath.empty())
         return "--key is empty; give it a file name that ends in .pdf or .csv";
-    for (const std::string& input : arguments.rest()) {
-        for (const std::string& output : {request.path, request.keyPath}) {
-            std::error_code ignored;
-            if (!std::filesystem::equivalent(input, output, ignored)) continue;
-            return text::message("{file} is an input file; choose a different output file",
-                                 {{"file", output}});
-        }
-    }
     return quiz::checkRequest(request);
 }
 

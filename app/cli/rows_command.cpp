@@ -8,6 +8,7 @@
 #include "cli/moments.h"
 #include "cli/specs.h"
 #include "rows/rows.h"
+#include "script/saved_text.h"
 #include "script/text.h"
 
 namespace lockstep::cli {
@@ -61,6 +62,8 @@ int load(const Arguments& arguments, Timeline& timeline, std::string& text) {
         text = readyForMore(std::move(text));
         const auto loaded = lockstep::rows::load(*found, timeline, text, fault);
         if (loaded == lockstep::rows::Loaded::done) {
+            if (const std::string limit = script::exceededLimit(text); !limit.empty())
+                return notPossible("with these rows, the script " + limit + "; load fewer rows");
             if (question.warning) complain(lockstep::rows::inOneLine(file, *question.warning));
             return succeeded;
         }

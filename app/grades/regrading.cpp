@@ -123,7 +123,7 @@ bool isUpload(const GradedClass& graded, const std::string& path) {
     const std::vector<std::string>& inputs = graded.request.submissions;
     const auto containsPath = [&](const std::string& input) { return folderContains(input, path); };
     if (std::none_of(inputs.begin(), inputs.end(), containsPath)) return false;
-    const std::string bytes = io::readFile(path, grading::maxRosterMegabytes << 20U).bytes;
+    const std::string bytes = io::inspectFile(path, grading::maxRosterMegabytes << 20U).bytes;
     return !hasGradesHeader(bytes) && !isFilledRoster(graded, path, bytes);
 }
 

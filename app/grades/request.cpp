@@ -22,7 +22,8 @@ std::string extensionOf(const fs::path& path) { return table::asName(path.extens
 
 bool holdsResults(const std::string& path) {
     std::error_code error;
-    return fs::is_regular_file(path, error) && grading::isResultsFile(io::readFile(path, 64).bytes);
+    return fs::is_regular_file(path, error) &&
+           grading::isResultsFile(io::inspectFile(path, 64).bytes);
 }
 
 bool isZippedPack(const std::string& path, packs::ZipReader readZip) {

@@ -12,6 +12,7 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "io/input_guard.h"
 #include "kernel/suggestion.h"
 #include "packs/zip_handle.h"
 #include "script/text.h"
@@ -164,6 +165,7 @@ ZipHandle openZip(const std::string& path, std::string& reason) {
                                                       : "no such file; check the path";
         return nullptr;
     }
+    io::noteInput(path);
     int code = 0;
     ZipHandle archive(zip_open(path.c_str(), ZIP_RDONLY, &code));
     if (archive) return archive;

@@ -22,9 +22,14 @@ QString solutionPath(const QString& path) {
 exporting::Result saveDocument(const builder::Document& document,
                                const figures::TopicFigures& topic, const DocumentOutput& output,
                                std::string* warning) {
-    if (isDocumentPath(output.path))
-        return exporting::writeFile(output.path,
-                                    QByteArray::fromStdString(writeDocument(document)));
+    if (isDocumentPath(output.path)) {
+        const std::string text = writeDocument(document);
+        const std::string error = builder::checkSavedDocument(document, text);
+        if (error.empty())
+            return exporting::writeFile(output.path, QByteArray::fromStdString(text));
+        return {u"%1: not saved, because it could not be opened again: %2"_s.arg(
+            output.path, QString::fromStdString(error))};
+    }
     const auto format = exporting::formatOf(output.path);
     if (!format || format == exporting::Format::mp4 || format == exporting::Format::gif) {
         return {

@@ -8,6 +8,7 @@
 
 #include "base/message.h"
 #include "io/atomic_write.h"
+#include "io/input_guard.h"
 #include "io/read_file.h"
 
 namespace lockstep::publish {
@@ -44,7 +45,7 @@ std::optional<PathSet> readManifest(const fs::path& folder) {
     const fs::path path = folder / siteManifestName;
     std::error_code ignored;
     if (!fs::is_regular_file(fs::symlink_status(path, ignored))) return std::nullopt;
-    const io::ReadResult file = io::readFile(path.string(), maxManifestBytes);
+    const io::ReadResult file = io::inspectFile(path.string(), maxManifestBytes);
     // Every line is complete, or its beginning could be mistaken for another file's name.
     if (!file.bytes.ends_with('\n')) return std::nullopt;
     std::istringstream lines(file.bytes);
@@ -74,6 +75,13 @@ std::optional<fs::path> findObstacle(const fs::path& folder, const fs::path& pat
 }
 
 std::string checkConflicts(const fs::path& folder, const PathSet& paths, const PathSet& previous) {
+    // The previous site's files are either replaced or removed.
+    for (const std::string& path : previous) {
+        const std::string file = (folder / path).string();
+        if (io::isGuardedInput(file))
+            return text::message("{file} is an input file; move it, or choose another folder",
+                                 {{"file", file}});
+    }
     for (const std::string& path : paths) {
         auto conflict = findObstacle(folder, path);
         std::error_code ignored;

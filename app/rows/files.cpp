@@ -5,6 +5,7 @@
 
 #include "base/message.h"
 #include "io/atomic_write.h"
+#include "io/file_kind.h"
 #include "io/read_file.h"
 #include "rows/readers.h"
 #include "table/csv.h"
@@ -18,13 +19,10 @@ namespace {
 // A table may have many columns besides the two that count.
 constexpr std::size_t mostBytes = std::size_t{64} * 1024 * 1024;
 
-// What spreadsheets save by themselves is no text; empty if it is none of these.
-std::string workbook(std::string_view bytes) {
-    const bool zipped = bytes.substr(0, 4) == "PK\x03\x04";
-    const bool old = bytes.substr(0, 4) == "\xD0\xCF\x11\xE0";
-    if (!zipped && !old) return {};
-    return "spreadsheet workbooks are not supported; save the sheet as CSV (UTF-8) and load that "
-           "file";
+// What a file is that cannot be a table; empty if it may be one.
+std::string whyNotATable(std::string_view bytes) {
+    const auto kind = io::recognizeWrongFile(bytes, io::FileFormat::table);
+    return kind && kind->certainty == io::Certainty::certain ? kind->message() : std::string();
 }
 
 std::optional<std::vector<FileRow>> readAny(const std::string& file, const Choice& choice,
@@ -37,7 +35,7 @@ std::optional<std::vector<FileRow>> readAny(const std::string& file, const Choic
         return readSqlite(file, choice, fault, question);
     auto [bytes, error] = io::readFile(file, mostBytes + 1);
     fault.message = error.empty()
-                        ? workbook(bytes)
+                        ? whyNotATable(bytes)
                         : text::message("cannot read the file: {reason}", {{"reason", error}});
     if (!fault.message.empty()) return std::nullopt;
     const bool database = isSqlite(bytes);

@@ -45,7 +45,7 @@ target_link_libraries(lockstep_window
            lockstep_stage lockstep_charts lockstep_figures lockstep_qt
     PRIVATE lockstep_desktop lockstep_script lockstep_lesson lockstep_exporting
             lockstep_resources lockstep_rows lockstep_platform lockstep_packs lockstep_practice
-            lockstep_nodes
+            lockstep_io lockstep_nodes
             "${LOCKSTEP_CMARK_EXTENSIONS}" "${LOCKSTEP_CMARK_LIBRARY}")
 target_include_directories(lockstep_window SYSTEM PRIVATE "${LOCKSTEP_CMARK_INCLUDE}")
 

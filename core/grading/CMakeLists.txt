@@ -13,9 +13,13 @@ add_library(lockstep_grading STATIC
   roster_match.cpp
   score.cpp score.h
   suggestions.cpp suggestions.h
-  uploader.cpp uploader.h)
+  uploader.cpp uploader.h
+  roster_index.cpp roster_index.h
+  roster_students.cpp
+  roster_table.cpp roster_table.h)
 target_link_libraries(lockstep_grading
-  PUBLIC lockstep_lesson lockstep_table)
+  PUBLIC lockstep_lesson lockstep_table
+  PRIVATE lockstep_io)
 # The browser links only results_file.cpp and score.cpp.
 if(EMSCRIPTEN)
   set_target_properties(lockstep_grading PROPERTIES UNITY_BUILD OFF)

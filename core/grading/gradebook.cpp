@@ -2,6 +2,7 @@
 #include "grading/gradebook.h"
 
 #include <algorithm>
+#include <deque>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -9,6 +10,7 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "grading/names.h"
+#include "io/file_kind.h"
 #include "kernel/characters.h"
 #include "table/csv.h"
 #include "table/encoding.h"
@@ -30,7 +32,8 @@ lesson::Progress withLaterWork(const lesson::Progress& earlier,
     return both;
 }
 
-std::string whyUnreadable(ParsedResults::Status status, std::string_view text) {
+std::string whyUnreadable(ParsedResults::Status status, std::string_view text,
+                          std::string_view bytes) {
     if (status == ParsedResults::Status::newerFormat)
         return "written by a newer version of Lockstep; update to grade it";
     if (status == ParsedResults::Status::damaged) {
@@ -41,7 +44,11 @@ std::string whyUnreadable(ParsedResults::Status status, std::string_view text) {
         return "a progress export, not a results file; ask the student to use "
                "Hand in";
     }
-    return "not a results file; ask the student to use Hand in";
+    const auto kind = io::recognizeWrongFile(bytes, io::FileFormat::other);
+    return text::message(
+        kind ? "not a results file, but {kind}; ask the student to use Hand in"
+             : "not a results file; ask the student to use Hand in",
+        {{"kind", kind ? kind->name : ""}});
 }
 
 struct Identity {
@@ -71,15 +78,24 @@ Relation relationOf(const Identity& a, const Identity& b) {
 
 using FileGroup = std::vector<Identity>;
 
+// Related files have at least one of these keys in common.
+std::vector<std::string> groupKeysOf(const Identity& own) {
+    std::vector<std::string> keys{"name " + text::join(own.name, " ")};
+    if (!own.id.empty()) keys.push_back("id " + own.id);
+    if (own.file->uploader.isKnown())
+        keys.push_back("account " + own.file->uploader.number);
+    return keys;
+}
+
 // A name alone is enough only if nobody else has it and the answers agree.
-FileGroup* findGroup(std::vector<FileGroup>& groups, const Identity& own) {
+FileGroup* findGroup(const std::set<FileGroup*>& groups, const Identity& own) {
     std::map<Relation, std::vector<FileGroup*>> related;
-    for (FileGroup& group : groups) {
+    for (FileGroup* group : groups) {
         std::set<Relation> relations;
-        for (const Identity& other : group)
+        for (const Identity& other : *group)
             relations.insert(relationOf(other, own));
         if (!relations.contains(Relation::different))
-            related[*relations.rbegin()].push_back(&group);
+            related[*relations.rbegin()].push_back(group);
     }
     if (related.empty()) return nullptr;
     const auto& [relation, closest] = *related.rbegin();
@@ -101,11 +117,16 @@ std::string fingerprintOf(const std::vector<GradedLesson>& lessons,
 }
 
 std::string labelsOf(const std::vector<const GradebookEntry*>& entries) {
-    std::vector<std::string> labels;
-    labels.reserve(entries.size());
-    for (const GradebookEntry* entry : entries)
-        labels.push_back(entry->label());
-    return text::list(labels);
+    constexpr std::size_t maxListed = 6;
+    constexpr std::size_t examples = 3;
+    const bool isLong = entries.size() > maxListed;
+    std::vector<std::string> labels(isLong ? examples : entries.size());
+    for (std::size_t at = 0; at < labels.size(); ++at)
+        labels[at] = entries[at]->label();
+    if (!isLong) return text::list(labels);
+    return text::message("{count} students, including {examples},",
+                         {{"count", text::grouped(entries.size())},
+                          {"examples", text::list(labels)}});
 }
 
 // A range, if the students took different versions of the lesson.
@@ -235,7 +256,7 @@ void Gradebook::addFile(const std::string& path, std::string_view bytes) {
     const std::string text = table::decodeText(bytes).text;
     const ParsedResults parsed = parseResults(text);
     if (parsed.status != ParsedResults::Status::valid)
-        return rejectFile(path, whyUnreadable(parsed.status, text));
+        return rejectFile(path, whyUnreadable(parsed.status, text, bytes));
     const Submission& submission = parsed.submission;
     // A classmate's copy of a file must not displace the original.
     const Uploader uploader = uploaderOf(path);
@@ -314,11 +335,21 @@ std::vector<GradebookEntry> groupByStudent(std::vector<GradedFile> files) {
     };
     std::sort(files.begin(), files.end(),
               [&](const auto& a, const auto& b) { return rank(a) < rank(b); });
-    std::vector<FileGroup> groups;
+    std::deque<FileGroup> groups;
+    std::map<std::string, std::vector<FileGroup*>> byKey;  // of the first file
     for (const GradedFile& file : files) {
         Identity own{&file};
-        FileGroup* group = findGroup(groups, own);
-        (group ? *group : groups.emplace_back()).push_back(std::move(own));
+        const std::vector<std::string> keys = groupKeysOf(own);
+        std::set<FileGroup*> candidates;
+        for (const std::string& key : keys)
+            candidates.insert(byKey[key].begin(), byKey[key].end());
+        FileGroup* group = findGroup(candidates, own);
+        if (!group) {
+            group = &groups.emplace_back();
+            for (const std::string& key : keys)
+                byKey[key].push_back(group);
+        }
+        group->push_back(std::move(own));
     }
     std::multimap<std::pair<NameWords, std::string>, GradebookEntry> byName;
     for (const FileGroup& group : groups) {
@@ -383,10 +414,7 @@ std::string gradesCsv(const std::vector<GradedLesson>& lessons,
         csv += table::csvRow(cells, "\r\n");
     }
     // Without a byte order mark, Excel garbles names that are not ASCII.
-    const bool isAscii = std::all_of(csv.begin(), csv.end(), [](char c) {
-        return static_cast<unsigned char>(c) < 0x80;
-    });
-    return isAscii ? csv : "\xEF\xBB\xBF" + csv;
+    return table::isAscii(csv) ? csv : "\xEF\xBB\xBF" + csv;
 }
 
 }  // namespace lockstep::grading

@@ -18,8 +18,6 @@
 
 namespace lockstep::grading {
 
-inline constexpr std::size_t maxResultsMegabytes = 4;
-
 // Whether a file that starts with these bytes is a results file.
 bool isResultsFile(std::string_view start);
 

@@ -265,6 +265,14 @@ std::string writeResults(const Submission& submission) {
     return text;
 }
 
+std::string checkResults(std::string_view text) {
+    if (text.size() <= maxResultsMegabytes << 20U &&
+        parseResults(text).status == ParsedResults::Status::valid)
+        return {};
+    return "This is too much work for one results file. Hand in one lesson at "
+           "a time, or ask your teacher to split the lesson.";
+}
+
 std::string resultsFileName(const Student& student, std::string_view course) {
     // With both parts, the name is never one that Windows reserves, as CON is.
     const std::string name = fileNamePart(student.name, 100);

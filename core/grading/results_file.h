@@ -14,6 +14,7 @@
 namespace lockstep::grading {
 
 inline constexpr std::size_t maxNameLength = 100;  // characters, also of an ID
+inline constexpr std::size_t maxResultsMegabytes = 4;
 
 struct Student {
     std::string name;
@@ -41,6 +42,8 @@ std::string checkStudent(const Student& student);
 // UTF-8 text with the answers, but not whether they are correct. Lessons
 // without any work are left out.
 std::string writeResults(const Submission& submission);
+// Returns a sentence for the student if that text could not be graded.
+std::string checkResults(std::string_view text);
 
 // "Ada Lovelace - Raft.txt": valid on Windows, macOS and Linux.
 std::string resultsFileName(const Student& student, std::string_view course);

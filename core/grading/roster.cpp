@@ -6,8 +6,9 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "grading/roster_table.h"
+#include "io/file_kind.h"
 #include "kernel/characters.h"
-#include "kernel/unicode.h"
 #include "table/csv.h"
 #include "table/encoding.h"
 #include "table/number.h"
@@ -15,74 +16,6 @@
 namespace lockstep::grading {
 
 namespace {
-
-// A middle name or a suffix may be all that tells two students apart.
-void addLongNames(RosterStudent& student,
-                  std::map<RosterRole, std::string>& parts) {
-    const std::string& middle = parts[RosterRole::middleName];
-    const std::string& suffix = parts[RosterRole::nameSuffix];
-    if (student.names.empty() || (middle.empty() && suffix.empty())) return;
-    const auto nameWith = [&](std::string_view between) {
-        return singleLine(parts[RosterRole::givenName] + ' ' +
-                          std::string(between) + ' ' +
-                          parts[RosterRole::familyName] + ' ' + suffix);
-    };
-    student.label = nameWith(middle);
-    student.names.push_back(nameWords(student.label));
-    student.names.push_back(nameWords(nameWith(firstCharacters(middle, 1))));
-}
-
-RosterStudent rosterStudentOf(const table::Record& record,
-                              const RosterLayout& layout) {
-    RosterStudent student;
-    std::map<RosterRole, std::string> first;
-    for (std::size_t at = 0; at < record.cells.size(); ++at) {
-        const RosterRole role = layout.roles[at];
-        if (role == RosterRole::none) continue;
-        const std::string cell = cellAt(record, at);
-        if (idKey(cell).empty()) continue;
-        first.emplace(role, cell);
-        if (role != RosterRole::id) continue;
-        student.ids.push_back(idKey(cell));
-        student.writtenIds.push_back(cell);
-    }
-    const std::string account = cellAt(record, layout.accountColumn);
-    const std::string word = withoutTrailingNumber(account);
-    if (layout.platform == Platform::moodle) {
-        student.account = {layout.platform, word,
-                           idKey(account.substr(word.size()))};
-    } else if (layout.platform == Platform::canvas) {
-        student.account = {layout.platform, {}, idKey(account)};
-    }
-    std::string& given = first[RosterRole::givenName];
-    std::string& family = first[RosterRole::familyName];
-    const std::string& full = first[RosterRole::fullName];
-    // Beside a first name, a column called Name can hold the last name alone.
-    if (family.empty() && !given.empty() &&
-        full.find(given) == std::string::npos)
-        family = full;
-    // Beside a last name, it can hold the first name alone.
-    if (given.empty() && !family.empty() &&
-        full.find(family) == std::string::npos)
-        given = full;
-    const bool hasParts = full.empty() || (!given.empty() && !family.empty());
-    student.label = hasParts ? singleLine(given + ' ' + family) : full;
-    if (!student.label.empty()) student.names = {nameWords(student.label)};
-    if (hasParts) addLongNames(student, first);
-    if (std::string preferred = first[RosterRole::preferredName];
-        !preferred.empty()) {
-        const std::size_t comma = full.find(',');
-        if (family.empty())
-            family = comma == std::string::npos
-                         ? full.substr(full.rfind(' ') + 1)
-                         : full.substr(0, comma);
-        if (preferred.find(family) == std::string::npos)
-            preferred += ' ' + family;
-        student.names.push_back(nameWords(preferred));
-    }
-    if (student.label.empty()) student.label = first[RosterRole::id];
-    return student;
-}
 
 struct FieldSpan {
     std::size_t begin = 0;
@@ -98,6 +31,7 @@ std::vector<FieldSpan> fieldSpansAt(std::string_view text, std::size_t at,
         if (form.spaced && !spans.empty() && text.substr(at).starts_with(' '))
             ++at;
         const std::size_t begin = at;
+        if (form.separator != '\t' && text.substr(at).starts_with("=\"")) ++at;
         while (text.substr(at).starts_with('"'))
             at = std::min(text.find('"', at + 1), text.size() - 1) + 1;
         at = std::min(text.find_first_of(ends, at), text.size());
@@ -138,36 +72,33 @@ std::optional<Roster> Roster::read(std::string_view bytes,
         error = std::move(fault);
         return std::nullopt;
     };
+    const auto kind = io::recognizeWrongFile(bytes, io::FileFormat::other);
+    if (kind && kind->certainty == io::Certainty::certain) {
+        return fail({0, text::message("this seems to be {kind}; export the "
+                                      "gradebook or class list as CSV",
+                                      {{"kind", kind->name}})});
+    }
     if (bytes.size() > maxRosterMegabytes << 20U) {
         return fail({0, text::message("larger than the limit of {limit} MB; "
                                       "export fewer grade items",
                                       {{"limit", maxRosterMegabytes}})});
     }
-    if (bytes.starts_with("PK\x03\x04") || bytes.starts_with("\xD0\xCF\x11"))
-        return fail({0, "this is a spreadsheet; export the gradebook as CSV"});
     const table::DecodedText decoded = table::decodeText(bytes);
     if (decoded.error) return fail(*decoded.error);
     Roster roster;
     roster.keepBytes(bytes, decoded.text);
-    if (!table::findForm(decoded.text, {}, roster.form_, error) ||
-        !table::readRecords(decoded.text, roster.form_, maxRosterRows + 1,
-                            roster.records_, error)) {
-        return {};
-    }
+    RosterTable found = readRosterTable(decoded.text, maxRosterRows + 1);
+    if (found.error) return fail(*found.error);
+    roster.form_ = found.form;
+    roster.records_ = std::move(found.records);
+    roster.layout_ = std::move(found.layout);
     if (roster.records_.size() > maxRosterRows) {
         return fail(
             {0, text::message("more than the limit of {limit} rows; "
                               "export one section at a time",
                               {{"limit", text::grouped(maxRosterRows)}})});
     }
-    roster.layout_ = findLayout(roster.records_);
-    for (const std::size_t at : roster.layout_.studentRecords) {
-        RosterStudent student =
-            rosterStudentOf(roster.records_[at], roster.layout_);
-        student.record = at;
-        if (!student.label.empty())
-            roster.students_.push_back(std::move(student));
-    }
+    roster.readStudents();
     if (!roster.students_.empty()) return roster;
     return fail(
         {0,
@@ -223,21 +154,35 @@ std::optional<double> Roster::pointsPossible() const {
     return points.front();
 }
 
+std::vector<std::string> Roster::gradeCells(std::size_t student) const {
+    const RosterStudent& listed = students_[student];
+    std::vector<std::string> cells{cellAt(records_[listed.record], column_)};
+    for (const std::size_t record : listed.otherRecords)
+        cells.push_back(cellAt(records_[record], column_));
+    return cells;
+}
+
 bool Roster::isExcused(std::size_t student) const {
-    return table::hasAnyWord(
-        {table::asName(cellAt(records_[students_[student].record], column_))},
-        " ex excused exempt ");
+    const std::vector<std::string> cells = gradeCells(student);
+    return std::any_of(cells.begin(), cells.end(), [](const std::string& cell) {
+        return table::hasAnyWord({table::asName(cell)}, " ex excused exempt ");
+    });
 }
 
 bool Roster::hasGrade(std::size_t student) const {
-    const std::string key =
-        headerKey(cellAt(records_[students_[student].record], column_));
-    return !key.empty() && key != "na" && key != "needsgrading" &&
+    const std::vector<std::string> cells = gradeCells(student);
+    const auto isGrade = [](const std::string& cell) {
+        const std::string key = headerKey(cell);
+        return !key.empty() && key != "na" && key != "needsgrading";
+    };
+    return std::any_of(cells.begin(), cells.end(), isGrade) &&
            !isExcused(student);
 }
 
 std::string Roster::headerField() const {
     std::string field = table::csvField(columnName_);
+    if (!field.starts_with('"') && field.find(form_.separator) != field.npos)
+        field = '"' + field + '"';
     if (encoding_ != Encoding::windows1252) return field;
     std::string bytes;
     for (std::string_view rest = field; !rest.empty();) {
@@ -272,8 +217,11 @@ std::string Roster::filled(const std::map<std::size_t, double>& grades,
         if (layout_.pointsRecord)
             fields[*layout_.pointsRecord] = numberField(points);
     }
-    for (const auto& [student, grade] : grades)
+    for (const auto& [student, grade] : grades) {
         fields[students_[student].record] = numberField(grade);
+        for (const std::size_t record : students_[student].otherRecords)
+            fields[record] = numberField(grade);
+    }
 
     const std::vector<std::size_t> lines = lineStartsOf(text_);
     const auto isQuoted = [&](const FieldSpan& span) {

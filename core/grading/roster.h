@@ -27,6 +27,8 @@ struct RosterStudent {
     std::vector<std::string> ids;  // as idKey() has them
     Uploader account;  // its name is what Moodle calls an anonymous student
     std::vector<std::string> writtenIds = {};  // as the roster has them
+    // The student's further rows, such as one for each section.
+    std::vector<std::size_t> otherRecords = {};
 };
 
 // Whether messages refer to the command's flags or to the window's fields.
@@ -39,6 +41,8 @@ public:
 
     const std::vector<RosterStudent>& students() const { return students_; }
     Platform platform() const { return layout_.platform; }
+    // Whether a wrong encoding may have damaged the names.
+    bool mayHaveGarbledNames() const { return mayHaveGarbledNames_; }
     // The headers of the columns that identify students, in quotes.
     std::vector<std::string> identifyingColumns() const;
 
@@ -70,6 +74,9 @@ private:
 
     const table::Record& header() const { return records_[layout_.header]; }
     void keepBytes(std::string_view bytes, const std::string& decoded);
+    void readStudents();
+    // The chosen column's cell in each of the student's rows.
+    std::vector<std::string> gradeCells(std::size_t student) const;
     std::string findColumn(const std::string& name, bool isRequested);
     std::string checkColumn(bool isExact) const;
     bool isReadOnly(std::size_t column, const std::string& name) const;
@@ -83,6 +90,7 @@ private:
     std::vector<table::Record> records_;
     RosterLayout layout_;
     std::vector<RosterStudent> students_;
+    bool mayHaveGarbledNames_ = false;
     Wording wording_ = Wording::command;
     std::size_t column_ = 0;
     std::string columnName_;

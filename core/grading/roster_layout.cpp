@@ -33,14 +33,15 @@ constexpr std::pair<RosterRole, std::string_view> knownHeaders[] = {
     {RosterRole::givenName,
      " first firstname firstnames givenname givennames forename forenames "
      "studentfirstname legalfirstname vorname prenom nombre nome 名 "
-     "voornaam "},
+     "voornaam imie jmeno "},
     {RosterRole::middleName,
      " middle middlename middlenames middleinitial mi tussenvoegsel "},
     {RosterRole::preferredName, " preferredname preferredfirstname nickname "},
     {RosterRole::familyName,
      " last lastname surname familyname studentlastname legallastname "
      "nachname nom nomdefamille apellido apellidos cognome sobrenome 姓 "
-     "primerapellido apellido1 apellidopaterno achternaam "},
+     "primerapellido apellido1 apellidopaterno achternaam nazwisko "
+     "prijmeni "},
     {RosterRole::nameSuffix,
      " suffix namesuffix segundoapellido apellido2 apellidomaterno "},
 };
@@ -119,6 +120,8 @@ struct RosterColumn {
     RosterRole role = RosterRole::none;
     std::vector<std::string> values = {};  // a sample, without empty cells
     bool isUnrelated = false;
+    // The most distinct values in any column. A student can have several rows.
+    std::size_t students = 0;
 
     // A footer or a test account must not change what a column is.
     template <class Predicate>
@@ -129,7 +132,9 @@ struct RosterColumn {
     std::size_t distinctValues() const {
         return std::set(values.begin(), values.end()).size();
     }
-    bool isVaried() const { return 2 * distinctValues() > values.size(); }
+    bool isVaried() const {
+        return 2 * distinctValues() > std::min(values.size(), students);
+    }
     bool isUnknownText() const {
         return role == RosterRole::none && !isUnrelated &&
                isMostly(couldBeName);
@@ -258,6 +263,11 @@ RosterColumns sampleColumns(const std::vector<table::Record>& records,
                 columns[at].values.push_back(std::move(cell));
         }
     }
+    std::size_t students = 0;
+    for (const RosterColumn& column : columns)
+        students = std::max(students, column.distinctValues());
+    for (RosterColumn& column : columns)
+        column.students = students;
     return columns;
 }
 
@@ -347,7 +357,11 @@ GradeHeader parseGradeHeader(const std::string& header) {
 
 std::string cellAt(const table::Record& record, std::size_t column) {
     if (column >= record.cells.size()) return {};
-    return singleLine(table::withoutGuard(record.cells[column]));
+    const std::string& cell = record.cells[column];
+    // Exports for Excel write ="0042" to keep the leading zeros.
+    if (cell.size() > 2 && cell.starts_with("=\"") && cell.ends_with('"'))
+        return singleLine(cell.substr(2, cell.size() - 3));
+    return singleLine(table::withoutGuard(cell));
 }
 
 std::string withoutTrailingNumber(const std::string& cell) {

@@ -4,17 +4,19 @@
 // is left for the teacher.
 #include <algorithm>
 #include <iterator>
+#include <optional>
 #include <utility>
 
 #include "base/message.h"
 #include "grading/roster.h"
+#include "grading/roster_index.h"
+#include "table/encoding.h"
 
 namespace lockstep::grading {
 
 namespace {
 
-using Rows = std::vector<std::size_t>;
-using NameTest = bool (*)(const NameWords&, const NameWords&);
+using Rows = RosterRows;
 
 // From the weakest to the strongest.
 enum class Evidence { partial, name, nameAndId, account };
@@ -37,39 +39,18 @@ Rows commonRows(const Rows& a, const Rows& b) {
     return both;
 }
 
-template <class Predicate>
-Rows rowsWhere(const Roster& roster, Predicate predicate) {
-    Rows rows;
-    for (std::size_t row = 0; row < roster.students().size(); ++row) {
-        if (predicate(roster.students()[row])) rows.push_back(row);
-    }
-    return rows;
-}
-
-bool hasName(const RosterStudent& student, const NameWords& name,
-             NameTest test) {
-    return std::any_of(student.names.begin(), student.names.end(),
-                       [&](const NameWords& own) { return test(own, name); });
-}
-
-Rows rowsNamed(const Roster& roster, const NameWords& name, NameTest test) {
-    return rowsWhere(roster, [&](const RosterStudent& student) {
-        return hasName(student, name, test);
-    });
-}
-
 // Matches one file, without looking at any other.
 class FileMatcher {
 public:
-    FileMatcher(const Roster& roster, const GradedFile& file)
-        : roster_(roster),
+    FileMatcher(const RosterIndex& index, const GradedFile& file)
+        : index_(index),
+          roster_(index.roster()),
           uploader_(file.uploader),
           name_(nameWords(file.student.name)),
           id_(idKey(file.student.id)),
-          byName_(rowsNamed(roster, name_, isSameName)),
-          similar_(rowsNamed(roster, name_, isSimilarName)),
-          byLogin_(rowsWithId(idKey(file.student.name))),
-          byId_(id_.empty() ? byLogin_ : rowsWithId(id_)),
+          byName_(index.rowsNamed(name_, isSameName)),
+          byLogin_(index.rowsWithId(idKey(file.student.name))),
+          byId_(id_.empty() ? byLogin_ : index.rowsWithId(id_)),
           byBoth_(commonRows(byId_, byName_)) {}
 
     FileMatch match() const {
@@ -81,10 +62,10 @@ private:
         return roster_.students()[row];
     }
 
-    Rows rowsWithId(const std::string& id) const {
-        return rowsWhere(roster_, [&](const RosterStudent& other) {
-            return std::count(other.ids.begin(), other.ids.end(), id) > 0;
-        });
+    // Includes byName_. Most files are matched without this slower search.
+    const Rows& similar() const {
+        if (!similar_) similar_ = index_.rowsNamed(name_, isSimilarName);
+        return *similar_;
     }
 
     std::string about(std::size_t row, const char* format) const {
@@ -103,11 +84,11 @@ private:
         if (byBoth_.size() == 1) return {byBoth_.front(), Evidence::nameAndId};
         if (byId_.size() == 1) return matchId(byId_.front());
         if (byId_.size() > 1 || byName_.size() > 1 ||
-            (byName_.empty() && similar_.size() > 1))
+            (byName_.empty() && similar().size() > 1))
             return refuse("several rows of the roster match");
-        if (similar_.empty())
+        if (similar().empty())
             return refuseStranger("no row of the roster has this name or ID");
-        const std::size_t row = (byName_.empty() ? similar_ : byName_).front();
+        const std::size_t row = (byName_.empty() ? similar() : byName_).front();
         const bool hasUnknownId = !id_.empty() && !student(row).ids.empty();
         if (byName_.empty()) {
             if (hasUnknownId ||
@@ -122,7 +103,7 @@ private:
         if (hasUnknownId)
             return {row, Evidence::partial,
                     "matched by name only; the ID is not in the roster"};
-        const bool isCertain = id_.empty() && similar_.size() == 1;
+        const bool isCertain = id_.empty() && similar().size() == 1;
         return {row, isCertain ? Evidence::name : Evidence::partial};
     }
 
@@ -130,7 +111,7 @@ private:
     FileMatch matchId(std::size_t row) const {
         if (byName_.empty() && hasName(student(row), name_, isSameOrLongerName))
             return {row, Evidence::nameAndId};
-        for (const std::size_t other : byName_.empty() ? similar_ : byName_) {
+        for (const std::size_t other : byName_.empty() ? similar() : byName_) {
             if (student(other).names == student(row).names) continue;
             return refuse(text::message(
                 "the ID belongs to {owner}, but the name matches {student}",
@@ -142,7 +123,7 @@ private:
                     "matched by ID only; add names to the roster, so that a "
                     "mistyped ID is detected"};
         // One wrong digit turns a number into a classmate's.
-        if (hasDigit(id_) && similar_.empty() && !hasRow(byLogin_, row))
+        if (hasDigit(id_) && similar().empty() && !hasRow(byLogin_, row))
             return refuse(about(
                 row, "the ID belongs to {student}, but the name is different"));
 
@@ -167,15 +148,15 @@ private:
 
     FileMatch matchUpload() const {
         const NameWords name = nameWords(uploader_.name);
-        const Rows accounts =
-            rowsWhere(roster_, [&](const RosterStudent& other) {
-                return isUploader(other, name);
-            });
+        Rows accounts = index_.rowsWithAccount(uploader_.number);
+        std::erase_if(accounts, [&](std::size_t row) {
+            return !isUploader(student(row), name);
+        });
         if (accounts.size() == 1)
             return checkAuthor(accounts.front(), Evidence::account);
         if (accounts.size() > 1)
             return refuse("several rows of the roster match");
-        const Rows named = rowsNamed(roster_, name, isSameName);
+        const Rows named = index_.rowsNamed(name, isSameName);
         if (!named.empty() && roster_.platform() == uploader_.platform) {
             return refuseStranger(text::message(
                 "the roster has no {name} with the number {number}; download "
@@ -212,7 +193,8 @@ private:
         if (!byBoth_.empty() && !hasRow(byBoth_, row))
             return refuseAuthor(byBoth_.front());
         const bool hasOthersId = !byId_.empty() && !hasRow(byId_, row);
-        if (hasRow(similar_, row) || student(row).names.empty()) {
+        if (hasName(student(row), name_, isSimilarName) ||
+            student(row).names.empty()) {
             if (!hasOthersId) return {row, evidence};
             return {
                 row, evidence,
@@ -222,24 +204,36 @@ private:
         }
         if (!byName_.empty()) return refuseAuthor(byName_.front());
         if (hasOthersId) return refuseAuthor(byId_.front());
-        if (byId_.empty() && !similar_.empty() && name_.size() > 1)
-            return refuseAuthor(similar_.front());
+        if (byId_.empty() && !similar().empty() && name_.size() > 1)
+            return refuseAuthor(similar().front());
         return {
             row, evidence,
             about(row,
                   "matched to {student}, who uploaded it under another name")};
     }
 
+    const RosterIndex& index_;
     const Roster& roster_;
     const Uploader& uploader_;
     NameWords name_;
     std::string id_;
     Rows byName_;
-    Rows similar_;  // includes byName_
+    mutable std::optional<Rows> similar_;
     Rows byLogin_;  // some students type their login or email as their name
     Rows byId_;
     Rows byBoth_;
 };
+
+FileMatch matchFile(const RosterIndex& index, const GradedFile& file) {
+    FileMatch match = FileMatcher(index, file).match();
+    if (!match.row && index.roster().mayHaveGarbledNames() &&
+        !table::isAscii(file.student.name)) {
+        match.note +=
+            "; if the roster's accented letters are wrong, export it again and "
+            "save it as UTF-8";
+    }
+    return match;
+}
 
 struct MatchedFile {
     const GradedFile* file;
@@ -264,16 +258,16 @@ bool areRivals(const MatchedFile& a, const MatchedFile& b, bool hasNamesake) {
 }
 
 // A file keeps the row only if it has better evidence than each of its rivals.
-void settleRow(const Roster& roster, std::size_t row,
+void settleRow(const RosterIndex& index, std::size_t row,
                const std::vector<MatchedFile*>& files) {
-    const RosterStudent& student = roster.students()[row];
+    const RosterStudent& student = index.roster().students()[row];
     for (MatchedFile* own : files) {
         // With the right ID, a merely similar name raises no doubt.
         const NameTest test = own->match.evidence == Evidence::nameAndId
                                   ? isSameOrLongerName
                                   : isSimilarName;
         const bool hasNamesake =
-            rowsNamed(roster, nameWords(own->file->student.name), test).size() >
+            index.rowsNamed(nameWords(own->file->student.name), test).size() >
             1;
         for (const MatchedFile* other : files) {
             if (other == own || other->match.evidence < own->match.evidence ||
@@ -294,17 +288,18 @@ void settleRow(const Roster& roster, std::size_t row,
 RosterMatch matchRoster(const Roster& roster,
                         const std::vector<GradedFile>& files,
                         const std::function<bool()>& isCanceled) {
+    const RosterIndex index(roster);
     std::vector<MatchedFile> matches;
     for (const GradedFile& file : files) {
         if (isCanceled && isCanceled()) return {};
-        matches.push_back({&file, FileMatcher(roster, file).match()});
+        matches.push_back({&file, matchFile(index, file)});
     }
     std::map<std::size_t, std::vector<MatchedFile*>> byRow;
     for (MatchedFile& matched : matches) {
         if (matched.match.row) byRow[*matched.match.row].push_back(&matched);
     }
     for (const auto& [row, candidates] : byRow) {
-        if (candidates.size() > 1) settleRow(roster, row, candidates);
+        if (candidates.size() > 1) settleRow(index, row, candidates);
     }
     RosterMatch result;
     for (const auto& [file, match] : matches) {

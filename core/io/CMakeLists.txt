@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Reads input files, and writes every file atomically. No Qt.
 
-add_library(lockstep_io STATIC atomic_write.cpp read_file.cpp)
+add_library(lockstep_io STATIC
+  atomic_write.cpp read_file.cpp input_guard.cpp file_kind.cpp)
 target_link_libraries(lockstep_io PUBLIC lockstep_platform PRIVATE lockstep_base)

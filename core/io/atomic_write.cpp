@@ -9,6 +9,7 @@
 #include <filesystem>
 
 #include "base/message.h"
+#include "io/input_guard.h"
 #include "platform/platform.h"
 
 namespace lockstep::io {
@@ -66,6 +67,8 @@ std::string inspect(Target& target) {
         return error.message();
     if (fs::is_directory(target.status)) return "it is a folder";
     if (target.isStream()) return {};
+    if (isGuardedInput(target.path.string()))
+        return "that is an input file; choose another name";
     if (fs::exists(target.status)) {
         // The mode is checked too, because root may write anything.
         const fs::perms write = target.status.permissions() & fs::perms{0222};

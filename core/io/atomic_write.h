@@ -11,8 +11,8 @@
 // failed write therefore leaves the old file intact and nothing else behind.
 //
 // A replaced file keeps its permissions, symbolic links are followed, and a
-// read-only file is refused. Devices, FIFOs and /dev/stdout cannot be replaced,
-// so they are written directly.
+// read-only file is refused, as is an input (see input_guard.h). Devices, FIFOs
+// and /dev/stdout cannot be replaced, so they are written directly.
 namespace lockstep::io {
 
 struct WriteError {

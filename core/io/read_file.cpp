@@ -7,9 +7,16 @@
 #include <cstdio>
 #include <cstring>
 
+#include "io/input_guard.h"
+
 namespace lockstep::io {
 
 ReadResult readFile(const std::string& path, std::size_t maxBytes) {
+    noteInput(path);
+    return inspectFile(path, maxBytes);
+}
+
+ReadResult inspectFile(const std::string& path, std::size_t maxBytes) {
     const bool isStdin = path == "-";
     std::FILE* file = isStdin ? stdin : std::fopen(path.c_str(), "rb");
     if (file == nullptr) return {{}, std::strerror(errno)};

@@ -8,6 +8,7 @@
 
 #include "base/message.h"
 #include "catalog/embedded.h"
+#include "io/input_guard.h"
 #include "kernel/suggestion.h"
 #include "kernel/unicode.h"
 #include "lesson/ids.h"
@@ -60,6 +61,7 @@ std::optional<std::string> readAll(const fs::path& path, std::uintmax_t most,
         return {};
     }
     const std::uintmax_t size = std::min(fs::file_size(path, error), most + 1);
+    io::noteInput(path.string());
     std::ifstream stream(path, std::ios::binary);
     std::string text;
     text.resize(error ? 0 : static_cast<std::size_t>(size));

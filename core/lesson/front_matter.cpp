@@ -25,7 +25,8 @@ bool isLine(std::string_view line, std::string_view mark) {
 
 std::optional<FrontMatter> cutFrontMatter(std::string_view& text,
                                           std::string_view needed,
-                                          Faults& faults) {
+                                          Faults& faults,
+                                          std::size_t maxKilobytes) {
     const auto lines = script::linesOf(text);
     const auto first = std::find_if(lines.begin(), lines.end(), hasText);
     if (first == lines.end() || !isLine(*first, "---")) {
@@ -48,7 +49,7 @@ std::optional<FrontMatter> cutFrontMatter(std::string_view& text,
     const auto size = static_cast<std::size_t>(end->data() - begin);
     const int line = static_cast<int>(first - lines.begin()) + 2;
     FrontMatter cut;
-    cut.fields = readYaml({begin, size}, {line, 1}, faults);
+    cut.fields = readYaml({begin, size}, {line, 1}, faults, maxKilobytes);
     cut.nextLine = static_cast<int>(end - lines.begin()) + 2;
     const auto after =
         static_cast<std::size_t>(end->data() - text.data()) + end->size();

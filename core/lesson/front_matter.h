@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -17,9 +18,9 @@ struct FrontMatter {
 
 // Cuts it off the text. Nothing, and a fault that names the fields it needs, if
 // there is none.
-std::optional<FrontMatter> cutFrontMatter(std::string_view& text,
-                                          std::string_view needed,
-                                          Faults& faults);
+std::optional<FrontMatter> cutFrontMatter(
+    std::string_view& text, std::string_view needed, Faults& faults,
+    std::size_t maxKilobytes = maxYamlKilobytes);
 
 bool startsWithFrontMatter(std::string_view text);
 

@@ -7,6 +7,7 @@
 #include <variant>
 
 #include "base/message.h"
+#include "io/file_kind.h"
 #include "lesson/front_matter.h"
 #include "lesson/ids.h"
 #include "lesson/images.h"
@@ -378,6 +379,9 @@ Reading readLesson(const LessonFile& file) {
     }
     completeMeta(file, reading);
     reading.faults = faults.sorted();
+    if (reading.faults.empty()) return reading;
+    if (const auto kind = io::recognizeWrongFile(text, io::FileFormat::lesson))
+        reading.faults = {{{1, 1}, kind->message()}};
     return reading;
 }
 

@@ -20,7 +20,6 @@ namespace lockstep::lesson {
 
 namespace {
 
-constexpr std::size_t mostYamlBytes = std::size_t{64} * 1024;
 constexpr std::size_t mostYamlDepth = 8;
 constexpr std::size_t maximumNodes = 2000;
 
@@ -259,10 +258,12 @@ const YamlField* YamlNode::find(std::string_view key) const {
 }
 
 std::optional<YamlNode> readYaml(std::string_view text, Origin origin,
-                                 Faults& faults) {
-    if (text.size() > mostYamlBytes) {
+                                 Faults& faults, std::size_t maxKilobytes) {
+    if (text.size() > maxKilobytes * 1024) {
         faults.add(origin.place({1, 1}),
-                   "the block exceeds the limit of 64 KiB; shorten it");
+                   text::message(
+                       "the block exceeds the limit of {limit} KiB; shorten it",
+                       {{"limit", maxKilobytes}}));
         return {};
     }
     MaskedYaml masked(text);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -36,9 +37,12 @@ struct YamlField {
     YamlNode value;
 };
 
+inline constexpr std::size_t maxYamlKilobytes = 64;
+
 // Reads one document. Nothing if it cannot be read; the faults say why.
 std::optional<YamlNode> readYaml(std::string_view text, Origin origin,
-                                 Faults& faults);
+                                 Faults& faults,
+                                 std::size_t maxKilobytes = maxYamlKilobytes);
 
 // Reads the fields of a map by name and kind, and tells what is missing, of
 // the wrong kind, out of range or unknown.

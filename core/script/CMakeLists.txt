@@ -29,10 +29,11 @@ add_library(lockstep_script STATIC
   states.cpp
   text.cpp
   vocabulary.cpp
-  words.cpp)
+  words.cpp
+  saved_text.cpp)
 target_link_libraries(lockstep_script
   PUBLIC lockstep_kernel lockstep_options
-  PRIVATE lockstep_table)
+  PRIVATE lockstep_io lockstep_table)
 # Recordings carry the program's version.
 set_source_files_properties(recording.cpp PROPERTIES
   COMPILE_DEFINITIONS "LOCKSTEP_VERSION=\"${PROJECT_VERSION}\"")

@@ -5,7 +5,9 @@
 #include <array>
 
 #include "base/message.h"
+#include "io/file_kind.h"
 #include "kernel/characters.h"
+#include "script/saved_text.h"
 #include "script/text.h"
 #include "script/words.h"
 #include "table/encoding.h"
@@ -92,16 +94,18 @@ const Importer* importerOf(std::string_view text, const Catalog& catalog) {
     return found == all.end() ? nullptr : &*found;
 }
 
-std::string kindsOf(const Catalog& catalog) {
+std::string unknownFormat(const Catalog& catalog) {
     std::string kinds;
     for (const Importer& importer : catalog.importers())
         kinds += (kinds.empty() ? "" : ", ") + std::string(importer.what);
-    return kinds;
+    return "unrecognized file format; expected one of: " + kinds;
 }
 
 }  // namespace
 
 const Importer* importerFor(std::string_view text, const Catalog& catalog) {
+    const auto kind = io::recognizeFile(text);
+    if (kind && kind->certainty == io::Certainty::certain) return nullptr;
     const std::string seen = readable(table::decodeText(text).text);
     return isScript(seen) ? nullptr : importerOf(withoutTitle(seen), catalog);
 }
@@ -113,6 +117,9 @@ std::optional<std::string> importText(
         faults.push_back({{1, 1}, std::move(why)});
         return std::nullopt;
     };
+    const auto kind = io::recognizeFile(text);
+    if (kind && kind->certainty == io::Certainty::certain)
+        return wrong(kind->message());
     if (text.size() > longestText)
         return wrong(
             "the file exceeds the limit of 16 MB; import a smaller file");
@@ -125,11 +132,8 @@ std::optional<std::string> importText(
     }
     seen = withoutTitle(std::move(seen));
     const Importer* importer = importerOf(seen, catalog);
-    if (!importer) {
-        return wrong(text::message(
-            "unrecognized file format; expected one of: {formats}",
-            {{"formats", kindsOf(catalog)}}));
-    }
+    if (!importer)
+        return wrong(kind ? kind->message() : unknownFormat(catalog));
     if (initial && !importer->toScriptFrom) {
         return wrong(
             text::message("--initial does not apply to {format}; remove it",
@@ -143,17 +147,18 @@ std::optional<std::string> importText(
                      faults.end(), [](const Fault& a, const Fault& b) {
                          return a.place.line < b.place.line;
                      });
-    if (faults.size() != before) return std::nullopt;
+    if (faults.size() != before) {
+        if (!kind || kind->certainty == io::Certainty::guess) return {};
+        faults.resize(before);
+        return wrong(kind->message());
+    }
     // Undecodable bytes are harmless in a title or a column that is not used.
     if (decoded.error && script.find("\xEF\xBF\xBD") != script.npos) {
         faults.push_back({{decoded.error->line, 1}, decoded.error->message});
         return std::nullopt;
     }
-    if (script.size() > longestText) {
-        return wrong(
-            "the script for this file would exceed the limit of 16 MB; import "
-            "a smaller file");
-    }
+    if (const std::string limit = exceededLimit(script); !limit.empty())
+        return wrong("its script " + limit + "; import a smaller file");
     return script;
 }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/message.h"
+#include "io/file_kind.h"
 #include "script/check_values.h"
 #include "script/command_reader.h"
 #include "script/head.h"
@@ -30,6 +31,24 @@ void placeAll(std::vector<Fault>& faults) {
     }
 }
 
+// Replaces the errors in a file that is not a script with what it is.
+void explainWrongFile(std::string_view text, const Catalog& catalog,
+                      std::vector<Fault>& faults) {
+    const auto kind = io::recognizeFile(text);
+    if (const Importer* importer = importerFor(text, catalog)) {
+        faults = {{{1, 1},
+                   text::message("this is {format}, not a script; convert "
+                                 "it with lockstep import",
+                                 {{"format", importer->what}})}};
+        if (!kind || kind->certainty == io::Certainty::guess) return;
+    }
+    if (!kind || kind->format == io::FileFormat::script) return;
+    // A script with a mistake in its header could pass for a table.
+    if (kind->certainty == io::Certainty::certain ||
+        text.find("topic ") == text.npos)
+        faults = {{{1, 1}, kind->message()}};
+}
+
 }  // namespace
 
 std::optional<Script> readScript(std::string_view text, const Catalog& catalog,
@@ -37,7 +56,8 @@ std::optional<Script> readScript(std::string_view text, const Catalog& catalog,
     Fault unreadable;
     auto clean = cleanText(text, unreadable);
     if (!clean) {
-        faults.push_back(unreadable);
+        const auto kind = io::recognizeWrongFile(text, io::FileFormat::script);
+        faults.push_back(kind ? Fault{{1, 1}, kind->message()} : unreadable);
         return std::nullopt;
     }
     const std::string version = recordedBy(*clean);
@@ -50,12 +70,7 @@ std::optional<Script> readScript(std::string_view text, const Catalog& catalog,
                       script.scenario, faults);
     }
     if (!faults.empty()) {
-        if (const Importer* importer = importerFor(text, catalog)) {
-            faults = {{{1, 1},
-                       text::message("this is {format}, not a script; convert "
-                                     "it with lockstep import",
-                                     {{"format", importer->what}})}};
-        }
+        explainWrongFile(text, catalog, faults);
         placeAll(faults);
         sortByPlace(faults);
         return std::nullopt;

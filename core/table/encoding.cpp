@@ -2,6 +2,7 @@
 #include "table/encoding.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "base/message.h"
 #include "kernel/characters.h"
@@ -162,6 +163,22 @@ constexpr char32_t westernSigns[] = {
     0x90,   0x2018, 0x2019, 0x201C, 0x201D, 0x2022, 0x2013, 0x2014,
     0x02DC, 0x2122, 0x0161, 0x203A, 0x0153, 0x9D,   0x017E, 0x0178};
 
+// The letters from 0x80 to 0xFF, in the order of CodePage. A dot stands for any
+// other character.
+constexpr std::u32string_view codePageLetters[] = {
+    U"..........Š.ŚŤŽŹ..........š.śťžź"
+    U"...Ł.Ą....Ş....Ż...ł.....ąş.Ľ.ľż"
+    U"ŔÁÂĂÄĹĆÇČÉĘËĚÍÎĎĐŃŇÓÔŐÖ.ŘŮÚŰÜÝŢß"
+    U"ŕáâăäĺćçčéęëěíîďđńňóôőö.řůúűüýţ.",
+    U"...ƒ......Š.Œ.............š.œ..Ÿ"
+    U"................................"
+    U"ÀÁÂÃÄÅÆÇÈÉÊËÌÍÎÏĞÑÒÓÔÕÖ.ØÙÚÛÜİŞß"
+    U"àáâãäåæçèéêëìíîïğñòóôõö.øùúûüışÿ",
+    U"................................"
+    U"........Ø.Ŗ....Æ........ø.ŗ....æ"
+    U"ĄĮĀĆÄÅĘĒČÉŹĖĢĶĪĻŠŃŅÓŌÕÖ.ŲŁŚŪÜŻŽß"
+    U"ąįāćäåęēčéźėģķīļšńņóōõö.ųłśūüżž."};
+
 std::string fromWestern(std::string_view bytes) {
     std::string text;
     for (std::size_t i = 0; i < bytes.size(); ++i) {
@@ -242,6 +259,28 @@ DecodedText decodeText(std::string_view bytes) {
                        text::message("{word} is not valid UTF-8 or "
                                      "Windows-1252; save the file as UTF-8",
                                      {{"word", wordAt(bytes, odd)}})}};
+}
+
+bool isAscii(std::string_view text) {
+    return std::all_of(text.begin(), text.end(), [](char c) {
+        return static_cast<unsigned char>(c) < 0x80;
+    });
+}
+
+std::string reinterpreted(std::string_view text, CodePage page) {
+    const std::u32string_view letters =
+        codePageLetters[static_cast<std::size_t>(page)];
+    const std::u32string_view signs(westernSigns, std::size(westernSigns));
+    std::string result;
+    while (!text.empty()) {
+        const auto [code, length] = firstCharacter(text);
+        text.remove_prefix(std::max<std::size_t>(length, 1));
+        const std::size_t at =
+            code >= 0xA0 && code <= 0xFF ? code - 0x80 : signs.find(code);
+        const bool isChanged = at != signs.npos && letters[at] != U'.';
+        result += inUtf8(isChanged ? letters[at] : code);
+    }
+    return result;
 }
 
 std::string encodeUtf16(std::string_view text, bool bigEndian) {

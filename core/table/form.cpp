@@ -27,7 +27,7 @@ std::vector<Fields> sampleWith(char separator, std::string_view text) {
         const char c = text[i];
         std::string& field = fields.back();
         if (c == '"') {
-            const bool opens = !quoted && isBlank(field);
+            const bool opens = !quoted && (isBlank(field) || field == "=");
             const bool closes =
                 quoted && (i + 1 == text.size() || text[i + 1] != '"');
             if (quoted && !closes) ++i;

@@ -72,20 +72,22 @@ private:
     }
 
     bool readField(std::string& field) {
+        // Exports for Excel write ="0042" to keep the leading zeros.
+        if (form_.separator != '\t' && text_.substr(at_).starts_with("=\""))
+            ++at_;
         if (!atEnd() && text_[at_] == '"') return readQuoted(field);
         const std::size_t from = at_;
-        while (!atEnd() && !ends()) {
-            // Programs that part fields by tabs put none in quotes.
-            if (text_[at_] == '"' && form_.separator != '\t') {
-                return wrong(
-                    line_,
-                    "unexpected quote in an unquoted field; put the whole "
-                    "field in quotes and double any quotes inside it");
-            }
+        while (!atEnd() && !ends())
             ++at_;
-        }
         field = text_.substr(from, at_ - from);
-        return true;
+        // Programs that part fields by tabs put none in quotes.
+        const auto quotes = std::count(field.begin(), field.end(), '"');
+        if (quotes == 0 || form_.separator == '\t') return true;
+        // An odd number could mean that a quoted field was cut in two.
+        if (form_.allowsInnerQuotes && quotes % 2 == 0) return true;
+        return wrong(line_,
+                     "unexpected quote in an unquoted field; put the whole "
+                     "field in quotes and double any quotes inside it");
     }
 
     bool readQuoted(std::string& field) {

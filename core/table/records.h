@@ -25,6 +25,8 @@ struct Form {
     char separator = ',';
     bool spaced = false;    // a space stands behind each separator
     std::size_t start = 0;  // behind a line such as sep=;
+    // Accepts an unquoted field such as: Robert "Bob" Smith
+    bool allowsInnerQuotes = false;
 };
 
 // Found by what the text has: a line sep=; or a separator by which one line has

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include <algorithm>
+#include <cstddef>
 #include <string>
 #include <vector>
 
@@ -6,7 +8,9 @@
 #include "core_measures.h"
 #include "grading/class_summary.h"
 #include "grading/gradebook.h"
+#include "grading/roster.h"
 #include "grading/simulated_student.h"
+#include "kernel/random.h"
 #include "lesson/pack.h"
 
 namespace lockstep::bench {
@@ -67,13 +71,53 @@ Row gradingCourse(const std::string& topic, const std::string& what) {
                 text::count(unverified, "unverified goal")};
 }
 
+// Half of the students give no ID, so their names are compared with similar ones.
+double secondsToMatch(std::size_t count) {
+    Random random(1);
+    const auto word = [&] {
+        std::string letters(7, 'a');
+        for (char& letter : letters)
+            letter = static_cast<char>('a' + random.below(26));
+        return letters;
+    };
+    std::vector<std::string> givenNames(200);
+    std::generate(givenNames.begin(), givenNames.end(), word);
+    std::string csv = "Name,ID\n";
+    std::vector<grading::GradedFile> files;
+    for (std::size_t at = 0; at < count; ++at) {
+        const std::string name = givenNames[at % givenNames.size()] + ' ' + word();
+        const std::string id = std::to_string(100'000 + at);
+        csv += name + ',' + id + '\n';
+        files.push_back({id + ".txt", {name, at % 2 == 0 ? id : ""}, 0, {}});
+    }
+    return 1 / bestRate(3, [&] {
+               table::TableFault error;
+               grading::matchRoster(grading::Roster::read(csv, error).value_or(grading::Roster()),
+                                    files);
+               grading::groupByStudent(files);
+               return 1.0;
+           });
+}
+
+Row matchingALargeRoster() {
+    const double small = secondsToMatch(500);
+    const double large = secondsToMatch(5000);
+    return {"Matching 5,000 students, compared with 500",
+            large / small,
+            Wanted::below,
+            15,
+            "times",
+            readable(large) + " s"};
+}
+
 }  // namespace
 
 // Of all courses, `observe` has the most expensive action, and `system` the slowest replays.
 std::vector<Row> gradingAClass() {
     return {gradingCourse("raft", "Grading 120 results files for the Raft course"),
             gradingCourse("observe", "Grading 120 distinct solutions, observe course"),
-            gradingCourse("system", "Grading 120 distinct solutions, system course")};
+            gradingCourse("system", "Grading 120 distinct solutions, system course"),
+            matchingALargeRoster()};
 }
 
 }  // namespace lockstep::bench

@@ -47,8 +47,8 @@ INSTANTIATE_TEST_SUITE_P(
         BadScript{std::string("\x7f"
                               "ELF\x02\x01\x01\0\0\0",
                               10),
-                  "-:1:1: unexpected control character"},
-        BadScript{"\x89PNG\r\n\x1a\n", "-:1:1: invalid UTF-8"},
+                  "-:1:1: this seems to be a program"},
+        BadScript{"\x89PNG\r\n\x1a\n", "-:1:1: this seems to be an image"},
         BadScript{std::string("topic raft\nstep\0", 16), "-:2:5: unexpected control character"},
         BadScript{"topic raft\ncrash \xff\n", "-:2:7: invalid UTF-8"},
         BadScript{"topic raft\nexpect S1.role =", "-:2:17: missing value"},

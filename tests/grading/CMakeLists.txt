@@ -6,6 +6,7 @@ lockstep_test(test_grading
   attempts_test.cpp
   gradebook_test.cpp
   roster_test.cpp
+  roster_forms_test.cpp
   LIBS lockstep_grading lockstep_session)
 lockstep_test(test_grade_command
   ../cli/process.cpp

@@ -175,5 +175,15 @@ TEST_F(GradeCommand, WritesNothingAfterABadArgument) {
     }
 }
 
+TEST_F(GradeCommand, CountsALargeGroupInsteadOfListingIt) {
+    for (int number = 0; number < 40; ++number) {
+        const std::string id = std::to_string(1000 + number);
+        handIn(id + ".txt", {"Student " + id, id}, "1");
+    }
+    const Ended ended = grade();
+    EXPECT_THAT(ended.errors, HasSubstr("40 students, including Student 1000 (1000), "));
+    EXPECT_LT(ended.errors.size(), 200U);
+}
+
 }  // namespace
 }  // namespace lockstep::testing

@@ -135,7 +135,7 @@ TEST(TableForms, WhatIsBrokenIsToldWithItsLine) {
         {"key,value\r\n\r\nfoo\r\n", 3, "this line has 1 field"},
         {"id,name,email\n1,Anna\n", 1, "3 columns"},
         {"key,value\na,\"x\ny\"\na,2\n", 4, "first used on line 2"},
-        {std::string("PK\x03\x04 and more", 13), 0, "workbooks are not supported"},
+        {"PK\x03\x04 xl/workbook.xml", 0, "spreadsheet workbook; save the sheet as CSV"},
     });
 }
 

@@ -4,6 +4,7 @@
 
 #include "publish/save.h"
 #include "support/forfeit.h"
+#include "window/dialogs/export_dialog.h"
 #include "window/lesson/panel.h"
 #include "window/opened_window.h"
 #include "window/presenting/presenting.h"
@@ -106,6 +107,22 @@ TEST_P(LessonImage, IsExported) {
     }
     EXPECT_TRUE(contentsOf(exportAs(u"a.html"_s)).contains("xlink:href=\"data:image/"));
     EXPECT_TRUE(contentsOf(exportAs(u"a.pptx"_s)).contains("ppt/media/image1."));
+}
+
+TEST_P(LessonImage, IsNotReplacedByTheLessonsExport) {
+    openLessonWith("![a rack](FILE)\n\nWords below it.\n");
+    const QString image = home.filePath(QString::fromLatin1(GetParam()));
+    const QString link = home.filePath(u"link.png"_s);
+    ASSERT_TRUE(QFile::link(image, link));
+    const QByteArray before = contentsOf(image);
+    window->presenting().exportRun();
+    auto* dialog = window->findChild<window::ExportDialog*>();
+    ASSERT_NE(dialog, nullptr);
+    dialog->path()->setText(link);
+    dialog->saveButton()->click();
+    dialog->saveButton()->click();  // Replace
+    EXPECT_TRUE(dialog->fault().contains(u"input file"_s)) << dialog->fault().toStdString();
+    EXPECT_TRUE(contentsOf(image) == before);
 }
 
 INSTANTIATE_TEST_SUITE_P(Formats, LessonImage, ::testing::Values("wide.png", "wide.jpg"),

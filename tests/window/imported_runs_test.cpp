@@ -5,7 +5,9 @@
 #include "window/panels/action_bar.h"
 #include "window/panels/log_panel.h"
 #include "window/panels/settings_panel.h"
+#include "window/runs/row_files.h"
 #include "window/runs/run_files.h"
+#include "window/widgets/banner.h"
 
 namespace lockstep::testing {
 namespace {
@@ -69,6 +71,43 @@ TEST_F(ImportedRuns, DoNotChangeTheSavedLayout) {
     open();
     openText("topic raft\n");
     EXPECT_EQ(simulationPanels(), 3);
+}
+
+TEST_F(ImportedRuns, NeverReplaceTheFileThatTheyCameFrom) {
+    const QString path = home.filePath(u"input"_s);
+    QString ignored;
+    openText(foreignFiles[2]);
+    EXPECT_FALSE(window->files().saveAs(path));
+    EXPECT_EQ(window::readRunFile(path, ignored).toStdString(), foreignFiles[2]);
+    EXPECT_TRUE(window->files().saveAs(home.filePath(u"run.lockstep"_s)));
+    EXPECT_TRUE(window->files().open(home.filePath(u"run.lockstep"_s)));
+    settle();
+    EXPECT_TRUE(window->files().saveAs(home.filePath(u"run.lockstep"_s)));
+}
+
+TEST_F(ImportedRuns, ExportedRowsDoNotReplaceTheImportedTable) {
+    openText("topic shard\n");
+    QFile table(home.filePath(u"people.csv"_s));
+    ASSERT_TRUE(table.open(QIODevice::WriteOnly));
+    table.write("key,value,city\na,1,Oslo\n");
+    table.close();
+    ASSERT_TRUE(window->rows().load(table.fileName()));
+    EXPECT_FALSE(window->rows().save(table.fileName()));
+    QString ignored;
+    EXPECT_TRUE(window::readRunFile(table.fileName(), ignored).contains("Oslo"));
+}
+
+TEST_F(ImportedRuns, OpeningAnotherKindOfFileSaysWhatItIs) {
+    QFile file(home.filePath(u"deck.pptx"_s));
+    ASSERT_TRUE(file.open(QIODevice::WriteOnly));
+    file.write("PK\x03\x04 ppt/presentation.xml");
+    for (const qint64 size : {100, 17 << 20}) {
+        ASSERT_TRUE(file.resize(size));
+        window->banner().complain(u"nothing yet"_s);
+        window->files().open(file.fileName());
+        settle();
+        EXPECT_TRUE(window->banner().text().contains(u"PowerPoint"_s)) << size;
+    }
 }
 
 }  // namespace

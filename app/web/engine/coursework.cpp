@@ -114,9 +114,11 @@ Json resultsFile(const Json& request, const Context& context) {
     if (!error.empty()) return {{"error", error}};
     const std::size_t index = request.at("scope");
     const HandInScope scope = handInScopes(request, context).at(index);
-    return {{"name", grading::resultsFileName(student, scope.title)},
-            {"text", grading::writeResults({student, scope.title, request.at("savedAt"),
-                                            workOn(scope.lessons, context.shelf)})}};
+    const std::string results = grading::writeResults(
+        {student, scope.title, request.at("savedAt"), workOn(scope.lessons, context.shelf)});
+    if (const std::string problem = grading::checkResults(results); !problem.empty())
+        return {{"error", problem}};
+    return {{"name", grading::resultsFileName(student, scope.title)}, {"text", results}};
 }
 
 }  // namespace

@@ -179,6 +179,12 @@ QString Files::suggestedPath() const {
 }
 
 bool Files::write(const QString& path) {
+    const std::string bytes = editor_.document().bytes();
+    if (const auto fault = Document::refusal(bytes)) {
+        editor_.parts().banner.complain(tr("Not saved, because it could not be opened again: %1.")
+                                            .arg(QString::fromStdString(fault->message)));
+        return false;
+    }
     // New images go first, because saving ends the draft that holds them.
     if (!draftFile_.isEmpty() && !io::checkWritable(path.toStdString())) {
         const QString error = copyImages(editor_.document(), imageFolder(), QFileInfo(path).path());
@@ -187,7 +193,6 @@ bool Files::write(const QString& path) {
             return false;
         }
     }
-    const std::string bytes = editor_.document().bytes();
     if (const auto error = io::writeFile(path.toStdString(), bytes)) {
         editor_.parts().banner.complain(QString::fromStdString(error->message()));
         return false;

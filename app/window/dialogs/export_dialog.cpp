@@ -74,6 +74,7 @@ ExportDialog::ExportDialog(const Look& look, const figures::FigureCatalog& figur
       save_(new QPushButton(tr("Save"), this)) {
     setWindowTitle(tr("Export"));
     setAttribute(Qt::WA_DeleteOnClose);
+    connect(this, &QDialog::finished, this, [this] { inputs_.clear(); });
     path_->setMinimumWidth(look.pixels(300));
     preview_->setFixedSize(look.pixels(400), look.pixels(260));
     fillChoices();

@@ -16,6 +16,7 @@
 #include <functional>
 #include <utility>
 
+#include "io/input_guard.h"
 #include "publish/export_choices.h"
 #include "publish/save.h"
 #include "window/dialogs/picture_data.h"
@@ -42,6 +43,8 @@ public:
     // Runs before anything is written. The export happens only if it calls `proceed`.
     using Confirmation = std::function<void(const std::function<void()>& proceed)>;
     void setConfirmation(Confirmation confirm) { confirm_ = std::move(confirm); }
+    // The files that the export must not replace.
+    io::InputGuard& inputs() { return inputs_; }
     // Shows a link that closes the dialog and triggers this command.
     void offerBuilder(QAction* command);
 
@@ -77,6 +80,7 @@ private:
 
     const figures::FigureCatalog& figures_;
     ExportSource source_;
+    io::InputGuard inputs_;
     QComboBox* extent_;
     QSpinBox* from_;
     QSpinBox* to_;

@@ -191,7 +191,10 @@ bool HandInDialog::saveAs(QString path) {
     }
     Settings().setLearnerName(QString::fromStdString(student().name));
     handInSettings().setValue(studentIdKey, QString::fromStdString(student().id));
-    if (const auto failure = io::writeFile(path.toStdString(), grading::writeResults(submission())))
+    const std::string results = grading::writeResults(submission());
+    if (const std::string problem = grading::checkResults(results); !problem.empty())
+        return showError(QString::fromStdString(problem));
+    if (const auto failure = io::writeFile(path.toStdString(), results))
         return showError(QString::fromStdString(failure->message()));
     Q_EMIT saved(path);
     accept();

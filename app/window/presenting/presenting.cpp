@@ -8,6 +8,7 @@
 #include <set>
 #include <utility>
 
+#include "lesson/images.h"
 #include "platform/desktop.h"
 #include "session/lesson_status.h"
 #include "session/playback.h"
@@ -69,7 +70,7 @@ void Presenting::exportRun() {
                lesson.get());
 }
 
-void Presenting::openExport(ExportSource source, const ShelfLesson* shown) {
+void Presenting::openExport(ExportSource source, const ShelfLesson* shown, bool isGraded) {
     // During a presentation, the audience should not have to watch.
     QWidget* parent = audience_ ? audience_.data() : &parts_.window;
     if (presenter_ && presenter_->isVisible()) parent = presenter_.get();
@@ -78,6 +79,12 @@ void Presenting::openExport(ExportSource source, const ShelfLesson* shown) {
     connect(dialog, &ExportDialog::saved, this,
             [this](const QString& path) { parts_.banner.inform(tr("Saved as %1.").arg(path)); });
     if (!shown) return;
+    if (!shown->file.embedded) dialog->inputs().add(shown->file.name);
+    dialog->inputs().record([shown] {
+        lesson::Lesson copy = shown->lesson;
+        lesson::loadImages(copy, shown->file);
+    });
+    if (!isGraded) return;
     // The dialog's fields can change during a long export, so the decision is kept.
     const auto reveals = std::make_shared<bool>(false);
     const auto exported = std::make_shared<const ShelfLesson>(*shown);
@@ -215,11 +222,11 @@ void Presenting::openLesson(const ShelfLesson& lesson, std::optional<std::size_t
         bookmarks_[key] = {audience_->player().progress(), {}};
         if (lessonOnScreen()) bookmarks_[key].pageOnScreen = parts_.lessons.pageNumber();
     });
-    connect(&audience_->commands(), &PresentationCommands::exportAsked, this,
-            [this, shown = lesson, isGraded] {
-                openExport({parts_.session.catalog(), std::nullopt, shown.lesson},
-                           isGraded ? &shown : nullptr);
-            });
+    connect(
+        &audience_->commands(), &PresentationCommands::exportAsked, this,
+        [this, shown = lesson, isGraded] {
+            openExport({parts_.session.catalog(), std::nullopt, shown.lesson}, &shown, isGraded);
+        });
 }
 
 // --- The windows --------------------------------------------------------------------------------

@@ -76,7 +76,7 @@ private:
 
     std::shared_ptr<const ShelfLesson> lessonOnScreen() const;
     // `shown` is the lesson that is exported, if any.
-    void openExport(ExportSource source, const ShelfLesson* shown = nullptr);
+    void openExport(ExportSource source, const ShelfLesson* shown = nullptr, bool isGraded = true);
     void openLesson(const ShelfLesson& lesson, std::optional<std::size_t> page, bool isGraded);
     std::size_t pointsAtStake(const ShelfLesson& lesson) const;
     void watchForAnswers(const ShelfLesson& shown);

@@ -90,6 +90,7 @@ bool RowFiles::load(const QString& path) {
         return false;
     }
     if (!fault.message.empty()) return complain(path, fault);
+    imported_.add(nativePath(path));
     QString message =
         (found->size() == 1 ? tr("Imported %1 row from %2.") : tr("Imported %1 rows from %2."))
             .arg(QLocale(QLocale::English).toString(qulonglong{found->size()}), name);

@@ -9,6 +9,7 @@
 #include <QPushButton>
 #include <QString>
 
+#include "io/input_guard.h"
 #include "rows/rows.h"
 #include "window/look.h"
 #include "window/session.h"
@@ -72,6 +73,7 @@ private:
     const Settings& settings_;
     Banner& banner_;
     QWidget* window_;
+    io::InputGuard imported_;  // an export would drop their other columns
 };
 
 }  // namespace lockstep::window

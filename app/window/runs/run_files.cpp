@@ -14,11 +14,13 @@
 
 #include "builder/document_file.h"
 #include "exporting/exporting.h"
+#include "io/file_kind.h"
 #include "packs/install.h"
 #include "script/importing.h"
 #include "script/lines.h"
 #include "script/reader.h"
 #include "script/recording.h"
+#include "script/saved_text.h"
 #include "script/text.h"
 #include "session/progress_archive.h"
 #include "window/lesson/panel.h"
@@ -116,7 +118,9 @@ OpenedRun openText(const QByteArray& text, const QString& name, const Catalog& c
     std::vector<Fault> faults;
     const auto script = script::importText(seen, catalog, faults);
     if (!script) return {nullptr, inOneLine(name, faults.front())};
-    return openRun(QByteArray::fromStdString(*script), name, catalog, progress);
+    OpenedRun run = openRun(QByteArray::fromStdString(*script), name, catalog, progress);
+    run.isImported = true;
+    return run;
 }
 
 }  // namespace
@@ -133,7 +137,10 @@ QByteArray readRunFile(const QString& path, QString& error) {
         return {};
     }
     if (file.size() > qint64{script::longestText}) {
-        error = say("the file is larger than the 16 MB limit.");
+        const auto kind = io::recognizeWrongFile(file.read(io::fileKindBytes).toStdString(),
+                                                 io::FileFormat::script);
+        error = kind ? QString::fromStdString(kind->message())
+                     : say("the file is larger than the 16 MB limit.");
         return {};
     }
     return file.readAll();
@@ -207,10 +214,10 @@ session::RunFile fileOfRun(const QString& path, const Timeline& timeline) {
 
 QString saveRunFile(const QString& path, const Timeline& timeline, session::RunFile& saved) {
     const QByteArray text = sessionOf(timeline);
-    if (text.size() > qsizetype{script::longestText}) {
-        return say("%1 was not saved, because the run is larger than the 16 MB limit and could not "
-                   "be opened again. Try a shorter run, fewer nodes or fewer requests.")
-            .arg(QFileInfo(path).fileName());
+    if (const std::string limit = script::exceededLimit(text.toStdString()); !limit.empty()) {
+        return say("%1 was not saved, because the run %2 and could not be opened again. Try a "
+                   "shorter run, fewer nodes or fewer requests.")
+            .arg(QFileInfo(path).fileName(), QString::fromStdString(limit));
     }
     QString why = exporting::writeFile(path, text).error;
     if (why.isEmpty())
@@ -290,6 +297,7 @@ bool FileActions::open(const QString& path) {
         return opening_->openFile(path, [this, path](OpenedRun& run) {
             if (!run.fault.isEmpty()) banner_.complain(run.fault);
             if (!run.timeline) return;
+            if (run.isImported) imported_.add(QFile::encodeName(path).toStdString());
             if (run.fault.isEmpty()) banner_.hide();
             if (run.fault.isEmpty() && !run.remark.isEmpty()) banner_.complain(run.remark);
             settings_.addRecentFile(path);
@@ -377,6 +385,13 @@ void FileActions::exportProgress() {
     if (dialog.exec() != QDialog::Accepted || dialog.selectedFiles().isEmpty()) return;
     const QString path = dialog.selectedFiles().front();
     const QByteArray archive = QByteArray::fromStdString(session::exportProgress(lessons_.shelf()));
+    if (archive.size() > qsizetype{session::maxArchiveMegabytes << 20}) {
+        return banner_.complain(
+            tr("Your progress was not exported, because it is larger than the %1 MB that can be "
+               "imported. Copy the folder %2 instead.")
+                .arg(session::maxArchiveMegabytes)
+                .arg(QString::fromStdString(lessons_.shelf().progressFolder().string())));
+    }
     const exporting::Result result = exporting::writeFile(path, archive);
     if (!result) return banner_.complain(result.error);
     banner_.inform(tr("Progress exported to %1.").arg(QFileInfo(path).fileName()));

@@ -11,6 +11,7 @@
 #include <memory>
 
 #include "catalog/catalog.h"
+#include "io/input_guard.h"
 #include "kernel/timeline.h"
 #include "window/runs/pack_files.h"
 #include "window/session.h"
@@ -68,6 +69,7 @@ private:
     QWidget* window_;
     std::unique_ptr<RunOpening> opening_;
     PackFiles packs_;
+    io::InputGuard imported_;  // other programs' files that were opened as runs
     std::function<bool(const QString&)> openFigure_;
 };
 
@@ -82,6 +84,7 @@ struct OpenedRun {
     QString fault;                       // one line with its place; empty if all went well
     session::RunFile file{};             // that it was opened from
     QString remark{};                    // rules that were corrected since it was recorded
+    bool isImported = false;             // from another program's file
 };
 
 // How far a run has been played that is being opened on another thread.
