@@ -64,7 +64,9 @@ add_library(lockstep_session STATIC
     sandbox_controller.cpp
     set_up_controller.cpp
     prediction_controller.cpp
-    task_state.cpp)
+    task_state.cpp
+    task_drafts.cpp
+    answer_comparison.cpp)
 target_link_libraries(lockstep_session
     PUBLIC lockstep_lesson lockstep_practice lockstep_figures lockstep_figures_overlays
     PRIVATE lockstep_io lockstep_reach)

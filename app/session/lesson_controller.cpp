@@ -2,17 +2,11 @@
 #include "session/lesson_controller.h"
 
 #include <algorithm>
-#include <string>
 #include <utility>
 
 #include "session/lesson_status.h"
 
 namespace lockstep::session {
-
-// Progress that could not be saved earlier gets a last chance.
-LessonController::~LessonController() {
-    if (view_.lesson && progress() != saved_) shelf_.keep(*view_.lesson, saved_, progress());
-}
 
 void LessonController::load(std::shared_ptr<const ShelfLesson> lesson) {
     saveProgress();
@@ -26,9 +20,7 @@ void LessonController::load(std::shared_ptr<const ShelfLesson> lesson) {
 
 void LessonController::saveProgress() {
     if (!view_.lesson) return;
-    const std::string error = shelf_.keep(*view_.lesson, saved_, progress());
-    if (!error.empty() && !std::exchange(hasReportedSaveError_, true))
-        page_.simulation().run.tell(error);
+    shelf_.keep(*view_.lesson, saved_, progress());
     saved.notify();
 }
 
@@ -38,7 +30,12 @@ void LessonController::show(LessonView::Part part) {
 }
 
 void LessonController::resume() {
-    openPage(progress().page, {sectionToResume(view_.lesson->lesson, progress())});
+    const lesson::Lesson& played = view_.lesson->lesson;
+    const std::size_t section = sectionToResume(played, progress());
+    const auto unfinished = drafts().lastSectionWithDraft(played.pages[progress().page]);
+    if (!unfinished || *unfinished < section) return openPage(progress().page, {section});
+    openPage(progress().page, {*unfinished, true});
+    page_.skipAnimation();
 }
 
 void LessonController::openPage(std::size_t page, const Bookmark& place) {

@@ -20,7 +20,6 @@ struct LessonView {
 class LessonController final : public PageOwner {
 public:
     LessonController(PageController& page, const LessonShelf& shelf) : page_(page), shelf_(shelf) {}
-    ~LessonController() override;
 
     const LessonView& view() const { return view_; }
 
@@ -57,6 +56,7 @@ private:
     bool hasPreviousPage() const override { return view_.page > 0; }
     void previousPage() override { openEndOfPage(view_.page - 1); }
     std::uint64_t choiceSeed() const override { return shelf_.choiceSeed(); }
+    TaskDrafts drafts() const override { return {shelf_, view_.lesson->lesson.meta.id}; }
     void openQueuedTask();
     void openEndOfPage(std::size_t page);
     void show(LessonView::Part part);
@@ -70,7 +70,6 @@ private:
     std::set<lesson::PieceKey> queue_;   // to ask again; the first is on screen
     std::set<lesson::PieceKey> redone_;  // in one attempt, since the lesson was loaded
     std::size_t attemptsBeforeRedo_ = 0;
-    bool hasReportedSaveError_ = false;
     bool isOutdated_ = false;  // the page was opened before an import changed its progress
 };
 

@@ -120,6 +120,11 @@ void LessonFlow::goTo(const Position& position) {
 
 void LessonFlow::setLeft(bool left) {
     if (!isOpen() || std::exchange(left_, left) == left) return;
+    // The learner returns to their work on a goal, and not to its start.
+    if (left && learnerActs_ && showsPage() && !isPresenting()) {
+        page_.branch = page_.timeline->branch();
+        page_.step = page_.timeline->step();
+    }
     changed.notify();
     if (view_.work) viewChanged.notify();
 }

@@ -5,16 +5,13 @@
 #include <chrono>
 #include <utility>
 
-#include "base/text.h"
 #include "figures/sheet.h"
 #include "lesson/choice_order.h"
 #include "lesson/link.h"
-#include "lesson/results.h"
 #include "lesson/run.h"
 #include "lesson/stopwatch.h"
+#include "session/answer_comparison.h"
 #include "session/goal_controls.h"
-#include "session/lesson_status.h"
-#include "session/sheet_input.h"
 #include "session/timed_replay.h"
 
 namespace lockstep::session {
@@ -29,7 +26,12 @@ constexpr std::chrono::seconds maxToolComputeTime{10};
 PageController::PageController(Simulation& simulation, std::function<bool()> animates)
     : simulation_(simulation), animates_(std::move(animates)) {
     simulation_.run.moved.subscribe(lifetime_, [this](Move) { noticeMove(); });
-    simulation_.run.acted.subscribe(lifetime_, [this] { toolEnd_.reset(); });
+    simulation_.run.acted.subscribe(lifetime_, [this] {
+        toolEnd_.reset();
+        drafts_.noticeAction();
+        saveDraft();
+    });
+    simulation_.playback.changed.subscribe(lifetime_, [this] { saveDraft(); });
     simulation_.diagram.aboutToInteract.subscribe(lifetime_, [this] { finishTool(); });
     // This also restarts an outcome for a learner who left in the middle of it and has returned.
     simulation_.flow.changed.subscribe(lifetime_, [this] {
@@ -46,6 +48,9 @@ PageController::PageController(Simulation& simulation, std::function<bool()> ani
 
 void PageController::open(PageOwner& owner, std::shared_ptr<const ShelfLesson> lesson,
                           std::size_t page, const Bookmark& place) {
+    saveDraft();
+    if (lesson != lesson_) drafts_ = owner.drafts();
+    drafts_.useAttempt(place.attempt);
     replay_.reset();
     task_.reset();
     screens_.reset();
@@ -84,9 +89,8 @@ void PageController::open(PageOwner& owner, std::shared_ptr<const ShelfLesson> l
         if (place.atTask) screens_->stayOnTask();
         if (place.isOnlySection) screens_->endAfterThisSection();
     });
-    if (place.attempt.empty() || !screens_->goal()) return;
-    skipAnimation();
-    playCommands(place.attempt, false);
+    if (!place.attempt.empty() && screens_->goal()) skipAnimation();
+    drafts_.useAttempt({});
 }
 
 // A teacher's lesson may have errors. They are shown with their location, and the page continues.
@@ -98,6 +102,7 @@ void PageController::addErrors(const std::vector<Fault>& faults) {
 void PageController::drive(const std::function<void()>& work) {
     const std::size_t section = screens_->section();
     const bool wasReady = screens_->isTaskReady();
+    saveDraft();
     isBusy_ = true;
     replay_.reset();
     toolEnd_.reset();
@@ -116,6 +121,7 @@ void PageController::drive(const std::function<void()>& work) {
     updateDiagram();
     isBusy_ = false;
     owner_->saveProgress();
+    saveDraft();
     changed.notify(Change::screen);
     // This starts whatever is to be watched.
     simulation_.flow.holdPosition();
@@ -129,10 +135,12 @@ void PageController::startTask() {
     comparisonsShown_ = 0;
     showsSheet_ = true;
     ++taskId_;
-    const bool hasDraft = draftLesson_.lock() == lesson_ && draftKey_ == taskKey();
-    if (!task_->work() || screens_->isAnswered() || (isOnlySection_ && !hasDraft)) return;
-    resumeSheet(*task_, *screens_->ask(), owner_->progress().attemptsAt(taskKey()).latest,
-                hasDraft ? &draft_ : nullptr);
+    drafts_.restore(*screens_, *task_, owner_->progress().attemptsAt(taskKey()).latest,
+                    isOnlySection_);
+}
+
+void PageController::saveDraft() {
+    if (!isBusy_ && task_ && isHere() && drafts_.save(*screens_, *task_)) draftSaved.notify();
 }
 
 void PageController::updateDiagram() {
@@ -173,7 +181,7 @@ Footer PageController::footer() const {
 Bookmark PageController::bookmark() const {
     if (!screens_) return {};
     return {screens_->section(), screen() != Screen::text, isOnlySection_,
-            screens_->recordAttempt()};
+            screens_->recordAttempt(lesson::positionOf(screens_->run())).value_or("")};
 }
 
 bool PageController::isComplete() const {
@@ -209,19 +217,8 @@ std::optional<ComparisonRun> PageController::pressSecondary() {
     if (screen() != Screen::feedback) return std::nullopt;
     skipAnimation();
     simulation_.playback.pause();
-    if (const auto& work = task_->work()) {
-        auto runs = ComparisonRun::startConsequence(lesson_->lesson, taskKey(), *work->sheet,
-                                                    work->values, simulation_.run.catalog());
-        if (!runs) simulation_.run.tell("This decision cannot be simulated.");
-        return runs;
-    }
-    const lesson::PagePlayer::Question& question = *screens_->question();
-    // With several wrong choices that can be run, each press takes the next.
-    const auto choices = feedbackOn(*question.ask, *question.key, question.given).trials;
-    return ComparisonRun::start(lesson_->lesson, taskKey(),
-                                choices[comparisonsShown_++ % choices.size()],
-                                text::join(lesson::rightWords(*question.ask, *question.key), ", "),
-                                simulation_.run.catalog());
+    return compareAnswer(lesson_->lesson, taskKey(), *screens_->question(), *task_,
+                         comparisonsShown_++, simulation_.run);
 }
 
 void PageController::advance() {
@@ -251,12 +248,14 @@ void PageController::goBack() {
 void PageController::pick(std::size_t index) {
     if (screen() != Screen::question) return;
     task_->pick(index);
+    saveDraft();
     changed.notify(Change::task);
 }
 
 void PageController::type(const std::string& text) {
     if (screen() != Screen::question) return;
     task_->type(text);
+    saveDraft();
     changed.notify(Change::task);
 }
 
@@ -286,7 +285,6 @@ void PageController::reveal() {
 }
 
 void PageController::finishQuestion(const lesson::GivenAnswer& given, bool isNewAttempt) {
-    if (task_->work()) draft_.clear();
     showsSheet_ = task_->work() && !task_->isNodeDecision();
     drive([&] {
         const Time askedAt = simulation_.run.shownTime();
@@ -308,8 +306,7 @@ void PageController::showHint() {
 void PageController::tryAgain() {
     if (screen() != Screen::feedback) return;
     owner_->progress().reopen(taskKey());
-    std::tie(draftLesson_, draftKey_) = std::pair(lesson_, taskKey());
-    draft_.clear();
+    drafts_.startOver();
     open(*owner_, lesson_, page_, {screens_->section(), true, isOnlySection_});
 }
 
@@ -347,8 +344,7 @@ void PageController::followLink(lesson::LinkKind kind, const std::string& target
 void PageController::setValue(std::size_t item, const std::string& value) {
     if (!task_ || !task_->work() || screens_->isAnswered()) return;
     task_->setValue(item, value);
-    std::tie(draftLesson_, draftKey_) = std::pair(lesson_, taskKey());
-    draft_ = task_->work()->values;
+    saveDraft();
     updateDiagram();
     changed.notify(Change::task);
 }
@@ -432,6 +428,7 @@ void PageController::noticeMove() {
     if (isDecided && !toolEnd_) simulation_.playback.pause();
     if (isReachedNow) simulation_.run.keepSteps();
     if (isReachedNow) owner_->saveProgress();
+    if (!simulation_.playback.isPlaying()) saveDraft();
     changed.notify(Change::task);
 }
 

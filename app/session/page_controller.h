@@ -14,6 +14,7 @@
 #include "session/shelf.h"
 #include "session/simulation.h"
 #include "session/target_picker.h"
+#include "session/task_drafts.h"
 #include "session/task_state.h"
 
 namespace lockstep::session {
@@ -43,6 +44,8 @@ public:
     virtual void previousPage() {}
     // Shuffles the choices, unless it is 0.
     virtual std::uint64_t choiceSeed() const { return 0; }
+    // Where to keep the unfinished work on the lesson that is being opened.
+    virtual TaskDrafts drafts() const { return {}; }
 
 private:
     lesson::Progress progress_;
@@ -153,11 +156,13 @@ public:
 
     Notifier<PageController, Change> changed;
     Notifier<PageController, const std::string&> itemHighlighted;
+    Notifier<PageController> draftSaved;
 
 private:
     // Changes the page through `work`, then brings everything up to date.
     void drive(const std::function<void()>& work);
     void startTask();
+    void saveDraft();
     void updateDiagram();
     bool showsSheet() const;
     void finishQuestion(const lesson::GivenAnswer& given, bool isNewAttempt);
@@ -185,10 +190,7 @@ private:
     double guardSeconds_ = 0;
     bool isBusy_ = false;
     bool showsSheet_ = true;
-    // An unfinished sheet survives a look at earlier pages.
-    std::weak_ptr<const ShelfLesson> draftLesson_;
-    lesson::PieceKey draftKey_;
-    exercises::Values draft_;
+    TaskDrafts drafts_;
     Lifetime lifetime_;
 };
 

@@ -2,11 +2,13 @@
 #include "session/page_screens.h"
 
 #include <algorithm>
+#include <chrono>
 #include <utility>
 
 #include "exercises/sheet.h"
 #include "lesson/goal_script.h"
 #include "session/lesson_status.h"
+#include "session/timed_replay.h"
 
 namespace lockstep::session {
 
@@ -303,10 +305,25 @@ bool PageScreens::noticeSteps() {
     return true;
 }
 
-std::string PageScreens::recordAttempt() const {
-    if (!goal() || !isTaskReady()) return {};
-    return lesson::recordGoal(page(), *run_, player_.home(), lesson::positionOf(*run_))
-        .value_or("");
+lesson::RunPosition PageScreens::endOfAttempt() const {
+    if (run_->atTip()) return lesson::positionOf(*run_);
+    const BranchInfo branch = run_->branches()[static_cast<std::size_t>(run_->branch())];
+    return {run_->branch(), branch.tip, branch.tipTime};
+}
+
+std::optional<std::string> PageScreens::recordAttempt(const lesson::RunPosition& end) const {
+    if (!goal() || !isTaskReady()) return "";
+    auto script = lesson::recordGoal(page(), *run_, player_.home(), end);
+    if (!script && end.step <= player_.home().step) return "";
+    return script;
+}
+
+void PageScreens::replayAttempt(const std::string& script) {
+    constexpr std::chrono::seconds timeLimit{10};
+    std::string error;
+    change_([&] { error = replayCommands(script, *run_, timeLimit); });
+    if (!error.empty() || !recordAttempt(lesson::positionOf(*run_))) return rewind();
+    noticeSteps();
 }
 
 void PageScreens::rewind() {

@@ -54,6 +54,7 @@ public:
     void endAfterThisSection() { lastSection_ = section_; }
 
     // --- The current screen.
+    const lesson::Page& page() const { return lesson_.pages[page_]; }
     Screen screen() const;
     std::size_t section() const { return section_; }
     std::optional<std::size_t> task() const { return sections_[section_].task; }
@@ -100,12 +101,17 @@ public:
     bool noticeSteps();
     // Returns to where the goal began. What the learner did stays on another branch.
     void rewind();
-    // What the learner has done for the current goal, as script commands. May be empty.
-    std::string recordAttempt() const;
+    // The end of the current branch, which is later than the playhead if the learner went back.
+    lesson::RunPosition endOfAttempt() const;
+    // What the learner has done for the current goal up to `end`, as script commands. Returns
+    // nothing if it exceeds the limits of a goal script, or has actions that the goal does not
+    // offer.
+    std::optional<std::string> recordAttempt(const lesson::RunPosition& end) const;
+    // Plays such commands from the start of the goal, and rewinds if they are no longer possible.
+    void replayAttempt(const std::string& script);
     std::vector<Fault> takeFaults() { return player_.takeFaults(); }
 
 private:
-    const lesson::Page& page() const { return lesson_.pages[page_]; }
     std::size_t screenIndex() const;
     bool keepsLearnersWork(const Section& next) const;
     void enter(std::size_t section);

@@ -12,14 +12,11 @@
 // The lines of RuleProgress follow "end", where older releases stop reading.
 #include "session/progress_archive.h"
 
-#include <fstream>
 #include <map>
-#include <set>
 #include <sstream>
 
 #include "base/message.h"
 #include "base/text.h"
-#include "io/atomic_write.h"
 #include "lesson/review.h"
 #include "session/lesson_status.h"
 #include "session/rule_progress.h"
@@ -81,19 +78,16 @@ std::string readArchive(std::string_view archive, ArchiveFiles& files) {
 
 std::string exportProgress(const LessonShelf& shelf) {
     const auto lock = shelf.lockProgress();
-    std::set<std::filesystem::path> paths;
-    std::error_code error;
-    for (const auto& entry : std::filesystem::directory_iterator(shelf.progressFolder(), error))
-        if (isArchived(entry.path().filename().string())) paths.insert(entry.path());
     std::ostringstream archive;
     archive << archiveHeading << '\n';
-    for (const std::filesystem::path& path : paths) {
+    for (const std::filesystem::path& path : shelf.files().list(shelf.progressFolder())) {
+        if (!isArchived(path.filename().string())) continue;
         archive << filePrefix << path.filename().string() << '\n';
-        std::ifstream file(path, std::ios::binary);
+        std::istringstream file(shelf.files().read(path));
         for (std::string line; std::getline(file, line);)
             archive << line << '\n';
     }
-    return archive.str() + "end\n" + RuleProgress(shelf.progressFolder()).toText();
+    return archive.str() + "end\n" + RuleProgress(shelf.progressFolder(), shelf.files()).toText();
 }
 
 ImportResult importProgress(const LessonShelf& shelf, std::string_view archive) {
@@ -104,14 +98,13 @@ ImportResult importProgress(const LessonShelf& shelf, std::string_view archive) 
     const auto lock = shelf.lockProgress();
     const std::filesystem::path& folder = shelf.progressFolder();
     if (const auto imported = files.extract(std::string(reviewName))) {
-        lesson::Review review = lesson::loadReview(folder);
+        lesson::Review review = lesson::loadReview(folder, shelf.files());
         review.add(lesson::Review::read(imported.mapped()));
-        if (!lesson::saveReview(folder, review, error)) return {false, error};
+        lesson::saveReview(shelf.store(), review, error);
     }
-    RuleProgress rules(folder);
+    RuleProgress rules(folder, shelf.files());
     const bool hasNewRules = rules.add(archive);
-    if (hasNewRules) error = rules.save();
-    if (!error.empty()) return {false, error};
+    if (hasNewRules) rules.save(shelf.files());
     std::size_t count = 0;
     for (const auto& one : shelf.startedLessons()) {
         const auto found =
@@ -122,18 +115,18 @@ ImportResult importProgress(const LessonShelf& shelf, std::string_view archive) 
             lesson::combined(saved, lesson::readProgress(found->second, one->outline));
         if (both.answers != saved.answers) updateCompletion(one->lesson, both);
         // Rewriting an unchanged file would make it the lesson that was opened last.
-        if (both != saved && !shelf.store().save(one->outline, saved, both, error))
-            return {false, error};
+        if (both != saved) shelf.store().save(one->outline, saved, both, error);
         ++count;
     }
     // Everything that is new here is copied as it is, including lessons that are not installed.
-    std::error_code ignored;
-    std::filesystem::create_directories(folder, ignored);
     for (const auto& [name, contents] : files) {
-        if (!holdsProgress(contents) || std::filesystem::exists(folder / name, ignored)) continue;
-        if (const auto failure = io::writeFile((folder / name).string(), contents))
-            return {false, failure->message()};
+        if (!holdsProgress(contents) || shelf.files().exists(folder / name)) continue;
+        shelf.files().write(folder / name, contents);
         ++count;
+    }
+    if (const auto failure = shelf.files().flush()) {
+        return {false, text::message("The imported progress is not saved yet. {error}",
+                                     {{"error", failure->message()}})};
     }
     if (count == 0 && hasNewRules) return {true, "Imported your progress in “You are the node.”"};
     if (count == 0) return {true, "This file contains no lesson progress."};

@@ -24,7 +24,6 @@ protected:
     explicit QuestionRound(PageController& page) : page_(page) {}
 
     const Catalog& catalog() const { return page_.simulation().run.catalog(); }
-    void tell(const std::string& message) { page_.simulation().run.tell(message); }
     // "2 of 3 correct"; empty before the first answer.
     std::string describeScore() const;
     void resetScore() { score_ = {}; }

@@ -30,6 +30,11 @@ std::uint64_t ReviewController::choiceSeed() const {
     return learner == 0 ? 0 : Digest().add(learner).add(day).add(practiceRounds_).value();
 }
 
+// They are separate from the lesson's own, in which the same question is already answered.
+TaskDrafts ReviewController::drafts() const {
+    return {schedule_.shelf(), questions_[current_].lesson->meta.id + "/review"};
+}
+
 ReviewView ReviewController::view() const {
     ReviewView view{current_ + 1, questions_.size(), current_ >= questions_.size()};
     if (view.hasEnded) {

@@ -36,6 +36,7 @@ private:
     void nextPage() override { show(current_ + 1); }
     void recordAnswer(bool isRight) override;
     std::uint64_t choiceSeed() const override;
+    TaskDrafts drafts() const override;
     void show(std::size_t index);
 
     ReviewSchedule& schedule_;

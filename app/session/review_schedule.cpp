@@ -32,7 +32,7 @@ std::vector<lesson::ReviewSource> withProgress(std::vector<lesson::ReviewSource>
 }  // namespace
 
 ReviewSchedule::ReviewSchedule(const LessonShelf& shelf)
-    : shelf_(shelf), review_(lesson::loadReview(shelf.progressFolder())) {}
+    : shelf_(shelf), review_(lesson::loadReview(shelf.progressFolder(), shelf.files())) {}
 
 // In course order, which is the order of the practice questions. withProgress() completes them.
 std::vector<lesson::ReviewSource> ReviewSchedule::sources() const {
@@ -58,10 +58,10 @@ std::vector<lesson::ReviewSource> ReviewSchedule::sources() const {
 // Reloads first, because another window may have saved since.
 bool ReviewSchedule::change(const std::function<bool(lesson::Review&)>& work) {
     const auto lock = shelf_.lockProgress();
-    review_ = lesson::loadReview(shelf_.progressFolder());
+    review_ = lesson::loadReview(shelf_.progressFolder(), shelf_.files());
     if (!work(review_)) return false;
-    std::string ignored;  // saving the lesson's progress has reported the same error
-    lesson::saveReview(shelf_.progressFolder(), review_, ignored);
+    std::string ignored;  // LessonShelf::retrySaving() reports it
+    lesson::saveReview(shelf_.store(), review_, ignored);
     saved.notify();
     return true;
 }

@@ -23,7 +23,7 @@ std::string countLearnedRules(const std::vector<practice::RuleStatus>& statuses)
 }  // namespace
 
 std::vector<RoleOffer> offerRoles(const LessonShelf& shelf, const ShelfCourse* course) {
-    const RuleProgress progress(shelf.progressFolder());
+    const RuleProgress progress(shelf.progressFolder(), shelf.files());
     std::vector<RoleOffer> offers;
     for (const exercises::Role& role : exercises::allExercises().roles) {
         const auto teaches = [&](const auto& one) { return one->lesson.meta.topic == role.topic; };
@@ -42,7 +42,8 @@ const char* describeRuleStatus(practice::RuleStatus status) {
 bool RoleController::start(const std::string& key, std::uint64_t seed) {
     for (const exercises::Role& one : exercises::allExercises().roles) {
         if (practice::keyOf(one) != key) continue;
-        deck_.emplace(one, seed, catalog(), RuleProgress(shelf_.progressFolder()).statusesOf(one));
+        const RuleProgress rules(shelf_.progressFolder(), shelf_.files());
+        deck_.emplace(one, seed, catalog(), rules.statusesOf(one));
         view_ = {};
         resetScore();
         return askNext();
@@ -75,9 +76,9 @@ void RoleController::recordAnswer(bool isRight) {
     const std::size_t rule = deck_->ruleJudgedBy(wrongItems());
     deck_->record(rule, isRight);
     const auto lock = shelf_.lockProgress();
-    RuleProgress rules(shelf_.progressFolder());
+    RuleProgress rules(shelf_.progressFolder(), shelf_.files());
     rules.record(role(), rule, isRight);
-    if (const std::string error = rules.save(); !error.empty()) tell(error);
+    rules.save(shelf_.files());
     saved.notify();
 }
 

@@ -3,14 +3,9 @@
 
 #include <sstream>
 
-#include "io/atomic_write.h"
-#include "io/read_file.h"
-
 namespace lockstep::session {
 
 namespace {
-
-constexpr std::size_t maxRuleFileBytes = std::size_t{1} << 20;
 
 std::string savedRuleKey(const exercises::Role& role, const exercises::Rule& rule) {
     return practice::keyOf(role) + '/' + rule.id;
@@ -18,8 +13,9 @@ std::string savedRuleKey(const exercises::Role& role, const exercises::Rule& rul
 
 }  // namespace
 
-RuleProgress::RuleProgress(const std::filesystem::path& folder) : file_(folder / "node-rules.txt") {
-    add(io::readFile(file_.string(), maxRuleFileBytes).bytes);
+RuleProgress::RuleProgress(const std::filesystem::path& folder, const io::SavedFiles& files)
+    : file_(folder / "node-rules.txt") {
+    add(files.read(file_));
 }
 
 std::vector<practice::RuleStatus> RuleProgress::statusesOf(const exercises::Role& role) const {
@@ -59,10 +55,13 @@ std::string RuleProgress::toText() const {
     return lines;
 }
 
-std::string RuleProgress::save() const {
-    std::error_code ignored;  // writing then fails too
-    std::filesystem::create_directories(file_.parent_path(), ignored);
-    const auto failure = io::writeFile(file_.string(), toText());
+std::string RuleProgress::save(io::SavedFiles& files) const {
+    const auto merge = [own = *this](const auto&, const auto&, const std::string& theirs) {
+        RuleProgress both = own;
+        both.add(theirs);
+        return both.toText();
+    };
+    const auto failure = files.write(file_, toText(), merge);
     return failure ? failure->message() : "";
 }
 

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "io/saved_files.h"
 #include "practice/round.h"
 
 namespace lockstep::session {
@@ -16,7 +17,7 @@ namespace lockstep::session {
 class RuleProgress {
 public:
     // Lock the folder first if you are going to save.
-    explicit RuleProgress(const std::filesystem::path& folder);
+    explicit RuleProgress(const std::filesystem::path& folder, const io::SavedFiles& files = {});
 
     std::vector<practice::RuleStatus> statusesOf(const exercises::Role& role) const;
     void record(const exercises::Role& role, std::size_t rule, bool isCorrect);
@@ -24,7 +25,7 @@ public:
     bool add(std::string_view lines);
     std::string toText() const;
     // Returns an error message, which is empty on success.
-    std::string save() const;
+    std::string save(io::SavedFiles& files) const;
 
 private:
     std::filesystem::path file_;

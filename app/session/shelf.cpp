@@ -5,7 +5,6 @@
 #include <cctype>
 #include <numeric>
 #include <set>
-#include <system_error>
 #include <tuple>
 #include <utility>
 
@@ -216,8 +215,7 @@ const ShelfLesson* LessonShelf::lessonAfter(const ShelfLesson& current,
 }
 
 bool LessonShelf::hasProgress(const std::string& id) const {
-    std::error_code error;
-    return std::filesystem::exists(store_.fileOf(id), error);
+    return files().exists(store_.fileOf(id));
 }
 
 ShelfLessons LessonShelf::startedLessons() const {
@@ -384,16 +382,23 @@ lesson::Progress LessonShelf::progressOf(const ShelfLesson& lesson) const {
 }
 
 std::filesystem::file_time_type LessonShelf::lastOpened(const ShelfLesson& lesson) const {
-    std::error_code error;
-    return std::filesystem::last_write_time(store_.fileOf(lesson.outline.lesson), error);
+    return files().lastWritten(store_.fileOf(lesson.outline.lesson));
 }
 
 std::string LessonShelf::keep(const ShelfLesson& lesson, lesson::Progress& before,
                               lesson::Progress& progress) const {
     const auto lock = lockProgress();
     std::string error;
-    if (store_.save(lesson.outline, before, progress, error)) before = progress;
+    store_.save(lesson.outline, before, progress, error);
+    before = progress;
     return error;
+}
+
+std::string LessonShelf::retrySaving() const {
+    if (!files().hasUnsaved()) return {};
+    const auto lock = lockProgress();
+    const auto failure = files().flush();
+    return failure ? failure->message() : std::string();
 }
 
 WayOn findWayOn(const LessonShelf& shelf, const ShelfLessons& lessons) {

@@ -39,7 +39,8 @@ add_library(lockstep_window STATIC
     widgets/dial_editor.cpp widgets/entry_button.cpp widgets/icons.cpp widgets/plain_text.cpp
     widgets/grouped_grid.cpp widgets/menu_button.cpp widgets/picture_menu.cpp widgets/still_figure.cpp
     widgets/roles.cpp widgets/sheet.cpp widgets/toggle_switch.cpp widgets/topic_picker.cpp
-    presenting/menu_margin.cpp)
+    presenting/menu_margin.cpp
+    widgets/save_warning.cpp)
 target_link_libraries(lockstep_window
     PUBLIC lockstep_builder lockstep_publish lockstep_session lockstep_theme
            lockstep_stage lockstep_charts lockstep_figures lockstep_qt

@@ -40,6 +40,7 @@
 #include "window/widgets/banner.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
+#include "window/widgets/save_warning.h"
 #include "window/widgets/topic_picker.h"
 #include "window/workspace.h"
 
@@ -68,6 +69,13 @@ MainWindow::MainWindow(const Catalog& catalog, const figures::FigureCatalog& fig
     // Widgets are styled once, by applyLook(), after they have all been given their roles.
     qApp->setStyleSheet({});
     build();
+    saveWarning_ = new SaveWarning(
+        {[this] { return QString::fromStdString(lessonPanel_->shelf().retrySaving()); },
+         [this] { return lastRuns_->keeper().retrySaving(); },
+         [this] { return author_->retrySaving(); },
+         [this] { return figureScreens_->retrySaving(); }},
+        {commands_->find(u"handIn"_s), commands_->find(u"exportProgress"_s)}, centralWidget());
+    static_cast<QBoxLayout*>(centralWidget()->layout())->insertWidget(1, saveWarning_);
     connectParts();
     connectLearning();
     connectCourses();
@@ -446,6 +454,7 @@ void MainWindow::closeEvent(QCloseEvent* event) {
     keepSettings();
     lastRuns_->keeper().keepNow();
     author_->keepNow();
+    if (!saveWarning_->allowsClosing()) return event->ignore();
     presenting_->end();
     if (comparison_.window()) comparison_.window()->close();
     QMainWindow::closeEvent(event);

@@ -35,6 +35,7 @@ class NextAsker;
 class Presenting;
 class ReviewBook;
 class ReviewPage;
+class SaveWarning;
 class StartPage;
 class Trials;
 class Workspace;
@@ -131,6 +132,7 @@ private:
     Comparison comparison_;
     HeaderBar* header_ = nullptr;
     Banner* banner_ = nullptr;
+    SaveWarning* saveWarning_ = nullptr;
     QStackedWidget* pages_ = nullptr;
     StartPage* startPage_ = nullptr;
     LearnPage* learnPage_ = nullptr;

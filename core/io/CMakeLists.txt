@@ -4,3 +4,4 @@
 add_library(lockstep_io STATIC
   atomic_write.cpp read_file.cpp input_guard.cpp file_kind.cpp)
 target_link_libraries(lockstep_io PUBLIC lockstep_platform PRIVATE lockstep_base)
+target_sources(lockstep_io PRIVATE record_file.cpp saved_files.cpp)

@@ -3,13 +3,11 @@
 
 #include <algorithm>
 #include <array>
-#include <fstream>
 #include <sstream>
 #include <system_error>
 #include <utility>
 
 #include "base/message.h"
-#include "io/atomic_write.h"
 #include "lesson/history.h"
 
 namespace lockstep::lesson {
@@ -340,10 +338,20 @@ Progress translated(const KeptProgress& kept, Outline present,
     return now;
 }
 
-Progress readFrom(std::istream& lines, const Outline& lesson) {
-    const auto kept = ProgressReader(lesson).read(lines);
+// Applies the changes since `before` to a file's text, and to `progress`.
+std::string mergedText(const std::string& text, const Outline& lesson,
+                       const Progress& before, Progress& progress) {
+    std::istringstream lines(text);
     KeptProgress former;
-    return kept ? translated(*kept, lesson, former) : Progress();
+    if (const auto there = ProgressReader(lesson).read(lines))
+        progress = merged(before, progress, translated(*there, lesson, former));
+    KeptProgress kept = keptFrom(progress, withRetired(lesson, progress));
+    for (std::size_t at = 0; at < former.given.size() && at < mostFormer;
+         ++at) {
+        kept.outline.asked.push_back(former.outline.asked[at]);
+        kept.given.push_back(former.given[at]);
+    }
+    return toText(kept);
 }
 
 }  // namespace
@@ -360,7 +368,9 @@ std::string writeProgress(const Progress& progress, const Outline& lesson) {
 
 Progress readProgress(const std::string& text, const Outline& lesson) {
     std::istringstream lines(text);
-    return readFrom(lines, lesson);
+    const auto kept = ProgressReader(lesson).read(lines);
+    KeptProgress former;
+    return kept ? translated(*kept, lesson, former) : Progress();
 }
 
 ProgressStore::ProgressStore(fs::path folder) : folder_(std::move(folder)) {}
@@ -376,44 +386,33 @@ fs::path ProgressStore::fileOf(const std::string& lesson) const {
 }
 
 Progress ProgressStore::load(const Outline& lesson) const {
-    std::ifstream file(fileOf(lesson.lesson), std::ios::binary);
-    return readFrom(file, lesson);
+    return readProgress(files_->read(fileOf(lesson.lesson)), lesson);
 }
 
 bool ProgressStore::save(const Outline& lesson, const Progress& before,
                          Progress& progress, std::string& why) const {
     const fs::path target = fileOf(lesson.lesson);
-    std::ifstream present(target, std::ios::binary);
-    const auto there = ProgressReader(lesson).read(present);
-    present.close();
-    KeptProgress former;
-    Progress both = progress;
-    if (there) {
-        both = merged(before, progress, translated(*there, lesson, former));
-    }
+    const std::string present = files_->read(target);
+    const std::string firstLine = present.substr(0, present.find('\n'));
     std::error_code error;
-    if (!there && fs::file_size(target, error) > 0 && !error) {
+    if (firstLine != heading && firstLine != firstHeading &&
+        fs::file_size(target, error) > 0 && !error) {
         // A later release may have written it, and may read it again.
-        fs::path beside = target;
-        beside += ".old";
-        fs::rename(target, beside, error);
+        fs::rename(target, target.string() + ".old", error);
     }
-    KeptProgress kept = keptFrom(both, withRetired(lesson, both));
-    for (std::size_t at = 0; at < former.given.size() && at < mostFormer;
-         ++at) {
-        kept.outline.asked.push_back(former.outline.asked[at]);
-        kept.given.push_back(former.given[at]);
-    }
-
-    fs::create_directories(folder_, error);
-    if (const auto failure = io::writeFile(target.string(), toText(kept))) {
-        why = text::message(
-            "cannot save your progress in {folder} ({reason})",
-            {{"folder", folder_.string()}, {"reason", failure->reason}});
-        return false;
-    }
-    progress = std::move(both);
-    return true;
+    const auto merge = [lesson](const std::string& base,
+                                const std::string& ours,
+                                const std::string& theirs) {
+        Progress own = readProgress(ours, lesson);
+        return mergedText(theirs, lesson, readProgress(base, lesson), own);
+    };
+    const auto failure = files_->write(
+        target, mergedText(present, lesson, before, progress), merge);
+    if (!failure) return true;
+    why = text::message(
+        "cannot save your progress in {folder} ({reason})",
+        {{"folder", folder_.string()}, {"reason", failure->reason}});
+    return false;
 }
 
 }  // namespace lockstep::lesson

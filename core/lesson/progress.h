@@ -3,9 +3,11 @@
 
 #include <filesystem>
 #include <map>
+#include <memory>
 #include <set>
 #include <string>
 
+#include "io/saved_files.h"
 #include "lesson/outline.h"
 
 namespace lockstep::lesson {
@@ -111,16 +113,19 @@ public:
 
     // Merges with what another window has kept since `before` was loaded or
     // saved; `progress` is then what stands in the file. False, and why, if it
-    // could not be written; what was kept before is then still there. Two
-    // programs must not save at the same time.
+    // could not be written; it then waits in files(), and load() returns it.
+    // Two programs must not save at the same time.
     bool save(const Outline& lesson, const Progress& before, Progress& progress,
               std::string& why) const;
 
     const std::filesystem::path& folder() const { return folder_; }
     std::filesystem::path fileOf(const std::string& lesson) const;
+    // Everything in the folder is read and written through this.
+    io::SavedFiles& files() const { return *files_; }
 
 private:
     std::filesystem::path folder_;
+    std::shared_ptr<io::SavedFiles> files_ = std::make_shared<io::SavedFiles>();
 };
 
 }  // namespace lockstep::lesson

@@ -2,7 +2,6 @@
 #include "lesson/review.h"
 
 #include <algorithm>
-#include <fstream>
 #include <optional>
 #include <set>
 #include <sstream>
@@ -12,8 +11,6 @@
 #include "base/message.h"
 #include "lesson/grader.h"
 #include "lesson/history.h"
-
-#include "io/atomic_write.h"
 
 namespace lockstep::lesson {
 
@@ -375,23 +372,24 @@ Review Review::read(std::string_view text) {
     return review;
 }
 
-Review loadReview(const fs::path& folder) {
-    std::ifstream file(folder / fileName, std::ios::binary);
-    std::ostringstream text;
-    text << file.rdbuf();
-    return Review::read(text.str());
+Review loadReview(const fs::path& folder, const io::SavedFiles& files) {
+    return Review::read(files.read(folder / fileName));
 }
 
-bool saveReview(const fs::path& folder, const Review& review,
+bool saveReview(const ProgressStore& store, const Review& review,
                 std::string& why) {
-    std::error_code error;
-    fs::create_directories(folder, error);
+    const auto merge = [](const std::string&, const std::string& ours,
+                          const std::string& theirs) {
+        Review both = Review::read(ours);
+        both.add(Review::read(theirs));
+        return both.text();
+    };
     const auto failure =
-        io::writeFile((folder / fileName).string(), review.text());
+        store.files().write(store.folder() / fileName, review.text(), merge);
     if (!failure) return true;
     why = text::message(
         "cannot save your review questions in {folder} ({reason})",
-        {{"folder", folder.string()}, {"reason", failure->reason}});
+        {{"folder", store.folder().string()}, {"reason", failure->reason}});
     return false;
 }
 

@@ -88,9 +88,10 @@ Lesson cutTo(const Lesson& lesson, PieceKey question);
 
 // The review in a folder, beside the progress. One that cannot be read is
 // empty. Two programs must not save at the same time.
-Review loadReview(const std::filesystem::path& folder);
-// False, and why, if it could not be written.
-bool saveReview(const std::filesystem::path& folder, const Review& review,
+Review loadReview(const std::filesystem::path& folder,
+                  const io::SavedFiles& files = {});
+// False, and why, if it could not be written; it then waits in the store.
+bool saveReview(const ProgressStore& store, const Review& review,
                 std::string& why);
 
 }  // namespace lockstep::lesson

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include <QDir>
 #include <QFile>
 #include <QLineEdit>
+#include <QMessageBox>
 
 #include "grading/results_file.h"
 #include "support/forfeit.h"
@@ -13,6 +15,7 @@
 #include "window/lesson_steps.h"
 #include "window/opened_window.h"
 #include "window/presenting/presenting.h"
+#include "window/widgets/save_warning.h"
 
 namespace lockstep::testing {
 namespace {
@@ -39,6 +42,11 @@ protected:
             player.goTo(player.view().number + 1);
         return player;
     }
+    QList<QAbstractButton*> choices() {
+        auto buttons = panel().page().askCard()->findChildren<QAbstractButton*>();
+        buttons.removeIf([](const QAbstractButton* button) { return !button->isCheckable(); });
+        return buttons;
+    }
     void edit() { window->commands().find(u"editLesson"_s)->trigger(); }
     QString slidesPath() { return home.filePath(u"slides.pdf"_s); }
     window::ExportDialog* exportSlides(const QString& extent) {
@@ -55,6 +63,49 @@ protected:
         return window->findChild<window::HandInDialog*>();
     }
 };
+
+TEST_F(HandIn, WorksWhileProgressCannotBeSavedAndQuittingAsksFirst) {
+    const QString folder = QString::fromStdString(panel().shelf().progressFolder().string());
+    ASSERT_TRUE(QDir(folder).removeRecursively());
+    QFile obstacle(folder);
+    ASSERT_TRUE(obstacle.open(QIODevice::WriteOnly));
+    readToTask(panel().page());
+    choices().at(0)->click();
+    pressPrimary(panel().page());
+    auto* warning = window->findChild<window::SaveWarning*>();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return warning->isVisible(); }));
+
+    window::HandInDialog* dialog = openDialog();
+    dialog->findChild<QLineEdit*>()->setText(u"Ada Lovelace"_s);
+    EXPECT_FALSE(dialog->saveAs(folder + u"/results.txt"_s));
+    ASSERT_TRUE(dialog->saveAs(home.filePath(u"results.txt"_s)));
+    EXPECT_EQ(saved().attemptsAt(firstQuestion()).count, 1U);
+
+    window->goHome();
+    EXPECT_TRUE(warning->isVisible());
+    EXPECT_FALSE(window->close());
+    click(buttonIn(window->findChild<QMessageBox*>(), u"Cancel"_s));
+    ASSERT_TRUE(obstacle.remove());
+    EXPECT_TRUE(window->close());
+    EXPECT_TRUE(warning->isHidden());
+    EXPECT_TRUE(window::LessonShelf(folder).progressOf(*panel().lesson()).hasWork());
+}
+
+TEST_F(HandIn, AnUnsubmittedChoiceIsSelectedAgainAfterARelaunch) {
+    for (const QString& id : {u"raft/election"_s, u"detector/slow-or-dead"_s}) {
+        ASSERT_EQ(panel().openLesson(id), QString());
+        readToTask(panel().page());
+        choices().at(1)->click();
+        ASSERT_TRUE(window->close());
+        window.reset();
+        open();
+        ASSERT_TRUE(window->lastRuns().restore());
+        ASSERT_EQ(panel().page().screen(), LessonScreenKind::question);
+        EXPECT_TRUE(choices().at(1)->isChecked());
+        EXPECT_TRUE(panel().page().footer().primary()->isEnabled());
+        EXPECT_FALSE(saved().hasWork());
+    }
+}
 
 TEST_F(HandIn, PresentingRevealsOnlyTheAnswersThatWereShown) {
     window::StopPlayer& player = presentFirstQuestion();

@@ -259,7 +259,7 @@ TEST_F(LessonProgress, WhatCannotBeWrittenIsToldAndLeavesTheOldFile) {
     }
     EXPECT_FALSE(isSaved);
     EXPECT_NE(why_.find("cannot save your progress"), std::string::npos);
-    EXPECT_EQ(store.load(outline), sample());
+    EXPECT_EQ(ProgressStore(folder_).load(outline), sample());
 }
 
 TEST_F(LessonProgress, AnIdNeverLeavesTheFolder) {

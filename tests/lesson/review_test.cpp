@@ -186,7 +186,7 @@ TEST_F(LessonReview, IsKeptInAFile) {
     notice(miss("paxos", "M13"));
     review_.answered(1, true, today + 1);
     std::string why;
-    EXPECT_TRUE(saveReview(folder, review_, why)) << why;
+    EXPECT_TRUE(saveReview(ProgressStore(folder), review_, why)) << why;
     const Review again = loadReview(folder);
     EXPECT_EQ(again.text(), review_.text());
     EXPECT_EQ(again.questions(sources_, today + 4).size(), on(today + 4).size());

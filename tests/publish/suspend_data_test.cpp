@@ -172,5 +172,23 @@ TEST(SuspendData, RefusesDamagedDataAndIgnoresForeignData) {
     EXPECT_EQ(totalOf(fresh).attempted, 0u);
 }
 
+TEST(SuspendData, DraftsGetOnlyTheSpaceThatIsLeft) {
+    const DraftFiles drafts{{"pack/week0", "1\t2\tcrash S1\\nstep 3 ~é\n"},
+                            {"pack/week1", "3\t4\t" + std::string(5000, 'x') + "\n5\t6\t0 2\n"}};
+    Course course = makeCourse(2, 10);
+    answerEverything(course);
+    const std::string data = encodeSuspendData(course, "pack/week1", drafts);
+    EXPECT_EQ(decodeDrafts(data, "pack/week0"), drafts.at("pack/week0"));
+    EXPECT_EQ(decodeDrafts(data, "pack/week1"), "5\t6\t0 2\n");
+    EXPECT_EQ(encodeSuspendData(restoredFrom(data, course), "pack/week1"),
+              encodeSuspendData(course, "pack/week1"));
+
+    course = makeCourse(maxScormLessons(maxScormTasks), maxScormTasks);
+    answerEverything(course);
+    const std::string full = encodeSuspendData(course, "pack/week1", drafts);
+    EXPECT_LE(full.size(), maxSuspendData);
+    EXPECT_EQ(totalOf(restoredFrom(full, course)).firstTry, totalOf(course).firstTry);
+}
+
 }  // namespace
 }  // namespace lockstep::web

@@ -152,7 +152,8 @@ TEST_F(Rounds, DamagedLinesAreIgnoredAndUnknownRulesAreKept) {
     RuleProgress progress(folder);
     EXPECT_FALSE(progress.add("node-rule \nnode-rule a/b/c\nnode-rule a/b/c maybe\n\xff"));
     EXPECT_TRUE(progress.add("node-rule a/b/c missed\r\nnode-rule a/b/c correct"));
-    ASSERT_EQ(progress.save(), "");
+    io::SavedFiles files;
+    ASSERT_EQ(progress.save(files), "");
     EXPECT_EQ(RuleProgress(folder).toText(), "node-rule a/b/c missed\n");
 }
 

@@ -119,7 +119,22 @@ test('a reload and the Back button keep the explanation and the work on a goal',
     await expect(page.getByText('Goal reached.')).toBeVisible();
 });
 
-test('full storage is reported, and the lesson goes on', async ({ page }) => {
+test('a goal in progress continues in a new tab', async ({ page, context }) => {
+    const addServer = async (tab: Page, name: string) => {
+        await button(tab, /^Add a server/).click();
+        await tab.getByRole('dialog').getByRole('textbox', { name: 'Name' }).fill(name);
+        await button(tab, 'OK').click();
+    };
+    await page.goto(`${LESSON}?page=5`);
+    await addServer(page, 'server4');
+    await page.goto('#/');
+    const other = await context.newPage();
+    await other.goto(LESSON);
+    await addServer(other, 'server5');
+    await expect(other.getByText('Goal reached.')).toBeVisible();
+});
+
+test('full storage is reported, and saving resumes when there is space', async ({ page }) => {
     await page.goto('#/');
     await page.evaluate(() => {
         for (let size = 1 << 22; size >= 1; size >>= 1) {
@@ -132,6 +147,19 @@ test('full storage is reported, and the lesson goes on', async ({ page }) => {
     });
     await answerOn(page, 1);
     await expect(page.getByRole('alert')).toContainText('storage is full');
+    await expectAnswered(page, 1);
+    const asksBeforeClosing = () =>
+        page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
+    expect(await asksBeforeClosing()).toBe(true);
+
+    await page.evaluate(() => {
+        for (const key of Object.keys(localStorage))
+            if (key.startsWith('filler')) localStorage.removeItem(key);
+    });
+    await expect(page.getByText('storage is full')).toHaveCount(0, { timeout: 10_000 });
+    expect(await asksBeforeClosing()).toBe(false);
+    await page.goto('#/');
+    await page.reload();
     await expectAnswered(page, 1);
 });
 

@@ -34,6 +34,17 @@ test('blanks are typed in place, checked and corrected', async ({ page }) => {
     await expect(blank(page, 0)).toHaveCount(0);
 });
 
+test('filled cells survive a reload and a visit to another screen', async ({ page }) => {
+    await openQuestion(page, '#/lesson/retry/short-version?page=3');
+    await blank(page, 0).click();
+    await page.keyboard.type('1234\n5678\n');
+    await page.goto('#/glossary');
+    await page.reload();
+    await page.goto('#/lesson/retry/short-version');
+    await blank(page, 1).click();
+    await expect(field(page)).toHaveValue('5678');
+});
+
 test('items are marked with Space or a click', async ({ page }) => {
     await openQuestion(page, '#/lesson/observe/torn?page=1');
     await page.getByRole('application').focus();

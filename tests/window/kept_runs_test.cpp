@@ -282,11 +282,14 @@ TEST_F(AutosaveStoreTest, AFullDiskIsSaidAndTheOlderStateStays) {
     const QString open = folder() + u"/open-1.lockstep"_s;
     ASSERT_TRUE(QFile::rename(open, open + u".older"_s));
     ASSERT_TRUE(QDir().mkpath(open));
-    QSignalSpy failed(&place->keeper, &RunKeeper::failed);
     ASSERT_EQ(place->session.act(u"crash S1"_s), QString());
     place->keeper.keepNow();
-    QCoreApplication::processEvents();
-    EXPECT_EQ(failed.count(), 1);
+    EXPECT_TRUE(place->keeper.retrySaving().contains(open));
+    ASSERT_TRUE(QDir().rmdir(open));
+    EXPECT_EQ(place->keeper.retrySaving(), QString());
+    QFile saved(open);
+    ASSERT_TRUE(saved.open(QIODevice::ReadOnly));
+    EXPECT_TRUE(saved.readAll().contains("crash S1"));
 }
 
 TEST(AutosavedRunText, ARunSaysWhatItIs) {

@@ -45,6 +45,7 @@ struct Context {
     // These go into the next reply.
     std::string notice;
     bool hasSaved = false;
+    bool hasSavedDraft = false;
 
     void tell(const std::string& message) {
         if (!message.empty()) notice = message;

@@ -242,7 +242,9 @@ std::string Engine::call(const char* request, const Reporter& reporter) {
         reply = {{"failure", failure.what()}};
     }
     reply["notice"] = std::exchange(context_.notice, {});
-    reply["hasSaved"] = std::exchange(context_.hasSaved, false);
+    const bool hasSavedDraft = std::exchange(context_.hasSavedDraft, false);
+    reply["isOnlyDraft"] = hasSavedDraft && !context_.hasSaved;
+    reply["hasSaved"] = std::exchange(context_.hasSaved, false) || hasSavedDraft;
     return reply.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 

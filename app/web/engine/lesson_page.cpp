@@ -27,6 +27,7 @@ LessonPage::LessonPage(Context& shared)
     addTaskCommands();
     addFlowCommands();
     page_.changed.subscribe([this](auto change) { showChange(change); });
+    page_.draftSaved.subscribe([this] { context.hasSavedDraft = true; });
     page_.itemHighlighted.subscribe([this](const std::string& item) { stage_.highlight({item}); });
     queries["term"] = [this](const Json& request) {
         const std::string word = request.at("word");
@@ -87,10 +88,7 @@ void LessonPage::addFlowCommands() {
 
 void LessonPage::showChange(session::PageController::Change change) {
     using Change = session::PageController::Change;
-    if (change == Change::task) {
-        for (const lesson::Target& target : page_.task().targets())
-            if (target.name == page_.task().answer().typed) stage_.highlight({target.mark});
-    } else if (change == Change::screen) {
+    if (change == Change::screen) {
         comparison_.reset();
         stage_.highlight({});
         page_.layOut([this](const session::PageScreens::Text& text, bool withTask) {
@@ -101,6 +99,9 @@ void LessonPage::showChange(session::PageController::Change change) {
                        (context.isPhone ? textBesideTaskOnPhone : textBesideTask);
         });
     }
+    if (change == Change::playback || page_.screen() != PageScreen::question) return;
+    for (const lesson::Target& target : page_.task().targets())
+        if (target.name == page_.task().answer().typed) stage_.highlight({target.mark});
 }
 
 std::vector<Stage*> LessonPage::stages() {

@@ -11,6 +11,8 @@ namespace lockstep::web {
 class LessonScreen final : public LessonPage {
 public:
     LessonScreen(Context& shared, std::shared_ptr<const session::ShelfLesson> lesson);
+    // Pausing saves the steps that a goal has played since the learner's last action.
+    ~LessonScreen() override { page().simulation().playback.pause(); }
 
     // Continues where the learner left off, unless the request names a page or the end.
     void start(const Json& request);

@@ -8,6 +8,7 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "grading/score.h"
+#include "session/task_drafts.h"
 #include "web/engine/coursework.h"
 #include "web/scorm/suspend_data.h"
 
@@ -73,12 +74,15 @@ Json ScormSession::resume(const Json& request) {
     for (auto& listed : lessons_)
         listed = shelf.find(listed->lesson.meta.id);
     std::vector<grading::LessonWork> lessons = workOn(lessons_, shelf);
-    if (!decodeSuspendData(request.at("suspendData").get<std::string>(), lessons)) return nullptr;
+    const std::string data = request.at("suspendData");
+    if (!decodeSuspendData(data, lessons)) return nullptr;
 
     const std::string location = request.at("location");
     for (std::size_t at = 0; at < lessons.size(); ++at) {
         grading::LessonWork& work = lessons[at];
-        if (work.progress == lesson::Progress()) continue;
+        const std::string drafts = decodeDrafts(data, work.outline.lesson);
+        if (work.progress == lesson::Progress() && drafts.empty()) continue;
+        shelf.files().write(session::draftFileOf(shelf, work.outline.lesson), drafts);
         for (const lesson::AskedMark& task : work.outline.asked)
             if (isAttempted(task, work.progress))
                 reported_.emplace(work.outline.lesson, task.place);
@@ -116,10 +120,13 @@ Json ScormSession::report() {
     grading::Score score;
     bool isComplete = true;
     std::string current;
+    DraftFiles drafts;
     Json interactions = Json::array();
     for (std::size_t at = 0; at < lessons.size(); ++at) {
         const grading::LessonWork& work = lessons[at];
         if (work.outline.lesson == context_.lastLesson) current = context_.lastLesson;
+        drafts[work.outline.lesson] =
+            context_.shelf.files().read(session::draftFileOf(context_.shelf, work.outline.lesson));
         if (lessons_[at]->lesson.meta.isLecture && !hasOnlyLectures) continue;
         const grading::Score own = grading::scoreOf(work.outline, work.progress);
         score += own;
@@ -134,7 +141,7 @@ Json ScormSession::report() {
     }
     const std::string percentage = text::decimal(100 * score.fraction());
     return {
-        {"suspendData", encodeSuspendData(lessons, current)},
+        {"suspendData", encodeSuspendData(lessons, current, drafts)},
         {"location", scormIdentifier(current)},
         {"isComplete", isComplete},
         {"score", score.attempted > 0 ? percentage : ""},

@@ -77,6 +77,7 @@ Json questionCard(const session::PageScreens& screens, const session::TaskState&
               {"text", richText(ask.text)},
               {"instruction", session::describeInput(ask, task)},
               {"choices", choicesOf(ask, screens.run(), task)},
+              {"typed", task.answer().typed},
               {"hasHint", !ask.hint.empty()},
               {"hint", task.hint() ? richText(ask.hint) : Json::array()},
               {"isLocked", screens.isAnswered()}};

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Numbers are written in base 64 with a fixed width, which is in parentheses below.
 //
-//     data    = "lockstep1" checksum(4) { "~" lesson } [ "~" version ]
+//     data    = "lockstep1" checksum(4) { "~" lesson } { "~*" id(6) draft } [ "~" version ]
 //     lesson  = id(6) layout(3) page(2) furthest-and-done(2) states [ "!" release(1) ]
 //               [ "." keys { "." answer } ]
 //     answer  = first [ "!" count [ "!" latest [ "!" note ] ] ]
@@ -193,6 +193,23 @@ std::string encodeLesson(const grading::LessonWork& work, Detail detail) {
     return record;
 }
 
+// Older releases skip these records, because no lesson's record starts with an asterisk.
+std::string draftPrefix(const std::string& lessonId) { return '*' + hashOf(lessonId, idWidth); }
+
+std::string encodeDrafts(const DraftFiles& drafts, std::string_view current, std::size_t space) {
+    std::string records;
+    for (const bool isCurrent : {true, false}) {
+        for (const auto& [id, file] : drafts) {
+            if ((id == current) != isCurrent) continue;
+            for (const std::string_view line : splitAt(file, '\n')) {
+                const std::string record = '~' + draftPrefix(id) + escapeField(line);
+                if (!line.empty() && records.size() + record.size() <= space) records += record;
+            }
+        }
+    }
+    return records;
+}
+
 // --- Decoding -----------------------------------------------------------------------------------
 
 void restoreTask(const AskedMark& task, std::size_t state, std::string_view answer,
@@ -276,7 +293,7 @@ lesson::Progress decodeLesson(std::string_view record, const lesson::Outline& ou
 }  // namespace
 
 std::string encodeSuspendData(const std::vector<grading::LessonWork>& lessons,
-                              std::string_view current) {
+                              std::string_view current, const DraftFiles& drafts) {
     std::vector<std::string> records(lessons.size());
     const std::string version = std::string("~") + script::programVersion();
     std::size_t size = prefixWidth + version.size();
@@ -310,6 +327,7 @@ std::string encodeSuspendData(const std::vector<grading::LessonWork>& lessons,
     std::string body;
     for (const std::string& record : records)
         body += record;
+    body += encodeDrafts(drafts, current, maxSuspendData - std::min(size, maxSuspendData));
     if (!body.empty()) body += version;
     return std::string(signatureAndVersion) + hashOf(body, checksumWidth) + body;
 }
@@ -335,6 +353,15 @@ bool decodeSuspendData(std::string_view data, std::vector<grading::LessonWork>& 
         }
     }
     return true;
+}
+
+std::string decodeDrafts(std::string_view data, const std::string& lessonId) {
+    if (!data.starts_with(signatureAndVersion)) return {};
+    const std::string prefix = draftPrefix(lessonId);
+    std::string file;
+    for (const std::string_view record : splitAt(data, '~'))
+        if (record.starts_with(prefix)) file += unescapeField(record.substr(prefix.size())) + '\n';
+    return file;
 }
 
 }  // namespace lockstep::web

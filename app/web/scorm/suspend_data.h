@@ -4,10 +4,12 @@
 // The score, the position in each lesson and the outcome of every first attempt always fit. If the
 // rest does not, it is dropped in this order: notes, the answers themselves, and the keys that find
 // a question again after its lesson was edited. A question whose answer was dropped is open again,
-// but its first attempt still stands. Goal scripts are never stored.
+// but its first attempt still stands. The scripts of reached goals are never stored. Drafts of
+// unfinished tasks get only the space that is left.
 #pragma once
 
 #include <cstddef>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,14 +26,19 @@ constexpr std::size_t maxScormLessons(std::size_t tasks) {
     return 150 + (maxScormTasks - tasks) / 14;
 }
 
+// The contents of each lesson's draft file, by its id. A line is stored whole or not at all.
+using DraftFiles = std::map<std::string, std::string>;
+
 // The lesson with the id `current` is the last to lose anything. The result is printable ASCII
 // without spaces, and has nothing that HTML, JavaScript or a URL would have to escape.
 std::string encodeSuspendData(const std::vector<grading::LessonWork>& lessons,
-                              std::string_view current);
+                              std::string_view current, const DraftFiles& drafts = {});
 
 // Sets the progress of the lessons that the data mentions, and ignores another program's data.
 // Returns false and changes nothing if the data is damaged or from a newer release.
 [[nodiscard]] bool decodeSuspendData(std::string_view data,
                                      std::vector<grading::LessonWork>& lessons);
+// Requires data that decodeSuspendData() accepts.
+std::string decodeDrafts(std::string_view data, const std::string& lessonId);
 
 }  // namespace lockstep::web

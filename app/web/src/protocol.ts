@@ -147,6 +147,8 @@ export interface Question {
     instruction: string;
     /** `rank` is the order in which a choice was selected, or 0. */
     choices: { index: number; text: string; rank: number }[];
+    /** The number that has been typed so far. */
+    typed: string;
     /** A node's state change and reply. */
     groups?: { question: string; decisions: Decision[] }[];
     /** The last check of an answer in the diagram, if it found a mistake. */
@@ -673,4 +675,6 @@ export interface Reply {
     /** It comes with every view while a form is open. */
     form?: Form;
     hasSaved: boolean;
+    /** What it saved is an unsubmitted answer or an unfinished goal. */
+    isOnlyDraft: boolean;
 }

@@ -91,6 +91,9 @@ export class ScormStorage implements ProgressStorage {
             this.push(false);
             this.finish();
         });
+        addEventListener('beforeunload', (event) => {
+            if (this.problem === NOT_SAVED && !this.hasFinished) event.preventDefault();
+        });
         // A page that comes back from the browser's cache has already finished its session.
         addEventListener('pageshow', (event) => {
             if (event.persisted) location.reload();

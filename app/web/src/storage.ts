@@ -2,6 +2,7 @@
 // Keeps preferences and the engine's progress folder in the browser's local storage.
 import type { FileSystem } from 'lockstep-engine';
 import type { Student } from './protocol';
+import { itemNames, readItem, saveError, saveItem } from './saved_items';
 
 export const PROGRESS_FOLDER = '/progress';
 const PREFIX = 'lockstep/progress/';
@@ -28,10 +29,15 @@ export function writePreference(name: string, value: string): void {
 }
 
 export function hasSavedProgress(): boolean {
+    return itemNames(PREFIX).length > 0;
+}
+
+function isStorageBlocked(): boolean {
     try {
-        return Object.keys(localStorage).some((key) => key.startsWith(PREFIX));
-    } catch {
+        localStorage.getItem(PREFIX);
         return false;
+    } catch {
+        return true;
     }
 }
 
@@ -54,7 +60,6 @@ export interface ProgressStorage {
  * tabs stay consistent if each calls `pull` before a command and `push` after it.
  */
 export class BrowserStorage implements ProgressStorage {
-    problem = '';
     /** Each file's stored value when it was last read or written: its time, then its text. */
     private readonly stored = new Map<string, string>();
 
@@ -69,6 +74,12 @@ export class BrowserStorage implements ProgressStorage {
         return this.owner.files;
     }
 
+    get problem(): string {
+        const error = saveError(PREFIX);
+        if (error instanceof DOMException && error.name === 'QuotaExceededError') return FULL;
+        return error !== undefined || isStorageBlocked() ? UNAVAILABLE : '';
+    }
+
     get student(): Student {
         return { name: readPreference('name'), id: readPreference('student-id') };
     }
@@ -79,41 +90,28 @@ export class BrowserStorage implements ProgressStorage {
     }
 
     pull(): void {
-        try {
-            const names = Object.keys(localStorage)
-                .filter((key) => key.startsWith(PREFIX))
-                .map((key) => key.slice(PREFIX.length));
-            for (const name of names) {
-                const value = localStorage.getItem(PREFIX + name) ?? '';
-                if (value === this.stored.get(name) || !/^\w[\w.-]*$/.test(name)) continue;
-                this.stored.set(name, value);
-                const time = parseInt(value) || 0;
+        for (const name of itemNames(PREFIX)) {
+            const value = readItem(PREFIX + name) ?? '';
+            if (value === this.stored.get(name) || !/^\w[\w.-]*$/.test(name)) continue;
+            this.stored.set(name, value);
+            const time = parseInt(value) || 0;
+            try {
                 this.files.writeFile(`${PROGRESS_FOLDER}/${name}`, textOf(value));
                 this.files.utime(`${PROGRESS_FOLDER}/${name}`, time, time);
+            } catch {
+                // A key that cannot be a file name is not one of ours.
             }
-        } catch {
-            this.problem = UNAVAILABLE;
         }
     }
 
     push(): void {
-        try {
-            for (const name of this.files.readdir(PROGRESS_FOLDER)) {
-                if (name.startsWith('.')) continue;
-                const text = this.files.readFile(`${PROGRESS_FOLDER}/${name}`, {
-                    encoding: 'utf8',
-                });
-                if (text === textOf(this.stored.get(name) ?? '')) continue;
-                const value = `${Date.now()}\n${text}`;
-                localStorage.setItem(PREFIX + name, value);
-                this.stored.set(name, value);
-                this.problem = '';
-            }
-        } catch (error) {
-            this.problem =
-                error instanceof DOMException && error.name === 'QuotaExceededError'
-                    ? FULL
-                    : UNAVAILABLE;
+        for (const name of this.files.readdir(PROGRESS_FOLDER)) {
+            if (name.startsWith('.')) continue;
+            const text = this.files.readFile(`${PROGRESS_FOLDER}/${name}`, { encoding: 'utf8' });
+            if (text === textOf(this.stored.get(name) ?? '')) continue;
+            const value = `${Date.now()}\n${text}`;
+            saveItem(PREFIX + name, value);
+            this.stored.set(name, value);
         }
     }
 }

@@ -10,6 +10,7 @@ import { createFile, type Engine, type EngineCode } from './engine';
 import { cacheTeaching } from './offline';
 import type { Command, DiagramUpdate, Form, Queries, Reply, View } from './protocol';
 import { links } from './routes';
+import { onRetrySucceeded } from './saved_items';
 import type { ScormStorage } from './scorm';
 import {
     BrowserStorage,
@@ -101,6 +102,9 @@ export class Store {
             query.addEventListener('change', () => {
                 this.applyLook();
             });
+        onRetrySucceeded(() => {
+            this.refresh();
+        });
         addEventListener('storage', () => {
             this.storage.pull();
             this.refresh();
@@ -250,7 +254,7 @@ export class Store {
         }
         if (request.call === 'resize' || request.call === 'panel')
             this.layout.set(request.slot, request);
-        if (reply.hasSaved) this.storage.push(request.call === 'note');
+        if (reply.hasSaved) this.storage.push(request.call === 'note' || reply.isOnlyDraft);
         if (reply.view) this.view = completeView(reply.view, this.view);
         if (reply.view) this.form = reply.form ?? null;
         if (reply.notice) this.notice = { text: reply.notice };

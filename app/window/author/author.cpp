@@ -184,4 +184,6 @@ void Author::keepNow() {
     if (files_) files_->writeDraft();
 }
 
+QString Author::retrySaving() { return files_ ? files_->retrySaving() : QString(); }
+
 }  // namespace lockstep::window

@@ -283,6 +283,7 @@ lesson::LessonFile Files::lessonFile() const {
 
 void Files::writeDraft() {
     draftTimer_.stop();
+    draftError_.clear();
     if (!isModified()) {
         if (!draftFile_.isEmpty()) QFile::remove(draftFile_);
         return;
@@ -296,11 +297,12 @@ void Files::writeDraft() {
                              {u"selected"_s, static_cast<int>(document.selected())}};
     const auto error =
         io::writeFile(draftFile_.toStdString(), QJsonDocument(fields).toJson().toStdString());
-    if (error && !hasDraftFailed_) {
-        editor_.parts().banner.complain(tr("Autosave failed, so save your work yourself. %1")
-                                            .arg(QString::fromStdString(error->message())));
-    }
-    hasDraftFailed_ = error.has_value();
+    if (error) draftError_ = QString::fromStdString(error->message());
+}
+
+QString Files::retrySaving() {
+    if (!draftError_.isEmpty()) writeDraft();
+    return draftError_;
 }
 
 // --- Changes on disk ----------------------------------------------------------------------------

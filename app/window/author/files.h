@@ -73,6 +73,8 @@ public:
     void confirmDiscard(const Continuation& then);
 
     void writeDraft();
+    // Writes the draft again if that failed. Returns an error if it fails again.
+    QString retrySaving();
     // New images wait in this folder, beside the draft, until the document is saved.
     QString imageFolder();
     // The document's text, and where its images are.
@@ -103,7 +105,7 @@ private:
     std::string saved_;
     QString draftFile_;
     std::shared_ptr<QLockFile> draftLock_;
-    bool hasDraftFailed_ = false;
+    QString draftError_;
     QFileSystemWatcher watcher_;
     QPointer<QMessageBox> conflict_;
     QTimer draftTimer_;

@@ -85,10 +85,7 @@ FigureFiles::FigureFiles(builder::BuilderController& controller, const QString& 
         // Saving would drop the comments and conditions of a handwritten file.
         if (file_.bytes.toStdString() != writeDocument(controller.document())) file_.bytes.clear();
     }
-    setUpDelay(delay_, autosaveMilliseconds, this, [this] {
-        if (const QString error = autosave(); !error.isEmpty())
-            banner_.complain(tr("The figure was not autosaved: %1").arg(error));
-    });
+    setUpDelay(delay_, autosaveMilliseconds, this, [this] { autosaveError_ = autosave(); });
     controller.changed.subscribe(lifetime_, [this] {
         needsAutosave_ = true;
         delay_.start();
@@ -130,6 +127,11 @@ QString FigureFiles::autosave() {
     return {};
 }
 
+QString FigureFiles::retrySaving() {
+    if (!autosaveError_.isEmpty()) autosaveError_ = autosave();
+    return autosaveError_;
+}
+
 void FigureFiles::markExported() {
     if (!isNew_ || !file_.path.isEmpty()) return;
     isOnlyAutosaved_ = needsAutosave_ = true;
@@ -137,7 +139,7 @@ void FigureFiles::markExported() {
 }
 
 bool FigureFiles::keep() {
-    const QString error = autosave();
+    const QString error = autosaveError_ = autosave();
     needsAutosave_ =
         !error.isEmpty() &&
         !confirmLoss(banner_.window(),

@@ -53,6 +53,8 @@ public:
 
     // Autosaves now. If that fails, returns whether the user agrees to lose the changes.
     bool keep();
+    // Repeats a failed autosave. Returns an error if it fails again.
+    QString retrySaving();
     const QString& autosavePath() const { return autosave_.path; }
 
 private:
@@ -74,6 +76,7 @@ private:
     KnownFile file_;
     KnownFile autosave_;
     QString autosaveTitle_;
+    QString autosaveError_;
     bool isOnlyAutosaved_ = false;  // so undoing every change must not remove the autosave
     bool isNew_ = false;
     bool needsAutosave_ = false;

@@ -57,6 +57,10 @@ bool FigureScreens::keep() {
     return false;
 }
 
+QString FigureScreens::retrySaving() {
+    return builder_ ? builder_->files().retrySaving() : QString();
+}
+
 void FigureScreens::showGallery() {
     if (!keep()) return;
     if (!gallery_) {

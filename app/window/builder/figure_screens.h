@@ -53,6 +53,7 @@ public:
     bool open(const FigureSource& source);
     // Autosaves the figure. Returns false if that fails and the user wants to keep it open.
     bool keep();
+    QString retrySaving();
 
     // Null until they are first shown.
     BuilderPage* builderPage() { return builder_; }

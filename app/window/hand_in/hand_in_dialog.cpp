@@ -194,8 +194,10 @@ bool HandInDialog::saveAs(QString path) {
     const std::string results = grading::writeResults(submission());
     if (const std::string problem = grading::checkResults(results); !problem.empty())
         return showError(QString::fromStdString(problem));
-    if (const auto failure = io::writeFile(path.toStdString(), results))
-        return showError(QString::fromStdString(failure->message()));
+    if (const auto failure = io::writeFile(path.toStdString(), results)) {
+        return showError(tr("%1. Save your results somewhere else, such as on a USB drive.")
+                             .arg(QString::fromStdString(failure->message())));
+    }
     Q_EMIT saved(path);
     accept();
     return true;

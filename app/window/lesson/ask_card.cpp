@@ -80,6 +80,7 @@ void LessonAskCard::addChoices() {
     for (const std::size_t at : page_.task().choiceOrder()) {
         auto* choice = new LessonChoice(look_, plainOf(ask_.choices[at].text), mark, this);
         choices_[at] = choice;
+        choice->setChecked(page_.task().rankOf(at) > 0);
         if (group) group->addButton(choice);
         column_->addWidget(choice);
         connect(choice, &QAbstractButton::toggled, this, [this, at, isMany](bool isPicked) {
@@ -96,6 +97,7 @@ void LessonAskCard::addTargets(const Setup& setup) {
         const QString label = QString::fromStdString(setup.label(target.name));
         auto* button = makeButton(withoutKey(label), "target", row);
         button->setCheckable(true);
+        button->setChecked(page_.task().rankOf(targetButtons_.size()) > 0);
         button->setAccessibleName(label);
         group->addButton(button);
         // Screen readers announce an exclusive button as a radio button.
@@ -166,7 +168,7 @@ void LessonAskCard::showCheck() {
 
 void LessonAskCard::addNumberField() {
     constexpr int maxDigits = 12;
-    number_ = new QLineEdit(this);
+    number_ = new QLineEdit(QString::fromStdString(page_.task().answer().typed), this);
     setRole(number_, "answer");
     number_->setAccessibleName(tr("Your answer"));
     number_->setPlaceholderText(tr("Enter a number"));

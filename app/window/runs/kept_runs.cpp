@@ -236,7 +236,18 @@ std::vector<AutosavedRun> AutosaveStore::list() {
 
 std::optional<AutosavedRun> AutosaveStore::load(const QString& kept) {
     finish();
-    return readKeptFile(kept);
+    if (!hasFailed_ || !files_.exists(kept.toStdString())) return readKeptFile(kept);
+    AutosavedRun run = readKept(QByteArray::fromStdString(files_.read(kept.toStdString())));
+    run.kept = kept;
+    return run;
+}
+
+QString AutosaveStore::retrySaving() {
+    if (!hasFailed_) return {};
+    finish();
+    const auto failure = files_.flush();
+    hasFailed_ = failure.has_value();
+    return failure ? QString::fromStdString(failure->message()) : QString();
 }
 
 void AutosaveStore::saveDraft(const std::string& topic, const std::string& script) {
@@ -259,13 +270,12 @@ void AutosaveStore::write(const QString& path, AutosavedRun run, RecordingWriter
                        "limit."));
                 return;
             }
-            QDir().mkpath(QFileInfo(path).path());
-            const QString why = exporting::writeFile(path, writeKept(run)).error;
-            if (!why.isEmpty()) {
-                Q_EMIT failed(why);
-            } else if (!earlier.isEmpty()) {
-                QFile::remove(earlier);
-            }
+            const bool isSaved = !files_.write(path.toStdString(), writeKept(run).toStdString());
+            // Which screen was open is not worth a warning.
+            if (run.recording.isEmpty()) files_.discardUnsaved(path.toStdString());
+            files_.discardUnsaved(earlier.toStdString());
+            if (isSaved && !earlier.isEmpty()) QFile::remove(earlier);
+            hasFailed_ = files_.hasUnsaved();
         });
 }
 

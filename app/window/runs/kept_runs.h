@@ -11,11 +11,13 @@
 #include <QObject>
 #include <QString>
 #include <QThreadPool>
+#include <atomic>
 #include <functional>
 #include <memory>
 #include <vector>
 
 #include "catalog/catalog.h"
+#include "io/saved_files.h"
 #include "kernel/timeline.h"
 #include "session/run.h"
 
@@ -99,9 +101,11 @@ public:
 
     // Waits until all is written.
     void finish() { writer_.waitForDone(); }
+    // Writes what failed writes have left in memory. Returns an error if that fails again.
+    QString retrySaving();
 
 Q_SIGNALS:
-    // A run cannot be kept; one line that says why. It comes from the thread that writes.
+    // A run is too large to keep; one line that says so. It comes from the thread that writes.
     void failed(const QString& why);
 
 private:
@@ -115,6 +119,8 @@ private:
     std::unique_ptr<QLockFile> place_;
     QString open_;  // this window's file
     int added_ = 0;
+    io::SavedFiles files_;  // belongs to the writer until finish() returns
+    std::atomic<bool> hasFailed_ = false;
     QThreadPool writer_;
 };
 

@@ -123,7 +123,9 @@ bool LastRuns::restore() {
         if (last->kept.isEmpty()) {
             // A page as it was left; the lesson has its place.
         } else if (last->inLesson) {
-            offerRun(*last);
+            // A goal usually brings its own work back.
+            if (!session_.hasRun() || session_.timeline().stepCount() != last->steps)
+                offerRun(*last);
         } else {
             keeper_.bringBack(last->kept);
             offer_->hide();

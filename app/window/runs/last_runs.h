@@ -53,6 +53,7 @@ public:
     void keep();
     // The same, and waits until it is written.
     void keepNow();
+    QString retrySaving() { return runs_.retrySaving(); }
 
     RunOpening& opening() { return opening_; }
 

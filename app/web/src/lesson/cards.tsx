@@ -59,6 +59,8 @@ export function QuestionCard({ question }: { question: Question }) {
     const { send } = useStore();
     const { kind, choices, groups, check, isLocked } = question;
     const result = useReveal<HTMLDivElement>(JSON.stringify(check));
+    // The field keeps the text as it is typed, so the engine supplies only its first value.
+    const [restoredNumber] = useState(question.typed);
     const takesSeveral = kind === 'some' || kind === 'order';
     return (
         <form
@@ -83,6 +85,7 @@ export function QuestionCard({ question }: { question: Question }) {
                         placeholder="Enter a number"
                         inputMode="decimal"
                         maxLength={12}
+                        defaultValue={restoredNumber}
                         autoComplete="off"
                         onInput={(event) => {
                             send({ call: 'type', text: event.currentTarget.value });

@@ -1,5 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // "Your figures": one entry in local storage for each, or in memory if storage is blocked or full.
+import {
+    isUnsaved,
+    itemNames,
+    markItemDownloaded,
+    readItem,
+    removeItem,
+    saveItem,
+} from '../../saved_items';
 import type { FigureText } from './protocol';
 
 const PREFIX = 'lockstep/figures/';
@@ -9,17 +17,12 @@ export interface SavedFigure extends FigureText {
     time: number;
 }
 
-const unstored = new Map<string, SavedFigure>();
-const atRisk = new Set<string>();
-
-addEventListener('beforeunload', (event) => {
-    if (atRisk.size > 0) event.preventDefault();
-});
-
 export const newFigureId = () => Math.random().toString(36).slice(2);
-export const isOnlyInMemory = (id: string) => unstored.has(id);
-/** Closing the tab needs no warning once the user has a file of the figure. */
-export const markDownloaded = (id: string) => atRisk.delete(id);
+export const isOnlyInMemory = (id: string) => isUnsaved(PREFIX + id);
+
+export function markDownloaded(id: string): void {
+    markItemDownloaded(PREFIX + id);
+}
 
 export function isSavedFigure(value: unknown): value is SavedFigure {
     const { id, name, text, time } = Object(value) as Record<string, unknown>;
@@ -28,8 +31,7 @@ export function isSavedFigure(value: unknown): value is SavedFigure {
 
 export function readSaved(id: string): SavedFigure | null {
     try {
-        const value: unknown =
-            unstored.get(id) ?? JSON.parse(localStorage.getItem(PREFIX + id) ?? '');
+        const value: unknown = JSON.parse(readItem(PREFIX + id) ?? '');
         return isSavedFigure(value) ? value : null;
     } catch {
         return null;
@@ -38,33 +40,15 @@ export function readSaved(id: string): SavedFigure | null {
 
 /** Newest first. */
 export function savedFigures(): SavedFigure[] {
-    const ids = new Set(unstored.keys());
-    try {
-        for (const key of Object.keys(localStorage))
-            if (key.startsWith(PREFIX)) ids.add(key.slice(PREFIX.length));
-    } catch {
-        // The figures of this visit are all there is.
-    }
-    return [...ids].flatMap((id) => readSaved(id) ?? []).sort((a, b) => b.time - a.time);
+    return itemNames(PREFIX)
+        .flatMap((id) => readSaved(id) ?? [])
+        .sort((a, b) => b.time - a.time);
 }
 
 export function writeSaved(figure: SavedFigure): void {
-    try {
-        localStorage.setItem(PREFIX + figure.id, JSON.stringify(figure));
-        unstored.delete(figure.id);
-        atRisk.delete(figure.id);
-    } catch {
-        unstored.set(figure.id, figure);
-        atRisk.add(figure.id);
-    }
+    saveItem(PREFIX + figure.id, JSON.stringify(figure));
 }
 
 export function removeSaved(id: string): void {
-    unstored.delete(id);
-    atRisk.delete(id);
-    try {
-        localStorage.removeItem(PREFIX + id);
-    } catch {
-        // It was only in memory.
-    }
+    removeItem(PREFIX + id);
 }

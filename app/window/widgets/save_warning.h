@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Retries failed autosaves, warns for as long as any work is only in memory, and asks before the
+// window closes on it.
+#pragma once
+
+#include <QFrame>
+#include <QLabel>
+#include <QMessageBox>
+#include <QPointer>
+#include <QTimer>
+#include <functional>
+#include <vector>
+
+namespace lockstep::window {
+
+class SaveWarning final : public QFrame {
+    Q_OBJECT
+
+public:
+    // Writes what a store could not write earlier. Returns an error if that fails again.
+    using Retry = std::function<QString()>;
+
+    // The stores are polled, so they must be quick if nothing has failed. Each command, which saves
+    // work elsewhere, gets a button.
+    SaveWarning(std::vector<Retry> stores, const std::vector<QAction*>& commands, QWidget* parent);
+
+    // Retries now. Returns true if everything is saved.
+    bool check();
+    // If work is unsaved, returns false and asks whether to close the window anyway.
+    bool allowsClosing();
+
+private:
+    std::vector<Retry> stores_;
+    QLabel* text_;
+    QString error_;
+    QTimer timer_;
+    QPointer<QMessageBox> question_;
+    bool isLossAccepted_ = false;
+};
+
+}  // namespace lockstep::window

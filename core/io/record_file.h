@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+// The format of autosaved work: one record per line, with tabs between its
+// fields. A field can hold any bytes.
+namespace lockstep::io {
+
+using Record = std::vector<std::string>;
+
+std::string encodeRecords(const std::vector<Record>& records);
+// Every record has at least one field. An incomplete last line is ignored.
+std::vector<Record> decodeRecords(std::string_view text);
+
+}  // namespace lockstep::io
