@@ -61,6 +61,8 @@ public:
     std::string saveAsZip(const std::string& path);
 
 private:
+    friend class PackAutosave;
+
     using Files = std::map<std::string, std::string>;  // contents by path in the pack
 
     struct OwnFile {

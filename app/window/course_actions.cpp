@@ -256,7 +256,7 @@ void CourseActions::editPack(const QString& path) {
     connect(dialog, &PackDialog::editRequested, this,
             [this](const QString& file) { parts_.author.openFile(file); });
     dialog->open();
-    if (!path.isEmpty()) dialog->load(path);
+    path.isEmpty() ? dialog->restoreUnsaved() : dialog->load(path);
 }
 
 void CourseActions::choosePackToEdit() {
@@ -275,8 +275,18 @@ void CourseActions::chooseFolderToCollect() {
 void CourseActions::showTeaching() {
     Author& author = parts_.author;
     auto* grid = new ActionGrid(parts_.look, parts_.sheets, 3);
-    const QString pack = parts_.settings.lastPack();
-    if (author.hasDocument() || !pack.isEmpty()) grid->beginGroup(tr("In progress"));
+    QString pack = parts_.settings.lastPack();
+    const LessonShelf& shelf = parts_.lessons.shelf();
+    const auto unsaved = teach::PackAutosave(shelf.files(), shelf.progressFolder()).list();
+    if (author.hasDocument() || !pack.isEmpty() || !unsaved.empty())
+        grid->beginGroup(tr("In progress"));
+    for (const teach::PackAutosave::Entry& entry : unsaved) {
+        const QString location = QString::fromStdString(entry.location);
+        if (location == pack) pack.clear();
+        grid->add(tr("Return to your unsaved pack"),
+                  entry.title.empty() ? tr("Untitled") : QString::fromStdString(entry.title),
+                  [this, location] { editPack(location); });
+    }
     if (!pack.isEmpty()) {
         grid->add(tr("Return to your course pack"), QFileInfo(pack).fileName(),
                   [this, pack] { editPack(pack); });

@@ -2,6 +2,7 @@
 #include <QPointer>
 
 #include "teach/teacher_files.h"
+#include "window/lesson/panel.h"
 #include "window/lesson/shelf.h"
 #include "window/opened_window.h"
 #include "window/teach/built_in_picker.h"
@@ -94,6 +95,34 @@ TEST_F(TeachDialogs, AsksBeforeDiscardingAPack) {
     press("Discard");
     EXPECT_TRUE(!dialog || !dialog->isVisible());
     EXPECT_FALSE(has("p/course.md"));
+    const window::LessonShelf& own = window->lessonPanel().shelf();
+    EXPECT_TRUE(teach::PackAutosave(own.files(), own.progressFolder()).list().empty());
+}
+
+TEST_F(TeachDialogs, AnUnsavedPackComesBackAfterACrashOrLater) {
+    writeLesson("p/a.md");
+    auto* dialog = editPack();
+    ASSERT_TRUE(shows("No problems in 1 lesson"));
+    QTest::keyClicks(dialog->findChild<QLineEdit*>(), QStringLiteral(" 2"));
+    writeImage("elsewhere/chart.png", Qt::red);
+    dialog->addFiles(
+        {QString::fromStdString(writeLesson("elsewhere/b.md", "![A chart](chart.png)"))});
+    ASSERT_TRUE(shows("No problems in 2 lessons"));
+    open();
+    press("Teach");
+    press("Return to your unsaved pack");
+    ASSERT_TRUE(shows("Restored your unsaved changes"));
+    press("Close");
+    press("Finish later");
+    press("Teach");
+    press("Return to your unsaved pack");
+    ASSERT_TRUE(shows("No problems in 2 lessons"));
+    press("Publish");
+    ASSERT_TRUE(shows("Destination"));
+    EXPECT_EQ(lesson::readPack(path("p")).pack.course.title, "p 2");
+    EXPECT_TRUE(has("p/b.md") && has("p/chart.png"));
+    const window::LessonShelf& own = window->lessonPanel().shelf();
+    EXPECT_TRUE(teach::PackAutosave(own.files(), own.progressFolder()).list().empty());
 }
 
 TEST_F(TeachDialogs, BuildsThePlayerAndWritesWhatTheCommandWrites) {

@@ -29,6 +29,12 @@ namespace {
 
 std::string typedLine(const QString& typed) { return authoring::singleLine(typed.toStdString()); }
 
+// "CS 451: Distributed Systems" becomes cs-451.
+std::string idForTitle(const std::string& title) {
+    const std::string name = title.substr(0, title.find(':'));
+    return name.empty() ? name : lesson::slugOf(name, lesson::maxPackIdLength);
+}
+
 QString joinNotes(std::vector<std::string> notes) {
     constexpr std::size_t maxShown = 3;
     if (notes.size() > maxShown + 1) {
@@ -43,7 +49,11 @@ QString joinNotes(std::vector<std::string> notes) {
 
 PackDialog::PackDialog(const Look& look, const session::LessonShelf& shelf, QString folder,
                        QWidget* parent)
-    : QDialog(parent), look_(look), shelf_(shelf), folder_(std::move(folder)) {
+    : QDialog(parent),
+      look_(look),
+      shelf_(shelf),
+      folder_(std::move(folder)),
+      autosave_(shelf.files(), shelf.progressFolder()) {
     setWindowTitle(tr("Course pack") + u"[*]"_s);
     setAcceptDrops(true);
     for (QLabel* label : {idHint_, where_, extras_})
@@ -171,9 +181,7 @@ void PackDialog::connectFields() {
     bind(title_, &QLineEdit::textEdited, [this, settings] {
         settings->title = typedLine(title_->text());
         if (draft_.wasSaved() || id_->isModified()) return;
-        // "CS 451: Distributed Systems" becomes cs-451.
-        const std::string name = settings->title.substr(0, settings->title.find(':'));
-        settings->id = name.empty() ? name : lesson::slugOf(name, lesson::maxPackIdLength);
+        settings->id = idForTitle(settings->title);
         id_->setText(QString::fromStdString(settings->id));
     });
     bind(id_, &QLineEdit::textEdited, [this, settings] { settings->id = typedLine(id_->text()); });
@@ -209,19 +217,30 @@ void PackDialog::change(const std::function<Outcome(PackDraft&)>& work, const Ac
             unsetCursor();
             if (focus) focus->setFocus();
             const QString error = messageSentence(outcome.error);
-            if (std::exchange(isLoading_, false) && !error.isEmpty()) {
+            const bool wasLoading = std::exchange(isLoading_, false);
+            if (wasLoading && !error.isEmpty()) {
                 done(Rejected);
                 Q_EMIT loadFailed(error);
                 return;
             }
             showDraft(draft, rows);
-            edited();
-            if (!error.isEmpty()) return showMessage(error, true);
             showMessage(joinNotes(outcome.notes));
+            wasLoading ? restoreUnsaved() : edited();
+            if (!error.isEmpty()) return showMessage(error, true);
             if (draft_.wasSaved()) Q_EMIT locationChanged(location());
             if (then) then();
         };
     });
+}
+
+void PackDialog::restoreUnsaved() {
+    if (PackDraft restored = draft_; autosave_.restore(restored)) {
+        showDraft(restored, restored.rows());
+        id_->setModified(draft_.settings.id != idForTitle(draft_.settings.title));
+        showMessage(
+            tr("Restored your unsaved changes. To drop them, click Close and then Discard."));
+    }
+    edited();
 }
 
 void PackDialog::showDraft(const PackDraft& draft, const std::vector<teach::PackRow>& rows) {
@@ -247,6 +266,7 @@ void PackDialog::showMessage(const QString& message, bool isError) {
 }
 
 void PackDialog::edited() {
+    autosave_.save(draft_);
     const QString path = QDir::toNativeSeparators(location());
     setWindowModified(draft_.isModified());
     where_->setText(path.isEmpty() ? tr("Not saved yet. Saving copies your lessons into the pack.")
@@ -394,12 +414,15 @@ void PackDialog::reject() {
     box->setText(tr("Save your changes to the course pack?"));
     QPushButton* keep = box->addButton(tr("Save"), QMessageBox::AcceptRole);
     const QPushButton* discard = box->addButton(tr("Discard"), QMessageBox::DestructiveRole);
+    const QPushButton* later = box->addButton(tr("Finish later"), QMessageBox::ActionRole);
     box->addButton(tr("Cancel"), QMessageBox::RejectRole);
     box->setDefaultButton(keep);
     connect(
         keep, &QPushButton::clicked, this, [this] { save([this] { accept(); }); },
         Qt::QueuedConnection);
-    connect(discard, &QPushButton::clicked, this, [this] { done(Rejected); });
+    connect(discard, &QPushButton::clicked, this, [this] { autosave_.discard(); });
+    for (const QPushButton* button : {discard, later})
+        connect(button, &QPushButton::clicked, this, [this] { done(Rejected); });
     box->open();
 }
 

@@ -11,6 +11,7 @@
 #include <functional>
 
 #include "session/shelf.h"
+#include "teach/pack_autosave.h"
 #include "teach/pack_draft.h"
 #include "window/teach/background_task.h"
 #include "window/teach/lesson_list.h"
@@ -25,6 +26,9 @@ public:
     // Starts with an empty pack, and deletes itself when it closes. File dialogs start in `folder`.
     PackDialog(const Look& look, const session::LessonShelf& shelf, QString folder,
                QWidget* parent);
+
+    // Applies the changes that were autosaved for this pack. load() does so by itself.
+    void restoreUnsaved();
 
     // These work in the background.
     void load(const QString& path);
@@ -79,6 +83,7 @@ private:
     const session::LessonShelf& shelf_;
     QString folder_;
     teach::PackDraft draft_;
+    teach::PackAutosave autosave_;
     bool isLoading_ = false;
     bool hasKnownErrors_ = false;
 
