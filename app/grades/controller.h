@@ -35,6 +35,7 @@ public:
     bool isUnresolved(std::size_t file) const;
     std::size_t unresolvedCount() const;
     bool hasUnsavedDecisions() const { return decisions_ != savedDecisions_; }
+    void markDecisionsSaved() { savedDecisions_ = decisions_; }
     std::optional<std::size_t> studentOf(std::size_t file) const;
     // Null if no file counts for the student. Decisions invalidate the pointer.
     const grading::GradebookEntry* entryOf(std::size_t student) const;

@@ -162,7 +162,7 @@ TEST_F(GradingWindow, ASortedRowOpensItsOwnSubmission) {
     EXPECT_TRUE(named<QTextEdit>(u"Warnings"_s)->toPlainText().contains(u"\n<b>essay.pdf"_s));
 }
 
-TEST_F(GradingWindow, AsksBeforeLosingDecisions) {
+TEST_F(GradingWindow, AsksBeforeClosingWithOutdatedGrades) {
     grade({course, download, roster});
     show(Tab::resolve);
     press(u"Leave out"_s);
@@ -177,6 +177,36 @@ TEST_F(GradingWindow, AsksBeforeLosingDecisions) {
     EXPECT_FALSE(owner.close());
     press(u"Close without saving"_s);
     EXPECT_FALSE(owner.isVisible());
+}
+
+TEST_F(GradingWindow, DecisionsComeBackAfterARelaunchAndFollowTheirStudents) {
+    const auto relaunch = [this] {
+        delete screen;
+        screen = window::GradeWindow::open(look, catalog, shelf, {}, &owner);
+    };
+    grade({course, download, roster});
+    show(Tab::resolve);
+    named<GradeTable>(u"Students to assign to"_s)->selectRow(1);
+    press(u"Assign"_s);
+    press(u"Leave out"_s);
+    named<QLineEdit>(u"Points"_s)->setText(u"30"_s);
+    relaunch();
+    const auto title = lesson::readLesson("week1.md", sampleLesson).lesson.meta.title;
+    press(u"Continue grading “%1”"_s.arg(QString::fromStdString(title)));
+    wait();
+    EXPECT_EQ(named<QLineEdit>(u"Points"_s)->text(), u"30"_s);
+    press(u"Save grades…"_s);
+    EXPECT_EQ(acceptFileDialog(), rosterWith("0", "10", ""));
+
+    relaunch();
+    std::filesystem::rename(download, folder.path("again"));
+    const std::string header = "Name;ID;Week 1 (30 pts)\r\n";
+    grade({course, folder.path("again"),
+           folder.write("sorted.csv", header + "Wei Chen;1003;\r\nWei Chen;1002;\r\n"
+                                               "Ada Lovelace;1001;\r\n")});
+    press(u"Save grades…"_s);
+    EXPECT_EQ(acceptFileDialog(),
+              header + "Wei Chen;1003;10\r\nWei Chen;1002;\r\nAda Lovelace;1001;0\r\n");
 }
 
 TEST_F(GradingWindow, GradingAgainKeepsDecisionsAndAsksBeforeDroppingOne) {

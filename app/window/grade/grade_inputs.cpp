@@ -239,4 +239,32 @@ grades::Request GradeInputs::request() const {
     return chosen;
 }
 
+io::Record describeRequest(const grades::Request& request) {
+    io::Record record{request.course.argument,
+                      request.lesson ? request.course.lessons[*request.lesson].name : "",
+                      request.roster.value_or("")};
+    record.insert(record.end(), request.submissions.begin(), request.submissions.end());
+    return record;
+}
+
+void GradeInputs::restore(const io::Record& described) {
+    constexpr std::size_t firstSubmission = 3;
+    if (described.size() <= firstSubmission) return;
+    roster_ = QString::fromStdString(described[2]);
+    submissions_.clear();
+    for (std::size_t at = firstSubmission; at < described.size(); ++at)
+        submissions_ << QString::fromStdString(described[at]);
+    course_->setCurrentIndex(-1);
+    refresh();
+    for (std::size_t at = 0; at < sources_.size(); ++at)
+        if (sources_[at].argument == described[0]) course_->setCurrentIndex(static_cast<int>(at));
+    if (!hasCourse()) openCourse(QString::fromStdString(described[0]));
+    if (!hasCourse()) return;
+    const auto& lessons = sources_[static_cast<std::size_t>(course_->currentIndex())].lessons;
+    for (int item = 1; item < lesson_->count(); ++item) {
+        if (lessons[lesson_->itemData(item).toUInt()].name == described[1])
+            lesson_->setCurrentIndex(item);
+    }
+}
+
 }  // namespace lockstep::window

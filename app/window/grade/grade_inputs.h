@@ -14,10 +14,14 @@
 #include <vector>
 
 #include "grades/request.h"
+#include "io/record_file.h"
 #include "session/shelf.h"
 #include "window/look.h"
 
 namespace lockstep::window {
+
+// The course, the lesson, the roster and the submissions.
+io::Record describeRequest(const grades::Request& request);
 
 class GradeInputs final : public QWidget {
     Q_OBJECT
@@ -33,6 +37,8 @@ public:
     bool isComplete() const;
     // Requires isComplete().
     grades::Request request() const;
+    // Fills in the form as it was for describeRequest().
+    void restore(const io::Record& described);
 
 Q_SIGNALS:
     void changed();

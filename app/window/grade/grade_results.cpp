@@ -78,6 +78,15 @@ void GradeResults::keepOptionsOf(const GradeResults& earlier) {
         savedPath_ = earlier.savedPath_;
 }
 
+io::Record GradeResults::typedOptions() const {
+    return {column_ ? column_->currentText().toStdString() : "", points_->text().toStdString()};
+}
+
+void GradeResults::restoreOptions(const io::Record& typed) {
+    if (column_) column_->setEditText(QString::fromStdString(typed.front()));
+    points_->setText(QString::fromStdString(typed.back()));
+}
+
 QWidget* GradeResults::buildStudents(const Look& look) {
     auto* page = new QWidget(tabs_);
     auto* search = new QLineEdit(page);
@@ -167,6 +176,7 @@ void GradeResults::refresh() {
     newColumn_->setText(QString::fromStdString(grades::describeNewColumn(controller_)));
     newColumn_->parentWidget()->setVisible(!newColumn_->text().isEmpty());
     refreshTab();
+    Q_EMIT edited();
 }
 
 // Only the visible tab is updated, which keeps decisions quick in a large class.

@@ -10,6 +10,7 @@
 #include <QWidget>
 
 #include "grades/controller.h"
+#include "io/record_file.h"
 #include "window/look.h"
 
 namespace lockstep::window {
@@ -29,11 +30,15 @@ public:
     const QString& savedPath() const { return savedPath_; }
     // Keeps the column, the points and the file name if the assignment is the same.
     void keepOptionsOf(const GradeResults& earlier);
+    // The Column and Points fields, as they were typed.
+    io::Record typedOptions() const;
+    void restoreOptions(const io::Record& typed);
     // Warns about unresolved submissions, and then asks for a file name.
     void save();
 
 Q_SIGNALS:
     void backAsked();
+    void edited();  // a decision or an option
 
 private:
     QWidget* buildStudents(const Look& look);

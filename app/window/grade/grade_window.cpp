@@ -8,17 +8,30 @@
 #include <QShortcut>
 #include <utility>
 
+#include "grades/saved_decisions.h"
 #include "grades/views.h"
 #include "window/call_later.h"
 #include "window/grade/grade_inputs.h"
 #include "window/grade/grade_notices.h"
 #include "window/grade/grade_results.h"
 #include "window/widgets/announce.h"
+#include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr const char* decisionsFile = "grading-decisions.txt";
+constexpr const char* lastClassFile = "grading-last-class.txt";
+// The records of that file.
+constexpr std::size_t lastClassTitle = 0;
+constexpr std::size_t lastClassInputs = 1;
+constexpr std::size_t lastClassOptions = 2;
+
+}  // namespace
 
 GradeWindow* GradeWindow::open(const Look& look, const Catalog& catalog,
                                const session::LessonShelf& shelf, const QString& folder,
@@ -26,7 +39,7 @@ GradeWindow* GradeWindow::open(const Look& look, const Catalog& catalog,
     QWidget* owner = parent->window();
     auto* opened = owner->findChild<GradeWindow*>();
     if (!opened || opened->isHidden())
-        opened = new GradeWindow(look, catalog,
+        opened = new GradeWindow(look, catalog, shelf,
                                  new GradeInputs(look, shelf, folder, courseKey, owner), owner);
     opened->setWindowState(opened->windowState() & ~Qt::WindowMinimized);
     opened->show();
@@ -35,11 +48,13 @@ GradeWindow* GradeWindow::open(const Look& look, const Catalog& catalog,
     return opened;
 }
 
-GradeWindow::GradeWindow(const Look& look, const Catalog& catalog, GradeInputs* inputs,
-                         QWidget* parent)
+GradeWindow::GradeWindow(const Look& look, const Catalog& catalog,
+                         const session::LessonShelf& shelf, GradeInputs* inputs, QWidget* parent)
     : QWidget(parent, Qt::Window),
       look_(look),
       catalog_(catalog),
+      shelf_(shelf),
+      lastClass_(io::decodeRecords(shelf.files().read(shelf.progressFolder() / lastClassFile))),
       pages_(new QStackedLayout(this)),
       inputs_(inputs) {
     setObjectName(u"grade"_s);
@@ -48,6 +63,7 @@ GradeWindow::GradeWindow(const Look& look, const Catalog& catalog, GradeInputs* 
     setAcceptDrops(true);
     setRole(this, "ground");
     resize(QSize(look.pixels(1300), look.pixels(760)).boundedTo(parent->size() - QSize(40, 40)));
+    if (lastClass_.size() <= lastClassOptions) lastClass_.clear();
     pages_->addWidget(buildForm());
     parent->installEventFilter(this);
     poll_.setInterval(100);
@@ -56,6 +72,7 @@ GradeWindow::GradeWindow(const Look& look, const Catalog& catalog, GradeInputs* 
     connect(inputs_, &GradeInputs::changed, this, &GradeWindow::refreshForm);
     connect(inputs_, &GradeInputs::failed, this, &GradeWindow::showError);
     connect(grade_, &QPushButton::clicked, this, &GradeWindow::start);
+    connect(continue_, &QPushButton::clicked, this, &GradeWindow::continueGrading);
     connect(return_, &QPushButton::clicked, this, [this] { pages_->setCurrentWidget(results_); });
     connect(cancel_, &QPushButton::clicked, this, [this] {
         if (pipeline_) pipeline_->progress().isCanceled = true;
@@ -84,6 +101,13 @@ QWidget* GradeWindow::buildForm() {
     progress_->setTextVisible(false);
     progress_->setAccessibleName(tr("Progress"));
     return_ = makeButton(tr("Back to results"), nullptr, form);
+    continue_ = makeButton({}, nullptr, form);
+    if (!lastClass_.empty()) {
+        const QString title = QString::fromStdString(lastClass_[lastClassTitle].front());
+        continue_->setText(tr("Continue grading “%1”")
+                               .arg(withoutKey(fontMetrics().elidedText(title, Qt::ElideRight,
+                                                                        look_.pixels(240)))));
+    }
     cancel_ = makeButton(tr("Cancel"), nullptr, form);
     cancel_->setShortcut(Qt::Key_Escape);
     grade_ = makeButton(tr("Grade"), "primary", form);
@@ -94,7 +118,7 @@ QWidget* GradeWindow::buildForm() {
     rejected_ = new GradeNotices(form);
     rejected_->setFixedHeight(look_.pixels(140));
     auto* buttons = rowIn(nullptr, {}, 10);
-    addToBox(buttons, {{activity_, 1}, {progress_, 2}, return_, cancel_, grade_});
+    addToBox(buttons, {{activity_, 1}, {progress_, 2}, continue_, return_, cancel_, grade_});
     addToBox(
         columnIn(form, {}, 12),
         {makeLabel(tr("Grade submissions"), "title", form),
@@ -112,6 +136,7 @@ void GradeWindow::refreshForm() {
     inputs_->setEnabled(!isGrading());
     grade_->setEnabled(!isGrading() && inputs_->isComplete());
     return_->setVisible(results_ && !isGrading());
+    continue_->setVisible(!lastClass_.empty() && !results_ && !isGrading());
     cancel_->setVisible(isGrading());
     progress_->setVisible(isGrading());
     activity_->setText(
@@ -148,6 +173,25 @@ void GradeWindow::start() {
     cancel_->setFocus();
 }
 
+void GradeWindow::continueGrading() {
+    inputs_->restore(lastClass_[lastClassInputs]);
+    if (inputs_->isComplete()) start();
+}
+
+void GradeWindow::autosave() {
+    const grades::GradeController& controller = results_->controller();
+    const auto lock = shelf_.lockProgress();
+    const std::filesystem::path decisions = shelf_.progressFolder() / decisionsFile;
+    const std::string saved = shelf_.files().read(decisions);
+    if (const std::string now = recordDecisions(saved, controller); now != saved)
+        shelf_.files().write(decisions, now);
+    const std::vector<io::Record> current{{controller.graded().title},
+                                          describeRequest(controller.graded().request),
+                                          results_->typedOptions()};
+    if (std::exchange(lastClass_, current) != current)
+        shelf_.files().write(shelf_.progressFolder() / lastClassFile, io::encodeRecords(current));
+}
+
 // The earlier results stay if grading fails, or if the teacher would rather not lose a decision.
 void GradeWindow::finish(const std::string& error) {
     worker_.join();
@@ -163,6 +207,8 @@ void GradeWindow::finish(const std::string& error) {
     }
     const auto controller =
         std::make_shared<grades::GradeController>(std::move(pipeline->result()));
+    restoreDecisions(shelf_.files().read(shelf_.progressFolder() / decisionsFile), *controller);
+    if (!results_) controller->markDecisionsSaved();
     const std::size_t lost = results_ ? controller->keepDecisionsOf(results_->controller()) : 0;
     const auto proceed = [this, controller] { showResults(std::move(*controller)); };
     if (lost == 0) return proceed();
@@ -172,11 +218,19 @@ void GradeWindow::finish(const std::string& error) {
 
 void GradeWindow::showResults(grades::GradeController controller) {
     auto* results = new GradeResults(look_, std::move(controller), this);
-    if (results_) results->keepOptionsOf(*results_);
+    if (results_) {
+        results->keepOptionsOf(*results_);
+    } else if (!lastClass_.empty() && lastClass_[lastClassInputs] ==
+                                          describeRequest(results->controller().graded().request)) {
+        results->restoreOptions(lastClass_[lastClassOptions]);
+    }
     delete std::exchange(results_, results);
+    autosave();
+    connect(results_, &GradeResults::edited, this, &GradeWindow::autosave);
     connect(results_, &GradeResults::backAsked, this, [this] { pages_->setCurrentIndex(0); });
     pages_->setCurrentIndex(pages_->addWidget(results_));
     return_->show();
+    continue_->hide();
     results_->setFocus();
     announce(*this, QString::fromStdString(grades::describeTotals(results_->controller())));
 }
@@ -185,7 +239,7 @@ void GradeWindow::confirmDiscard(const QString& question, const QString& action,
                                  const std::function<void()>& proceed) {
     auto* box = new QMessageBox(this);
     box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setWindowTitle(tr("Discard decisions?"));
+    box->setWindowTitle(windowTitle());
     box->setText(question);
     const QPushButton* discard = box->addButton(action, QMessageBox::DestructiveRole);
     box->setDefaultButton(box->addButton(tr("Cancel"), QMessageBox::RejectRole));
@@ -199,7 +253,8 @@ bool GradeWindow::blocksClosing(QWidget* closing) {
     raise();
     if (const auto* box = findChild<QMessageBox*>(); box && box->isVisible()) return true;
     confirmDiscard(tr("You have not saved the grades since you last assigned or left out a "
-                      "submission. If you close now, those decisions will be lost."),
+                      "submission. Lockstep will remember those decisions when you grade these "
+                      "submissions again."),
                    tr("Close without saving"), [this, closing] {
                        delete std::exchange(results_, nullptr);
                        closing->close();

@@ -12,8 +12,10 @@
 #include <memory>
 #include <string>
 #include <thread>
+#include <vector>
 
 #include "catalog/catalog.h"
+#include "io/record_file.h"
 #include "session/shelf.h"
 #include "window/look.h"
 
@@ -50,22 +52,28 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    GradeWindow(const Look& look, const Catalog& catalog, GradeInputs* inputs, QWidget* parent);
+    GradeWindow(const Look& look, const Catalog& catalog, const session::LessonShelf& shelf,
+                GradeInputs* inputs, QWidget* parent);
 
     QWidget* buildForm();
     void start();
+    void continueGrading();
+    void autosave();
     void finish(const std::string& error);
     void showResults(grades::GradeController controller);
     void refreshForm();
     void showProgress();
     void showError(const QString& error);
-    // Asks about unsaved decisions, and returns true if there are any.
+    // Asks about decisions that are not in the saved grades, and returns true if there are any.
     bool blocksClosing(QWidget* closing);
     void confirmDiscard(const QString& question, const QString& action,
                         const std::function<void()>& proceed);
 
     const Look& look_;
     const Catalog& catalog_;
+    const session::LessonShelf& shelf_;
+    // The title, inputs and options of the class that was graded last; empty if there is none.
+    std::vector<io::Record> lastClass_;
     QStackedLayout* pages_;
     GradeInputs* inputs_;
     GradeResults* results_ = nullptr;
@@ -74,6 +82,7 @@ private:
     QLabel* activity_ = nullptr;
     QProgressBar* progress_ = nullptr;
     QPushButton* return_ = nullptr;
+    QPushButton* continue_ = nullptr;
     QPushButton* cancel_ = nullptr;
     QPushButton* grade_ = nullptr;
     QTimer poll_;
