@@ -169,10 +169,10 @@ private:
 
 // For SiteSources and for a pack.
 template <class Files>
-void removeNotesFrom(Files& all) {
+void removePrivateText(Files& all, bool keepsNotes) {
     for (auto* files : {&all.lessons, &all.practice, &all.glossaries}) {
         for (lesson::LessonFile& file : *files)
-            file = withoutNotes(file);
+            file = withoutComments(keepsNotes ? file : withoutNotes(file));
     }
 }
 
@@ -206,10 +206,10 @@ std::vector<lesson::Lesson> publishedLessons(const SiteSources& sources) {
 }
 
 std::optional<SiteContent> collectContent(SiteSources sources, std::string& error) {
-    if (!sources.hasNotes) {
-        removeNotesFrom(sources);
-        for (lesson::Pack& pack : sources.courses)
-            removeNotesFrom(pack);
+    removePrivateText(sources, sources.hasNotes);
+    for (lesson::Pack& pack : sources.courses) {
+        removePrivateText(pack, sources.hasNotes);
+        pack.file = withoutComments(pack.file);
     }
     LessonCollector collector(error);
     for (const auto* files : {&sources.lessons, &sources.practice}) {

@@ -6,6 +6,7 @@
 
 #include "lesson/front_matter.h"
 #include "lesson/markdown.h"
+#include "lesson/markdown_source.h"
 #include "script/text.h"
 
 namespace lockstep::publish {
@@ -27,6 +28,17 @@ std::set<int> linesOfNotes(std::string_view source) {
 }
 
 }  // namespace
+
+lesson::LessonFile withoutComments(lesson::LessonFile file) {
+    Fault unreadable;
+    const auto source = script::cleanText(file.text, unreadable);
+    if (!source || source->find("<!--") == std::string::npos) return file;
+    lesson::Faults ignored;
+    std::string_view body = *source;
+    lesson::cutFrontMatter(body, {}, ignored);
+    file.text = source->substr(0, source->size() - body.size()) + lesson::cleanMarkdown(body);
+    return file;
+}
 
 lesson::LessonFile withoutNotes(lesson::LessonFile file) {
     // Notes cannot be located in a file that is not valid text, so none of it is kept.

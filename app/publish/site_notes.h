@@ -6,6 +6,9 @@
 
 namespace lockstep::publish {
 
+// Removes the HTML comments around the lesson's blocks, which students could read in the source.
+lesson::LessonFile withoutComments(lesson::LessonFile file);
+
 // Empties every notes block. The blocks themselves stay, because they separate a page's paragraphs
 // and count toward the positions under which answers are saved.
 //

@@ -6,6 +6,7 @@
 
 #include "lesson/front_matter.h"
 #include "lesson/markdown.h"
+#include "lesson/plain_syntax.h"
 #include "script/text.h"
 
 namespace lockstep::authoring {
@@ -77,7 +78,10 @@ void Source::findBlocks() {
         const std::size_t begin = lineStart(block.place.line);
         if (block.kind == Kind::page) {
             if (!pages_.empty()) pages_.back().whole.end = begin;
-            pages_.push_back({{begin, text_.size()}, headingAt(begin), {}});
+            const Span heading = block.isUnderlined
+                                     ? headingAt(begin)
+                                     : Span{begin, nextLine(begin)};
+            pages_.push_back({{begin, text_.size()}, heading, {}});
         }
         if (block.kind != Kind::fence) continue;
         const auto lines =
@@ -98,17 +102,14 @@ void Source::findBlocks() {
 
 // A heading without number signs extends to its underline.
 Span Source::headingAt(std::size_t begin) const {
-    const auto startsWith = [&](std::size_t line, std::string_view mark) {
-        const std::size_t first = text_.find_first_not_of(" \t", line);
-        return first == std::string::npos ||
-               text_.compare(first, mark.size(), mark) == 0;
+    const auto isUnderline = [&](std::size_t line) {
+        const std::string plain = lesson::withPlainSpaces(at(lineAt(line)));
+        const std::size_t first = plain.find_first_not_of(' ');
+        return first == std::string::npos || plain[first] == '-';
     };
-    std::size_t last = begin;
-    if (!startsWith(begin, "##")) {
-        last = nextLine(begin);
-        while (!startsWith(last, "-"))
-            last = nextLine(last);
-    }
+    std::size_t last = nextLine(begin);
+    while (!isUnderline(last))
+        last = nextLine(last);
     return {begin, nextLine(last)};
 }
 

@@ -65,7 +65,9 @@ add_library(lockstep_lesson STATIC
   view_reader.cpp view_reader.h
   warnings.cpp warnings.h
   yaml.cpp yaml.h
-  yaml_text.cpp yaml_text.h)
+  yaml_text.cpp yaml_text.h
+  markdown_source.cpp markdown_source.h
+  plain_syntax.cpp plain_syntax.h)
 target_include_directories(lockstep_lesson SYSTEM
   PRIVATE "${LOCKSTEP_CMARK_INCLUDE}")
 # Debian 13 has yaml-cpp::yaml-cpp, Debian 12 yaml-cpp.

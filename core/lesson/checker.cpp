@@ -14,6 +14,7 @@
 #include "lesson/distractors.h"
 #include "lesson/excellence.h"
 #include "lesson/images.h"
+#include "lesson/markdown_source.h"
 #include "lesson/pack.h"
 #include "lesson/reader.h"
 #include "lesson/rehearsal.h"
@@ -125,6 +126,7 @@ void checkFile(const LessonFile& file, const Reading& reading,
     Faults warnings;
     const Lesson& lesson = reading.lesson;
     warnAboutMarkup(lesson, warnings);
+    warnAboutHtml(file.text, warnings);
     if (found.empty()) warnAboutSkippedPages(lesson, around.catalog, warnings);
     warnAboutIdleActions(lesson, around.catalog, warnings);
     if (found.empty() && options.checkDiagrams) {

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "base/message.h"
+#include "lesson/plain_syntax.h"
 #include "script/text.h"
 
 namespace lockstep::lesson {
@@ -12,13 +13,13 @@ namespace lockstep::lesson {
 namespace {
 
 bool hasText(std::string_view line) {
-    return line.find_first_not_of(' ') != std::string_view::npos;
+    return withPlainSpaces(line).find_first_not_of(' ') != std::string::npos;
 }
 
 // Editors leave spaces at a line's end, where nobody sees them.
 bool isLine(std::string_view line, std::string_view mark) {
-    return line.substr(0, mark.size()) == mark &&
-           !hasText(line.substr(mark.size()));
+    const std::string plain = withPlainSpaces(line);
+    return plain.starts_with(mark) && !hasText(plain.substr(mark.size()));
 }
 
 }  // namespace

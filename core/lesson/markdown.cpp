@@ -3,12 +3,15 @@
 
 #include <algorithm>
 #include <array>
+#include <string>
 #include <utility>
 
 #include "base/message.h"
 #include "lesson/cmark_tree.h"
 #include "lesson/link.h"
+#include "lesson/markdown_source.h"
 #include "lesson/math_spans.h"
+#include "lesson/source_lines.h"
 #include "script/text.h"
 
 namespace lockstep::lesson {
@@ -27,18 +30,16 @@ constexpr std::string_view nestedBlock =
 class TreeReader {
 public:
     TreeReader(std::string_view source, Origin origin, Faults& faults)
-        : source_(source), origin_(origin), faults_(faults) {
-        lines_.push_back(0);
-        for (std::size_t at = 0; at < source.size(); ++at) {
-            if (source[at] == '\n') lines_.push_back(at + 1);
-        }
-    }
+        : source_(source),
+          origin_(origin),
+          faults_(faults),
+          lines_(source, origin) {}
 
     Place place(cmark_node* node) const {
         const int line = std::max(1, cmark_node_get_start_line(node));
         const int column = std::max(1, cmark_node_get_start_column(node));
-        return placeOf(static_cast<std::size_t>(line),
-                       static_cast<std::size_t>(column) - 1);
+        return lines_.placeOf(static_cast<std::size_t>(line),
+                              static_cast<std::size_t>(column) - 1);
     }
 
     std::vector<Node> children(cmark_node* parent, int depth) {
@@ -69,7 +70,8 @@ public:
         if (type == CMARK_NODE_PARAGRAPH || type == CMARK_NODE_HEADING) {
             const int line = std::max(1, cmark_node_get_start_line(from));
             const auto at = static_cast<std::size_t>(line) - 1;
-            if (at < lines_.size()) cursor_ = std::max(cursor_, lines_[at]);
+            if (at < lines_.size())
+                cursor_ = std::max(cursor_, lines_.start(at));
         }
         if (type == CMARK_NODE_IMAGE) {
             takeImage(from, node);
@@ -85,6 +87,11 @@ public:
         for (Node& child : children(from, depth + 1))
             node.children.push_back(std::move(child));
         return node;
+    }
+
+    bool isUnderlined(cmark_node* heading) const {
+        const int line = cmark_node_get_start_line(heading);
+        return !lines_.fromIndentOf(line).starts_with('#');
     }
 
     // Whether a block between fences ends, and has no mistyped name.
@@ -135,9 +142,10 @@ private:
             static_cast<std::size_t>(formula.place.line - origin_.line);
         if (line >= lines_.size()) return;
         const std::size_t found =
-            source_.substr(lines_[line], maxDistance).find(formula.target);
+            source_.substr(lines_.start(line), maxDistance)
+                .find(formula.target);
         if (found != std::string::npos)
-            formula.place = placeOfByte(lines_[line] + found);
+            formula.place = lines_.placeOfByte(lines_.start(line) + found);
     }
 
     // cmark's kinds are variables, not constants, so a switch cannot have
@@ -161,6 +169,8 @@ private:
         if (type == CMARK_NODE_LIST &&
             cmark_node_get_list_type(from) == CMARK_ORDERED_LIST) {
             node.kind = NodeKind::numbers;
+            const int start = cmark_node_get_list_start(from);
+            if (start != 1) node.target = std::to_string(start);
         }
         const std::string text = maskedText(cmark_node_get_literal(from));
         if (type == CMARK_NODE_HTML_BLOCK) {
@@ -215,10 +225,7 @@ private:
     }
 
     bool isFence(int line) const {
-        std::string_view text = source_.substr(
-            lines_[std::min(static_cast<std::size_t>(line), lines_.size()) -
-                   1]);
-        text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
+        const std::string_view text = lines_.fromIndentOf(line);
         return text.starts_with("```") || text.starts_with("~~~");
     }
 
@@ -227,35 +234,22 @@ private:
             url.empty() ? std::string::npos : source_.find(url, cursor_);
         if (found == std::string::npos) return otherwise;
         cursor_ = found + url.size();
-        return placeOfByte(found);
-    }
-
-    Place placeOfByte(std::size_t found) const {
-        const auto after =
-            std::upper_bound(lines_.begin(), lines_.end(), found);
-        return placeOf(static_cast<std::size_t>(after - lines_.begin()),
-                       found - *(after - 1));
-    }
-
-    // Of a byte of a line, which counts from 1.
-    Place placeOf(std::size_t line, std::size_t byte) const {
-        const std::size_t start = lines_[std::min(line, lines_.size()) - 1];
-        return origin_.place({static_cast<int>(line),
-                              script::columnOf(source_.substr(start), byte)});
+        return lines_.placeOfByte(found);
     }
 
     std::string_view source_;
     Origin origin_;
     Faults& faults_;
-    std::vector<std::size_t> lines_;  // where each line begins
-    std::size_t cursor_ = 0;          // after the last link or image
+    SourceLines lines_;
+    std::size_t cursor_ = 0;  // after the last link or image
     bool toldTooDeep_ = false;
 };
 
 }  // namespace
 
-std::vector<Block> readMarkdown(std::string_view markdown, int firstLine,
+std::vector<Block> readMarkdown(std::string_view source, int firstLine,
                                 Faults& faults) {
+    const std::string markdown = cleanMarkdown(source);
     const CmarkTree document = parseMarkdown(markdown);
     TreeReader reader(markdown, {firstLine, 1}, faults);
     std::vector<Block> blocks;
@@ -276,6 +270,7 @@ std::vector<Block> readMarkdown(std::string_view markdown, int firstLine,
         } else if (level == 1 || level == 2) {
             block.kind = level == 1 ? Block::Kind::title : Block::Kind::page;
             block.text = plainText(reader.children(node, 1));
+            block.isUnderlined = reader.isUnderlined(node);
         } else {
             for (Node& prose : splitAtDisplayMath(reader.convert(node, 0))) {
                 blocks.push_back(block);
@@ -288,8 +283,13 @@ std::vector<Block> readMarkdown(std::string_view markdown, int firstLine,
     return blocks;
 }
 
-std::vector<Node> readInline(std::string_view markdown, Origin origin,
+std::vector<Node> readInline(std::string_view source, Origin origin,
                              Faults& faults) {
+    // In a short answer, a no-break space keeps "- 5" from being a list.
+    const bool isPhrase = source.find('\n') == std::string_view::npos &&
+                          source.find("<!--") == std::string_view::npos;
+    const std::string markdown =
+        isPhrase ? std::string(source) : cleanMarkdown(source);
     const CmarkTree document = parseMarkdown(markdown);
     TreeReader reader(markdown, origin, faults);
     std::vector<Node> nodes = reader.children(document.get(), 0);

@@ -21,6 +21,7 @@ struct Block {
     std::string text;  // of a title, page or fence
     Origin body;       // where a fence's text begins
     Node prose;
+    bool isUnderlined = false;  // a heading without number signs
 };
 
 // The fences that are ours; any other is a listing, and prose.
@@ -32,11 +33,11 @@ inline bool isLessonFence(std::string_view name) {
 // Splits a lesson's Markdown, which begins at line `firstLine` of its file.
 // Markdown has no errors of its own; the faults are what a lesson may not
 // hold: links elsewhere, images outside, nesting beyond measure.
-std::vector<Block> readMarkdown(std::string_view markdown, int firstLine,
+std::vector<Block> readMarkdown(std::string_view source, int firstLine,
                                 Faults& faults);
 
 // A few words with emphasis, code and links, as questions and choices have.
-std::vector<Node> readInline(std::string_view markdown, Origin origin,
+std::vector<Node> readInline(std::string_view source, Origin origin,
                              Faults& faults);
 
 }  // namespace lockstep::lesson

@@ -13,6 +13,7 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "lesson/plain_syntax.h"
 #include "lesson/yaml_text.h"
 #include "script/text.h"
 
@@ -266,7 +267,8 @@ std::optional<YamlNode> readYaml(std::string_view text, Origin origin,
                        {{"limit", maxKilobytes}}));
         return {};
     }
-    MaskedYaml masked(text);
+    const std::string plain = withPlainYamlSyntax(text);
+    MaskedYaml masked(plain);
     Builder builder(masked, origin, faults);
     try {
         std::istringstream stream{masked.text()};

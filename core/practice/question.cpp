@@ -11,6 +11,7 @@
 #include "kernel/characters.h"
 #include "lesson/faults.h"
 #include "lesson/limits.h"
+#include "lesson/markdown_source.h"
 #include "lesson/yaml.h"
 #include "practice/definition.h"
 #include "practice/formula.h"
@@ -361,7 +362,8 @@ PracticeFile readPractice(const lesson::LessonFile& file) {
     if (file.text.size() > lesson::maxLessonBytes) {
         faults.add({1, 1}, "the file exceeds the limit of 128 KiB; split it");
     } else if (const auto text = script::cleanText(file.text, fault)) {
-        result.questions = readSections(file, *text, faults);
+        result.questions =
+            readSections(file, lesson::cleanMarkdown(*text), faults);
     } else {
         faults.add(fault.place, fault.message);
     }

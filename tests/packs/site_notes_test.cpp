@@ -60,6 +60,11 @@ TEST(SiteNotes, AreRemovedInEverySyntax) {
     }
 }
 
+TEST(SiteNotes, CommentsAreNotPublished) {
+    const std::string source = lessonStart + "More. <!-- SECRET -->\n<!--\n## SECRET\n-->\n";
+    EXPECT_EQ(withoutComments({"a.md", source, false, {}}).text, lessonStart + "More.\n\n\n\n");
+}
+
 TEST(SiteNotes, AListingThatShowsANotesBlockStays) {
     const std::string source = lessonStart + "````markdown\n```notes\nAn example\n```\n````\n";
     EXPECT_EQ(withoutNotes({"a.md", source, false, {}}).text, source);
