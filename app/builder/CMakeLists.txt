@@ -30,7 +30,8 @@ add_library(lockstep_builder STATIC
     replay.cpp
     run_edits.cpp
     settings_form.cpp
-    worksheet_text.cpp)
+    worksheet_text.cpp
+    callout_list.cpp)
 target_link_libraries(lockstep_builder PUBLIC lockstep_slides lockstep_palette)
 target_include_directories(lockstep_builder SYSTEM PRIVATE "${LOCKSTEP_UTF8PROC_INCLUDE}")
 target_link_libraries(lockstep_builder PRIVATE lockstep_io "${LOCKSTEP_UTF8PROC}")

@@ -7,6 +7,7 @@
 #include <cmath>
 #include <set>
 
+#include "builder/callout_list.h"
 #include "builder/forks.h"
 #include "builder/frame_panels.h"
 #include "builder/frame_text.h"
@@ -127,6 +128,8 @@ public:
           panels_(document, topic) {
         needs_.frames = document.frames.size();
         hasLabels_ = document.showsLabels && (needs_.frames > 1 || options.isNumbered);
+        hasHeadings_ = hasLabels_ || (document.showsLabels &&
+                                      !document.frames.front().heading.value_or("").empty());
         if (hasLabels_ && document.showsBranches) forks_ = forksOf(document);
         measurePanels();
         if (document.isWorksheet) addWorksheetText();
@@ -141,6 +144,7 @@ public:
         needs_.calloutHeight = [this](double width) {
             double most = 0;
             for (const Frame& frame : document_.frames) {
+                if (areListed(frame.callouts)) continue;
                 double height = 0;
                 for (const figures::Callout& callout : frame.callouts)
                     height += calloutStripHeight(callout, width);
@@ -164,7 +168,7 @@ public:
             for (const figures::Panel& panel : diagram.panels)
                 mergeLegend(legend, panel.frame.legend);
             addFrame(result.figure, i, diagram, placed);
-            if (needs_.frames > 1) descriptions.push_back(labelOf(i));
+            if (needs_.frames > 1) descriptions.push_back(frameName(i));
             descriptions.push_back(withoutMarkup(placed.caption));
             descriptions.push_back(placed.isBlank ? "A diagram with blanks to fill in."
                                                   : diagram.description.text);
@@ -189,7 +193,8 @@ private:
     figures::Diagram diagramOf(std::size_t frame, bool isBlank) {
         return options_.diagramOf ? options_.diagramOf(frame) : panels_.diagramOf(frame, isBlank);
     }
-    std::string labelOf(std::size_t frame) const {
+    std::string labelOf(std::size_t frame) const { return hasLabels_ ? frameName(frame) : ""; }
+    std::string frameName(std::size_t frame) const {
         return options_.isNumbered ? std::to_string(frame + 1) : frameLabel(frame);
     }
     bool isSingleRow() const { return grid_.columns == needs_.frames; }
@@ -257,7 +262,7 @@ private:
     // The largest heading or caption of any frame, on the worksheet or in its solution.
     Size headingSize(double width, bool hasArrows) const {
         Rect all;
-        for (std::size_t i = 0; hasLabels_ && i < texts_.size(); ++i) {
+        for (std::size_t i = 0; hasHeadings_ && i < texts_.size(); ++i) {
             const std::string heading = texts_[i].headingFor(false, hasArrows);
             all = united(all, around({}, headingBlock(labelOf(i), heading, width).size));
         }
@@ -271,6 +276,14 @@ private:
         return {all.width, all.height};
     }
 
+    double listHeight(double width) const {
+        double most = 0;
+        for (const Frame& frame : document_.frames)
+            if (areListed(frame.callouts))
+                most = std::max(most, calloutListHeight(frame.callouts, width));
+        return most;
+    }
+
     void measureText() {
         for (const Fork& fork : forks_) {
             for (const std::size_t outcome : fork.outcomes)
@@ -279,6 +292,7 @@ private:
         }
         needs_.textWidth = 1 + std::max(headingSize(unlimitedWidth, false).width,
                                         captionSize(unlimitedWidth).width);
+        if (listHeight(unlimitedWidth) > 0) needs_.textWidth = unlimitedWidth;
         needs_.headingHeight = [this](double width, bool hasArrows) {
             return headingSize(width, hasArrows).height;
         };
@@ -286,7 +300,8 @@ private:
             const auto [known, isNew] = captionHeights_.try_emplace(width);
             if (isNew) known->second = captionSize(width).height;
             // The builder's "Add a caption" needs a line above the legend.
-            return std::max(known->second, document_.showsCaptions && !legend_.empty() ? 13.0 : 0);
+            return listHeight(width) +
+                   std::max(known->second, document_.showsCaptions && !legend_.empty() ? 13.0 : 0);
         };
         needs_.legendHeight = [this](double width) {
             return legendHeight(withStartingState(legend_, width), width);
@@ -316,6 +331,13 @@ private:
     void emphasize(Figure& figure, const Frame& frame, PlacedFrame& placed) {
         for (const std::string& item : frame.highlights)
             figures::addHighlight(figure, item);
+        if (areListed(frame.callouts)) {
+            placed.calloutAreas =
+                addCalloutList(figure, frame.callouts, grid_.body.bottom(), grid_.cell.width);
+            for (Rect& area : placed.calloutAreas)
+                if (!area.isEmpty()) area = moved(area, placed.area.corner());
+            return;
+        }
         for (std::size_t i = 0; i < frame.callouts.size(); ++i) {
             const std::size_t before = figure.marks.size();
             calloutsFit_ = addCallout(figure, frame.callouts[i], grid_.body) && calloutsFit_;
@@ -331,7 +353,7 @@ private:
         const Rect& area = placed.area;
         placed.heading = placed.isBlank ? "" : text.heading;
         placed.caption = placed.isBlank ? text.question : text.caption;
-        if (hasLabels_) {
+        if (hasHeadings_) {
             const std::string heading = text.headingFor(placed.isBlank, isSingleRow());
             figure.marks.push_back(headingBlock(labelOf(index), heading, area.width).mark);
             figure.marks.back().id = {"frame-label"};
@@ -340,7 +362,7 @@ private:
         if (!document_.showsCaptions) return;
         // An empty caption can still be clicked.
         constexpr double minHeight = 18;
-        const double top = grid_.body.bottom();
+        const double top = grid_.body.bottom() + listHeight(area.width);
         placed.captionArea = {area.x, area.y + top, area.width,
                               std::max(minHeight, area.height - top)};
         if (placed.caption.empty()) return;
@@ -384,6 +406,7 @@ private:
     GridLimits limits_;
     FramePanels panels_;
     bool hasLabels_ = false;
+    bool hasHeadings_ = false;  // a single frame has no label, and only its author's heading
     bool calloutsFit_ = true;
     std::vector<Fork> forks_;
     std::vector<FrameText> texts_;

@@ -34,7 +34,7 @@ struct Document {
     std::vector<std::string> panels = {};  // if empty, the topic's default
     std::string title = {};
     std::string altText = {};  // if empty, it is generated
-    bool showsLabels = true;   // (a), (b) and the headings, if there are several frames
+    bool showsLabels = true;   // the headings, with (a), (b) if there are several frames
     bool showsCaptions = true;
     bool showsLegend = true;
     bool showsBranches = true;  // either/or arrows between frames of different branches

@@ -68,19 +68,23 @@ std::string frameLabel(std::size_t frame) {
 TextBlock headingBlock(const std::string& label, const std::string& heading, double width) {
     constexpr double labelSize = drawing::size::body;
     drawing::Mark mark = figures::markAt({}, drawing::Role::note, drawing::Layer::labels);
-    const double indent = drawing::textWidth(label, labelSize, Weight::bold) + frameTextGap;
+    // Without a label, the heading takes the label's style.
+    const bool isAlone = label.empty();
+    const double size = isAlone ? labelSize : frameTextSize;
+    const Weight weight = isAlone ? Weight::bold : Weight::medium;
+    const double indent =
+        isAlone ? 0 : drawing::textWidth(label, labelSize, Weight::bold) + frameTextGap;
     double baseline = labelSize;
-    mark.write("label", label, {0, baseline}, labelSize, Weight::bold, Ink::text);
-    const auto lines = drawing::wrapped(heading, width - indent, frameTextSize, Weight::medium,
+    if (!isAlone) mark.write("label", label, {0, baseline}, labelSize, Weight::bold, Ink::text);
+    const auto lines = drawing::wrapped(heading, width - indent, size, weight,
                                         std::numeric_limits<std::size_t>::max());
     for (std::size_t i = 0; i < lines.size(); ++i) {
-        if (i > 0) baseline += frameLineHeight;
-        mark.write("line-" + std::to_string(i), lines[i], {indent, baseline}, frameTextSize,
-                   Weight::medium, Ink::muted);
+        if (i > 0) baseline += frameLineHeight * (size / frameTextSize);
+        mark.write("line-" + std::to_string(i), lines[i], {indent, baseline}, size, weight,
+                   isAlone ? Ink::text : Ink::muted);
     }
     return {std::move(mark),
-            {indent + drawing::textWidth(heading, frameTextSize, Weight::medium),
-             baseline + frameTextGap + 1}};
+            {indent + drawing::textWidth(heading, size, weight), baseline + frameTextGap + 1}};
 }
 
 TextBlock captionBlock(const std::string& caption, double width) {
@@ -88,11 +92,14 @@ TextBlock captionBlock(const std::string& caption, double width) {
     drawing::Text style;
     style.size = frameTextSize;
     double top = frameTextGap;
+    bool startsAtRight = false;
     for (const auto& lines : slides::wrapParagraphs(captionNodes(caption), style, width)) {
         for (const slides::TextLine& line : lines) {
             for (drawing::Text run : line) {
                 run.at.y += top + frameTextSize;
-                block.size.width = std::max(block.size.width, run.at.x + drawing::textWidth(run));
+                startsAtRight = run.anchor == drawing::Anchor::end;
+                const double start = startsAtRight ? width - run.at.x : run.at.x;
+                block.size.width = std::max(block.size.width, start + drawing::textWidth(run));
                 block.mark.add("text-" + std::to_string(block.mark.parts.size()), run,
                                filled(Ink::text));
             }
@@ -101,9 +108,10 @@ TextBlock captionBlock(const std::string& caption, double width) {
     }
     // An office program may substitute a wider font, which must not wrap into the legend.
     const double spare = std::max(frameTextSize, 0.15 * block.size.width);
+    const double boxWidth = std::min(width, block.size.width + spare);
     block.mark.textBox = {
         drawing::TextRole::plain,
-        {0, frameTextGap, std::min(width, block.size.width + spare), top - frameTextGap}};
+        {startsAtRight ? width - boxWidth : 0, frameTextGap, boxWidth, top - frameTextGap}};
     return block;
 }
 

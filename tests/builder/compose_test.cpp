@@ -45,6 +45,33 @@ std::vector<std::string> textsIn(const drawing::Figure& figure) {
 
 Document figureEight() { return parse(findFigure("raft/figure-8-logs")->text); }
 
+TEST(Compose, ASingleFrameHasItsHeadingButNoLabel) {
+    Document document = parse("---\nframes:\n  - at: end\n    heading: Mine\n---\ntopic raft\n");
+    const Composition result = draw(document);
+    EXPECT_THAT(textsIn(result.figure), testing::Contains("Mine"));
+    EXPECT_THAT(textsIn(result.figure), Not(testing::Contains("(a)")));
+    EXPECT_FALSE(result.frames[0].headingArea.isEmpty());
+    document.showsLabels = false;
+    EXPECT_THAT(textsIn(draw(document).figure), Not(testing::Contains("Mine")));
+}
+
+TEST(Compose, ManyCalloutsAreListedLegiblyWithoutOverlapping) {
+    Document document = parse("---\npanels: [cluster]\nframes:\n  - at: end\n---\ntopic raft\n");
+    for (int i = 0; i < 120; ++i)
+        document.frames[0].callouts.push_back(
+            {"S" + std::to_string(i % 5 + 1), "note " + std::to_string(i)});
+    const Composition result = draw(document);
+    EXPECT_GE(result.smallestPoints, 9);
+    EXPECT_THAT(textsIn(result.figure), testing::IsSupersetOf({"note 0", "note 119"}));
+    const std::vector<drawing::Rect>& areas = result.frames[0].calloutAreas;
+    for (std::size_t i = 0; i < areas.size(); ++i) {
+        EXPECT_FALSE(areas[i].isEmpty());
+        EXPECT_FALSE(overlap(areas[i], result.frames[0].captionArea));
+        for (std::size_t j = 0; j < i; ++j)
+            EXPECT_FALSE(overlap(areas[i], areas[j]));
+    }
+}
+
 TEST(Compose, EveryGalleryFigureIsLegibleAtItsSizeAndHasAltText) {
     EXPECT_GE(gallery().size(), 30U);
     for (const GalleryEntry& entry : gallery()) {
