@@ -12,6 +12,7 @@ dependencies:
   # Core
   - cmark-gfm
   - fmt
+  - fribidi
   - libboost-headers
   - libmd
   - libutf8proc

@@ -32,6 +32,8 @@ namespace {
 using exporting::Format;
 
 int tell(const exporting::Result& result) {
+    if (result && !result.warning.isEmpty())
+        complainOf("export", "warning: " + result.warning.toStdString());
     if (result) return succeeded;
     complain("lockstep export: " + result.error.toStdString());
     return unreadable;
@@ -151,6 +153,22 @@ std::optional<SceneList> openOneSlide(const NamedMoment& moment, const Catalog& 
     return SceneList{{}, {slides::slideOf(timeline, viewOfPage(moment.file, moment.page))}};
 }
 
+// A lesson's page that never shows its diagram exports as text.
+void preferTextSlide(const NamedScenes& asked, const publish::Order& order, const Catalog& catalog,
+                     SceneList& list) {
+    std::size_t total = 0;
+    const std::vector<slides::Slide> page = slidesOfPage(asked.file, asked.page, catalog, total);
+    const auto hasDiagram = [](const slides::Slide& slide) { return slide.hasDiagram(); };
+    const bool isText = !page.empty() && std::none_of(page.begin(), page.end(), hasDiagram);
+    if (isText) list.scenes = {page.back()};
+    const bool isPdf = order.file.format == Format::pdf;
+    if (asked.page || total == (isText ? 1U : 0U) || !(isPdf || isText)) return;
+    list.warning = text::message(
+        "only the last page's {part} was exported; for every slide with its text, use "
+        "--each stop{format}",
+        {{"part", isText ? "text" : "diagram"}, {"format", isPdf ? "" : " with a .pdf file"}});
+}
+
 std::optional<SceneList> openSlides(const Arguments& arguments, const publish::Order& order,
                                     const Catalog& catalog, int& status) {
     NamedScenes asked{arguments.rest().front(),
@@ -167,8 +185,14 @@ std::optional<SceneList> openSlides(const Arguments& arguments, const publish::O
     }
     const bool isSpaceTime = arguments.has("--space-time");
     const bool hasRange = isSpaceTime && (asked.from || asked.to);
-    if (!wantsMany(arguments, order) && !hasRange && !isStop(asked.at.value_or("")))
-        return openOneSlide({asked.file, asked.page, asked.at}, catalog, status);
+    if (!wantsMany(arguments, order) && !hasRange && !isStop(asked.at.value_or(""))) {
+        auto list = openOneSlide({asked.file, asked.page, asked.at}, catalog, status);
+        const bool asksForDiagram = asked.at || isSpaceTime || arguments.has("--chart") ||
+                                    arguments.has("--panels") || wantsDocument(arguments);
+        if (list && !asksForDiagram && isLesson(asked.file))
+            preferTextSlide(asked, order, catalog, *list);
+        return list;
+    }
     if (isSpaceTime) {  // only the two ends matter
         asked.each = slides::Each::step;
         asked.strip = 2;
@@ -274,7 +298,11 @@ int exportFigure(const Words& words) {
     if (arguments->has("--space-time"))
         return exportSpaceTime(arguments->has("--from") ? &list->scenes.front() : nullptr, last,
                                *order);
-    return saveWatched(*arguments, *order, list->scenes);
+    order->isDeck = isLesson(arguments->rest().front()) && wantsMany(*arguments, *order);
+    status = saveWatched(*arguments, *order, list->scenes);
+    if (status == succeeded && !list->warning.empty())
+        complainOf("export", "warning: " + list->warning);
+    return status;
 }
 
 }  // namespace lockstep::cli

@@ -74,6 +74,7 @@ int writeDocumentFiles(const Arguments& arguments, const publish::Order& order,
                               &warning);
     if (!result) return refuseDocument(result.error.toStdString());
     if (!warning.empty()) complainOf("export", "warning: " + warning);
+    if (!result.warning.isEmpty()) complainOf("export", "warning: " + result.warning.toStdString());
     return succeeded;
 }
 

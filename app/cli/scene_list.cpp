@@ -40,15 +40,18 @@ bool openScript(const NamedScenes& asked, const Catalog& catalog, Opened& opened
     return true;
 }
 
+std::vector<Fault> loadImagesOf(lesson::Lesson& lesson, const std::string& file) {
+    const auto folder = std::filesystem::absolute(file).parent_path();
+    return lesson::loadImages(
+        lesson, builtInLesson(file).value_or(lesson::LessonFile{file, {}, false, folder}));
+}
+
 bool openLesson(const NamedScenes& asked, const Catalog& catalog, Opened& opened) {
     auto lesson = readLesson(asked.file);
     if (!lesson) return false;
     std::optional<std::size_t> page;
     if (asked.page && !(page = pageNumbered(*asked.page, *lesson))) return false;
-    const auto folder = std::filesystem::absolute(asked.file).parent_path();
-    std::vector<Fault> faults = lesson::loadImages(
-        *lesson,
-        builtInLesson(asked.file).value_or(lesson::LessonFile{asked.file, {}, false, folder}));
+    std::vector<Fault> faults = loadImagesOf(*lesson, asked.file);
     opened.title = lesson->meta.title;
     opened.subtitle = lesson->meta.subtitle;
     opened.stops = lesson::stopsOf(*lesson, catalog, faults);
@@ -196,6 +199,22 @@ lesson::View viewOfPage(const std::string& file, const std::optional<std::string
     return view;
 }
 
+std::vector<Slide> slidesOfPage(const std::string& file, const std::optional<std::string>& page,
+                                const Catalog& catalog, std::size_t& total) {
+    auto lesson = readLesson(file);
+    if (!lesson) return {};
+    const std::size_t last = lesson->pages.size() - 1;
+    const std::size_t index = page ? pageNumbered(*page, *lesson).value_or(last) : last;
+    std::vector<Fault> ignored = loadImagesOf(*lesson, file);
+    const std::vector<Stop> stops = lesson::stopsOf(*lesson, catalog, ignored);
+    total = stops.size();
+    std::vector<Slide> found;
+    for (const Stop& stop : stops)
+        if (stop.page == index && stop.kind != Stop::Kind::end)
+            found.push_back(slides::slideOf(stop));
+    return found;
+}
+
 bool isStop(const std::string& text) { return text.rfind(stopWord, 0) == 0; }
 
 std::optional<SceneList> openCourseScenes(const LessonSource& source, bool withTitles,
@@ -216,7 +235,7 @@ std::optional<SceneList> openCourseScenes(const LessonSource& source, bool withT
         if (withTitles && !stops.empty() && !slides::slideOf(stops.front()).isCover()) {
             const lesson::Meta& meta = reading.lesson.meta;
             Slide& title = list.scenes.emplace_back(slides::titleSlide(meta.title, meta.subtitle));
-            // Formats without slides draw a diagram in its place.
+            // A video moves on from this position.
             title.run = stops.front().run;
             title.at = stops.front().at;
             title.view = stops.front().view;

@@ -27,6 +27,7 @@ struct SceneList {
     std::string title;  // of the lesson, or of what the script is about
     std::vector<slides::Slide> scenes;
     std::string subtitle = {};  // of the lesson
+    std::string warning = {};   // to print once the file is written
 };
 
 // Nothing, a line on standard error and the exit code in `status`, if there are none.
@@ -37,6 +38,10 @@ std::optional<lesson::RunPosition> findPoint(const std::string& option, const st
                                              const std::shared_ptr<Timeline>& run);
 // The panels with which a lesson's page ends, by default its last page. A script has none.
 lesson::View viewOfPage(const std::string& file, const std::optional<std::string>& page);
+// The slides of that page. `total` becomes the number of slides in the lesson.
+std::vector<slides::Slide> slidesOfPage(const std::string& file,
+                                        const std::optional<std::string>& page,
+                                        const Catalog& catalog, std::size_t& total);
 
 // The stops of all lessons in order, optionally with a title slide before each lesson. Nothing, and
 // a line on standard error, if a lesson has errors.

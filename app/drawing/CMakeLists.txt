@@ -17,5 +17,7 @@ add_library(lockstep_drawing STATIC
     spoilers.cpp
     text_width.cpp
     transform.cpp
-    tween.cpp)
-target_link_libraries(lockstep_drawing PUBLIC lockstep_base)
+    tween.cpp
+    text_direction.cpp)
+target_link_libraries(lockstep_drawing PUBLIC lockstep_base PRIVATE "${LOCKSTEP_UTF8PROC}")
+target_include_directories(lockstep_drawing SYSTEM PRIVATE "${LOCKSTEP_UTF8PROC_INCLUDE}")

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "drawing/text_width.h"
 
+#include <utf8proc.h>
+
 #include <algorithm>
 
 #include "drawing/font_advances.h"
@@ -22,12 +24,23 @@ const AdvanceTable& tableFor(Weight weight, Face face) {
 // A letter that neither font has is taken to be as wide as it is high, as most such letters are.
 constexpr int unknownAdvance = 8000;
 
-int advanceOf(const AdvanceTable& table, char32_t letter, int fallback = unknownAdvance) {
+// Hebrew and Arabic letters are narrower. This is their average in the widest common fonts.
+int estimatedAdvance(char32_t letter, Weight weight) {
+    const utf8proc_property_t& property =
+        *utf8proc_get_property(static_cast<utf8proc_int32_t>(letter));
+    if (property.category == UTF8PROC_CATEGORY_CF) return 0;
+    const bool isMark = property.category == UTF8PROC_CATEGORY_MN;
+    if (letter < U'\u0590' || letter > U'\u077F') return unknownAdvance;
+    return isMark ? 0 : weight >= Weight::semibold ? 5400 : 4800;
+}
+
+// Negative if the font lacks the letter.
+int advanceOf(const AdvanceTable& table, char32_t letter) {
     const AdvanceRun* end = table.runs + table.count;
     const AdvanceRun* run =
         std::upper_bound(table.runs, end, letter,
                          [](char32_t wanted, const AdvanceRun& row) { return wanted < row.first; });
-    if (run == table.runs || letter > (run - 1)->last) return fallback;
+    if (run == table.runs || letter > (run - 1)->last) return -1;
     return (run - 1)->advance;
 }
 
@@ -55,7 +68,8 @@ double textWidth(std::string_view utf8, double size, Weight weight, Face face) {
     long total = 0;
     for (std::size_t i = 0; i < utf8.size();) {
         const Letter letter = letterAt(utf8, i);
-        total += advanceOf(table, letter.code);
+        const int advance = advanceOf(table, letter.code);
+        total += advance >= 0 ? advance : estimatedAdvance(letter.code, weight);
         i += letter.bytes;
     }
     return static_cast<double>(total) * size / 8000;
@@ -70,8 +84,7 @@ double textWidth(const Text& text) {
 }
 
 bool hasGlyph(std::string_view utf8, Face face) {
-    return !utf8.empty() &&
-           advanceOf(tableFor(Weight::regular, face), letterAt(utf8, 0).code, -1) >= 0;
+    return !utf8.empty() && advanceOf(tableFor(Weight::regular, face), letterAt(utf8, 0).code) >= 0;
 }
 
 Rect textRect(const Text& text) {

@@ -50,7 +50,8 @@ add_library(lockstep_exporting STATIC
     png.cpp
     series.cpp
     svg.cpp
-    web_page.cpp)
+    web_page.cpp
+    missing_glyphs.cpp)
 target_include_directories(lockstep_exporting SYSTEM PRIVATE ${LOCKSTEP_GIF_INCLUDE})
 target_link_libraries(lockstep_exporting
   PUBLIC lockstep_theme lockstep_writers

@@ -78,6 +78,7 @@ Result FigureBatch::add(const drawing::Figure& figure, const ExportOptions& opti
                                                      nameOf(options.format),
                                                      QString::fromStdString(fault))};
     }
+    missing_.add(figure, options.format, options.outlines);
     files_.emplace_back(encodedPath(options.path), bytes);
     return {};
 }
@@ -87,7 +88,9 @@ Result FigureBatch::write() const {
     contents.reserve(files_.size());
     for (const auto& [path, bytes] : files_)
         contents.push_back({path, viewOfBytes(bytes)});
-    return resultOf(io::writeFiles(contents));
+    Result result = resultOf(io::writeFiles(contents));
+    if (result) result.warning = missing_.warning();
+    return result;
 }
 
 Result exportFigure(const drawing::Figure& figure, const ExportOptions& options) {

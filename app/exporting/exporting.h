@@ -30,7 +30,8 @@ struct ExportOptions {
 };
 
 struct Result {
-    QString error;  // one line that says what, where and why; empty if it went well
+    QString error;         // one line that says what, where and why; empty if it went well
+    QString warning = {};  // about a file that was written; see MissingGlyphs
     explicit operator bool() const { return error.isEmpty(); }
 };
 

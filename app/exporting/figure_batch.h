@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "exporting/exporting.h"
+#include "exporting/missing_glyphs.h"
 
 namespace lockstep::exporting {
 
@@ -19,6 +20,7 @@ public:
 
 private:
     std::vector<std::pair<std::string, QByteArray>> files_;
+    MissingGlyphs missing_;
 };
 
 }  // namespace lockstep::exporting

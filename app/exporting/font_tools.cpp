@@ -80,6 +80,13 @@ std::string fontSubset(const std::string& font, const std::set<char32_t>& letter
     return {data, length};
 }
 
+std::string scriptCodeOf(char32_t character) {
+    std::string code(4, ' ');
+    const hb_script_t script = hb_unicode_script(hb_unicode_funcs_get_default(), character);
+    hb_tag_to_string(hb_script_to_iso15924_tag(script), code.data());
+    return code;
+}
+
 OutlineFont::OutlineFont(const std::string& font)
     : font_(hb_font_create(faceOf(font).get()), hb_font_destroy) {}
 

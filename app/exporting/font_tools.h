@@ -16,6 +16,9 @@ namespace lockstep::exporting {
 // An OpenType font with only these characters. Empty if the font cannot be read.
 std::string fontSubset(const std::string& font, const std::set<char32_t>& letters);
 
+// The ISO 15924 code of a character's script, such as "Deva".
+std::string scriptCodeOf(char32_t character);
+
 class OutlineFont {
 public:
     explicit OutlineFont(const std::string& font);

@@ -6,6 +6,7 @@
 #include <sstream>
 
 #include "drawing/shapes.h"
+#include "drawing/text_direction.h"
 #include "drawing/text_width.h"
 #include "drawing/transform.h"
 
@@ -31,13 +32,16 @@ drawing::Figure notesPage(const drawing::Figure& slide, const std::string& notes
     double baseline = border.bottom() + lineHeight;
     std::istringstream paragraphs(notes);
     for (std::string paragraph; std::getline(paragraphs, paragraph); baseline += lineHeight / 2) {
+        const bool startsAtRight = isRightToLeft(paragraph);
         for (const std::string& line : wrapped(paragraph, width, textSize, Weight::regular,
                                                std::numeric_limits<std::size_t>::max())) {
             // A web address can be wider than the page.
             const double fit = width / std::max(width, textWidth(line, textSize));
             baseline += lineHeight;
-            mark.write(std::to_string(mark.parts.size()), line, {margin, baseline}, textSize * fit,
-                       Weight::regular, Ink::text);
+            mark.write(std::to_string(mark.parts.size()),
+                       std::string(startsAtRight ? rightToLeftMark : "") + line,
+                       {startsAtRight ? margin + width : margin, baseline}, textSize * fit,
+                       Weight::regular, Ink::text, startsAtRight ? Anchor::end : Anchor::start);
         }
     }
     page.size = {paper.width, std::max(paper.height, baseline + margin)};

@@ -8,10 +8,12 @@
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
 #include "drawing/slide_page.h"
+#include "drawing/text_direction.h"
 #include "drawing/transform.h"
 #include "exporting/pptx_geometry.h"
 #include "exporting/pptx_parts.h"
 #include "exporting/pptx_shapes.h"
+#include "exporting/pptx_text.h"
 #include "svg/xml.h"
 
 namespace lockstep::exporting {
@@ -31,9 +33,11 @@ constexpr const char* transition =
 std::string paragraphs(const std::string& text) {
     std::istringstream lines(text);
     std::string xml;
-    for (std::string line; std::getline(lines, line);)
-        xml += "<a:p><a:r><a:rPr lang=\"en-US\" dirty=\"0\"/><a:t>" + escaped(line) +
+    for (std::string line; std::getline(lines, line);) {
+        xml += drawing::isRightToLeft(line) ? R"(<a:p><a:pPr algn="r" rtl="1"/>)" : "<a:p>";
+        xml += "<a:r><a:rPr" + languageXml(line) + " dirty=\"0\"/><a:t>" + escaped(line) +
                "</a:t></a:r></a:p>";
+    }
     return xml.empty() ? "<a:p><a:endParaRPr lang=\"en-US\"/></a:p>" : xml;
 }
 

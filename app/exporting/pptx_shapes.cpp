@@ -10,6 +10,7 @@
 
 #include "drawing/bounds.h"
 #include "drawing/shapes.h"
+#include "drawing/text_direction.h"
 #include "drawing/text_width.h"
 #include "exporting/pptx_colors.h"
 #include "exporting/pptx_geometry.h"
@@ -300,7 +301,7 @@ std::string ShapeWriter::strokeOf(const Style& style) const {
 std::string ShapeWriter::runOf(const Part& words, const std::string& content, Point place) const {
     const Text& text = textIn(words);
     const bool isBold = text.weight == Weight::semibold || text.weight == Weight::bold;
-    std::string xml = "<a:r><a:rPr lang=\"en-US\"" +
+    std::string xml = "<a:r><a:rPr" + languageXml(content) +
                       attribute("sz", centipoints(std::max(1 / pointsPerPixel, text.size)));
     xml += attribute("b", isBold ? "1" : "0");
     if (text.spacing != 0) xml += attribute("spc", centipoints(text.spacing));
@@ -340,8 +341,10 @@ std::string ShapeWriter::textOf(const Item& item, Point place) const {
         const char* const align = anchor == Anchor::start    ? "l"
                                   : anchor == Anchor::middle ? "ctr"
                                                              : "r";
-        paragraphs += "<a:p><a:pPr" + attribute("algn", align) + "><a:spcBef><a:spcPts" +
-                      attribute("val", centipoints(gap)) + "/></a:spcBef></a:pPr>";
+        paragraphs += "<a:p><a:pPr" + attribute("algn", align) +
+                      directionXml(line.words.size() == 1 && isRightToLeft(first.words)) +
+                      "><a:spcBef><a:spcPts" + attribute("val", centipoints(gap)) +
+                      "/></a:spcBef></a:pPr>";
         for (const Part* part : line.words) {
             const std::string& text = textIn(*part).words;
             paragraphs += runOf(*part, part == line.words.front() ? text : " " + text, place);

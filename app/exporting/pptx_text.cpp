@@ -9,6 +9,7 @@
 #include <map>
 #include <utility>
 
+#include "drawing/text_direction.h"
 #include "exporting/pptx_colors.h"
 #include "exporting/pptx_geometry.h"
 #include "exporting/pptx_shapes.h"
@@ -52,21 +53,31 @@ public:
                     bool hasFixedColors)
         : box_(box), inherited_(inherited), theme_(theme), hasFixedColors_(hasFixedColors) {}
 
-    void add(const Part& part) {
+    // `paragraph` is the text of the part's paragraph.
+    void add(const Part& part, const std::string& paragraph) {
         const Text& run = std::get<Text>(part.shape);
         if (xml_.empty() || run.flow.start == Flow::Start::paragraph) {
             endRun();
             xml_ += xml_.empty() ? "<a:p>" : "</a:p><a:p>";
-            xml_ += paragraphProperties(run);
+            // See slides::TextLine. The text of a split paragraph is not enough to tell.
+            const bool startsAtRight = run.anchor == Anchor::end && box_.alignment == Anchor::start;
+            xml_ +=
+                paragraphProperties(run, startsAtRight, startsAtRight || isRightToLeft(paragraph));
         } else if (run.flow.start == Flow::Start::forcedLine) {
             endRun();
             xml_ += "<a:br>" + properties_ + "</a:br>";
         }
-        if (run.flow.isListMarker) return;
-        std::string properties = runProperties(run, part.style);
+        if (run.flow.isListMarker && !isLiteralNumber_) return;
+        std::string properties = runProperties(
+            run, part.style, hasRightToLeft(run.words) ? std::string_view(paragraph) : "");
         if (properties != properties_) endRun();
         properties_ = std::move(properties);
-        content_ += run.words;
+        std::string_view words = run.words;
+        if (words.starts_with(rightToLeftMark)) words.remove_prefix(rightToLeftMark.size());
+        // The marks keep the punctuation at the ends of code and formulas with them.
+        const bool isCode = run.face == Face::code || run.flow.isMath;
+        const std::string_view mark = isReversed_ && isCode ? leftToRightMark : "";
+        content_.append(mark).append(words).append(mark);
     }
 
     std::string finish() {
@@ -85,21 +96,32 @@ private:
                         escaped(std::exchange(content_, {})), isField ? "</a:fld>" : "</a:r>");
     }
 
-    std::string paragraphProperties(const Text& first) {
+    std::string paragraphProperties(const Text& first, bool startsAtRight, bool isReversed) {
         constexpr int maxDepth = 9;
         const int depth = std::min<int>(first.flow.listDepth, maxDepth);
         const bool inheritsBullet = box_.role == TextRole::body;
         const double indent = bulletIndent * first.size;
         std::string attributes = depth > 1 ? attribute("lvl", std::to_string(depth - 1)) : "";
-        if (isPlain() || box_.alignment != inherited_.alignment)
-            attributes += attribute("algn", alignmentName(box_.alignment));
+        const Anchor alignment = startsAtRight ? Anchor::end : box_.alignment;
+        if (isPlain() || alignment != inherited_.alignment)
+            attributes += attribute("algn", alignmentName(alignment));
+        // LibreOffice continues in the previous paragraph's direction.
+        const bool followsReversed = std::exchange(isReversed_, isReversed);
+        attributes +=
+            followsReversed && !isReversed ? attribute("rtl", "0") : directionXml(isReversed);
         std::string content = isPlain() ? spacingXml(inherited_) : "";
         const long number =
             first.flow.isListMarker ? std::strtol(first.words.c_str(), nullptr, 10) : 0;
+        constexpr long maxNumber = 32767;
+        isLiteralNumber_ =
+            first.flow.isListMarker && (first.words.starts_with('0') || number > maxNumber);
         // PowerPoint counts on for as long as consecutive items have the same start.
         listStarts_.erase(listStarts_.lower_bound(number > 1 ? depth + 1 : depth),
                           listStarts_.end());
-        if (number > 0) {
+        if (isLiteralNumber_) {
+            attributes += indentXml((depth - 1) * indent, 0);
+            content += "<a:buNone/>";
+        } else if (number > 0) {
             const double hanging = numberIndent * first.size;
             const long start = listStarts_.try_emplace(depth, number).first->second;
             attributes += indentXml((depth - 1) * indent + hanging, hanging);
@@ -115,8 +137,9 @@ private:
         return "<a:pPr" + attributes + '>' + content + "</a:pPr>";
     }
 
-    std::string runProperties(const Text& run, const Style& style) const {
-        std::string xml = R"(<a:rPr lang="en-US")";
+    std::string runProperties(const Text& run, const Style& style,
+                              std::string_view languageSample) const {
+        std::string xml = "<a:rPr" + languageXml(languageSample);
         const std::string size = centipoints(std::max(unscriptedSize(run), 1 / pointsPerPixel));
         if (isPlain() || size != centipoints(inherited_.size)) xml += attribute("sz", size);
         const bool isBold = run.weight >= Weight::semibold;
@@ -140,12 +163,25 @@ private:
     const theme::Palette& theme_;
     bool hasFixedColors_;
     std::map<int, long> listStarts_;  // by depth
+    bool isLiteralNumber_ = false;    // PowerPoint cannot generate the paragraph's number
+    bool isReversed_ = false;         // the paragraph reads from right to left
     std::string xml_;
     std::string properties_;  // of the unfinished run
     std::string content_;
 };
 
 }  // namespace
+
+std::string languageXml(std::string_view text) {
+    if (!hasRightToLeft(text)) return attribute("lang", "en-US");
+    const std::u32string codes = decodeUtf8(text);
+    const bool isHebrew = std::any_of(codes.begin(), codes.end(), [](char32_t code) {
+        return code >= U'\u05D0' && code <= U'\u05F4';
+    });
+    return attribute("lang", isHebrew ? "he-IL" : "ar-SA");
+}
+
+std::string directionXml(bool isRightToLeft) { return isRightToLeft ? attribute("rtl", "1") : ""; }
 
 std::string centipoints(double pixels) {
     return std::to_string(std::lround(pixels * pointsPerPixel * 100));
@@ -201,8 +237,16 @@ std::string levelStyleXml(const BoxStyle& style, int level, bool hasBullet, cons
 std::string paragraphsXml(const Mark& mark, const BoxStyle& inherited, const theme::Palette& theme,
                           bool hasFixedColors) {
     ParagraphWriter writer(mark.textBox, inherited, theme, hasFixedColors);
-    for (const Part& part : mark.parts)
-        writer.add(part);
+    for (auto first = mark.parts.begin(); first != mark.parts.end();) {
+        const auto end = std::find_if(first + 1, mark.parts.end(), [](const Part& part) {
+            return std::get<Text>(part.shape).flow.start == Flow::Start::paragraph;
+        });
+        std::string paragraph;
+        for (auto part = first; part != end; ++part)
+            paragraph += std::get<Text>(part->shape).words;
+        for (; first != end; ++first)
+            writer.add(*first, paragraph);
+    }
     return writer.finish();
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "drawing/figure.h"
 #include "theme/palette.h"
@@ -35,6 +36,11 @@ std::string levelStyleXml(const BoxStyle& style, int level = 1, bool hasBullet =
 // not a placeholder.
 std::string paragraphsXml(const drawing::Mark& mark, const BoxStyle& inherited,
                           const theme::Palette& theme, bool hasFixedColors = false);
+
+// The lang attribute for a run. PowerPoint takes the direction of spaces and punctuation from it.
+std::string languageXml(std::string_view text);
+// The rtl attribute for a paragraph, or nothing.
+std::string directionXml(bool isRightToLeft);
 
 // A length in hundredths of a point.
 std::string centipoints(double pixels);

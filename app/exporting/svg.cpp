@@ -29,10 +29,13 @@ SvgHooks qtSvgHooks(const theme::Theme& theme, bool outlines) {
         return fontSubset(theme::fontFile(face, weight).toStdString(), letters);
     };
     hooks.arcCurves = [](const drawing::Arc& arc) { return fromQtPath(theme::pathOf(arc)); };
-    if (outlines)
-        hooks.outlines = [theme](const drawing::Text& text) {
-            return fromQtPath(theme::outlinesOf(text, theme));
-        };
+    if (!outlines) return hooks;
+    hooks.outlines = [theme](const drawing::Text& text) {
+        return fromQtPath(theme::outlinesOf(text, theme));
+    };
+    hooks.measure = [theme](const drawing::Text& text) {
+        return theme::measuredWidth(text, theme);
+    };
     return hooks;
 }
 

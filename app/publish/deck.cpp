@@ -21,7 +21,13 @@ using slides::Use;
 bool holdsAll(const Plan& plan, std::size_t slideCount) {
     if (plan.strip > 0 || plan.isNumbered) return false;
     return !exporting::isPicture(plan.format) ||
-           (plan.format == Format::pdf && (slideCount > 1 || plan.notesPages));
+           (plan.format == Format::pdf && (slideCount > 1 || plan.notesPages || plan.isDeck));
+}
+
+// A strip has only diagrams, so slides without any are drawn as they are.
+bool isStrip(const Plan& plan, const std::vector<Slide>& all) {
+    const auto hasDiagram = [](const Slide& slide) { return slide.hasDiagram(); };
+    return plan.strip > 0 && std::any_of(all.begin(), all.end(), hasDiagram);
 }
 
 drawing::Figure drawStrip(const Plan& plan, const std::vector<Slide>& all,
@@ -31,7 +37,6 @@ drawing::Figure drawStrip(const Plan& plan, const std::vector<Slide>& all,
     std::vector<const Slide*> diagrams;
     for (const Slide& slide : all)
         if (slide.hasDiagram()) diagrams.push_back(&slide);
-    if (diagrams.empty()) diagrams.push_back(&all.back());
     for (const std::size_t index : builder::spreadOver(diagrams.size(), plan.strip))
         chosen.push_back(*diagrams[index]);
     const bool isPptx = plan.format == Format::pptx;
@@ -145,7 +150,7 @@ Look lookFor(const Plan& plan, std::size_t slideCount) {
 drawing::Figure drawPicture(const Plan& plan, const std::vector<Slide>& slides,
                             const figures::FigureCatalog& figures,
                             const slides::ImageDecoder& decode) {
-    if (plan.strip > 0) return drawStrip(plan, slides, figures);
+    if (isStrip(plan, slides)) return drawStrip(plan, slides, figures);
     Renderer renderer(figures, lookFor(plan, slides.size()).layout, decode);
     renderer.prepare(slides);
     return renderer.draw(slides.back()).front();
@@ -154,7 +159,7 @@ drawing::Figure drawPicture(const Plan& plan, const std::vector<Slide>& slides,
 drawing::Figure drawPreview(const Plan& plan, const std::vector<Slide>& slides,
                             const figures::FigureCatalog& figures,
                             const slides::ImageDecoder& decode) {
-    if (plan.strip > 0) return drawStrip(plan, slides, figures);
+    if (isStrip(plan, slides)) return drawStrip(plan, slides, figures);
     Renderer renderer(figures, lookFor(plan, slides.size()).layout, decode);
     renderer.prepare({slides.front()});
     Slide first = slides.front();

@@ -26,6 +26,7 @@ struct Content {
     double hold = 2;              // seconds that a video stays at a stop
     std::string subtitle = {};    // on the title slide; defaults to the topic's name
     bool notesPages = false;      // in a PDF, prints the speaker notes below each slide
+    bool isDeck = false;          // a PDF has slides even if there is only one
 };
 
 struct Plan : Content {

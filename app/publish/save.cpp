@@ -6,6 +6,7 @@
 #include <QRegularExpression>
 
 #include "exporting/figure_batch.h"
+#include "exporting/missing_glyphs.h"
 #include "exporting/series.h"
 #include "slides/image_header.h"
 #include "theme/bitmaps.h"
@@ -71,12 +72,18 @@ Result saveSeries(const Order& order, Deck& deck, const Look& look, const Progre
     };
     const auto series = exporting::makeSeries(order.file.format, options);
     bool isFine = true;
-    const auto add = [&](const exporting::Frame& frame) { return series->add(frame); };
+    exporting::MissingGlyphs missing;
+    const auto add = [&](const exporting::Frame& frame) {
+        missing.add(frame.figure, order.file.format);
+        if (order.notesPages) missing.add(frame.notes);
+        return series->add(frame);
+    };
     while (isFine && !deck.isDone())
         isFine = deck.drawNext(add, exporting::hasMotion(order.file.format));
     if (isCancelled) return cancelled();
     const QByteArray bytes = isFine ? series->finish() : QByteArray();
-    if (!bytes.isEmpty()) return exporting::writeFile(order.file.path, bytes);
+    if (!bytes.isEmpty())
+        return {exporting::writeFile(order.file.path, bytes).error, missing.warning()};
     const std::string lack = series->fault();
     return {u"%1: cannot export as %2: %3"_s.arg(
         QDir::toNativeSeparators(order.file.path), exporting::nameOf(order.file.format),

@@ -14,6 +14,7 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "exporting/missing_glyphs.h"
 #include "io/atomic_write.h"
 #include "kernel/hash.h"
 #include "lesson/images.h"
@@ -229,6 +230,21 @@ Document writeQuiz(const Quiz& quiz, Format format, const Progress& progress) {
     return examPdf(quiz, publish::defaultPaperSize(), progress);
 }
 
+void warnAboutMissingFonts(const Quiz& quiz, Result& result) {
+    exporting::MissingGlyphs missing;
+    missing.add(quiz.title);
+    for (const Question& question : quiz.questions) {
+        for (const Item& item : question.variants) {
+            missing.add(lesson::plainText(item.context) + lesson::plainText(item.prompt));
+            missing.add(item.diagram, exporting::Format::pdf);
+            for (const Choice& choice : item.choices)
+                missing.add(lesson::plainText(choice.text));
+        }
+    }
+    if (const QString warning = missing.warning(); !warning.isEmpty())
+        result.warnings.push_back(warning.toStdString());
+}
+
 Document writeKey(const Quiz& quiz, const std::string& path, Medium medium,
                   const Progress& progress) {
     if (extensionOf(path) == "csv") return {keyCsv(quiz, medium)};
@@ -301,6 +317,7 @@ Result exportQuiz(const Selection& selection, const Request& request, const Cata
         return result;
     const Document document = writeQuiz(quiz, format, phase(progress, built, written));
     if (document.bytes.empty()) return resultOfFailed(document);
+    if (medium == Medium::exam) warnAboutMissingFonts(quiz, result);
     std::vector<io::FileContents> files{{request.path, document.bytes}};
     Document key;
     if (!request.keyPath.empty()) {

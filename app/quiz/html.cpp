@@ -78,17 +78,19 @@ std::string attribute(std::string_view name, std::string_view value) {
     return exporting::attribute(name, escaped(value));
 }
 
-std::string toHtml(const RichText& nodes, const ImageTag& imageTag) {
+std::string toHtml(const RichText& nodes, const ImageTag& imageTag, bool isForBrowser) {
     const auto link = [](const lesson::Node& node) {
         // Following a link in the same tab would leave the quiz.
         const bool isWeb = node.link == lesson::LinkKind::web;
         return isWeb ? R"( target="_blank" rel="noopener noreferrer")" : "";
     };
-    return slides::toHtml(nodes, {imageTag, link});
+    return slides::toHtml(nodes,
+                          {.image = imageTag, .link = link, .supportsListStart = isForBrowser});
 }
 
 std::string PlatformHtml::text(const RichText& nodes) {
-    return toHtml(nodes, [this](const lesson::Node& image) { return imageTag(image); });
+    return toHtml(
+        nodes, [this](const lesson::Node& image) { return imageTag(image); }, true);
 }
 
 std::string PlatformHtml::question(const Item& item) {

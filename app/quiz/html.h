@@ -24,7 +24,7 @@ std::string attribute(std::string_view name, std::string_view value);
 // Escapes all of the author's text. Only web links remain links, and `imageTag` supplies the markup
 // for each image.
 using ImageTag = std::function<std::string(const lesson::Node&)>;
-std::string toHtml(const RichText& nodes, const ImageTag& imageTag);
+std::string toHtml(const RichText& nodes, const ImageTag& imageTag, bool isForBrowser = false);
 
 // Writes the HTML for a learning platform, which stores the images as separate files.
 class PlatformHtml {

@@ -18,6 +18,10 @@ add_library(lockstep_slides STATIC
     summary_diagram.cpp
     text_column.cpp
     uses.cpp
-    way.cpp)
+    way.cpp
+    bidi.cpp)
+find_library(LOCKSTEP_FRIBIDI fribidi REQUIRED)
+find_path(LOCKSTEP_FRIBIDI_INCLUDE fribidi.h PATH_SUFFIXES fribidi REQUIRED)
+target_include_directories(lockstep_slides SYSTEM PRIVATE ${LOCKSTEP_FRIBIDI_INCLUDE})
 target_link_libraries(lockstep_slides
-    PUBLIC lockstep_lesson lockstep_figures lockstep_session PRIVATE lockstep_svg)
+    PUBLIC lockstep_lesson lockstep_figures lockstep_session PRIVATE lockstep_svg ${LOCKSTEP_FRIBIDI})

@@ -3,8 +3,10 @@
 
 #include <fmt/format.h>
 
+#include <cstdlib>
 #include <string_view>
 
+#include "drawing/text_direction.h"
 #include "lesson/math_text.h"
 #include "svg/xml.h"
 
@@ -56,9 +58,34 @@ std::string mathHtml(const lesson::Node& formula) {
     return html;
 }
 
-std::string nodeHtml(const lesson::Node& node, const HtmlOptions& options) {
+std::string nodesHtml(const std::vector<lesson::Node>& nodes, const HtmlOptions& options,
+                      bool isInRightToLeft);
+
+std::string listAsTable(const lesson::Node& list, const HtmlOptions& options, bool isRightToLeft) {
+    std::string rows;
+    long number = std::strtol(list.target.c_str(), nullptr, 10);
+    for (const lesson::Node& item : list.children) {
+        const std::string marker = fmt::format(
+            R"(<td width="40" align="{}"><p{}>{}.&#160;</p></td>)",
+            isRightToLeft ? "left" : "right", isRightToLeft ? R"( dir="rtl")" : "", number++);
+        const std::string content = R"(<td style="padding-bottom:4px">)" +
+                                    nodesHtml(item.children, options, isRightToLeft) + "</td>";
+        rows += "<tr>" + (isRightToLeft ? content + marker : marker + content) + "</tr>";
+    }
+    return R"(<table width="100%" cellspacing="0" cellpadding="0" )"
+           R"(style="margin-top:9px; margin-bottom:9px">)" +
+           rows + "</table>";
+}
+
+std::string nodeHtml(const lesson::Node& node, const HtmlOptions& options, bool isInRightToLeft) {
     using exporting::escaped;
     using lesson::NodeKind;
+    const bool isRightToLeft =
+        node.kind >= NodeKind::text
+            ? isInRightToLeft
+            : node.kind != NodeKind::listing && drawing::isRightToLeft(lesson::plainText(node));
+    const bool hasStart = node.kind == NodeKind::numbers && !node.target.empty();
+    if (hasStart && !options.supportsListStart) return listAsTable(node, options, isRightToLeft);
     if (node.kind == NodeKind::image && options.image) return options.image(node);
     if (node.kind == NodeKind::math) return mathHtml(node);
     if (node.kind == NodeKind::displayMath)
@@ -71,7 +98,8 @@ std::string nodeHtml(const lesson::Node& node, const HtmlOptions& options) {
                          node.children.front().kind == NodeKind::paragraph;
     std::string content =
         node.kind == NodeKind::listing ? listingHtml(node.text) : escaped(node.text);
-    content += toHtml(isTight ? node.children.front().children : node.children, options);
+    content +=
+        nodesHtml(isTight ? node.children.front().children : node.children, options, isRightToLeft);
 
     std::string attributes = node.kind == NodeKind::link && options.link ? options.link(node) : "";
     if (!attributes.empty()) {
@@ -82,17 +110,35 @@ std::string nodeHtml(const lesson::Node& node, const HtmlOptions& options) {
     const bool isCode = node.kind == NodeKind::code || node.kind == NodeKind::listing;
     if (isCode && !options.codeStyle.empty())
         attributes = exporting::attribute("style", options.codeStyle);
+    if (hasStart) attributes += exporting::attribute("start", node.target);
+    if (node.kind < NodeKind::text && (isRightToLeft || isInRightToLeft))
+        attributes += exporting::attribute("dir", isRightToLeft ? "rtl" : "ltr");
     const std::string_view tag = htmlTagOf(node.kind);
     return tag.empty() ? content : fmt::format("<{0}{1}>{2}</{0}>", tag, attributes, content);
+}
+
+std::string nodesHtml(const std::vector<lesson::Node>& nodes, const HtmlOptions& options,
+                      bool isInRightToLeft) {
+    std::string html;
+    for (const lesson::Node& node : nodes) {
+        // The marks keep the punctuation at the ends of code and formulas with them.
+        const bool isCode =
+            node.kind == lesson::NodeKind::code || node.kind == lesson::NodeKind::math;
+        const std::string_view mark = isCode && isInRightToLeft ? drawing::leftToRightMark : "";
+        html.append(mark).append(nodeHtml(node, options, isInRightToLeft)).append(mark);
+    }
+    return html;
 }
 
 }  // namespace
 
 std::string toHtml(const std::vector<lesson::Node>& nodes, const HtmlOptions& options) {
-    std::string html;
-    for (const lesson::Node& node : nodes)
-        html += nodeHtml(node, options);
-    return html;
+    // A question or a choice has no paragraph to carry its direction. Qt follows the mark.
+    const bool isPhrase = !nodes.empty() && nodes.front().kind >= lesson::NodeKind::text;
+    if (!isPhrase || !drawing::isRightToLeft(lesson::plainText(nodes)))
+        return nodesHtml(nodes, options, false);
+    return fmt::format(R"(<span dir="rtl">{}{}</span>)", drawing::rightToLeftMark,
+                       nodesHtml(nodes, options, true));
 }
 
 }  // namespace lockstep::slides

@@ -20,6 +20,8 @@ struct HtmlOptions {
     std::string codeStyle = {};  // inline CSS
     // A displayed formula's markup. Without this, it is written on one line.
     Markup formula = {};
+    // Qt 6.4 ignores <ol start>, so without this, such a list becomes a table.
+    bool supportsListStart = false;
 };
 
 // Escapes all of the author's text. The result is also well-formed XML, if the images are.

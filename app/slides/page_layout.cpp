@@ -8,6 +8,7 @@
 
 #include "drawing/shapes.h"
 #include "drawing/slide_page.h"
+#include "drawing/text_direction.h"
 #include "drawing/text_width.h"
 #include "lesson/images.h"
 
@@ -204,7 +205,8 @@ std::vector<Figure> PageLayout::layOutCover(const Slide& slide) {
             page.marks.insert(page.marks.begin(), *title)->textBox.role = TextRole::deckTitle;
         drawing::Mark& mark = page.marks.emplace_back();
         mark.id = "slide-rule";
-        mark.add("rule", drawing::Box{{body.x, middle, rule.width, rule.height}, rule.height / 2},
+        const double x = drawing::isRightToLeft(parts.title) ? body.right() - rule.width : body.x;
+        mark.add("rule", drawing::Box{{x, middle, rule.width, rule.height}, rule.height / 2},
                  drawing::filled(drawing::Ink::accent));
     }
     return pages;

@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "slides/renderer.h"
 
+#include <algorithm>
+#include <utility>
+
 #include "drawing/bounds.h"
+#include "drawing/slide_page.h"
 #include "drawing/transform.h"
 #include "figures/sheet.h"
 #include "session/narration.h"
@@ -94,7 +98,29 @@ std::size_t Renderer::arrangeGroup(std::vector<Slide>& slides, std::size_t first
     return end;
 }
 
+// A picture has no second page to continue on, so its text shrinks instead.
+std::vector<drawing::Figure> Renderer::drawTextPicture(const Slide& slide) const {
+    constexpr double step = 0.85;
+    constexpr int maxSteps = 12;
+    const drawing::Size size = layout_.size;
+    double scale =
+        std::min(size.width / drawing::slideSize.width, size.height / drawing::slideSize.height);
+    for (int tried = 0;; ++tried, scale *= step) {
+        const drawing::Size page{size.width / scale, size.height / scale};
+        std::vector<drawing::Figure> pages =
+            PageLayout(page, decode_).layOut(slide, {{}, bodyArea(page)});
+        if (pages.size() > 1 && slide.layout != lesson::SlideLayout::image && tried < maxSteps)
+            continue;
+        for (drawing::Figure& one : pages) {
+            one = scaled(std::move(one), scale);
+            one.size = size;
+        }
+        return pages;
+    }
+}
+
 std::vector<drawing::Figure> Renderer::drawUncropped(const Slide& slide) {
+    if (!slide.hasDiagram() && !showsText()) return drawTextPicture(slide);
     const drawing::Size size = layout_.size;
     std::vector<drawing::Figure> pages;
     drawing::Figure diagram;

@@ -26,7 +26,10 @@ struct Layout {
 class Renderer {
 public:
     Renderer(const figures::FigureCatalog& figures, Layout layout, ImageDecoder decode = {})
-        : figures_(figures), layout_(layout), pages_(layout.size, std::move(decode)) {}
+        : figures_(figures),
+          layout_(layout),
+          decode_(std::move(decode)),
+          pages_(layout.size, decode_) {}
 
     // Measures everything that will be drawn.
     void prepare(const std::vector<Slide>& slides);
@@ -49,10 +52,12 @@ private:
     // Also moves the slide's run to its position.
     figures::View viewOf(const Slide& slide, drawing::Size size) const;
     drawing::Figure drawFigure(const Slide& slide, drawing::Size size) const;
+    std::vector<drawing::Figure> drawTextPicture(const Slide& slide) const;
     std::vector<drawing::Figure> drawUncropped(const Slide& slide);
 
     const figures::FigureCatalog& figures_;
     Layout layout_;
+    ImageDecoder decode_;
     PageLayout pages_;
     std::map<const Timeline*, std::vector<double>> reserved_;
     drawing::Rect painted_;  // by any of the slides

@@ -2,12 +2,14 @@
 #include "slides/rich_text.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <string>
 #include <utility>
 
 #include "drawing/text_width.h"
 #include "kernel/characters.h"
 #include "lesson/math_text.h"
+#include "slides/bidi.h"
 #include "slides/math_layout.h"
 
 namespace lockstep::slides {
@@ -50,7 +52,7 @@ public:
         for (const lesson::Node& child : node.children)
             add(child, style);
         if (node.link == lesson::LinkKind::web) addText(addressAfter(node), style);
-        if (node.kind < NodeKind::text) endParagraph();
+        if (node.kind < NodeKind::text) endParagraph(node.kind == NodeKind::listing);
     }
 
     std::vector<std::vector<TextLine>> finish() {
@@ -65,9 +67,9 @@ private:
         Text marker = style;
         marker.flow.isListMarker = true;
         const double outer = indent_;
-        int number = 0;
+        long number = list.target.empty() ? 1 : std::strtol(list.target.c_str(), nullptr, 10);
         for (const lesson::Node& item : list.children) {
-            addText(list.kind == NodeKind::bullets ? "• " : std::to_string(++number) + ". ",
+            addText(list.kind == NodeKind::bullets ? "• " : std::to_string(number++) + ". ",
                     marker);
             indent_ = std::min(x_, width_ / 2);
             add(item, style);
@@ -149,9 +151,10 @@ private:
         x_ = indent_;
     }
 
-    void endParagraph() {
+    void endParagraph(bool isListing = false) {
         placeWord();
         endLine();
+        applyDirections(lines_, width_, isListing);
         if (!lines_.empty()) paragraphs_.push_back(std::exchange(lines_, {}));
         start_ = Flow::Start::paragraph;
     }

@@ -7,8 +7,9 @@
 
 namespace lockstep::slides {
 
-// Runs of one style each, from left to right, on the baseline y = 0. Subscripts and superscripts
-// are off that line, so add to a run's position instead of replacing it.
+// Runs of one style and direction each, in reading order, on the baseline y = 0. Subscripts and
+// superscripts are off that line, so add to a run's position instead of replacing it. In a
+// right-to-left paragraph, and only there, the runs are anchored at their right ends.
 using TextLine = std::vector<drawing::Text>;
 
 // The lines of each paragraph. `style` has the size and weight of plain text. Images are left out.

@@ -3,7 +3,9 @@
 
 #include <string_view>
 #include <unordered_map>
+#include <vector>
 
+#include "drawing/text_direction.h"
 #include "svg/xml.h"
 
 namespace lockstep::exporting {
@@ -52,7 +54,17 @@ std::string animatedMark(const drawing::Mark& mark, SvgParts& parts,
         for (const drawing::Part& part : previous->parts)
             known[part.key] = &part;
     }
-    for (const drawing::Part& part : mark.parts) {
+    const std::vector<drawing::BidiLine> lines = drawing::bidiLinesOf(mark);
+    auto line = lines.begin();
+    // The parts of such lines had no elements of their own to keep.
+    if (previous && !drawing::bidiLinesOf(*previous).empty()) known.clear();
+    for (std::size_t i = 0; i < mark.parts.size(); ++i) {
+        const drawing::Part& part = mark.parts[i];
+        if (line != lines.end() && line->startsAt(i)) {
+            group += parts.elementOf(mark, *line, attribute("data-k", "line-" + escaped(part.key)));
+            i += (line++)->parts.size() - 1;
+            continue;
+        }
         const auto found = known.extract(part.key);
         const bool isSame = found && *found.mapped() == part && parts.isOneElement(part);
         group += isSame ? "<g" + attribute("data-k", escaped(part.key)) + "/>"

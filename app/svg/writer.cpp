@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdint>
+#include <utility>
+#include <vector>
 
 #include "base/text.h"
 #include "drawing/dashes.h"
@@ -58,6 +60,16 @@ std::string imageElement(const Part& part, const std::string& attributes) {
            "/>";
 }
 
+std::string fontAttributes(const Text& text) {
+    std::string attributes =
+        attribute("font-family", text.face == Face::code ? "'JetBrains Mono', monospace"
+                                                         : "Inter, 'Helvetica Neue', sans-serif") +
+        attribute("font-size", svgNumber(text.size));
+    if (text.weight != Weight::regular)
+        attributes += attribute("font-weight", std::to_string(theme::weightNumber(text.weight)));
+    return attributes;
+}
+
 // Ids that any reader takes, each once.
 class Ids {
 public:
@@ -86,15 +98,22 @@ bool continuesLine(const Part& previous, const Part& part) {
            left->size == right->size && left->face == right->face;
 }
 
-std::string groupOf(const Mark& mark, const std::string& id, SvgParts& parts) {
+std::string groupOf(const Mark& mark, const std::string& id, SvgParts& parts, bool isMeasured) {
     std::string group = "<g" + attribute("id", id);
     if (mark.place != Point{})
         group += attribute("transform", "translate(" + svgPoint(mark.place) + ')');
     group += ">";
     if (!mark.description.empty()) group += "<title>" + escaped(mark.description.text) + "</title>";
     constexpr std::string_view textEnd = "</text>";
+    const std::vector<BidiLine> lines = isMeasured ? std::vector<BidiLine>() : bidiLinesOf(mark);
+    auto line = lines.begin();
     for (std::size_t i = 0; i < mark.parts.size(); ++i) {
         const Part& part = mark.parts[i];
+        if (line != lines.end() && line->startsAt(i)) {
+            group += parts.elementOf(mark, *line);
+            i += (line++)->parts.size() - 1;
+            continue;
+        }
         if (mark.textBox.role == TextRole::none || !group.ends_with(textEnd) ||
             !continuesLine(mark.parts[i - 1], part)) {
             group += parts.elementOf(part);
@@ -190,18 +209,33 @@ std::string SvgParts::textOf(const Text& text, const std::string& attributes) {
         return "<path" + attribute("d", pathData(*outlines)) + attributes +
                attribute("aria-label", escaped(text.words)) + "/>";
     noteLetters(text.face, text.weight, text.words);
-    const bool isCode = text.face == Face::code;
     std::string element = "<text" + attribute("x", svgNumber(text.at.x)) +
-                          attribute("y", svgNumber(text.at.y)) +
-                          attribute("font-family", isCode ? "'JetBrains Mono', monospace"
-                                                          : "Inter, 'Helvetica Neue', sans-serif") +
-                          attribute("font-size", svgNumber(text.size));
-    if (text.weight != Weight::regular)
-        element += attribute("font-weight", std::to_string(theme::weightNumber(text.weight)));
+                          attribute("y", svgNumber(text.at.y)) + fontAttributes(text);
     if (text.anchor != Anchor::start)
         element += attribute("text-anchor", text.anchor == Anchor::middle ? "middle" : "end");
     if (text.spacing != 0) element += attribute("letter-spacing", svgNumber(text.spacing));
-    return element + " xml:space=\"preserve\"" + attributes + '>' + escaped(text.words) + "</text>";
+    return element + " xml:space=\"preserve\"" + attributes + '>' +
+           escaped(withDirection(text.words)) + "</text>";
+}
+
+// Office programs ignore the direction property, so the runs go from left to right, with marks
+// between them that keep a viewer from reordering them.
+std::string SvgParts::elementOf(const Mark& mark, const BidiLine& line, const std::string& more) {
+    std::string element =
+        "<text" + attribute("x", svgNumber(line.at.x)) + attribute("y", svgNumber(line.at.y));
+    if (line.anchor == Anchor::end) element += attribute("text-anchor", "end");
+    element += " xml:space=\"preserve\"" + styleOf(mark.parts[line.parts.front()]) + more + '>';
+    double baseline = line.at.y;
+    for (const std::size_t part : line.parts) {
+        const Text& run = std::get<Text>(mark.parts[part].shape);
+        noteLetters(run.face, run.weight, run.words);
+        element += "<tspan" + fontAttributes(run);
+        if (run.at.y != baseline) element += attribute("dy", svgNumber(run.at.y - baseline));
+        baseline = run.at.y;
+        element.append(">").append(leftToRightMark).append(escaped(withDirection(run.words)));
+        element += "</tspan>";
+    }
+    return element + "</text>";
 }
 
 void SvgParts::noteLetters(Face face, Weight weight, const std::string& words) {
@@ -237,8 +271,9 @@ std::string svgDocument(const Figure& figure, theme::Palette palette, const SvgH
                attribute("fill", palette.rgba(Ink::ground).hex()) + "/>\n";
     Ids ids;
     for (const std::size_t index : paintingOrder(figure)) {
-        const Mark mark = drawing::at(figure.marks[index], figure.time);
-        body += groupOf(mark, ids(mark.id.key()), parts);
+        Mark mark = drawing::at(figure.marks[index], figure.time);
+        if (hooks.measure) mark = withMeasuredRuns(std::move(mark), hooks.measure);
+        body += groupOf(mark, ids(mark.id.key()), parts, static_cast<bool>(hooks.measure));
     }
 
     std::string svg =

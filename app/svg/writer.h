@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "drawing/figure.h"
+#include "drawing/text_direction.h"
 #include "theme/palette.h"
 
 namespace lockstep::exporting {
@@ -22,6 +23,8 @@ struct SvgHooks {
     std::function<std::optional<drawing::Path>(const drawing::Text&)> outlines;
     // If set, arcs are written as these curves, exactly as the toolkit paints them.
     std::function<drawing::Path(const drawing::Arc&)> arcCurves;
+    // Set it if `outlines` can draw right-to-left text, whose widths the layout only estimates.
+    drawing::TextMeasure measure;
 };
 
 // A figure as an SVG file that is `scale` times its size. The same input gives the same bytes.
@@ -37,6 +40,9 @@ public:
     // One element, or two if a pattern lies over it; nothing for what is not seen. `more` are
     // attributes of the first.
     std::string elementOf(const drawing::Part& part, const std::string& more = {});
+    // One element for a whole line, so that the viewer sets its runs side by side.
+    std::string elementOf(const drawing::Mark& mark, const drawing::BidiLine& line,
+                          const std::string& more = {});
     bool isOneElement(const drawing::Part& part) const;
     // How it is painted, as attributes.
     std::string styleOf(const drawing::Part& part) const;

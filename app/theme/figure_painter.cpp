@@ -2,11 +2,13 @@
 #include "theme/figure_painter.h"
 
 #include <QFontMetricsF>
+#include <optional>
 #include <vector>
 
 #include "drawing/dashes.h"
 #include "drawing/motion.h"
 #include "drawing/shapes.h"
+#include "drawing/text_direction.h"
 #include "theme/bitmaps.h"
 #include "theme/glyph_cache.h"
 
@@ -33,10 +35,10 @@ struct Run {
 // device, which differ between screen and paper.
 std::vector<Run> runsOf(const Text& text, const QFont& font) {
     const QFontMetricsF metrics(font);
-    const QString words = QString::fromStdString(text.words);
+    const QString words = QString::fromStdString(withDirection(text.words));
     std::vector<Run> runs;
     double width = 0;
-    if (text.spacing == 0) {
+    if (text.spacing == 0 || hasRightToLeft(text.words)) {
         runs.push_back({0, words});
         if (text.anchor != Anchor::start) width = metrics.horizontalAdvance(words);
     } else {
@@ -108,6 +110,12 @@ QPainterPath outlinesOf(const Text& text, const Theme& theme) {
     return QTransform(scale, 0, 0, scale, text.at.x, text.at.y).map(path);
 }
 
+double measuredWidth(const Text& text, const Theme& theme) {
+    const QString words = QString::fromStdString(withDirection(text.words));
+    return QFontMetricsF(fontFor(text, theme)).horizontalAdvance(words) * text.size /
+           FontSet::designSize;
+}
+
 QPen penFor(const Shape& shape, const Style& style, const Theme& theme) {
     if (!style.stroke || style.width <= 0) return QPen(Qt::NoPen);
     QPen pen(theme.color(style.stroke), style.width);
@@ -135,7 +143,11 @@ void FigurePainter::paint(const Figure& figure, bool withGround) {
 void FigurePainter::paint(const Mark& mark) {
     painter_.save();
     painter_.translate(toQt(mark.place));
-    for (const Part& part : mark.parts)
+    std::optional<Mark> measured;
+    if (!bidiLinesOf(mark).empty())
+        measured =
+            withMeasuredRuns(mark, [this](const Text& run) { return measuredWidth(run, theme_); });
+    for (const Part& part : measured ? measured->parts : mark.parts)
         paint(part);
     painter_.restore();
 }

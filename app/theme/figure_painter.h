@@ -42,6 +42,8 @@ private:
 QPainterPath pathOf(const drawing::Shape& shape);
 // A text as letters' outlines.
 QPainterPath outlinesOf(const drawing::Text& text, const Theme& theme);
+// With the fonts that Qt substitutes for missing characters.
+double measuredWidth(const drawing::Text& text, const Theme& theme);
 QPen penFor(const drawing::Shape& shape, const drawing::Style& style, const Theme& theme);
 
 }  // namespace lockstep::theme

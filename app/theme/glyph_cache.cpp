@@ -3,12 +3,14 @@
 
 #include <QTextLayout>
 
+#include "drawing/text_direction.h"
+
 namespace lockstep::theme {
 
 GlyphCache::Line GlyphCache::shape(const std::string& text, const QFont& font) {
     QTextOption option(Qt::AlignLeft | Qt::AlignAbsolute);
     option.setFlags(QTextOption::IncludeTrailingSpaces);
-    QTextLayout layout(QString::fromStdString(text), font);
+    QTextLayout layout(QString::fromStdString(drawing::withDirection(text)), font);
     layout.setTextOption(option);
     layout.setCacheEnabled(true);
     layout.beginLayout();

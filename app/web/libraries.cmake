@@ -82,3 +82,4 @@ foreach(package fmt yaml-cpp nlohmann_json zlib threads)
 endforeach()
 
 include("${CMAKE_CURRENT_LIST_DIR}/libzip.cmake")
+include("${CMAKE_CURRENT_LIST_DIR}/fribidi.cmake")

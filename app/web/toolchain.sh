@@ -60,7 +60,7 @@ download_sources() {
 
 use_library_sources() {
     local sources="$tools/sources" libraries=() name archives
-    for name in cmark-gfm fmtlib harfbuzz libmd libzip utf8proc yaml-cpp zlib; do
+    for name in cmark-gfm fmtlib fribidi harfbuzz libmd libzip utf8proc yaml-cpp zlib; do
         [[ -d $sources/include && -d $sources/$name ]] || libraries+=("$name")
     done
     ((${#libraries[@]} > 0)) || return 0
@@ -121,7 +121,7 @@ print_licenses() {
     echo 'Lockstep is free software under the GNU General Public License, version 3 or later.'
     for file in "$root"/resources/fonts/OFL-*.txt "$web"/node_modules/{preact,xz-decompress}/LICENSE* \
         "$sources"/{cmark-gfm/COPYING,fmtlib/LICENSE*,libmd/COPYING,utf8proc/LICENSE.md,yaml-cpp/LICENSE} \
-        "$sources"/{harfbuzz/COPYING,libzip/LICENSE,zlib/LICENSE} \
+        "$sources"/{fribidi/COPYING,harfbuzz/COPYING,libzip/LICENSE,zlib/LICENSE} \
         /usr/share/doc/{libfast-float-dev,libxxhash-dev,nlohmann-json3-dev}/copyright \
         "$emscripten_root/LICENSE"; do
         [[ -f $file ]] || continue

@@ -236,7 +236,7 @@ TEST(Walls, TheWindowsDependenciesPointDown) {
 bool isSystemHeader(const std::string& include) {
     static const std::regex library(
         R"((fast_float|fmt|yaml-cpp|libav\w+|libswscale)/.*|)"
-        R"((cmark-gfm.*|gif_lib|hb-subset|md5|sqlite3|utf8proc|xxhash|zip|zlib)\.h)");
+        R"((cmark-gfm.*|fribidi|gif_lib|hb-subset|md5|sqlite3|utf8proc|xxhash|zip|zlib)\.h)");
     if (include.find("DBus") != std::string::npos || include.ends_with("_dbus.h")) return true;
     if (!include.ends_with(".h")) return false;
     for (const char* root : {"core", "core/topics", "app", "resources"})

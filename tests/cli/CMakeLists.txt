@@ -24,6 +24,7 @@ lockstep_test(test_cli
   starting_state_test.cpp
   topics_test.cpp
   user_files_test.cpp
+  lecture_export_test.cpp
   LIBS lockstep_options lockstep_catalog lockstep_grading lockstep_lesson)
 add_dependencies(test_cli lockstep lockstep-window)
 target_compile_definitions(test_cli PRIVATE LOCKSTEP_HAS_MP4=$<TARGET_EXISTS:lockstep_film>)

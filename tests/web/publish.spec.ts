@@ -87,6 +87,19 @@ test('a single file works from disk, including the search in a worker', async ({
     await expect(page.getByText(/States: /)).toBeVisible();
 });
 
+test('comments are hidden, and lists and Hebrew keep their order', async ({ page }) => {
+    const folder = writeLesson('Ours');
+    const lesson = readFileSync(`${folder}/own.md`, 'utf8');
+    const added = '## A vote\n\n4. Four <!-- SECRET -->\n5. Five\n\nאחת **שתיים** שלוש\n';
+    writeFileSync(`${folder}/own.md`, lesson.replace('## A vote\n', added));
+    const file = test.info().outputPath('course.html');
+    lockstep('publish', folder, '-o', file);
+    await page.goto(pathToFileURL(file).href);
+    await page.getByRole('link', { name: 'Start here' }).click();
+    await expect(page.locator('.reading ol[start="4"] li')).toHaveText(['Four', 'Five']);
+    await expect(page.locator('.reading p[dir="rtl"]')).toHaveText('אחת שתיים שלוש');
+});
+
 test('the licenses load when they are opened', async ({ page }) => {
     await page.goto('#/');
     await button(page, 'Menu').click();

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "web/engine/rich_text.h"
 
+#include <cstdlib>
+
+#include "drawing/text_direction.h"
 #include "svg/xml.h"
 #include "web/engine/mathml.h"
 
@@ -46,6 +49,10 @@ Json richText(const std::vector<lesson::Node>& nodes) {
             json["target"] = node.link == lesson::LinkKind::web ? lesson::webAddressOf(node.target)
                                                                 : node.target;
         }
+        if (node.kind == lesson::NodeKind::numbers && !node.target.empty())
+            json["start"] = std::strtol(node.target.c_str(), nullptr, 10);
+        if (node.kind < lesson::NodeKind::text && drawing::isRightToLeft(lesson::plainText(node)))
+            json["isRightToLeft"] = true;
         if (isMath(node)) json["math"] = mathMl(lesson::parseMath(node.target).math);
         if (node.image) {
             const bool isPng = node.image->starts_with("\x89PNG");

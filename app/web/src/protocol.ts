@@ -36,6 +36,9 @@ export interface TextNode {
     target?: string;
     source?: string;
     math?: MathNode;
+    /** The first number of a list, unless it is 1. */
+    start?: number;
+    isRightToLeft?: boolean;
 }
 
 export interface Term {

@@ -157,9 +157,13 @@ void Author::exportSlides() {
     const ExportDialog* dialog =
         openExportDialog({parts_.session.catalog(), std::nullopt, lesson->lesson}, parts_.figures,
                          parts_.look, parts_.settings, &parts_.window);
-    connect(dialog, &ExportDialog::saved, this, [this](const QString& path) {
-        parts_.session.tell(tr("Exported to %1.").arg(QDir::toNativeSeparators(path)));
-    });
+    connect(dialog, &ExportDialog::saved, this,
+            [this](const QString& path, const QString& warning) {
+                const QString name = QDir::toNativeSeparators(path);
+                parts_.session.tell(warning.isEmpty()
+                                        ? tr("Exported to %1.").arg(name)
+                                        : tr("Exported to %1, but %2.").arg(name, warning));
+            });
 }
 
 void Author::preview() {

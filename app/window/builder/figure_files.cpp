@@ -175,6 +175,7 @@ bool FigureFiles::saveAs(const QString& path) {
             message = tr("Saved as %1 and %2.").arg(name, publish::solutionPath(name));
     }
     banner_.hide();
+    if (!result.warning.isEmpty()) banner_.complain(tr("In this figure, %1.").arg(result.warning));
     controller_.tell(message.toStdString());
     return true;
 }

@@ -359,7 +359,7 @@ void ExportDialog::writeFiles() {
     save_->setEnabled(true);
     if (isCancelled_) return;
     if (!result) return complain(result.error);
-    Q_EMIT saved(asked.file.path);
+    Q_EMIT saved(asked.file.path, result.warning);
     accept();
 }
 

@@ -58,7 +58,7 @@ public:
     void reject() override;
 
 Q_SIGNALS:
-    void saved(const QString& path);
+    void saved(const QString& path, const QString& warning);
 
 private:
     void fillChoices();

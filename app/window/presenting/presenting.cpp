@@ -8,6 +8,7 @@
 #include <set>
 #include <utility>
 
+#include "exporting/missing_glyphs.h"
 #include "lesson/images.h"
 #include "platform/desktop.h"
 #include "session/lesson_status.h"
@@ -77,7 +78,10 @@ void Presenting::openExport(ExportSource source, const ShelfLesson* shown, bool 
     ExportDialog* dialog =
         openExportDialog(std::move(source), parts_.figures, parts_.look, parts_.settings, parent);
     connect(dialog, &ExportDialog::saved, this,
-            [this](const QString& path) { parts_.banner.inform(tr("Saved as %1.").arg(path)); });
+            [this](const QString& path, const QString& warning) {
+                if (warning.isEmpty()) return parts_.banner.inform(tr("Saved as %1.").arg(path));
+                parts_.banner.complain(tr("Saved as %1, but %2.").arg(path, warning));
+            });
     if (!shown) return;
     if (!shown->file.embedded) dialog->inputs().add(shown->file.name);
     dialog->inputs().record([shown] {
@@ -201,6 +205,10 @@ void Presenting::presentPoll(const exercises::Role& role, const lesson::Lesson* 
 
 void Presenting::openLesson(const ShelfLesson& lesson, std::optional<std::size_t> page,
                             bool isGraded) {
+    exporting::MissingGlyphs missing;
+    missing.add(lesson.file.text);
+    if (const QString warning = missing.warning(); !warning.isEmpty())
+        parts_.banner.complain(tr("In this lesson, %1.").arg(warning));
     std::vector<Fault> faults;
     session::Presentation talk =
         session::lessonPresentation(lesson.lesson, parts_.session.catalog(), faults);

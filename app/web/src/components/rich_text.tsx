@@ -11,11 +11,8 @@ const containers = {
     paragraph: 'p',
     heading: 'h2',
     bullets: 'ul',
-    numbers: 'ol',
     item: 'li',
     quote: 'blockquote',
-    emphasis: 'em',
-    strong: 'strong',
 } as const;
 
 function TermDialog({ word, onClose }: { word: string; onClose: () => void }) {
@@ -59,14 +56,29 @@ function toMathElement(node: MathNode): ComponentChildren {
 
 function toElement(node: TextNode, follow: (link: TextNode) => void): ComponentChildren {
     const children = node.children.map((child) => toElement(child, follow));
+    const dir = node.isRightToLeft ? 'rtl' : 'ltr';
     switch (node.kind) {
         case 'text':
             // A number stays on one line with its unit.
             return node.text.replace(/(\d) (?=(?:ms|s|min|h|[KMGT]B)\b)/g, '$1\u00a0');
         case 'code':
-            return <code>{node.text}</code>;
+            return <code dir="ltr">{node.text}</code>;
         case 'listing':
-            return <pre tabIndex={0}>{node.text}</pre>;
+            return (
+                <pre tabIndex={0} dir="ltr">
+                    {node.text}
+                </pre>
+            );
+        case 'emphasis':
+            return <em>{children}</em>;
+        case 'strong':
+            return <strong>{children}</strong>;
+        case 'numbers':
+            return (
+                <ol start={node.start} dir={dir}>
+                    {children}
+                </ol>
+            );
         case 'rule':
             return <hr />;
         case 'lineBreak':
@@ -121,7 +133,7 @@ function toElement(node: TextNode, follow: (link: TextNode) => void): ComponentC
         }
         default: {
             const Container = containers[node.kind];
-            return <Container>{children}</Container>;
+            return <Container dir={dir}>{children}</Container>;
         }
     }
 }
@@ -148,7 +160,7 @@ export function RichText({
     if (nodes.length === 0) return null;
     return (
         <>
-            <div class={`prose ${className}`} id={id}>
+            <div class={`prose ${className}`} id={id} dir="auto">
                 {nodes.map((node) => toElement(node, follow))}
             </div>
             {opened?.scheme === 'term:' && (

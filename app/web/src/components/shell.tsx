@@ -225,7 +225,7 @@ export function Title({ children }: { children: ComponentChildren }) {
         ref.current?.focus({ preventScroll: true });
     }, []);
     return (
-        <h1 ref={ref} tabIndex={-1}>
+        <h1 ref={ref} tabIndex={-1} dir="auto">
             {children}
         </h1>
     );
