@@ -33,15 +33,6 @@ QString shortenedAtWord(const QString& text, qsizetype maxBytes) {
     return line.left(line.lastIndexOf(u' ')) + u'…';
 }
 
-// The first line with a letter in it, which skips a page number.
-QString headingOfPage(const QString& text) {
-    for (const QString& line : text.split(u'\n')) {
-        if (std::any_of(line.begin(), line.end(), [](QChar c) { return c.isLetter(); }))
-            return shortenedAtWord(line, maxPageTitleBytes);
-    }
-    return {};
-}
-
 // "1-3, 7"
 QString pageRanges(const std::vector<int>& pages) {
     QStringList ranges;
@@ -96,9 +87,8 @@ PdfDialog::PdfDialog(const QString& path, QString imageFolder, const Look& look,
         convertNext();
     });
     connect(&reader_, &PdfReader::failed, this, &PdfDialog::showError);
-    callQueued(this, [this] {
-        reader_.readTexts([this](const QStringList& texts) { showPages(texts); });
-    });
+    callQueued(this,
+               [this] { reader_.readText([this](PdfText text) { showPages(std::move(text)); }); });
 }
 
 void PdfDialog::setUpList() {
@@ -124,7 +114,7 @@ void PdfDialog::done(int result) {
 }
 
 void PdfDialog::showError(const QString& message) {
-    if (texts_.isEmpty()) {
+    if (text_.pageCount() == 0) {
         Q_EMIT refused(message);
         return reject();
     }
@@ -133,17 +123,17 @@ void PdfDialog::showError(const QString& message) {
     drawNextThumbnail();
 }
 
-void PdfDialog::showPages(const QStringList& texts) {
-    texts_ = texts;
+void PdfDialog::showPages(PdfText text) {
+    text_ = std::move(text);
     QPixmap blank(list_->iconSize());
     blank.fill(look_.color(drawing::Ink::ground));
-    for (int page = 0; page < texts.size(); ++page) {
+    for (int page = 0; page < text_.pageCount(); ++page) {
         list_->addItem(QString());
         list_->item(page)->setIcon(blank);
-        list_->item(page)->setData(Qt::AccessibleDescriptionRole, headingOfPage(texts[page]));
+        list_->item(page)->setData(Qt::AccessibleDescriptionRole, text_.describe(page).heading);
     }
     selectTyped();
-    if (texts.size() == 1) list_->selectAll();
+    if (text_.pageCount() == 1) list_->selectAll();
     drawNextThumbnail();
 }
 
@@ -244,9 +234,11 @@ void PdfDialog::convertNext() {
         const auto orLabel = [&](const QString& text) {
             return (text.isEmpty() ? label : text).toStdString();
         };
+        const PdfPageText visible = text_.describe(page, image);
         slides_.push_back(
-            {lesson::SlideLayout::image, orLabel(headingOfPage(texts_[page])),
-             authoring::Image{path, orLabel(shortenedAtWord(texts_[page], maxPageTextBytes))}});
+            {lesson::SlideLayout::image,
+             orLabel(shortenedAtWord(visible.heading, maxPageTitleBytes)),
+             authoring::Image{path, orLabel(shortenedAtWord(visible.text, maxPageTextBytes))}});
         convertNext();
     });
 }

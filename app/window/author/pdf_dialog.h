@@ -32,7 +32,7 @@ Q_SIGNALS:
 
 private:
     void setUpList();
-    void showPages(const QStringList& texts);
+    void showPages(PdfText text);
     void drawNextThumbnail();
     void setThumbnail(int page, const QImage& image);
     std::vector<int> selectedPages() const;
@@ -46,7 +46,7 @@ private:
     PdfReader reader_;
     QString name_;
     QString imageFolder_;
-    QStringList texts_;
+    PdfText text_;
     QListWidget* list_;
     QLineEdit* range_;
     QPushButton* all_;

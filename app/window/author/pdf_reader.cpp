@@ -64,17 +64,17 @@ void PdfReader::run(const QString& tool, const QStringList& arguments,
         fail(tr("the program %1 is missing. Install Poppler's tools (poppler-utils)").arg(tool));
 }
 
-void PdfReader::readTexts(const std::function<void(const QStringList&)>& then) {
+void PdfReader::readText(const std::function<void(PdfText)>& then) {
+    // Poppler 22.12 honors -cropbox only with -bbox-layout. Diagonal text is a watermark.
     run(u"pdftotext"_s,
-        {u"-enc"_s, u"UTF-8"_s, u"-l"_s, QString::number(maxPdfPages + 1), path_, u"-"_s},
+        {u"-enc"_s, u"UTF-8"_s, u"-bbox-layout"_s, u"-cropbox"_s, u"-nodiag"_s, u"-l"_s,
+         QString::number(maxPdfPages + 1), path_, u"-"_s},
         [this, then](const QByteArray& output) {
-            // A form feed ends each page.
-            QStringList pages = QString::fromUtf8(output).split(u'\f');
-            pages.removeLast();
-            if (pages.isEmpty()) return fail(tr("it has no pages"));
-            if (pages.size() > maxPdfPages)
+            PdfText text(output);
+            if (text.pageCount() == 0) return fail(tr("it has no pages"));
+            if (text.pageCount() > maxPdfPages)
                 return fail(tr("it exceeds the limit of %L1 pages. Split it").arg(maxPdfPages));
-            then(pages);
+            then(std::move(text));
         });
 }
 

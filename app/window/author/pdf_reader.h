@@ -10,6 +10,8 @@
 #include <QTimer>
 #include <functional>
 
+#include "window/author/pdf_text.h"
+
 namespace lockstep::window::author {
 
 inline constexpr int maxPdfPages = 1000;
@@ -22,8 +24,8 @@ public:
     explicit PdfReader(const QString& path);
     ~PdfReader() override { cancel(); }
 
-    // The text of each page.
-    void readTexts(const std::function<void(const QStringList&)>& then);
+    // Reads only the text within each page's crop box.
+    void readText(const std::function<void(PdfText)>& then);
     // Pages count from 0, and `pixels` is the length of the longer side.
     void render(int page, int pixels, const std::function<void(const QImage&)>& then);
     bool isBusy() const { return process_ != nullptr; }
