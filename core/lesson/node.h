@@ -54,7 +54,9 @@ struct Node {
     NodeKind kind = NodeKind::text;
     std::string text;  // of text, code, listing; an image's description
     LinkKind link = LinkKind::none;
-    std::string target;  // of a link, without its scheme; an image's file
+    // Of a link, without its scheme; an image's file; the first number of a
+    // numbered list, unless it is 1.
+    std::string target;
     Place place;
     std::vector<Node> children;
     // The contents of an image's file; null until loadImages has read it.
