@@ -211,7 +211,8 @@ std::optional<ComparisonRun> PageController::pressSecondary() {
     if (screen() == Screen::goal) showHint();
     if (footer().secondary.empty()) return std::nullopt;
     if (task_->work() && !task_->hasConsequence()) {
-        screen() == Screen::question ? reveal() : toggleSheet();
+        if (screen() != Screen::question) toggleSheet();
+        if (screen() == Screen::question) task_->offersNone() ? pick(TaskState::noItems) : reveal();
         return std::nullopt;
     }
     if (screen() != Screen::feedback) return std::nullopt;
@@ -260,7 +261,8 @@ void PageController::type(const std::string& text) {
 }
 
 bool PageController::pickItem(const std::string& markId) {
-    const auto target = screen() == Screen::question ? task_->targetAt(markId) : std::nullopt;
+    if (screen() != Screen::question || !simulation_.flow.showsPage()) return false;
+    const auto target = task_->targetAt(markId);
     if (target) pick(*target);
     return target.has_value();
 }
@@ -351,10 +353,6 @@ void PageController::setValue(std::size_t item, const std::string& value) {
 
 void PageController::editBlank(std::size_t item) {
     simulation_.diagram.editCell(figures::blankId(item).key());
-}
-
-bool PageController::showsSheet() const {
-    return !screens_->isAnswered() || (showsSheet_ && screens_->isAtRest());
 }
 
 void PageController::toggleSheet() {

@@ -120,7 +120,8 @@ public:
     // --- A question.
     void pick(std::size_t index);
     void type(const std::string& text);
-    // Returns true if this item of the diagram is a possible answer, and selects it.
+    // Returns true if this item is a possible answer, and selects it. The items of another run are
+    // never answers.
     bool pickItem(const std::string& markId);
     void submit();
     void reveal();
@@ -164,7 +165,9 @@ private:
     void startTask();
     void saveDraft();
     void updateDiagram();
-    bool showsSheet() const;
+    bool showsSheet() const {
+        return !screens_->isAnswered() || (showsSheet_ && screens_->isAtRest());
+    }
     void finishQuestion(const lesson::GivenAnswer& given, bool isNewAttempt);
     void addErrors(const std::vector<Fault>& faults);
     void playCommands(const std::string& commands, bool inMotion);

@@ -22,16 +22,20 @@ TaskState::TaskState(const PageScreens& screens) : screens_(screens) {
 
 bool TaskState::hasAnswer() const {
     if (!work_) return screens_.ask() && isCompleteAnswer(*screens_.ask(), answer_);
-    // Marking nothing is an answer too.
-    if (work_->sheet->isMarking) return true;
+    if (work_->sheet->isMarking && (isNonePicked_ || lastCheck_)) return true;
     bool hasAny = false;
     bool hasAll = true;
     for (std::size_t at = 0; at < work_->values.size(); ++at) {
         if (work_->sheet->items[at].isGiven) continue;
-        hasAny = hasAny || !work_->values[at].empty();
-        hasAll = hasAll && !work_->values[at].empty();
+        const bool isFilled = work_->values[at].find_first_not_of(' ') != std::string::npos;
+        hasAny = hasAny || isFilled;
+        hasAll = hasAll && isFilled;
     }
     return isNodeDecision() ? hasAll : hasAny;
+}
+
+bool TaskState::offersNone() const {
+    return work_ && work_->sheet->isMarking && !screens_.isAnswered() && !hasAnswer();
 }
 
 bool TaskState::isNodeDecision() const {
@@ -43,6 +47,7 @@ void TaskState::setValue(std::size_t item, const std::string& value) {
     if (value == work_->values[item] || value.size() > exercises::maxValueLength) return;
     exercises::Work work = *work_;
     work.values[item] = value;
+    isNonePicked_ = false;
     if (work.check) work.check->verdicts[item] = exercises::Verdict::given;
     work_ = std::make_shared<const exercises::Work>(std::move(work));
 }
@@ -75,6 +80,7 @@ std::optional<std::size_t> TaskState::targetAt(const std::string& markId) const 
 
 void TaskState::pick(std::size_t index) {
     using lesson::AskKind;
+    if (index == noItems && offersNone()) isNonePicked_ = true;
     const lesson::Ask& ask = *screens_.ask();
     if (index >= (ask.kind == AskKind::click ? targets_.size() : ask.choices.size())) return;
     std::vector<std::size_t>& picked = answer_.picked;

@@ -28,6 +28,9 @@ public:
     std::optional<std::size_t> targetAt(const std::string& markId) const;
     // Selects a choice or target. Where several can be selected, a second pick deselects it.
     void pick(std::size_t index);
+    // Marking no items is an answer only if it is picked, so that it cannot be given by accident.
+    static constexpr std::size_t noItems = static_cast<std::size_t>(-1);
+    bool offersNone() const;
     void type(const std::string& text);
     // The position of a choice or target in the answer, from 1; or 0 if it is not selected.
     int rankOf(std::size_t index) const;
@@ -70,6 +73,7 @@ private:
     std::vector<lesson::Target> targets_;
     std::shared_ptr<const exercises::Work> work_;
     std::optional<exercises::Check> lastCheck_;
+    bool isNonePicked_ = false;
     std::optional<GoalChecklist> checklist_;
     GoalStatus status_;
     std::vector<lesson::Tool> tools_;

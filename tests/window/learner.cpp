@@ -111,6 +111,7 @@ void Learner::fillSheet(const std::string& answer) {
         settle();
         EXPECT_EQ(task.work()->values[at], values[at]) << sheet->items[at].label;
     }
+    if (task.offersNone()) press(page().footer().secondary());
 }
 
 void Learner::give(const lesson::Ask& ask, const lesson::Answer& answer) {

@@ -106,6 +106,7 @@ protected:
                 if (option.value != item.answer) wrong = option.value;
             page().controller().setValue(at, std::exchange(isFirst, false) ? wrong : item.answer);
         }
+        if (page().controller().task().offersNone()) page().footer().secondary()->click();
         pressPrimary(page());
         page().endWatching();
         if (page().screen() != LessonScreenKind::question) return;
@@ -135,10 +136,11 @@ protected:
     }
 
     void checkQuestion(const lesson::PagePlayer::Question& question) {
-        // Marking nothing is a possible answer.
-        const bool isMarking = question.ask->kind == lesson::AskKind::mark;
-        EXPECT_EQ(page().askCard()->hasAnswer(), isMarking);
-        EXPECT_EQ(page().footer().primary()->isEnabled(), isMarking);
+        EXPECT_FALSE(page().askCard()->hasAnswer());
+        EXPECT_FALSE(page().footer().primary()->isEnabled());
+        // Marking nothing is a possible answer, which has its own button.
+        EXPECT_EQ(page().footer().secondary()->isVisible(),
+                  question.ask->kind == lesson::AskKind::mark);
         expectFullyVisible("question");
         for (QPushButton* link : page().askCard()->findChildren<QPushButton*>()) {
             if (link->text() != u"Hint"_s) continue;

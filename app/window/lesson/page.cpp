@@ -241,9 +241,11 @@ void LessonPage::pressSecondary() {
         footer_->secondary()->setText(busyLabel);
         footer_->secondary()->repaint();
     }
+    const bool hadAnswer = footer_->primary()->isEnabled();
     const auto runs = controller_.pressSecondary();
     unsetCursor();
     updateFooter();
+    if (!hadAnswer && footer_->primary()->isEnabled()) footer_->primary()->setFocus();
     if (runs) Q_EMIT comparisonAsked(*runs);
 }
 
