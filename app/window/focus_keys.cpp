@@ -4,13 +4,16 @@
 #include <QAbstractButton>
 #include <QAbstractItemView>
 #include <QAbstractSlider>
+#include <QAbstractSpinBox>
 #include <QApplication>
 #include <QComboBox>
 #include <QKeyEvent>
 #include <QLineEdit>
+#include <QPlainTextEdit>
 #include <QShortcutEvent>
 #include <QTextEdit>
 #include <algorithm>
+#include <functional>
 
 #include "window/commands.h"
 #include "window/lesson/choice.h"
@@ -18,7 +21,6 @@
 #include "window/lesson/text.h"
 #include "window/panels/code_panel.h"
 #include "window/panels/settings_panel.h"
-#include "window/stage_view.h"
 #include "window/widgets/dial_editor.h"
 #include "window/widgets/sheet.h"
 #include "window/workspace.h"
@@ -27,13 +29,31 @@ namespace lockstep::window {
 
 namespace {
 
+bool isEnterKey(int key) { return key == Qt::Key_Return || key == Qt::Key_Enter; }
+
+bool isValueField(const QWidget* widget) {
+    return qobject_cast<const QLineEdit*>(widget) ||
+           qobject_cast<const QAbstractSpinBox*>(widget) ||
+           qobject_cast<const QComboBox*>(widget) || qobject_cast<const QAbstractSlider*>(widget) ||
+           qobject_cast<const RangeSlider*>(widget);
+}
+
+bool isSetting(const QWidget* widget) {
+    for (; widget && !widget->isWindow(); widget = widget->parentWidget()) {
+        if (qobject_cast<const SettingsPanel*>(widget) || qobject_cast<const DialEditor*>(widget))
+            return true;
+    }
+    return false;
+}
+
 // Keys that a widget with the focus means for itself.
 bool wantsKey(const QWidget* widget, int key) {
     const bool across = key == Qt::Key_Left || key == Qt::Key_Right;
     const bool along = key == Qt::Key_Up || key == Qt::Key_Down || key == Qt::Key_PageUp ||
                        key == Qt::Key_PageDown || key == Qt::Key_Home || key == Qt::Key_End;
-    const bool enter = key == Qt::Key_Return || key == Qt::Key_Enter;
-    if (qobject_cast<const QLineEdit*>(widget)) return enter;
+    const bool enter = isEnterKey(key);
+    const bool digit = key >= Qt::Key_0 && key <= Qt::Key_9;
+    if (isValueField(widget) && (enter || digit)) return true;
     if (const auto* button = qobject_cast<const QAbstractButton*>(widget)) {
         return key == Qt::Key_Space || enter || (across && button->group());
     }
@@ -45,14 +65,16 @@ bool wantsKey(const QWidget* widget, int key) {
     if (qobject_cast<const QAbstractItemView*>(widget)) return along || enter;
     // Reading along in the code is no reason to lose the keys that step.
     if (qobject_cast<const CodeView*>(widget)) return false;
-    if (qobject_cast<const QTextEdit*>(widget)) return along || enter;
+    if (qobject_cast<const QTextEdit*>(widget) || qobject_cast<const QPlainTextEdit*>(widget))
+        return along || enter;
     // To a link in it, or on to what is to be done.
     if (qobject_cast<const ReadLabel*>(widget)) return enter;
     return false;
 }
 
-// A button that was clicked has done its work, and the space bar plays again.
+// A control that was clicked has done its work, and the space bar plays again.
 bool leavesSpace(const QObject* clicked) {
+    if (qobject_cast<const RangeSlider*>(clicked)) return true;
     return qobject_cast<const QAbstractButton*>(clicked) &&
            !qobject_cast<const LessonChoice*>(clicked);
 }
@@ -63,10 +85,11 @@ QLineEdit* answerFieldFor(const QKeyEvent& key, const QWidget& receiver,
     // Some keyboard layouts type digits with Shift.
     const bool isPlain = !(key.modifiers() & ~(Qt::KeypadModifier | Qt::ShiftModifier));
     if (!isPlain || key.key() < Qt::Key_0 || key.key() > Qt::Key_9) return nullptr;
-    if (qobject_cast<const QLineEdit*>(&receiver) || receiver.inherits("QAbstractSpinBox"))
-        return nullptr;
-    for (const LessonPage* page : pages) {
+    if (isValueField(&receiver)) return nullptr;
+    for (LessonPage* page : pages) {
         if (page->window() != receiver.window() || !page->askCard()) continue;
+        // Beside another run, the digits belong to that run.
+        if (!page->controller().isHere() && !page->isAncestorOf(&receiver)) continue;
         auto* field = page->askCard()->findChild<QLineEdit*>();
         if (field && field->isVisible() && field->isEnabled()) return field;
     }
@@ -115,17 +138,42 @@ FocusKeys::FocusKeys(const Commands& commands, const Sheets& sheets, Workspace& 
     qApp->installEventFilter(this);
 }
 
+// A stray letter must not take a student away from a question.
+bool FocusKeys::isIgnoredShortcut(const QKeySequence& keys) const {
+    const bool isLesson = workspace_.isVisible() ? workspace_.face() == Workspace::Face::lesson
+                                                 : std::any_of(pages_.begin(), pages_.end(),
+                                                               std::mem_fn(&QWidget::isVisible));
+    return isLesson && !sheets_.current() && commands_.isIgnoredInLesson(keys);
+}
+
+// Returns true if the key has been handled.
+bool FocusKeys::pressEnter(QWidget& widget, const QKeyEvent& key) {
+    // After a setting is entered, the keys control the run again.
+    if (isValueField(&widget) && isSetting(&widget))
+        FocusReturn::returnFrom(widget, /*isByMouse=*/&widget == clicked_);
+    auto* button = qobject_cast<QAbstractButton*>(&widget);
+    if (!button || button->window() != workspace_.window()) return false;
+    // Holding the key would select the first choice of the next question, and then submit it.
+    const auto holdsButton = [button](LessonPage* page) { return page->isAncestorOf(button); };
+    if (key.isAutoRepeat() && std::any_of(pages_.begin(), pages_.end(), holdsButton)) return true;
+    // Enter presses a button as Space does, and answers with a choice that is taken already.
+    const bool isConfirmed = std::any_of(pages_.begin(), pages_.end(), [button](LessonPage* page) {
+        return page->confirm(*button);
+    });
+    if (!isConfirmed) button->click();
+    return true;
+}
+
 bool FocusKeys::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::FocusIn && watched->isWidgetType()) {
         const auto reason = static_cast<QFocusEvent*>(event)->reason();
-        clicked_ = reason == Qt::MouseFocusReason ? watched : nullptr;
+        // A menu or another window only borrows the focus.
+        if (reason != Qt::PopupFocusReason && reason != Qt::ActiveWindowFocusReason)
+            clicked_ = reason == Qt::MouseFocusReason ? watched : nullptr;
     }
-    if (event->type() == QEvent::Shortcut && watched->parent() == workspace_.window()) {
-        const bool isLesson = workspace_.isVisible() && !sheets_.current() &&
-                              workspace_.face() == Workspace::Face::lesson;
-        const QKeySequence& keys = static_cast<QShortcutEvent*>(event)->key();
-        if (isLesson && commands_.isIgnoredInLesson(keys)) return true;
-    }
+    if (event->type() == QEvent::Shortcut && watched->parent() == workspace_.window() &&
+        isIgnoredShortcut(static_cast<QShortcutEvent*>(event)->key()))
+        return true;
     const bool isKey =
         event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
     if (isKey && watched->isWidgetType() && !sheets_.current()) {
@@ -152,26 +200,12 @@ bool FocusKeys::eventFilter(QObject* watched, QEvent* event) {
         }
         // Enter closes a drop-down list, and must not also trigger the window's shortcut.
         const QWidget* owner = static_cast<QWidget*>(watched)->window()->parentWidget();
-        if (key->key() == Qt::Key_Return && qobject_cast<const QComboBox*>(owner)) event->accept();
+        if (isEnterKey(key->key()) && qobject_cast<const QComboBox*>(owner)) event->accept();
     }
-    // Enter presses a button as Space does, and answers with a choice that is taken already.
-    if (event->type() == QEvent::KeyPress) {
-        auto* button = qobject_cast<QAbstractButton*>(watched);
-        const int key = static_cast<QKeyEvent*>(event)->key();
-        const bool enter = key == Qt::Key_Return || key == Qt::Key_Enter;
-        // After a setting is entered, the keys control the run again.
-        auto* field = qobject_cast<QLineEdit*>(watched);
-        if (enter && field && workspace_.settings().isAncestorOf(field)) {
-            QWidget* stage = workspace_.stage().stage();
-            QMetaObject::invokeMethod(stage, "setFocus", Qt::QueuedConnection);
-        }
-        if (enter && button && button->window() == workspace_.window()) {
-            const bool isConfirmed =
-                std::any_of(pages_.begin(), pages_.end(),
-                            [button](LessonPage* page) { return page->confirm(*button); });
-            if (!isConfirmed) button->click();
-            return true;
-        }
+    if (event->type() == QEvent::KeyPress && watched->isWidgetType()) {
+        auto& widget = *static_cast<QWidget*>(watched);
+        const auto& key = *static_cast<QKeyEvent*>(event);
+        if (isEnterKey(key.key())) return pressEnter(widget, key);
     }
     return QObject::eventFilter(watched, event);
 }

@@ -10,7 +10,6 @@
 
 #include "builder/sources.h"
 #include "platform/desktop.h"
-#include "theme/style_sheet.h"
 #include "window/author/author.h"
 #include "window/author/lesson_buttons.h"
 #include "window/builder/figure_screens.h"
@@ -34,10 +33,13 @@
 #include "window/review/book.h"
 #include "window/review/page.h"
 #include "window/runs/run_opening.h"
+#include "window/runs/topic_speeds.h"
 #include "window/stage_view.h"
 #include "window/start_page.h"
 #include "window/widgets/announce.h"
+#include "window/widgets/application_style.h"
 #include "window/widgets/banner.h"
+#include "window/widgets/focus_return.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 #include "window/widgets/save_warning.h"
@@ -66,7 +68,7 @@ MainWindow::MainWindow(const Catalog& catalog, const figures::FigureCatalog& fig
     look_.setTextSize(settings_.textSize(room.height() > 1700 ? 1.5 : 1.0));
     if (const auto reduced = settings_.reducedMotion()) look_.setReducedMotion(*reduced);
     look_.setChoice(settings_.themeChoice());
-    // Widgets are styled once, by applyLook(), after they have all been given their roles.
+    // Widgets are styled once, below, after they have all been given their roles.
     qApp->setStyleSheet({});
     build();
     saveWarning_ = new SaveWarning(
@@ -79,7 +81,7 @@ MainWindow::MainWindow(const Catalog& catalog, const figures::FigureCatalog& fig
     connectParts();
     connectLearning();
     connectCourses();
-    applyLook();
+    applyToApplication(look_);
     resize(QSize(std::clamp(room.width() * 85 / 100, 1024, 2600),
                  std::clamp(room.height() * 85 / 100, 720, 1600))
                .boundedTo(room));
@@ -147,7 +149,7 @@ void MainWindow::build() {
     catchingUp->follow(files_->opening());
     catchingUp->follow(lastRuns_->keeper().opening());
     auto* program = new ProgramActions(session_, look_, *workspace_, *this);
-    connect(program, &ProgramActions::workspaceRequested, this, &MainWindow::enterWorkspace);
+    connect(program, &ProgramActions::workspaceRequested, this, &MainWindow::showOpened);
     buildFigureScreens();
     commands_ = std::make_unique<WindowCommands>(WindowCommands::Parts{
         *this,      session_,     figures_,      look_,     settings_,   sheets_,        *banner_,
@@ -157,7 +159,7 @@ void MainWindow::build() {
     connect(commands_.get(), &WindowCommands::paneRequested, this, &MainWindow::moveFocus);
     connect(pages_, &QStackedWidget::currentChanged, banner_, &Banner::dismissIfSeen);
     connect(&session_, &Session::runChanged, banner_, &Banner::dismissIfSeen);
-    connect(lastRuns_.get(), &LastRuns::restored, this, &MainWindow::enterWorkspace);
+    connect(lastRuns_.get(), &LastRuns::restored, this, &MainWindow::showOpened);
     connect(lastRuns_.get(), &LastRuns::draftRestored, this, [this] {
         if (const auto* topic = figures_.find(session_.topic().id)) session_.setUp().resume(*topic);
     });
@@ -171,6 +173,7 @@ void MainWindow::buildFigureScreens() {
     connect(startPage_, &StartPage::figuresAsked, screens, &FigureScreens::showGallery);
     connect(screens, &FigureScreens::pageRequested, this, &MainWindow::leaveRunFor);
     connect(screens, &FigureScreens::workspaceRequested, this, &MainWindow::enterWorkspace);
+    connect(screens, &FigureScreens::runOpened, this, &MainWindow::showOpened);
     connect(screens, &FigureScreens::newRunRequested, this, [this] {
         chooseTopic(tr("Choose a topic for your figure"), [this](const TopicInterface& topic) {
             startTopic(topic, false);
@@ -185,7 +188,7 @@ void MainWindow::buildFigureScreens() {
 void MainWindow::connectParts() {
     connect(header_->homeButton(), &QPushButton::clicked, this, &MainWindow::goHome);
     connect(header_->findChild<QLabel*>(u"breadcrumb"_s), &QLabel::linkActivated, this,
-            &MainWindow::play);
+            &MainWindow::switchTopic);
     connect(header_->presentButton(), &QPushButton::clicked, presenting_.get(), &Presenting::start);
     connect(header_->exportButton(), &QPushButton::clicked, commands_->find(u"export"_s),
             &QAction::trigger);
@@ -210,14 +213,11 @@ void MainWindow::connectParts() {
     connect(startPage_, &StartPage::continueAsked, this, &MainWindow::enterWorkspace);
     connect(startPage_, &StartPage::openAsked, files_.get(), &FileActions::chooseAndOpen);
     connect(startPage_, &StartPage::fileAsked, files_.get(), &FileActions::open);
-    connect(files_.get(), &FileActions::opened, this, &MainWindow::enterWorkspace);
+    connect(files_.get(), &FileActions::opened, this, &MainWindow::showOpened);
     connect(&sheets_, &Sheets::changed, this, &MainWindow::enableCommands);
     connect(&workspace_->narration(), &NarrationBar::othersAsked, this,
             [this] { workspace_->showTab(Workspace::Tab::log); });
-    connect(&session_, &Session::runChanged, this, &MainWindow::takePace);
-    connect(&session_, &Session::playbackChanged, this, [this] {
-        if (!pacedFor_.isEmpty()) settings_.setSpeed(pacedFor_, session_.playback().speed());
-    });
+    rememberSpeeds(session_, settings_, figures_);
     connect(&session_, &Session::told, this,
             [this](const QString& sentence) { announce(*this, sentence); });
     connect(&session_, &Session::lessonChanged, this, [this] {
@@ -241,9 +241,8 @@ void MainWindow::connectParts() {
     connect(workspace_, &Workspace::faceChanged, header_,
             [this](Workspace::Face face) { header_->setPlain(face == Workspace::Face::lesson); });
     lessonPanel_->showScenes();
-    workspace_->stage().setClickTaker(
-        [this](const QString& markId) { return lessonPanel_->takeClick(markId); });
-    connect(&look_, &Look::changed, this, &MainWindow::applyLook);
+    returnFocusAfterActions(*header_, *workspace_->stage().stage());
+    connect(&look_, &Look::changed, this, [this] { applyToApplication(look_); });
     quitOnSignal(this);
     auto* looks = new QTimer(this);
     constexpr int keptEvery = 15'000;
@@ -317,15 +316,6 @@ void MainWindow::navigate(WindowCommands::Destination destination) {
     }
 }
 
-void MainWindow::applyLook() {
-    const QString sheet = look_.styleSheet();
-    if (sheet == qApp->styleSheet()) return;
-    QApplication::setPalette(theme::palette(look_.theme()));
-    // From one sheet to another Qt polishes each widget once for each of its ancestors.
-    qApp->setStyleSheet({});
-    qApp->setStyleSheet(sheet);
-}
-
 bool MainWindow::isOnStartPage() const { return pages_->currentWidget() == startPage_; }
 
 bool MainWindow::isInWorkspace() const { return pages_->currentWidget() == workspace_; }
@@ -356,6 +346,14 @@ void MainWindow::enterWorkspace() {
     }
     enableCommands();
     workspace_->stage().stage()->setFocus();
+}
+
+void MainWindow::showOpened() {
+    enterWorkspace();
+    if (!session_.hasRun() || session_.lesson().isOnPage()) return;
+    author_->suspend();
+    // An autosaved run can be the open lesson's own, which is not shown without its text.
+    session_.lesson().showsPage() ? workspace_->showLesson() : workspace_->showRunAlone();
 }
 
 void MainWindow::moveFocus(int by) {
@@ -404,11 +402,19 @@ void MainWindow::showReview(bool isPractice) {
 }
 
 void MainWindow::showBeliefs(const QString& first) {
-    openBeliefs(first, sheets_, look_, session_, *banner_, [this] { enterWorkspace(); });
+    openBeliefs(first, sheets_, look_, session_, *banner_, [this] { showOpened(); });
 }
 
 void MainWindow::play() {
     chooseTopic(tr("Choose a topic"), [this](const TopicInterface& topic) { startTopic(topic); });
+}
+
+// A lecture can have stops from several topics, so the editor stays open.
+void MainWindow::switchTopic() {
+    if (!author_->isEditing()) return play();
+    chooseTopic(tr("Choose a topic"), [this](const TopicInterface& topic) {
+        session_.run().tell(session_.sandbox().openTopic(topic, !look_.reducedMotion()));
+    });
 }
 
 void MainWindow::newLecture() {
@@ -422,20 +428,7 @@ void MainWindow::startTopic(const TopicInterface& topic, bool playing) {
     const std::string error =
         session_.sandbox().openTopic(topic, playing && !look_.reducedMotion());
     if (!error.empty()) return banner_->complain(QString::fromStdString(error));
-    enterWorkspace();
-    workspace_->setLeftShown(false);
-    workspace_->showPicture();
-}
-
-// Each topic is played as fast as suits it, or as it was last time.
-void MainWindow::takePace() {
-    const std::string& topic = session_.topic().id;
-    const QString id = QString::fromStdString(topic);
-    if (id == pacedFor_) return;
-    const figures::TopicFigures* drawn = figures_.find(topic);
-    pacedFor_ = id;
-    session_.playback().setSpeed(
-        settings_.speed(id, drawn ? drawn->pace : session::Playback::usual));
+    showOpened();
 }
 
 void MainWindow::chooseTopic(const QString& title,

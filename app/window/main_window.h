@@ -86,6 +86,7 @@ public:
     void goHome();
     // To the next part of the window, or to the previous one if `by` is -1.
     void moveFocus(int by);
+    // Returns to the workspace as it was left, which may be the lesson or the editor.
     void enterWorkspace();
     // Opens the sandbox on the topic's first scenario. It does not play while motion is reduced.
     void startTopic(const TopicInterface& topic, bool playing = true);
@@ -115,11 +116,13 @@ private:
     void connectLearning();
     void connectCourses();
     void navigate(WindowCommands::Destination destination);
-    void applyLook();
     void enableCommands();
     void leaveRunFor(QWidget* page, bool keepsSetUp = false);
+    // Call whenever a file or a run has been opened. A run appears in the plain sandbox, and the
+    // lesson and the editor keep their work out of sight.
+    void showOpened();
+    void switchTopic();
     void openLesson(const QString& id);
-    void takePace();
     void keepSettings();
 
     const Catalog& catalog_;
@@ -143,7 +146,6 @@ private:
     LiveLesson* liveLesson_ = nullptr;
     NextAsker* asker_ = nullptr;
     ReviewBook* review_ = nullptr;
-    QString pacedFor_;  // the topic that the present speed is of
     std::unique_ptr<FileActions> files_;
     std::unique_ptr<RowFiles> rows_;
     std::unique_ptr<LastRuns> lastRuns_;

@@ -141,7 +141,7 @@ void StageView::light(const QString& markId) {
 bool StageView::isTaken(const QString& markId) const {
     if (session_.isSettingUp()) return false;
     if (editorPicker_ && editorPicker_(markId)) return true;
-    return (picker_ && picker_(markId)) || (clickTaker_ && clickTaker_(markId));
+    return clickTaker_ && clickTaker_(markId);
 }
 
 void StageView::applyLook() {

@@ -38,10 +38,6 @@ public:
     void setClickTaker(std::function<bool(const QString& markId)> taker) {
         clickTaker_ = std::move(taker);
     }
-    // The same for what is being asked at the moment, before a lesson has it.
-    void setPicker(std::function<bool(const QString& markId)> picker) {
-        picker_ = std::move(picker);
-    }
     // Requires `forms`.
     DiagramInput& input() { return *input_; }
     // Scrolls a table that is longer than its room, so many columns to the right.
@@ -123,7 +119,6 @@ private:
     QTimer dragFrame_;
     QElapsedTimer sinceDragFrame_;
     std::function<bool(const QString&)> clickTaker_;
-    std::function<bool(const QString&)> picker_;
     std::function<bool(const QString&)> editorPicker_;
     std::optional<lesson::View> editorView_;
     bool stale_ = true;

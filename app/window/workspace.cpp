@@ -26,7 +26,7 @@
 #include "window/panels/timeline_strip.h"
 #include "window/panels/transport_bar.h"
 #include "window/stage_view.h"
-#include "window/widgets/choice_box.h"
+#include "window/widgets/focus_return.h"
 #include "window/widgets/menu_button.h"
 #include "window/widgets/roles.h"
 
@@ -126,6 +126,10 @@ Workspace::Workspace(Session& session, const Look& look, const figures::FigureCa
     columns_->setTitle(right_, tr("Rules and settings"));
     columns_->setWanted(left_, false);
     columnIn(this)->addWidget(columns_);
+    returnFocusAfterActions(*centre_, *stage_->stage());
+    returnFocusAfterActions(*right_, *stage_->stage());
+    returnFocusAfterActions(taskBar_->tools(), *stage_->stage(), FocusReturnFor::mouseOnly);
+    connect(actionBar_, &ActionBar::aboutToAct, stage_->stage(), qOverload<>(&QWidget::setFocus));
     connect(columns_->splitter(), &QSplitter::splitterMoved, this, [this] { dragged_ = true; });
     connect(&session_, &Session::moved, this, [this] {
         if (isVisible()) narration_->readAloud();
@@ -178,7 +182,9 @@ QWidget* Workspace::buildCentre(const figures::FigureCatalog& figures, FormView&
     connect(&session_, &Session::runChanged, this, &Workspace::showPictures);
     failure_ = new FailureBar(session_, look_, centre);
     taskBar_ = new TaskBar(session_, look_, forms, centre);
-    stage_->setPicker([this](const QString& markId) { return taskBar_->takeMark(markId); });
+    stage_->setClickTaker([this](const QString& markId) {
+        return isLessonInView() && (taskBar_->takeMark(markId) || lesson_->takeClick(markId));
+    });
     connect(status_->lessonButton(), &QPushButton::clicked, this, &Workspace::closeSandbox);
     sandboxParts_ = {inOneColumn({actionRow, failure_}, centre)};
     auto* column = columnIn(centre);
@@ -246,8 +252,6 @@ QWidget* Workspace::buildRight() {
     connect(right_, &SidePanel::tabChanged, this, &Workspace::layOut);
     const auto focusDiagram = [this] { stage_->stage()->setFocus(); };
     connect(&right_->log(), &LogPanel::left, this, focusDiagram);
-    connect(&right_->scenarios(), &ChoiceBox::chosenFromList, this, focusDiagram,
-            Qt::QueuedConnection);
     return right_;
 }
 
@@ -284,6 +288,16 @@ void Workspace::addBelowPicture(QWidget* widget) {
 void Workspace::showLesson() {
     if (!lesson_) return;
     setLeftShown(true);
+}
+
+// In a narrow window, the lesson's text and its diagram take turns.
+bool Workspace::isLessonInView() const {
+    return lesson_ && (face_ == Face::lesson || lesson_->isVisible());
+}
+
+void Workspace::showRunAlone() {
+    setLeftShown(false);
+    showPicture();
 }
 
 // --- The lesson editor --------------------------------------------------------------------------

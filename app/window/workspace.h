@@ -57,6 +57,8 @@ public:
     // Puts something between the picture and what is said of it.
     void addBelowPicture(QWidget* widget);
     void showLesson();
+    // Puts the lesson's text away, and brings the diagram forward.
+    void showRunAlone();
     void showSettings();
     void toggleAdvancedSettings();
 
@@ -146,6 +148,7 @@ private:
     QWidget* buildRight();
     QWidget* buildFoot(const figures::FigureCatalog& figures, QWidget* centre);
     QWidget* buildLessonCode();
+    bool isLessonInView() const;
     void noticeLesson();
     void applyFace();
     void applySetUp();

@@ -214,3 +214,24 @@ test.describe('on a phone', () => {
         await expectAccessible(page);
     });
 });
+
+test('Space plays after a button, a menu or a setting', async ({ page }) => {
+    await page.goto(linkTo('topic raft\nservers 3\n'));
+    const playAndPause = async () => {
+        await expect(page.getByRole('application')).toBeFocused();
+        await page.keyboard.press('Space');
+        await expect(button(page, 'Pause')).toBeVisible();
+        await expect(page.getByRole('dialog')).toBeHidden();
+        await page.keyboard.press('Space');
+        await expect(button(page, 'Play')).toBeVisible();
+    };
+    await button(page, 'Step').click();
+    await playAndPause();
+    await button(page, 'Break a rule').click();
+    await page.getByRole('checkbox').first().click();
+    await page.keyboard.press('Escape');
+    await playAndPause();
+    await tab(page, 'Settings').click();
+    await page.locator('.setting input:not([type])').first().press('Enter');
+    await playAndPause();
+});

@@ -55,6 +55,23 @@ test('items are marked with Space or a click', async ({ page }) => {
     await expect(diagram(page)).toHaveAccessibleName(/The pay service: marked/);
 });
 
+test('marking nothing has to be chosen, and a double click presses one button', async ({
+    page,
+}) => {
+    await openQuestion(page, '#/lesson/observe/torn?page=1');
+    const primary = page.locator('.lesson-footer .primary');
+    await expect(primary).toHaveAttribute('aria-disabled', 'true');
+    await button(page, 'None of them').click();
+    await expect(primary).toHaveAttribute('aria-disabled', 'false');
+    await expect(primary).toHaveText('Check answer');
+    await primary.click();
+    await expect(primary).toHaveText('Check again');
+    // "Watch it run" takes this button's place, and must not get the second click.
+    await button(page, 'Show answers').dblclick();
+    await expect(page.getByRole('region', { name: 'Feedback' })).toBeVisible();
+    await expect(blank(page, 0)).toBeVisible();
+});
+
 test.describe('on a phone', () => {
     test.use(phone);
 

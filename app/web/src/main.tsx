@@ -5,6 +5,7 @@ import { App } from './app';
 import { isSingleFile, loadEngineCode, loadPublished } from './assets';
 import { allCourses, coursesForFirstVisit, downloadCourse, installCourses } from './courses';
 import { Engine } from './engine';
+import { installInputRules } from './input_rules';
 import {
     cacheForStudent,
     cacheTeaching,
@@ -67,6 +68,7 @@ async function start() {
     if (teaching && store.canTeach) await store.loadTeaching();
     resumeFromPlatform(store);
     if (store.platform) fitToPlatformFrame();
+    installInputRules();
     document.getElementById('loading')?.remove();
     render(<App store={store} />, document.body.appendChild(document.createElement('div')));
     setTimeout(() => void prefetchCourses(store), PREFETCH_DELAY_MS);

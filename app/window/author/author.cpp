@@ -55,6 +55,7 @@ void Author::show() {
         parts_.session.sandbox().openTopic(topic ? *topic : *catalog.topics().front());
     }
     parts_.session.playback().pause();
+    parts_.session.setUp().cancel();  // it would cover the editor
     editor_->setActive(true);
     Q_EMIT workspaceRequested();
 }
@@ -113,6 +114,13 @@ void Author::edit(const lesson::LessonFile& file, std::size_t page,
 void Author::addStop() {
     hasDocument() ? show() : newLecture();
     editor_->addStop();
+}
+
+void Author::suspend() {
+    if (!editor_ || !editor_->isActive()) return;
+    editor_->setActive(false);
+    parts_.session.tell(tr("“%1” is still open, under Teach > Return to the editor.")
+                            .arg(QString::fromStdString(editor_->document().lesson().meta.title)));
 }
 
 void Author::resume() {

@@ -66,8 +66,9 @@ public:
     // Offers to restore unsaved work from an earlier session, if there is any. Does not block.
     void offerRecovery();
 
-    // Opening a lesson as a student hides the editor but keeps its document, until resume().
+    // Opening a lesson or another run hides the editor but keeps its document, until resume().
     bool hasDocument() const;
+    void suspend();
     void resume();
     // True while the editor is on screen.
     bool isEditing() const;

@@ -54,7 +54,7 @@ void Editor::setActive(bool active) {
     if (active == isActive_) return;
     Session& session = parts_.session;
     StageView& stage = parts_.workspace.stage();
-    if (active && session.lesson().isOnPage()) {
+    if (active && session.lesson().showsPage()) {
         // A lesson may hold its run back for a question, so the editor works on a copy.
         session.run().adopt(authoring::replay(currentMoment(), session.catalog()), {});
     }
@@ -199,7 +199,7 @@ void Editor::showMoment() {
     const RunPath& moment = document_->moment(selected);
     if (moment.header.empty()) return;
     session.playback().pause();
-    const bool isOwnRun = session.hasRun() && !session.lesson().isOnPage();
+    const bool isOwnRun = session.hasRun() && !session.lesson().showsPage();
     const RunPath onScreen = isOwnRun ? authoring::pathToTip(session.timeline()) : RunPath();
     if (onScreen.continues(moment)) {
         session.run().change([&](Timeline& run) { authoring::seek(run, moment); });

@@ -188,9 +188,7 @@ void FigureScreens::editRun() {
     parts_.session.setUp().cancel();
     parts_.session.run().adopt(run, {});
     setLink(Link::editing);
-    Q_EMIT workspaceRequested();
-    parts_.workspace.setLeftShown(false);
-    parts_.workspace.showPicture();
+    Q_EMIT runOpened();
     if (!builder::isEditedInSetUp(*run)) return;
     session::SetUpController& setUp = parts_.session.setUp();
     setUp.open(controller.topic());

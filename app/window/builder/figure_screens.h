@@ -64,6 +64,7 @@ public:
 Q_SIGNALS:
     void pageRequested(QWidget* page, bool keepsSetUp);
     void workspaceRequested();
+    void runOpened();  // a figure's run is in the session, to be edited in the sandbox
     void newRunRequested();
 
 private:

@@ -4,6 +4,7 @@
 #include <QCoreApplication>
 
 #include "window/lesson/screen.h"
+#include "window/widgets/double_click_guard.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -29,8 +30,10 @@ LessonFooter::LessonFooter(const Look& look, QWidget* parent)
     rows_->addLayout(row_);
     row_->addWidget(back_);
     row_->addStretch(1);
-    for (QPushButton* button : {skip_, secondary_, primary_})
+    for (QPushButton* button : {skip_, secondary_, primary_}) {
         row_->addWidget(button);
+        ignoreDoubleClicks(*button);
+    }
     skip_->hide();
     secondary_->hide();
     const auto applyLook = [this, &look] {

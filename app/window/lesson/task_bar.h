@@ -39,6 +39,8 @@ public:
     // Takes a click on the stage, if somebody is asked for.
     bool takeMark(const QString& markId);
     bool isAsking() const { return !choices_.empty(); }
+    // The goal's own controls, without the choices that replace them while isAsking().
+    QWidget& tools() { return *tools_; }
     // The button with these words, of the tools or of what is asked; null if there is none.
     QPushButton* button(const QString& words) const;
     // The words of the tool that does this.

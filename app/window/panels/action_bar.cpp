@@ -123,8 +123,10 @@ void ActionBar::refresh() {
 
 void ActionBar::trigger(std::size_t index) {
     const std::vector<Offer> offers = session::offersFor(actions_[index], session_.timeline());
-    if (!actions_[index].needsTarget)
+    if (!actions_[index].needsTarget) {
+        Q_EMIT aboutToAct();
         return forms_.perform(offers.front(), pointBelow(*buttons_[index]));
+    }
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setAccessibleName(buttons_[index]->text());

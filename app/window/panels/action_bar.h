@@ -28,6 +28,7 @@ public:
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
+    void aboutToAct();  // a button without a menu was pressed
     // Asks for a search for a violation, which starts at once if a flaw is already on.
     void searchRequested(bool atOnce);
     void commandLineRequested();

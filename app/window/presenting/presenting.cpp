@@ -156,7 +156,8 @@ void Presenting::choose() {
     });
     then(&TalkPicker::runChosen, [this] {
         Q_EMIT workspaceAsked();
-        presentRun();
+        // Presenting a lesson's own run would answer its questions behind the slides.
+        start();
     });
     then(&TalkPicker::topicChosen, [this] { Q_EMIT topicAsked(); });
     then(&TalkPicker::fileChosen, [this] { presentFile(); });

@@ -65,11 +65,7 @@ private:
 
 }  // namespace
 
-ChoiceBox::ChoiceBox(const Look& look, QWidget* parent) : QComboBox(parent), look_(look) {
-    connect(this, &QComboBox::activated, this, [this] {
-        if (wasListOpened_) Q_EMIT chosenFromList();
-    });
-}
+ChoiceBox::ChoiceBox(const Look& look, QWidget* parent) : QComboBox(parent), look_(look) {}
 
 void ChoiceBox::addChoice(const QString& name, const QString& description) {
     addItem(name);
@@ -84,13 +80,7 @@ void ChoiceBox::showPopup() {
         setItemDelegate(new DescribedChoiceDelegate(look_, this));
     view()->setMinimumWidth(hasDescriptions_ ? look_.pixels(describedListWidth)
                                              : view()->sizeHintForColumn(0));
-    wasListOpened_ = true;
     QComboBox::showPopup();
-}
-
-void ChoiceBox::keyPressEvent(QKeyEvent* event) {
-    wasListOpened_ = false;
-    QComboBox::keyPressEvent(event);
 }
 
 // The wheel scrolls the surrounding panel instead of changing the choice.

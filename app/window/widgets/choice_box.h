@@ -20,20 +20,14 @@ public:
     // May be narrower than its longest choice, which its list shows whole.
     QSize minimumSizeHint() const override;
 
-Q_SIGNALS:
-    // The user picked from the open list rather than with the arrow keys.
-    void chosenFromList();
-
 protected:
     void paintEvent(QPaintEvent* event) override;
     void showPopup() override;
-    void keyPressEvent(QKeyEvent* event) override;
     void wheelEvent(QWheelEvent* event) override;
 
 private:
     const Look& look_;
     bool hasDescriptions_ = false;
-    bool wasListOpened_ = false;
 };
 
 }  // namespace lockstep::window

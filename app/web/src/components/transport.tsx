@@ -43,7 +43,11 @@ export function Transport({ stage }: { stage: Stage }) {
     useEffect(() => {
         const onKeyDown = (event: KeyboardEvent) => {
             const command = shortcuts[event.key];
-            const owners = `input, select, dialog, .enlarged, [role=tab]${event.key === ' ' ? ', button, summary, [role=button]' : ''}`;
+            const controls =
+                event.key === ' '
+                    ? 'input:not([type=range]), button, summary, [role=button]'
+                    : 'input';
+            const owners = `${controls}, select, dialog, .enlarged, [role=tab]`;
             const isTaken = event.target instanceof Element && event.target.closest(owners);
             if (!command || isTaken || event.altKey || event.ctrlKey || event.metaKey) return;
             event.preventDefault();

@@ -157,6 +157,7 @@ export function LessonPage({ page, children }: PageProps) {
     const primary = useRef<HTMLButtonElement>(null);
     const isComparing = comparison !== undefined;
     const wasComparing = useRef(false);
+    const hadSecondary = useRef(false);
     useLayoutEffect(() => {
         if (wasComparing.current && !isComparing) primary.current?.focus();
         wasComparing.current = isComparing;
@@ -167,6 +168,13 @@ export function LessonPage({ page, children }: PageProps) {
         setFolded(false);
     }, [page.visit, page.isWatching]);
     useEffect(revealInPlatformFrame, [page.visit]);
+    // "None of them" disappears once it is chosen, and would take the focus with it.
+    useLayoutEffect(() => {
+        if (page.question && page.isPrimaryEnabled && hadSecondary.current && !page.secondary) {
+            if (document.activeElement === document.body) primary.current?.focus();
+        }
+        hadSecondary.current = page.secondary !== '';
+    });
     const isInteractive = page.goal !== undefined || page.hasLeft;
     if (page.setUp) return <SetUpPage setUp={page.setUp} />;
     return (
@@ -248,7 +256,7 @@ export function LessonPage({ page, children }: PageProps) {
                                 />
                             )}
                         </Diagram>
-                        {isInteractive && <Transport stage={stage} />}
+                        {isInteractive && !isComparing && <Transport stage={stage} />}
                     </section>
                 )}
             </main>
