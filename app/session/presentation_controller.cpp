@@ -106,6 +106,7 @@ const Stop* PresentationController::stopAt(int number) const {
 void PresentationController::setNumber(int number) {
     view_.number = number;
     votes_ = votesAt(number);
+    isEnteringVotes_ = continuesCount_ = false;
 }
 
 Votes* PresentationController::votesAt(int number) {
@@ -326,27 +327,38 @@ void PresentationController::noticeRun() {
 
 // --- Votes --------------------------------------------------------------------------------------
 
+void PresentationController::selectVotes(std::size_t choice, std::optional<std::size_t> round) {
+    if (!votes_ || round >= votes_->rounds.size() || choice >= votes_->rounds[0].size()) return;
+    const Votes::Round& second = votes_->rounds[1];
+    const bool hasSecond = std::any_of(second.begin(), second.end(),
+                                       [](const auto& count) { return count.has_value(); });
+    votes_->round = round.value_or(hasSecond || votes_->rounds[0][choice] ? votes_->round : 0);
+    votes_->choice = choice;
+    isEnteringVotes_ = true;
+    continuesCount_ = false;
+    viewChanged.notify();
+}
+
 void PresentationController::typeVotes(int digit) {
     if (!votes_) return;
     std::optional<int>& count = votes_->rounds[votes_->round][votes_->choice];
     const int longer = count.value_or(0) * 10 + digit;
-    count = longer > Votes::maxCount ? digit : longer;
+    count = continuesCount_ && longer <= Votes::maxCount ? longer : digit;
+    isEnteringVotes_ = continuesCount_ = true;
     viewChanged.notify();
 }
 
 void PresentationController::nextVotes() {
     if (!votes_) return;
-    if (++votes_->choice == votes_->rounds[0].size()) {
-        votes_->choice = 0;
-        votes_->round = (votes_->round + 1) % votes_->rounds.size();
-    }
-    viewChanged.notify();
+    const std::size_t next = (votes_->choice + 1) % votes_->rounds[0].size();
+    selectVotes(next, (votes_->round + (next == 0 ? 1 : 0)) % votes_->rounds.size());
 }
 
 void PresentationController::eraseVotes() {
     if (!votes_) return;
     std::optional<int>& count = votes_->rounds[votes_->round][votes_->choice];
     count = count.value_or(0) >= 10 ? std::optional(*count / 10) : std::nullopt;
+    isEnteringVotes_ = continuesCount_ = true;
     viewChanged.notify();
 }
 
@@ -355,9 +367,7 @@ void PresentationController::setVotes(std::size_t round, std::size_t choice,
     if (!votes_ || round >= votes_->rounds.size() || choice >= votes_->rounds[0].size()) return;
     if (count) count = std::clamp(*count, 0, Votes::maxCount);
     votes_->rounds[round][choice] = count;
-    votes_->round = round;
-    votes_->choice = choice;
-    viewChanged.notify();
+    selectVotes(choice, round);
 }
 
 // --- The presenter view -------------------------------------------------------------------------

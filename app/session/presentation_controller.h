@@ -121,6 +121,11 @@ public:
 
     // Null unless the stop is a question with choices, or its answer.
     const Votes* votes() const { return votes_; }
+    // Whether the presenter has selected or changed a count since this stop was entered.
+    bool isEnteringVotes() const { return isEnteringVotes_; }
+    // The next digit starts a new count for this choice. Without a round, that is the current one,
+    // unless the first round is still being filled in.
+    void selectVotes(std::size_t choice, std::optional<std::size_t> round = {});
     void typeVotes(int digit);
     void nextVotes();  // to the next choice, and after the last to the other round
     void eraseVotes();
@@ -158,7 +163,9 @@ private:
     std::optional<std::chrono::steady_clock::time_point> started_;
     std::map<std::string, Votes> votesByQuestion_;
     Votes* votes_ = nullptr;
-    bool isRestarting_ = false;  // the next run is an experiment with the current one
+    bool isEnteringVotes_ = false;
+    bool continuesCount_ = false;  // the next digit is appended to the selected count
+    bool isRestarting_ = false;    // the next run is an experiment with the current one
     Lifetime lifetime_;
 };
 

@@ -38,7 +38,7 @@ KeyCommands slideKeys(bool isBrowser, bool isOnSlide) {
     const KeyCommands others{
         {"first", "Go to start", {"Home"}},
         {"last", "Go to end", {"End"}},
-        {"slides", "Go to slide…", {"J"}, browserOnly},
+        {"slides", "Go to slide…", {"J"}},
         {"startOver", "Start over and clear the votes", {"Ctrl+Home"}},
         {"next", "Next milestone", {"]"}, repeats},
         {"previous", "Previous milestone", {"["}, repeats},
@@ -84,13 +84,14 @@ KeyCommands actionKeys() {
         const std::string key = std::to_string(digit);
         commands.push_back({"server" + key,
                             text::message("Actions for server {number}", {{"number", digit}}),
-                            {key},
+                            {"Ctrl+" + key},
                             repeats,
                             digit});
     }
-    commands.push_back({"server0", {}, {"0"}, repeats, 0});
+    for (int digit = 0; digit <= 9; ++digit)
+        commands.push_back({"digit", {}, {std::to_string(digit)}, repeats, digit});
     commands.push_back({"menu", "Actions for selection", {"Return"}, repeats});
-    commands.push_back({"erase", "Correct a vote count", {"Backspace"}, repeats});
+    commands.push_back({"erase", "Delete the last digit", {"Backspace"}, repeats});
     return commands;
 }
 
@@ -126,9 +127,10 @@ std::vector<PresentationKeyGroup> presentationKeys(FrontEnd frontEnd, bool isOnS
     return groups;
 }
 
-PresentationKeyGroup pollKeys() {
-    return {"Audience polls",
-            {{{}, "Enter a vote count", {"0 … 9"}},
+PresentationKeyGroup numberKeys() {
+    return {"Numbers",
+            {{{}, "Go to a slide (on a poll, press J first)", {"0 … 9, Enter"}},
+             {{}, "Count the votes for a poll's choice", {"0 … 9"}},
              {{}, "Next choice, then the second vote", {"Enter"}}}};
 }
 

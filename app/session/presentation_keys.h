@@ -16,10 +16,10 @@ struct PresentationKey {
     enum Flag : unsigned { repeats = 1, worksInSetUp = 2, desktopOnly = 4, browserOnly = 8 };
 
     std::string id;
-    std::string label;
+    std::string label;              // empty if the list of keys leaves it out
     std::vector<std::string> keys;  // such as "Ctrl+Home"
     unsigned flags = 0;
-    int digit = -1;  // a digit counts votes on a question, or else selects a server
+    int digit = -1;  // of the command "digit", or the number of the server whose menu opens
 
     bool has(Flag flag) const { return (flags & flag) != 0; }
 };
@@ -32,8 +32,8 @@ struct PresentationKeyGroup {
 // In the browser, any clicker must work and none may end the lecture. So the arrow keys and Space
 // change slides there while `isOnSlide`, and neither Esc nor F5 exits.
 std::vector<PresentationKeyGroup> presentationKeys(FrontEnd frontEnd, bool isOnSlide = true);
-// What the digits and Enter do on a question, for the list of keys.
-PresentationKeyGroup pollKeys();
+// What the digits and Enter do, for the list of keys.
+PresentationKeyGroup numberKeys();
 
 std::string openingHint(const Presentation& shown, FrontEnd frontEnd);
 

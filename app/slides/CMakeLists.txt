@@ -19,7 +19,8 @@ add_library(lockstep_slides STATIC
     text_column.cpp
     uses.cpp
     way.cpp
-    bidi.cpp)
+    bidi.cpp
+    number_input.cpp)
 find_library(LOCKSTEP_FRIBIDI fribidi REQUIRED)
 find_path(LOCKSTEP_FRIBIDI_INCLUDE fribidi.h PATH_SUFFIXES fribidi REQUIRED)
 target_include_directories(lockstep_slides SYSTEM PRIVATE ${LOCKSTEP_FRIBIDI_INCLUDE})

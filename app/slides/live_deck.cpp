@@ -73,6 +73,7 @@ Slide LiveDeck::currentSlide() const {
 }
 
 void LiveDeck::layOut(const Options& options) {
+    options_ = options;
     arrangeNewStops();
     if (player_.view().isExploring || !player_.hasStops()) showsTitle_ = false;
     slide_ = showsTitle_ ? *title_ : currentSlide();
@@ -215,7 +216,7 @@ bool LiveDeck::checkHasSpaceTime() const {
     return false;
 }
 
-void LiveDeck::goToNumber(std::size_t wanted, const Options& options) {
+void LiveDeck::goToNumber(std::size_t wanted) {
     arrangeNewStops();
     std::size_t stop = 0;
     while (stop + 1 < deck_.size() && numberOf(stop + 1) <= wanted)
@@ -223,7 +224,8 @@ void LiveDeck::goToNumber(std::size_t wanted, const Options& options) {
     player_.goTo(static_cast<int>(stop));
     page_ = wanted - std::min(wanted, numberOf(stop));
     showsTitle_ = title_ && wanted == 0;
-    layOut(options);
+    layOut(options_);
+    pageChanged.notify();
 }
 
 bool LiveDeck::runCommand(std::string_view id) {
@@ -250,11 +252,9 @@ bool LiveDeck::runCommand(std::string_view id) {
         {"slower", [&] { simulation_.playback.slower(); }},
         {"black", [&] { player_.setBlack(!player_.view().isBlack); }},
         {"undo", [&] { simulation_.diagram.undo(); }},
-        {"redo",
-         [&] {
+        {"redo", [&] {
              if (simulation_.setUp.isOpen()) simulation_.setUp.redo();
-         }},
-        {"erase", [&] { player_.eraseVotes(); }}};
+         }}};
     const auto found = commands.find(id);
     if (found != commands.end()) found->second();
     if (id == "first" || id == "startOver") showsTitle_ = title_.has_value();

@@ -43,7 +43,7 @@ public:
     // Runs one of session::presentationKeys(). False if the front end has to do that.
     bool runCommand(std::string_view id);
     // Goes to the page with this number, or else to the last one.
-    void goToNumber(std::size_t wanted, const Options& options);
+    void goToNumber(std::size_t wanted);
     // A long text has several pages. False if there is no page in that direction.
     bool turnPage(int by);
     const drawing::Figure& page() const { return pages_[page_]; }
@@ -82,6 +82,7 @@ private:
     std::vector<Slide> deck_;  // on the runs of Presentation::ahead
     std::optional<Slide> title_;
     bool showsTitle_ = false;
+    Options options_;  // of the last layout
     Slide slide_;
     Placement placement_;
     drawing::Figure chart_;

@@ -210,6 +210,7 @@ private:
 
         const drawing::Rect card{0, 0, area_.width, std::min(height, area_.height)};
         drawing::Mark& mark = addMark("slide-choice");
+        if (block.choice) mark.of = {"choice", *block.choice};
         mark.add("card", drawing::Box{card, size_ * cardCorner},
                  drawing::outlined(isRight ? ink.soft() : Ink::panel, isRight ? ink : Ink::line,
                                    isRight ? 3 : 2));

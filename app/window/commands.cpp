@@ -36,6 +36,9 @@ QAction* Commands::add(const QString& id, const QString& words, const QStringLis
         const QKeySequence sequence(key, QKeySequence::PortableText);
         sequences << sequence;
         shown << keyInWords(sequence);
+        // Qt gives the keypad's Enter key a code of its own.
+        if (sequence[0].key() == Qt::Key_Return)
+            sequences << QKeyCombination(sequence[0].keyboardModifiers(), Qt::Key_Enter);
     }
     action->setShortcuts(sequences);
     action->setShortcutContext(Qt::WindowShortcut);

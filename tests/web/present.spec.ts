@@ -218,6 +218,44 @@ test.describe('without animation', () => {
         }
     });
 
+    test('a number and Enter go to that slide, in either window', async ({ page }) => {
+        await open(page, `${LECTURE}?slide=1`);
+        const presenter = await openPresenter(page);
+        for (const [window, number] of [
+            [page, '12'],
+            [presenter, '2'],
+        ] as const) {
+            await goToFirstQuestion(window);
+            await window.keyboard.press('j');
+            await expect(window.getByRole('dialog')).toBeVisible();
+            await window.keyboard.press('1');
+            await expect(window.getByRole('dialog')).toBeHidden();
+            await window.keyboard.press('Enter');
+            await expect(position(page)).toHaveText(/^1 of/);
+            await window.keyboard.type(number);
+            await expect(window.locator('.slide-prompt')).toContainText(`Go to slide ${number}`);
+            await expect(window.getByRole('dialog')).toBeHidden();
+            await window.keyboard.press('Enter');
+            await expect(position(page)).toHaveText(new RegExp(`^${number} of`));
+            await expect(window.locator('.slide-prompt')).toBeHidden();
+        }
+    });
+
+    test('votes go to the choice that was clicked', async ({ page }) => {
+        await open(page, LECTURE);
+        await goToFirstQuestion(page);
+        const presenter = await openPresenter(page);
+        for (const [window, count] of [
+            [page, '31'],
+            [presenter, '7'],
+        ] as const) {
+            await button(window, 'Select choice B').click();
+            await window.keyboard.type(count);
+            await expect(votesFor(presenter, 'B, round 1')).toHaveValue(count);
+            await expect(votesFor(presenter, 'A, round 1')).toHaveValue('');
+        }
+    });
+
     test('a blocked pop-up and an unknown lecture are explained', async ({ page }) => {
         await page.addInitScript(() => (window.open = () => null));
         await open(page, LECTURE);
@@ -252,7 +290,7 @@ test.describe('tools', () => {
     test('a clicker steps through a "what if", and back to the slide', async ({ page }) => {
         await open(page, `${LECTURE}?slide=1`);
         const written = await textOf(page);
-        await page.keyboard.press('2');
+        await page.keyboard.press('Control+2');
         await button(page, /^Crash/)
             .first()
             .click();

@@ -17,7 +17,10 @@ using Keys = OpenedWindow;
 // "| Step | `→` `.` `PgDown` |"
 std::string rowOf(const window::Command& command) {
     // Nine servers, one row.
-    if (command.id == "server1"_L1) return "| Actions for servers 1–9 | `1` … `9` |";
+    if (command.id == "server1"_L1) {
+        const std::string modifier = command.keys.chopped(1).toStdString();
+        return "| Actions for servers 1–9 | `" + modifier + "1` … `" + modifier + "9` |";
+    }
     QStringList keys;
     for (const QString& key : command.keys.split(u' ', Qt::SkipEmptyParts))
         keys << u'`' + key + u'`';
@@ -39,7 +42,8 @@ TEST_F(Keys, StandInTheManualAsTheWindowHasThem) {
         for (const window::Command& command : commands->all()) {
             const bool isFurtherServer =
                 command.id.startsWith("server"_L1) && command.id != "server1"_L1;
-            if (!command.keys.isEmpty() && !isFurtherServer) there.push_back(rowOf(command));
+            if (!command.keys.isEmpty() && !command.words.isEmpty() && !isFurtherServer)
+                there.push_back(rowOf(command));
         }
     }
     EXPECT_EQ(written, there);

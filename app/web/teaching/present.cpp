@@ -163,16 +163,16 @@ Json presentationCommandFor(const Json& request) {
 
 Json presentationKeyList(const Json& request) {
     auto groups = presentationKeys(session::FrontEnd::browser, request.at("isOnSlide"));
-    groups.push_back(session::pollKeys());
+    groups.push_back(session::numberKeys());
     Json list = Json::array();
     for (const session::PresentationKeyGroup& group : groups) {
         Json rows = Json::array();
         for (const session::PresentationKey& command : group.commands) {
             if (command.digit < 0)
                 rows.push_back({{"label", command.label}, {"keys", command.keys}});
-            if (command.digit == 1)
+            if (command.id == "server1")
                 rows.push_back(
-                    {{"label", "Actions for a server"}, {"keys", Json::array({"1 … 9"})}});
+                    {{"label", "Actions for a server"}, {"keys", Json::array({"Ctrl+1 … 9"})}});
         }
         list.push_back({{"title", group.title}, {"commands", rows}});
     }

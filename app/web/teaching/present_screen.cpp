@@ -94,13 +94,20 @@ void PresentScreen::addRequests() {
         needsLayout_ = true;
         stage_.diagram.closeForm();
         const int digit = request.value("digit", -1);
-        digit >= 0 ? pressDigit(digit) : runCommand(request.at("id"));
+        const std::string id = request.at("id");
+        if (!numbers_.takeCommand(id, digit)) digit > 0 ? openServerMenu(digit) : runCommand(id);
     };
     commands["goToSlide"] = [this](const Json& request) { goToSlide(request.at("number")); };
     commands["setVotes"] = [this](const Json& request) {
         const Json& count = request.at("count");
         player_.setVotes(request.at("round"), request.at("choice"),
                          count.is_null() ? std::nullopt : std::optional(count.get<int>()));
+    };
+    commands["selectVotes"] = [this](const Json& request) {
+        numbers_.cancel();
+        std::optional<std::size_t> round;
+        if (request.contains("round")) round = request.at("round").get<std::size_t>();
+        player_.selectVotes(request.at("choice").get<std::size_t>(), round);
     };
     commands["changeMinutes"] = [this](const Json& request) {
         player_.changeMinutes(request.at("by"));
@@ -121,7 +128,7 @@ void PresentScreen::addRequests() {
 }
 
 void PresentScreen::goToSlide(std::size_t number) {
-    if (player_.hasStops()) deck_.goToNumber(number, options_);
+    if (player_.hasStops()) deck_.goToNumber(number);
 }
 
 void PresentScreen::runCommand(const std::string& id) {
@@ -129,7 +136,6 @@ void PresentScreen::runCommand(const std::string& id) {
     if (deck_.runCommand(id) || runViewCommand(id)) return;
     if (id == "escape") return escape();
     if (id == "return") return returnToSlide();
-    if (id == "menu" && votes()) return player_.nextVotes();
     if (player_.view().isBlack) return player_.setBlack(false);
     if (id == "askNext") return togglePrediction();
     if (id == "menu" && prediction_.isOn()) {
@@ -195,12 +201,10 @@ bool PresentScreen::runViewCommand(const std::string& id) {
     return true;
 }
 
-void PresentScreen::pressDigit(int digit) {
-    if (votes()) return player_.typeVotes(digit);
-    if (digit > 0 && prediction_.answer(static_cast<std::size_t>(digit - 1))) return;
+void PresentScreen::openServerMenu(int number) {
     const AnyWorld& world = stage_.timeline().world();
-    if (digit == 0 || digit > static_cast<int>(world.serverCount()) || !deck_.hasDiagram()) return;
-    const std::string& name = world.setup().name({static_cast<std::uint16_t>(digit - 1)});
+    if (number > static_cast<int>(world.serverCount()) || !deck_.hasDiagram()) return;
+    const std::string& name = world.setup().name({static_cast<std::uint16_t>(number - 1)});
     stage_.diagram.openMenu(drawing::ItemId("server", name).key());
 }
 
@@ -325,6 +329,18 @@ Json PresentScreen::presenterDetails() {
              deck_.showsTitle() ? lesson::headlineOf(*player_.stop()) : player_.describeNext()}};
 }
 
+Json PresentScreen::choicesJson() const {
+    Json list = Json::array();
+    if (showsLegend_) return list;
+    for (const slides::NumberInput::Choice& choice : numbers_.choices()) {
+        const drawing::Rect& area = choice.area;
+        list.push_back({{"index", choice.index},
+                        {"area", {area.x, area.y, area.width, area.height}},
+                        {"isSelected", choice.isSelected}});
+    }
+    return list;
+}
+
 Json PresentScreen::view() {
     if (std::exchange(needsLayout_, false)) layOut();
     recordAnswer();
@@ -338,6 +354,8 @@ Json PresentScreen::view() {
               {"count", deck_.count()},
               {"position", deck_.describePosition()},
               {"state", player_.view().isBlack ? player_.describeState() : ""},
+              {"prompt", numbers_.prompt()},
+              {"choices", choicesJson()},
               {"pageVersion", pageVersion_},
               {"slideVersion", slideVersion_},
               {"isBlack", player_.view().isBlack},
@@ -346,7 +364,7 @@ Json PresentScreen::view() {
     if (const auto area = diagramArea())
         view["diagram"] = {area->x, area->y, area->width, area->height};
     if (prediction_.isOn() && !showsLegend_) view["prediction"] = predictionJson(prediction_);
-    if (const session::Votes* poll = votes()) view["votes"] = votesJson(*poll);
+    if (const session::Votes* poll = numbers_.votes()) view["votes"] = votesJson(*poll);
     if (!showsPanel_ && !stage_.setUp.isOpen()) return view;
     // The sandbox leaves out its controls while they stay the same.
     Json latest = sandbox_->view();

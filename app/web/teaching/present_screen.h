@@ -7,6 +7,7 @@
 
 #include "session/prediction_controller.h"
 #include "slides/live_deck.h"
+#include "slides/number_input.h"
 #include "web/engine/sandbox_screen.h"
 
 namespace lockstep::web {
@@ -31,7 +32,7 @@ private:
     void addRequests();
     void runCommand(const std::string& id);
     bool runViewCommand(const std::string& id);
-    void pressDigit(int digit);
+    void openServerMenu(int number);
     void stepBack();
     void togglePrediction();
     void changeNetwork(const std::string& id);
@@ -41,11 +42,7 @@ private:
     void showDiagram();
     void layOut();
     void recordAnswer();
-    const session::Votes* votes() const {
-        return deck_.showsTitle() || player_.view().isExploring || prediction_.isOn()
-                   ? nullptr
-                   : player_.votes();
-    }
+    Json choicesJson() const;
     // Where the live diagram is, unless it is hidden.
     std::optional<drawing::Rect> diagramArea() const;
     Json exportSlide(const Json& request) const;
@@ -59,6 +56,7 @@ private:
     session::PresentationController player_;
     session::PredictionController prediction_;
     slides::LiveDeck deck_;
+    slides::NumberInput numbers_{deck_, player_, prediction_, stage_.run};
     slides::LiveDeck::Options options_;
     std::shared_ptr<const session::ShelfLesson> source_;
     std::set<lesson::PieceKey> recorded_;

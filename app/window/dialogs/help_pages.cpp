@@ -70,7 +70,7 @@ QWidget* makeKeyList(const Look& look, const Commands& commands, int columns, co
     const auto shown = [](const Command& command) {
         // Nine servers, one line.
         const bool isServer = command.id.startsWith("server"_L1) && command.id != "server1"_L1;
-        return !command.keys.isEmpty() && !isServer;
+        return !command.keys.isEmpty() && !command.words.isEmpty() && !isServer;
     };
     const auto rows = std::count_if(commands.all().begin(), commands.all().end(), shown);
     QString group;
@@ -91,8 +91,10 @@ QWidget* makeKeyList(const Look& look, const Commands& commands, int columns, co
         }
         ++count;
         const bool servers = command.id == "server1"_L1;
-        addKeyRow(grids[at], servers ? inHelp("Actions for servers 1–9") : command.action->text(),
-                  servers ? u"1 … 9"_s : command.keys, page);
+        addKeyRow(
+            grids[at], servers ? inHelp("Actions for servers 1–9") : command.action->text(),
+            servers ? u"%1 … %2"_s.arg(command.keys, commands.keysOf(u"server9"_s)) : command.keys,
+            page);
     }
     addGroup(grids.front(), more.title, look, page);
     for (const auto& [words, keys] : more.rows)

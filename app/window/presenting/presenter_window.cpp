@@ -2,6 +2,7 @@
 #include "window/presenting/presenter_window.h"
 
 #include <QCursor>
+#include <QMouseEvent>
 #include <QPainter>
 #include <QPushButton>
 #include <QTime>
@@ -95,6 +96,8 @@ PresenterWindow::PresenterWindow(PresentationWindow& audience, const Look& look)
     connect(&looks_, &QTimer::timeout, this, &PresenterWindow::refreshPresentation);
     connect(&audience_.player(), &StopPlayer::changed, this, &PresenterWindow::refresh);
     connect(&audience_.words(), &PresentationText::pageTurned, this, &PresenterWindow::refresh);
+    audience_.numbers().promptChanged.subscribe(lifetime_, [this] { refreshPosition(); });
+    now_->setObjectName(u"currentSlide"_s);
     now_->setContextMenuPolicy(Qt::CustomContextMenu);
     connect(now_, &QWidget::customContextMenuRequested, this,
             [this](QPoint at) { audience_.openSlideMenu(now_->mapToGlobal(at), this); });
@@ -107,6 +110,14 @@ QLayout* PresenterWindow::buildNow() {
     notes_->setFrameShape(QFrame::NoFrame);
     notes_->setAccessibleName(tr("Speaker notes"));
     hands_->setTextFormat(Qt::RichText);
+    hands_->setFocusPolicy(Qt::NoFocus);
+    // A link is "CHOICE" for a letter, or "CHOICE/ROUND" for a count.
+    connect(hands_, &QLabel::linkActivated, this, [this](const QString& link) {
+        const QStringList parts = link.split(u'/');
+        audience_.player().selectVotes(
+            parts[0].toUInt(),
+            parts.size() > 1 ? std::optional<std::size_t>(parts[1].toUInt()) : std::nullopt);
+    });
     auto* column = columnIn(nullptr, {}, look_.pixels(8));
     addToBox(column, {place_, {now_, 3}, hands_, {notes_, 2}});
     return column;
@@ -166,6 +177,15 @@ QLayout* PresenterWindow::buildTimes() {
     return row;
 }
 
+// A choice can be clicked in the picture of the slide, too.
+void PresenterWindow::mousePressEvent(QMouseEvent* event) {
+    const QRect place = now_->place();
+    const QPoint at = now_->mapFrom(this, event->pos()) - place.topLeft();
+    if (event->button() != Qt::LeftButton || !QRect({}, place.size()).contains(at)) return;
+    audience_.selectChoiceAt(
+        {at.x() * audience_.width() / place.width(), at.y() * audience_.height() / place.height()});
+}
+
 void PresenterWindow::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     seconds_.start();
@@ -186,15 +206,19 @@ void PresenterWindow::hideEvent(QHideEvent* event) {
 void PresenterWindow::refresh() {
     if (!isVisible()) return;
     const StopPlayer& player = audience_.player();
-    const QString place =
-        QString::fromStdString(audience_.words().describePosition() + player.describeState());
-    place_->setText(place.toUpper());
+    refreshPosition();
     next_->setText(QString::fromStdString(player.describeNext()));
     listNewStops();
     if (player.view().number >= 0) stops_->setCurrentRow(player.view().number);
     refreshNext();
     refreshNotes();
     refreshHands();
+}
+
+void PresenterWindow::refreshPosition() {
+    std::string place = audience_.words().describePosition() + audience_.player().describeState();
+    if (audience_.numbers().isTyping()) place += " · " + audience_.numbers().prompt();
+    place_->setText(QString::fromStdString(place).toUpper());
 }
 
 void PresenterWindow::refreshNext() {
@@ -219,17 +243,24 @@ void PresenterWindow::refreshNotes() {
 
 // Two numbers for each choice; the one that the next digit belongs to is marked.
 void PresenterWindow::refreshHands() {
-    const session::Votes* hands = audience_.player().votes();
+    const session::Votes* hands = audience_.numbers().votes();
     hands_->setVisible(hands != nullptr);
     if (!hands) return;
     QString html = tr("Votes (type each count and press Enter): ");
+    const auto link = [this](const QString& target, const QString& text) {
+        return u"<a href='%1' style='text-decoration: none; color: %2'>%3</a>"_s.arg(
+            target, look_.color(drawing::Ink::text).name(), text);
+    };
     for (std::size_t choice = 0; choice < hands->rounds[0].size(); ++choice) {
-        html += u"&nbsp;&nbsp;<b>%1</b>&nbsp;"_s.arg(QChar(u'A' + static_cast<char16_t>(choice)));
+        html += link(
+            QString::number(choice),
+            u"&nbsp;&nbsp;<b>%1</b>&nbsp;"_s.arg(QString::fromStdString(slides::letterOf(choice))));
         for (std::size_t round = 0; round < hands->rounds.size(); ++round) {
             const auto count = hands->rounds[round][choice];
             const QString number = count ? QString::number(*count) : u"–"_s;
             const bool isHere = hands->round == round && hands->choice == choice;
-            html += isHere ? u"<u><b>&nbsp;%1&nbsp;</b></u>"_s.arg(number) : number;
+            html += link(u"%1/%2"_s.arg(choice).arg(round),
+                         isHere ? u"<u><b>&nbsp;%1&nbsp;</b></u>"_s.arg(number) : number);
             if (round == 0) html += u" → "_s;
         }
     }

@@ -40,6 +40,7 @@ public:
     PresenterWindow(PresentationWindow& audience, const Look& look);
 
     // What stands there, for tests.
+    QString position() const { return place_->text(); }
     QString next() const { return next_->text(); }
     QString notes() const { return notes_->toPlainText(); }
     QString hands() const { return hands_->text(); }
@@ -52,6 +53,7 @@ public:
     std::optional<QPointF> pointer() const;
 
 protected:
+    void mousePressEvent(QMouseEvent* event) override;
     void showEvent(QShowEvent* event) override;
     void hideEvent(QHideEvent* event) override;
 
@@ -61,6 +63,7 @@ private:
     QLayout* buildTimes();
     void listNewStops();
     void refresh();
+    void refreshPosition();
     void refreshNext();
     void refreshNotes();
     void refreshHands();
@@ -68,6 +71,7 @@ private:
     void refreshPresentation();
     void changeMinutes(int by);
 
+    session::Lifetime lifetime_;
     PresentationWindow& audience_;
     const Look& look_;
     QLabel* place_;

@@ -3,6 +3,7 @@
 
 #include <QAction>
 #include <QCloseEvent>
+#include <QMouseEvent>
 #include <QPainter>
 #include <QScreen>
 #include <QWindow>
@@ -27,6 +28,7 @@
 #include "window/presenting/wall_cover.h"
 #include "window/presenting/wall_words.h"
 #include "window/stage_view.h"
+#include "window/widgets/focus_return.h"
 #include "window/widgets/picture_menu.h"
 #include "window/widgets/roles.h"
 
@@ -60,6 +62,10 @@ PresentationWindow::PresentationWindow(Session& session, const Look& windowLook,
     forms_ = std::make_unique<FormView>(session_, look_, this);
     sheets_ = std::make_unique<Sheets>(look_, this);
     build(asker);
+    numbers_ = std::make_unique<slides::NumberInput>(*words_, *player_, asker, session_.run());
+    numbers_->promptChanged.subscribe([this] { showPrompt(); });
+    connect(words_, &PresentationText::pageTurned, this,
+            &PresentationWindow::outlineSelectedChoice);
     menuMargin_ = std::make_unique<MenuMargin>(*this, session_, [this](int menuWidth) {
         words_->setMenuWidth(menuWidth);
         placeWidgets();
@@ -101,6 +107,7 @@ void PresentationWindow::explainKeys() {
 }
 
 PresentationWindow::~PresentationWindow() {
+    delete commands_;  // it filters the application's events
     menuMargin_.reset();
     forms_.reset();
     session_.setInputWindow(nullptr);
@@ -123,7 +130,9 @@ void PresentationWindow::build(NextAsker& asker) {
     addToBox(columnIn(content_),
              {toolbar, {words_, 1}, new SetUpFooter(session_, look_, content_)});
     columnIn(this)->addWidget(content_);
+    returnFocusAfterActions(*content_, *view_->stage());
     told_ = new QLabel(this);
+    told_->setObjectName(u"message"_s);
     told_->setWordWrap(true);
     told_->setTextFormat(Qt::PlainText);
     told_->setAttribute(Qt::WA_TransparentForMouseEvents);
@@ -210,6 +219,7 @@ void PresentationWindow::applySetUp() {
 void PresentationWindow::refresh() {
     const bool needsColumn = !settings_->isHidden() || !question_->isHidden();
     words_->refresh({zoom_, showsSpaceTime_, needsColumn, chart_});
+    outlineSelectedChoice();
     placeWidgets();
     view_->setVisible(session_.isSettingUp() ||
                       (words_->hasDiagram() && !showsSpaceTime_ && !chart_));
@@ -300,6 +310,34 @@ void PresentationWindow::openSlideMenu(QPoint globalPosition, QWidget* parent) {
 
 void PresentationWindow::contextMenuEvent(QContextMenuEvent* event) {
     if (!player_->view().isBlack && !cover_->isFrozen()) openSlideMenu(event->globalPos(), this);
+}
+
+void PresentationWindow::selectChoiceAt(QPoint at) {
+    for (const slides::NumberInput::Choice& choice : numbers_->choices()) {
+        if (!words_->toWidget(choice.area).contains(words_->mapFrom(this, at))) continue;
+        // An item that has the focus would take Enter.
+        view_->stage()->setFocusedMark({});
+        return player_->selectVotes(choice.index);
+    }
+}
+
+void PresentationWindow::mousePressEvent(QMouseEvent* event) {
+    if (event->button() == Qt::LeftButton) selectChoiceAt(event->pos());
+}
+
+void PresentationWindow::outlineSelectedChoice() {
+    std::optional<drawing::Rect> area;
+    for (const slides::NumberInput::Choice& choice : numbers_->choices())
+        if (choice.isSelected) area = choice.area;
+    words_->setOutline(area);
+}
+
+// On a black or frozen screen, only the presenter view shows the number.
+void PresentationWindow::showPrompt() {
+    if (!numbers_->isTyping() || cover_->isFrozen() || player_->view().isBlack)
+        return told_->hide();
+    say(QString::fromStdString(numbers_->prompt()));
+    toldTimer_.stop();
 }
 
 void PresentationWindow::toggleFreeze() {

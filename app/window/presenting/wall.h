@@ -10,6 +10,7 @@
 #include <optional>
 
 #include "figures/catalog.h"
+#include "slides/number_input.h"
 #include "window/look.h"
 #include "window/presenting/stop_player.h"
 #include "window/session.h"
@@ -45,6 +46,7 @@ public:
     PresentationCommands& commands() { return *commands_; }
     StageView& view() { return *view_; }
     PresentationText& words() { return *words_; }
+    slides::NumberInput& numbers() { return *numbers_; }
     PresentationOverlay& cover() { return *cover_; }
     NextCard& question() { return *question_; }
     ActionLine& actionLine() { return *actionLine_; }
@@ -56,6 +58,8 @@ public:
     // Offers to copy or save the slide. `parent` is the window that the presenter has clicked in.
     void openSlideMenu(QPoint globalPosition, QWidget* parent);
     void copySlide();
+    // If a poll's choice is at this point of the window, the digits then count its votes.
+    void selectChoiceAt(QPoint at);
     // The right margin, in global coordinates.
     QRect menuArea() const;
 
@@ -76,6 +80,7 @@ Q_SIGNALS:
 
 protected:
     void contextMenuEvent(QContextMenuEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
     void closeEvent(QCloseEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
@@ -91,6 +96,8 @@ private:
     void refresh();
     void placeWidgets();
     void showDiagram();
+    void showPrompt();
+    void outlineSelectedChoice();
     void say(const QString& sentence);
 
     Session& session_;
@@ -100,6 +107,7 @@ private:
     std::unique_ptr<FormView> forms_;
     std::unique_ptr<Sheets> sheets_;
     std::unique_ptr<MenuMargin> menuMargin_;
+    std::unique_ptr<slides::NumberInput> numbers_;
     StopPlayer* player_;
     PresentationCommands* commands_ = nullptr;
     QWidget* content_;

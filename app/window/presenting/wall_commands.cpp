@@ -43,19 +43,21 @@ void PresentationCommands::shareWith(QWidget* window) {
 
 void PresentationCommands::addCommand(const session::PresentationKey& command,
                                       std::function<void()> work) {
-    if (command.digit >= 0) work = [this, digit = command.digit] { press(digit); };
-    if (!work) work = [this, name = command.id] { audience_.words().runCommand(name); };
+    const auto run = [this, command, work = std::move(work)] {
+        if (audience_.numbers().takeCommand(command.id, command.digit)) return;
+        if (command.digit > 0) return audience_.view().input().openServer(command.digit - 1);
+        work ? work() : void(audience_.words().runCommand(command.id));
+    };
     const QString id = QString::fromStdString(command.id);
     QStringList keys;
     for (const std::string& key : command.keys)
         keys << QString::fromStdString(key);
-    add(id, QString::fromStdString(command.label), keys, std::move(work))
+    add(id, QString::fromStdString(command.label), keys, run)
         ->setAutoRepeat(command.has(session::PresentationKey::repeats));
     if (command.has(session::PresentationKey::worksInSetUp)) workInSetUp({id});
 }
 
 PresentationCommands::Handlers PresentationCommands::windowHandlers() {
-    StopPlayer& player = audience_.player();
     PresentationOverlay& cover = audience_.cover();
     DiagramInput& input = audience_.view().input();
     return {{"askNext", [this] { asker_.toggle(); }},
@@ -74,14 +76,7 @@ PresentationCommands::Handlers PresentationCommands::windowHandlers() {
             {"partition", [&] { input.partition(); }},
             {"part", [&] { input.isolateSelection(); }},
             {"heal", [&] { input.heal(); }},
-            {"menu", [&] { player.votes() ? player.nextVotes() : input.openMenuOfSelection(); }}};
-}
-
-// A digit counts votes on a question, answers a prediction, or else selects a server.
-void PresentationCommands::press(int digit) {
-    if (audience_.player().votes()) return audience_.player().typeVotes(digit);
-    if (digit == 0 || asker_.answer(static_cast<std::size_t>(digit - 1))) return;
-    audience_.view().input().openServer(digit - 1);
+            {"menu", [&] { input.openMenuOfSelection(); }}};
 }
 
 PresentationCommands::Handlers PresentationCommands::viewHandlers() {
@@ -120,15 +115,15 @@ void PresentationCommands::toggleKeys() {
     Sheets& sheets = audience_.sheets();
     if (sheets.close(tr("Keyboard shortcuts"))) return;
     constexpr int columns = 2;
-    const session::PresentationKeyGroup polls = session::pollKeys();
+    const session::PresentationKeyGroup numbers = session::numberKeys();
     std::vector<std::pair<QString, QString>> rows;
-    for (const session::PresentationKey& row : polls.commands)
+    for (const session::PresentationKey& row : numbers.commands)
         rows.emplace_back(QString::fromStdString(row.label),
                           QString::fromStdString(row.keys.front()));
-    sheets.open(
-        tr("Keyboard shortcuts"), u"?"_s,
-        makeKeyList(audience_.look(), *this, columns, {QString::fromStdString(polls.title), rows}),
-        1600);
+    sheets.open(tr("Keyboard shortcuts"), u"?"_s,
+                makeKeyList(audience_.look(), *this, columns,
+                            {QString::fromStdString(numbers.title), rows}),
+                1600);
 }
 
 bool PresentationCommands::eventFilter(QObject* watched, QEvent* event) {
@@ -136,6 +131,12 @@ bool PresentationCommands::eventFilter(QObject* watched, QEvent* event) {
         const auto* key = static_cast<QKeyEvent*>(event);
         if (key->key() == find(u"spotlight"_s)->shortcut()[0].key() && !key->isAutoRepeat())
             audience_.cover().setSpotlight(false);
+    }
+    if (event->type() == QEvent::MouseButtonPress) audience_.numbers().cancel();
+    if (event->type() == QEvent::ShortcutOverride && audience_.numbers().isTyping()) {
+        // The number has the keyboard, so the focused widget cannot claim Enter or a digit.
+        event->ignore();
+        return true;
     }
     return Commands::eventFilter(watched, event);
 }

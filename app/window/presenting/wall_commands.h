@@ -31,7 +31,7 @@ Q_SIGNALS:
     void exportAsked();
 
 protected:
-    // A light that is held ends when its key is let go.
+    // Ends the spotlight when its key is released, and keeps other input from a slide number.
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
@@ -42,7 +42,6 @@ private:
     // Without `work`, the deck runs the command.
     void addCommand(const session::PresentationKey& command, std::function<void()> work);
     void toggleProtocolSummary();
-    void press(int digit);
     void toggleKeys();
 
     PresentationWindow& audience_;

@@ -37,6 +37,11 @@ void PresentationText::setMenuWidth(int pixels) {
     update();
 }
 
+void PresentationText::setOutline(std::optional<drawing::Rect> area) {
+    outline_ = area;
+    update();
+}
+
 // The slide keeps its shape on any screen, so that it has the same pages as its export.
 QTransform PresentationText::slideTransform() const {
     const drawing::Size page = drawing::slideSize;
@@ -61,6 +66,13 @@ void PresentationText::paintEvent(QPaintEvent*) {
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setTransform(slideTransform());
     theme::FigurePainter(painter, look_.theme()).paint(page(), false);
+    if (!outline_) return;
+    constexpr double lineWidth = 3;
+    constexpr double corner = 14;
+    painter.setPen(QPen(look_.color(drawing::Ink::accent), lineWidth));
+    painter.setBrush(Qt::NoBrush);
+    painter.drawRoundedRect(QRectF(outline_->x, outline_->y, outline_->width, outline_->height),
+                            corner, corner);
 }
 
 }  // namespace lockstep::window

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <QWidget>
+#include <optional>
 
 #include "slides/live_deck.h"
 #include "window/look.h"
@@ -24,6 +25,8 @@ public:
     QRect toWidget(const drawing::Rect& area) const;
     // Moves the slide out of this many pixels at the right edge, without changing its layout.
     void setMenuWidth(int pixels);
+    // Marks an area of the slide on screen, but not in copies of it.
+    void setOutline(std::optional<drawing::Rect> area);
 
 Q_SIGNALS:
     void pageTurned();
@@ -37,6 +40,7 @@ private:
     Session& session_;
     const Look& look_;
     int menuWidth_ = 0;
+    std::optional<drawing::Rect> outline_;
 };
 
 }  // namespace lockstep::window

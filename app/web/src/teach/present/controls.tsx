@@ -9,6 +9,7 @@ import { Actions } from '../../sandbox/sandbox';
 import { completeView, useStore } from '../../store';
 import { isOnSlide, type Run } from './keys';
 import type { Show, Votes } from './protocol';
+import { letterOf } from './slide';
 
 export interface ControlProps {
     show: Show;
@@ -142,7 +143,7 @@ function VoteField({ votes, round, choice }: { votes: Votes; round: number; choi
     const { send } = useStore();
     const input = useRef<HTMLInputElement>(null);
     const count = votes.counts[round]?.[choice] ?? null;
-    const letter = String.fromCharCode('A'.charCodeAt(0) + choice);
+    const letter = letterOf(choice);
     const name = `${letter}, round ${round + 1}`;
     const set = (value: number | null) => {
         send({ call: 'setVotes', round, choice, count: value });
@@ -155,7 +156,7 @@ function VoteField({ votes, round, choice }: { votes: Votes; round: number; choi
     });
     return (
         <span class={`vote ${votes.round === round && votes.choice === choice ? 'current' : ''}`}>
-            <strong>{letter}</strong>
+            <strong onClick={() => input.current?.focus()}>{letter}</strong>
             <button
                 type="button"
                 tabIndex={-1}
@@ -174,6 +175,7 @@ function VoteField({ votes, round, choice }: { votes: Votes; round: number; choi
                 autoComplete="off"
                 onFocus={(event) => {
                     event.currentTarget.select();
+                    send({ call: 'selectVotes', choice, round });
                 }}
                 onInput={({ currentTarget: field }) => {
                     field.value = field.value.replace(/\D/g, '');

@@ -54,7 +54,16 @@ export function useKeys({ view, act }: Show, run: Run): void {
         const onKeyDown = (event: KeyboardEvent) => {
             takeInput();
             const isSetUp = view.sandbox?.setUp !== undefined;
-            if (event.altKey || belongsToControl(event, isSetUp)) return;
+            // In the list of slides, a digit starts a slide number, even on a poll.
+            const startsNumber =
+                /^\d$/.test(event.key) && !!document.querySelector('dialog .slide-list');
+            if (startsNumber) act({ kind: 'command', id: 'slides' });
+            const endsNumber =
+                view.prompt !== '' &&
+                ['Enter', 'Escape'].includes(event.key) &&
+                !document.querySelector('dialog, input:focus');
+            if (event.altKey || (!startsNumber && !endsNumber && belongsToControl(event, isSetUp)))
+                return;
             const find = (key: string) =>
                 store.query('presentationKey', { key, isOnSlide: isOnSlide(view) });
             const name = nameOf(event);

@@ -28,7 +28,7 @@ export function PredictionCard({ prediction, act }: { prediction: Prediction; ac
                     class={`predicted ${result}`}
                     disabled={verdict !== ''}
                     onClick={() => {
-                        act({ kind: 'command', id: '', digit: index + 1 });
+                        act({ kind: 'command', id: 'digit', digit: index + 1 });
                     }}
                 >
                     <strong>{index + 1}</strong>

@@ -47,6 +47,10 @@ export interface PresentView {
     count: number;
     position: string;
     state: string;
+    /** Shows a slide number while it is typed, and is otherwise empty. */
+    prompt: string;
+    /** A poll's choices on the slide. */
+    choices: { index: number; area: Area; isSelected: boolean }[];
     pageVersion: number;
     slideVersion: number;
     isBlack: boolean;
@@ -86,6 +90,7 @@ declare module '../../protocol' {
             | { call: 'present'; id: string; digit: number }
             | { call: 'goToSlide'; number: number }
             | { call: 'setVotes'; round: number; choice: number; count: number | null }
+            | { call: 'selectVotes'; choice: number; round?: number }
             | { call: 'changeMinutes'; by: number }
             | { call: 'presenterView'; isOpen: boolean }
             | { call: 'tick'; seconds: number };

@@ -9,6 +9,8 @@ import type { Area, Picture, Point, PresentView, Show } from './protocol';
 
 const SPOTLIGHT_RADIUS = 115;
 
+export const letterOf = (choice: number) => String.fromCharCode('A'.charCodeAt(0) + choice);
+
 /** WebKitGTK rounds each glyph's width, so text can run into the bold word that follows it. */
 function fitTextRuns(svg: SVGSVGElement) {
     for (const next of svg.querySelectorAll('[data-i^="slide-"] > text + text')) {
@@ -127,6 +129,21 @@ export function Slide({ show, onUpdate }: SlideProps) {
                     >
                         <DiagramCanvas hasActions={onUpdate !== undefined} onUpdate={onUpdate} />
                     </div>
+                    {view.choices.map(({ index, area, isSelected }) => (
+                        <button
+                            key={index}
+                            type="button"
+                            class="slide-choice"
+                            tabIndex={-1}
+                            aria-label={`Select choice ${letterOf(index)}`}
+                            aria-pressed={isSelected}
+                            style={placed(area)}
+                            onClick={() => {
+                                const command = { call: 'selectVotes', choice: index } as const;
+                                act({ kind: 'engine', command });
+                            }}
+                        />
+                    ))}
                     {view.prediction && (
                         <div class="slide-column" style={placed(view.prediction.area)}>
                             <PredictionCard prediction={view.prediction} act={act} />
@@ -134,6 +151,11 @@ export function Slide({ show, onUpdate }: SlideProps) {
                     )}
                     <Ink view={view} tools={tools} />
                 </div>
+                {view.prompt && (
+                    <p class="slide-prompt" role="status">
+                        {view.prompt}
+                    </p>
+                )}
             </div>
         </div>
     );
