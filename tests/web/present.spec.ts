@@ -222,7 +222,7 @@ test.describe('without animation', () => {
         await open(page, `${LECTURE}?slide=1`);
         const presenter = await openPresenter(page);
         for (const [window, number] of [
-            [page, '12'],
+            [page, '10'],
             [presenter, '2'],
         ] as const) {
             await goToFirstQuestion(window);

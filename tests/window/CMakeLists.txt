@@ -42,6 +42,8 @@ if(TARGET lockstep_window)
   lockstep_test(test_lesson_screens lesson_screens_test.cpp lesson_steps.h roles_test.cpp
     sheet_input_test.cpp
     QT LIBS lockstep_window lockstep_lesson lockstep_catalog Qt6::Test)
+  lockstep_test(test_window_input input_test.cpp real_input.h screen_walk_test.cpp
+    QT LIBS lockstep_window lockstep_lesson lockstep_catalog Qt6::Test)
   lockstep_test(test_every_lesson every_lesson_test.cpp learner.cpp learner.h
     QT LONG LIBS lockstep_window lockstep_lesson lockstep_catalog Qt6::Test)
 endif()
