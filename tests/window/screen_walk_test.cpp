@@ -446,6 +446,33 @@ TEST_P(ScreenWalk, HiddenScreensDoNotChangeAndNothingIsLost) {
     EXPECT_FALSE(HasFailure()) << "seed " << GetParam() << ", after:" << history();
 }
 
+TEST_P(ScreenWalk, WorkIsThereAfterReopeningOrRelaunching) {
+    const auto reopenLesson = [this] { return window->files().open(lessonFile()); };
+    const auto relaunchAndReopen = [=, this] {
+        const std::string entered = work().at("lesson");
+        relaunch();
+        reopenLesson();
+        page().endWatching();
+        if (!entered.empty()) {
+            EXPECT_EQ(work().at("lesson"), entered);
+        }
+        return true;
+    };
+    const auto returnToTopic = [this] {
+        if (!sandboxRun) return false;
+        const std::string topic = sandboxRun->topic().info().id;
+        press(Qt::Key_Home, Qt::AltModifier);
+        newRun(topic);
+        return true;
+    };
+    std::vector<Move> moves;
+    moves.insert(moves.end(), 4, {"reopen the lesson", "lesson", reopenLesson, Keeps::everything});
+    moves.insert(moves.end(), 3,
+                 {"choose the same topic", "sandbox", returnToTopic, Keeps::everything});
+    moves.insert(moves.end(), 2, {"quit", "lesson", relaunchAndReopen, Keeps::whatItChecks});
+    walk(moves);
+}
+
 INSTANTIATE_TEST_SUITE_P(Seeds, ScreenWalk, ::testing::Values(1U, 2U, 3U));
 
 }  // namespace
