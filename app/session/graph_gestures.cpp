@@ -33,6 +33,16 @@ const drawing::Mark* receiverOf(const DiagramScene& scene, const drawing::Mark& 
     return best;
 }
 
+// Whether a point is on or beside a node, or on a node's line in a sequence diagram.
+bool isAtNode(const DiagramScene& scene, drawing::Point at, double reach) {
+    const auto& marks = scene.figure.marks;
+    return std::any_of(marks.begin(), marks.end(), [&](const drawing::Mark& mark) {
+        const bool isNode = mark.role == drawing::Role::node || mark.id.kind() == "server" ||
+                            mark.id.kind() == "line";
+        return isNode && !mark.flight && distanceTo(mark, at) < reach;
+    });
+}
+
 figures::Control messageControl(const ScenePointer& scene, const drawing::Mark& packet,
                                 MessageId id) {
     const AnyWorld& world = scene->timeline->world();
@@ -70,6 +80,11 @@ figures::Control messageControl(const ScenePointer& scene, const drawing::Mark& 
                 text::message(arrives ? labels.dragSummary
                                       : "{receiver} is unreachable, so the message will be lost",
                               {{"receiver", label}})};
+        }
+        if (isAtNode(*scene, to, reach)) {
+            return {{},
+                    {},
+                    text::message("This message can go only to {receiver}", {{"receiver", label}})};
         }
         if (distanceToSegment(to, from, boundsOf(*receiver).center()) < dropDistance)
             return {{}, {}, hint};
