@@ -2,7 +2,6 @@
 #include "figures/header_edits.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "base/message.h"
 #include "base/text.h"
@@ -47,21 +46,6 @@ void eraseEmptyGivens(Scenario& scenario) {
     for (Given& given : scenario.givens)
         std::erase_if(given.settings, [](const Setting& option) { return option.value.empty(); });
     std::erase_if(scenario.givens, [](const Given& given) { return given.settings.empty(); });
-}
-
-std::string nameAfter(const std::string& name) {
-    const bool endsInLetter =
-        name.size() == 1 || (name.size() > 2 && name.find_last_of(" -_") == name.size() - 2);
-    const char last = name.empty() ? ' ' : name.back();
-    if (endsInLetter && ((last >= 'a' && last < 'z') || (last >= 'A' && last < 'Z')))
-        return name.substr(0, name.size() - 1) + static_cast<char>(last + 1);
-    const std::size_t digits = name.find_last_not_of("0123456789") + 1;
-    std::uint32_t number = 0;
-    if (std::from_chars(name.data() + digits, name.data() + name.size(), number).ec != std::errc())
-        return {};
-    std::string next = std::to_string(number + 1);
-    next.insert(0, name.size() - digits - std::min(name.size() - digits, next.size()), '0');
-    return name.substr(0, digits) + next;
 }
 
 // Key ranges need one boundary fewer than there are shards. Returns nothing for even ranges.
@@ -141,15 +125,6 @@ std::optional<std::uint32_t> readSize(std::string_view typed) {
     return 1U << *exponent;
 }
 
-std::string nextName(const std::vector<std::string>& names) {
-    std::string name = names.empty() ? "S1" : names.back();
-    while (std::find(names.begin(), names.end(), name) != names.end()) {
-        name = nameAfter(name);
-        if (name.empty()) name = 'S' + std::to_string(names.size() + 1);
-    }
-    return name;
-}
-
 void addNode(Scenario& scenario) {
     std::vector<std::string> taken = nodeNamesIn(scenario);
     std::string name = nextName(taken);
@@ -159,7 +134,7 @@ void addNode(Scenario& scenario) {
         name = nextName(taken);
     }
     if (auto bounds = rangeBounds(scenario); !bounds.empty()) {
-        bounds.push_back(std::max(nameAfter(bounds.back()), bounds.back() + 'm'));
+        bounds.push_back(std::max(text::nameAfter(bounds.back()), bounds.back() + 'm'));
         setRangeBounds(scenario, bounds);
     }
     scenario.servers.push_back({name});

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/next_name.h"
 #include "figures/form.h"
 
 namespace lockstep {
@@ -24,8 +25,7 @@ void setSetting(Scenario& scenario, const std::string& name, const std::string& 
 // Reads a whole number, or a power of two as exercises write it: "2^7", "7 bits" or "m = 7".
 std::optional<std::uint32_t> readSize(std::string_view typed);
 
-// An unused name that continues the pattern: d after a, b, c, and S4 after S1, S2, S3.
-std::string nextName(const std::vector<std::string>& names);
+using text::nextName;
 void addNode(Scenario& scenario);
 // Also removes every label, setting and `given` option that refers to the node.
 void removeNode(Scenario& scenario, const std::string& name, const TopicInfo& topic);

@@ -66,7 +66,8 @@ add_library(lockstep_session STATIC
     prediction_controller.cpp
     task_state.cpp
     task_drafts.cpp
-    answer_comparison.cpp)
+    answer_comparison.cpp
+    starting_state.cpp)
 target_link_libraries(lockstep_session
     PUBLIC lockstep_lesson lockstep_practice lockstep_figures lockstep_figures_overlays
     PRIVATE lockstep_io lockstep_reach)

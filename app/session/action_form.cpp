@@ -10,6 +10,7 @@
 #include "kernel/input.h"
 #include "script/action_text.h"
 #include "session/goal_controls.h"
+#include "session/sandbox_visibility.h"
 
 namespace lockstep::session {
 namespace {
@@ -276,7 +277,13 @@ figures::Response responseTo(const Offer& offer, const Timeline& timeline, const
         return response;
     }
     if (offer.action.verb == Verb::partition) return figures::showForm(partitionForm(timeline));
-    return ActionFormBuilder(offer, timeline, guide).build();
+    figures::Response response = ActionFormBuilder(offer, timeline, guide).build();
+    const std::string note =
+        whyNoEffect(offer.action, lesson::builtInSandbox(timeline.topic().info().id), timeline);
+    if (!response.form || note.empty()) return response;
+    figures::Form form = *response.form;
+    form.details.emplace_back("", note);
+    return figures::showForm(std::move(form));
 }
 
 figures::FormValues formValuesFor(const Action& action, const Timeline& timeline) {

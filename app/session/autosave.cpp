@@ -65,9 +65,11 @@ std::vector<std::string> Autosave::keysToDelete(std::vector<StoredRun> runs) {
     while (runs.size() > 1 && (runs.size() > maxRuns || bytes > maxBytes)) {
         const auto end =
             runs.rend() - static_cast<std::ptrdiff_t>(std::min(protectedRuns, runs.size() - 1));
-        auto victim = std::find_if(runs.rbegin(), end,
-                                   [](const StoredRun& run) { return !run.hasUserActions; });
-        if (victim == end) victim = runs.rbegin();
+        const auto victim =
+            std::min_element(runs.rbegin(), end, [](const StoredRun& a, const StoredRun& b) {
+                return std::min(a.userActions, substantialActions) <
+                       std::min(b.userActions, substantialActions);
+            });
         bytes -= victim->bytes;
         keys.push_back(victim->key);
         runs.erase(std::prev(victim.base()));

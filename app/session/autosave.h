@@ -53,14 +53,16 @@ public:
     // --- Retention.
     static constexpr std::size_t maxRuns = 20;
     static constexpr std::size_t protectedRuns = 5;
+    static constexpr int substantialActions = 5;
     static constexpr std::int64_t maxBytes = std::int64_t{64} << 20;
     struct StoredRun {
         std::string key;
         std::int64_t bytes = 0;
-        bool hasUserActions = false;
+        int userActions = 0;
     };
     // Given the stored runs, newest first, returns the keys to delete to stay within the limits.
-    // Old runs without user actions go first, unless they are among the `protectedRuns` newest.
+    // The runs with the fewest user actions go first, unless they are among the `protectedRuns`
+    // newest. Among those with `substantialActions` or more, the oldest goes first.
     static std::vector<std::string> keysToDelete(std::vector<StoredRun> runs);
 
 private:

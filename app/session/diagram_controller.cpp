@@ -31,16 +31,6 @@ std::optional<drawing::Rect> formAnchor(const drawing::Mark& mark, std::optional
     return bounds.isEmpty() ? std::nullopt : std::optional(bounds);
 }
 
-// The in-place form that Tab opens at a mark, or null.
-std::shared_ptr<const figures::Form> tabFormAt(const DiagramScene& scene,
-                                               const drawing::Mark& mark) {
-    const figures::Control* control = scene.ownControl(mark);
-    if (control && control->tabForm) return figures::showForm(control->tabForm()).form;
-    if (!control || !control->click || control->cursor != figures::Cursor::text) return nullptr;
-    auto form = control->click(scene.toPanel(boundsOf(mark).center())).form;
-    return form && form->style == figures::Form::Style::inPlace ? form : nullptr;
-}
-
 }  // namespace
 
 struct DiagramController::State {
@@ -90,7 +80,8 @@ struct DiagramController::State {
     std::optional<figures::Edit> pending;  // shown, but not applied until the pointer is released
 
     std::optional<OpenForm> form;
-    std::string dismissedItem;  // whose form the last press closed
+    std::optional<figures::Edit> proposedRestart;  // asked about once the open form has closed
+    std::string dismissedItem;                     // whose form the last press closed
     std::size_t changedField = 0;
     std::size_t formCount = 0;
     bool isSliding = false;
@@ -100,6 +91,10 @@ DiagramController::DiagramController(Simulation& simulation)
     : simulation_(simulation), state_(std::make_unique<State>(simulation)) {
     simulation.run.moved.subscribe([this](Move) { noticeChange(false); });
     simulation.run.replaced.subscribe([this] { noticeChange(true); });
+    simulation.sandbox.restartProposed.subscribe([this](const figures::Edit& edit) {
+        state_->proposedRestart = edit;
+        if (!state_->isApplying) closeForm();
+    });
     simulation.flow.viewChanged.subscribe([this] {
         state_->isStale = true;
         if (form() && form()->isBlank && !takesAnswers()) closeForm();
@@ -176,6 +171,12 @@ void DiagramController::beginInteraction() {
 }
 
 void DiagramController::resumeIfIdle() {
+    if (const auto edit = std::exchange(state_->proposedRestart, std::nullopt)) {
+        beginInteraction();
+        state_->form = OpenForm{restartQuestion(*edit), {}, {}, ++state_->formCount};
+        state_->form->asksToRestart = true;
+        formChanged.notify();
+    }
     if (!state_->form && !state_->drag && std::exchange(state_->isSuspended, false))
         simulation_.sandbox.closeMenu();
 }
@@ -205,7 +206,7 @@ bool DiagramController::press(drawing::Point at, double slop) {
     if (state.form && state.form->form.style == figures::Form::Style::inPlace && !commitForm())
         simulation_.run.tell(state.form->error);
     closeForm();
-    if (!isInteractive()) return false;
+    if (!isInteractive() || state.form) return false;
     state.drag.emplace(state.scene(), at, state.time(), slop);
     // A lesson does not resume by itself, so a stray click must not pause it.
     if (!simulation_.flow.showsLessonDiagram() || state.drag->holdsMovingItem()) {
@@ -361,7 +362,7 @@ void DiagramController::respondAt(const figures::Response& response, const std::
         state.isStale = true;
         figureChanged.notify();
     }
-    if (!error.empty() || !response.form) return closeForm();
+    if (!error.empty() || !response.form || state.proposedRestart) return closeForm();
     beginInteraction();
     state.form = OpenForm{*response.form, anchor, {}, ++state.formCount, item};
     state.placeForm();
@@ -375,7 +376,9 @@ bool DiagramController::commitForm(bool isDragging) {
     State& state = *state_;
     const figures::Edit edit = editFromForm(state.form->form, state.changedField);
     std::string error = edit.error;
-    if (isDragging && edit.change) {
+    if (state.form->asksToRestart) {
+        error = simulation_.sandbox.changeHeader(edit, true);
+    } else if (isDragging && edit.change) {
         state.pending = edit;
         figureChanged.notify();
     } else {
@@ -398,7 +401,7 @@ void DiagramController::setField(std::size_t index, const std::string& value, bo
     if (state.form->form.style == figures::Form::Style::live) commitForm(isDragging);
     // A blank takes its value while it is typed, and reports errors only when it is submitted.
     if (state.form && state.form->isBlank) editFromForm(state.form->form, index);
-    formChanged.notify();
+    state.proposedRestart ? closeForm() : formChanged.notify();
 }
 
 void DiagramController::submitForm() {

@@ -28,6 +28,7 @@ struct OpenForm {
     std::string item = {};
     bool isBlank = false;  // of a question, where Enter moves on like Tab
     bool takesOnlyDigits = false;
+    bool asksToRestart = false;  // a question with no fields, which belongs to no item
 };
 
 // Points are in the figure's coordinates, and items are the keys of marks.

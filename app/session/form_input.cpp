@@ -8,6 +8,7 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "drawing/bounds.h"
 #include "kernel/characters.h"
 
 namespace lockstep::session {
@@ -79,6 +80,15 @@ figures::Edit editFromForm(const figures::Form& form, std::size_t changed) {
         if (!error.empty()) return figures::rejected(std::move(error));
     }
     return form.submit ? form.submit(values, changed) : figures::Edit{};
+}
+
+std::shared_ptr<const figures::Form> tabFormAt(const DiagramScene& scene,
+                                               const drawing::Mark& mark) {
+    const figures::Control* control = scene.ownControl(mark);
+    if (control && control->tabForm) return figures::showForm(control->tabForm()).form;
+    if (!control || !control->click || control->cursor != figures::Cursor::text) return nullptr;
+    auto form = control->click(scene.toPanel(boundsOf(mark).center())).form;
+    return form && form->style == figures::Form::Style::inPlace ? form : nullptr;
 }
 
 }  // namespace lockstep::session

@@ -41,6 +41,7 @@ public:
     void holdPosition();
     // On a page with a task, acting does not count as leaving.
     void setLearnerActs(bool expected) { learnerActs_ = expected; }
+    bool isInGoal() const { return isOnPage() && learnerActs_; }
     void returnToPage();
     // Leaves the page without changing the run, or takes that back.
     void setLeft(bool left);

@@ -3,6 +3,10 @@
 // possible now. Otherwise it changes the script header.
 #pragma once
 
+#include <string>
+#include <vector>
+
+#include "lesson/sandbox.h"
 #include "session/diagram_scene.h"
 
 namespace lockstep::session {
@@ -11,6 +15,11 @@ namespace lockstep::session {
 const VerbSpec* joiningVerb(const DiagramScene& scene);
 // False if the topic's nodes are fixed. This may build a world, so do not call it at every step.
 bool hasVariableNodes(const DiagramScene& scene);
+
+// The servers at the current step, including those that have joined.
+std::vector<std::string> currentServers(const Timeline& timeline, const lesson::Sandbox& content);
+// Adds servers, or removes the last ones, until there are `count`.
+figures::Edit resizeEdit(const Timeline& timeline, const lesson::Sandbox& content, int count);
 
 figures::Edit addNodeEdit(const DiagramScene& scene);
 // Has neither a change nor an error for a node that can never be removed, such as a client.

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "session/sandbox_settings.h"
 #include "session/setting_scale.h"
+#include "session/starting_state.h"
 
 namespace lockstep::session {
 namespace {
@@ -22,10 +23,6 @@ struct OwnSetting {
     std::size_t field = 0;
 };
 
-bool hasSameOwner(const DialInfo& dial, const DialValue& a, const DialValue& b) {
-    return isOfServer(dial.kind) ? a.low == b.low : a.target == b.target;
-}
-
 figures::Edit editOwnSettings(const std::vector<OwnSetting>& changes,
                               const std::shared_ptr<const Setup>& setup, bool inHeader) {
     figures::Edit edit;
@@ -35,17 +32,8 @@ figures::Edit editOwnSettings(const std::vector<OwnSetting>& changes,
         return edit;
     }
     edit.change = [changes, setup](Scenario& scenario) {
-        for (const OwnSetting& own : changes) {
-            const DialInfo& dial = *own.dial;
-            std::erase_if(scenario.dials, [&](const Setting& setting) {
-                if (setting.name != dial.name) return false;
-                std::string error;
-                const auto value = parseDial(dial, setting.value, error, &*setup);
-                return value && hasSameOwner(dial, *value, own.value);
-            });
-            if (own.value.isSet())
-                scenario.dials.push_back({dial.name, toText(dial, own.value, &*setup), {}, {}});
-        }
+        for (const OwnSetting& own : changes)
+            putSetting(scenario, *own.dial, own.value, *setup);
     };
     return edit;
 }

@@ -51,6 +51,13 @@ void Playback::resume() {
     if (suspended_ && run_.canStep()) play();
 }
 
+void Playback::continueAfter(const std::function<void()>& work) {
+    const bool resumes = suspended_ || (playing_ && !target_);
+    work();
+    suspended_ = resumes && !playing_;
+    resume();
+}
+
 void Playback::pause() {
     suspended_ = false;
     if (!playing_) return;

@@ -4,6 +4,7 @@
 // timer, and calls advance() on every frame while isPlaying().
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 
@@ -33,6 +34,8 @@ public:
     void suspend();
     // Ends such a pause, if there is anything to play.
     void resume();
+    // Continues playing, or waiting to resume, after `work` has replaced the timeline.
+    void continueAfter(const std::function<void()>& work);
     void toggle() { playing_ ? pause() : play(); }
     // Plays the recorded steps up to this one in about `seconds`, then stops. Nothing holds it
     // back.

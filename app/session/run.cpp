@@ -8,6 +8,7 @@
 #include "script/action_text.h"
 #include "session/mend.h"
 #include "session/savepoints.h"
+#include "session/starting_state.h"
 
 namespace lockstep::session {
 
@@ -18,31 +19,6 @@ constexpr Step maxLookaheadSteps = 20'000;
 constexpr Duration maxLookaheadTime = std::chrono::seconds(60);
 // Each undo step can keep a whole timeline in memory.
 constexpr std::size_t maxUndoSteps = 40;
-
-// Removes the settings of servers and links that `timeline` has but `scenario` does not.
-void dropOrphanedSettings(Scenario& scenario, const Timeline& timeline) {
-    const auto namesServerOf = [&](const Setting& setting, const AnyWorld& world) {
-        for (const DialInfo& dial : timeline.topic().info().dials) {
-            if (dial.name != setting.name) continue;
-            std::string error;
-            const auto value = parseDial(dial, setting.value, error, &world.setup());
-            if (!value || (value->target.isAll() && !isOfServer(dial.kind))) return false;
-            const std::int64_t last = value->target.isAll() ? value->low : value->target.b.index;
-            return std::cmp_less(last, world.serverCount());
-        }
-        return false;
-    };
-    const auto isOwn = [&](const Setting& one) { return namesServerOf(one, timeline.world()); };
-    // Some topics name their servers only when they start.
-    Scenario shared = scenario;
-    if (std::erase_if(shared.dials, isOwn) == 0) return;
-    std::vector<Fault> errors;
-    const auto world = timeline.topic().start(std::move(shared), errors);
-    if (!world) return;
-    std::erase_if(scenario.dials, [&](const Setting& setting) {
-        return isOwn(setting) && !namesServerOf(setting, *world);
-    });
-}
 
 }  // namespace
 
@@ -94,18 +70,7 @@ std::string Run::start(const Scenario& scenario, LeftRun::Why why) {
 }
 
 std::string Run::restart(const std::function<void(Scenario&)>& change) {
-    Scenario scenario = presentScenario();
-    const std::vector<ScenarioServer> before = scenario.servers;
-    change(scenario);
-    // Initial state for a server that no longer exists would be an error.
-    if (scenario.servers != before) {
-        std::erase_if(scenario.givens, [&](const Given& given) {
-            return std::count(scenario.spares.begin(), scenario.spares.end(), given.server) == 0 &&
-                   std::none_of(scenario.servers.begin(), scenario.servers.end(),
-                                [&](const auto& server) { return server.name == given.server; });
-        });
-    }
-    dropOrphanedSettings(scenario, *timeline_);
+    const Scenario scenario = changedHeader(presentScenario(), change, *timeline_);
     return edit([&] { return start(scenario, LeftRun::Why::restarted); });
 }
 

@@ -3,25 +3,13 @@
 
 #include <algorithm>
 
-#include "base/message.h"
-#include "base/text.h"
 #include "script/action_text.h"
-#include "script/beside.h"
 #include "script/recording.h"
 #include "session/simulation.h"
+#include "session/starting_state.h"
 
 namespace lockstep::session {
 namespace {
-
-std::optional<Action> possibleAction(const std::string& line, const TopicInfo& topic,
-                                     const AnyWorld& world, std::string& error) {
-    Fault fault;
-    const auto written = parseAction(line, topic, world.setup(), fault);
-    if (!written) error = fault.message;
-    const auto action = written ? resolve(*written, world, error) : std::nullopt;
-    if (action) error = world.refusal(*action);
-    return error.empty() ? action : std::nullopt;
-}
 
 // The duration of a `run` line, which is a script command but not an action.
 std::optional<Duration> waitingTime(std::string_view line) {
@@ -29,69 +17,31 @@ std::optional<Duration> waitingTime(std::string_view line) {
     return line.starts_with(command) ? parseDuration(line.substr(command.size())) : std::nullopt;
 }
 
-std::string playEditLine(Run& run, const std::string& line) {
+std::string playEditLine(Simulation& simulation, const std::string& line) {
     const auto wait = waitingTime(line);
-    if (!wait) return run.act(line);
-    run.changeByHand([&](Timeline& timeline) { timeline.runUntil(timeline.time() + *wait); });
+    if (!wait) return simulation.sandbox.act(line);
+    simulation.run.changeByHand(
+        [&](Timeline& timeline) { timeline.runUntil(timeline.time() + *wait); });
     return {};
 }
 
-// Goes to the same time as the original, and as many steps into that instant.
-void seekLike(Timeline& copy, const Timeline& original) {
-    const Time now = original.time();
-    Step step = 0;
-    while (step < copy.stepCount() && copy.timeAt(step + 1) < now)
-        ++step;
-    for (Step old = original.step(); old > 0 && original.timeAt(old) == now; --old)
-        if (step < copy.stepCount() && copy.timeAt(step + 1) == now) ++step;
-    copy.seek(step);
-    copy.wait(now);
+bool changesMoreThanLabels(const figures::Edit& edit, const Timeline& timeline) {
+    if (!edit.change) return false;
+    Scenario relabeled = timeline.setup().scenario;
+    Scenario header = relabeled;
+    edit.change(header);
+    relabeled.labels = header.labels;
+    return script::writeHead(header) != script::writeHead(relabeled);
 }
 
-// Repeats the whole branch, so that a scenario keeps the steps that are still to come.
-void repeatWithHeader(Timeline& run, const Scenario& header, EditPreview& result) {
-    const Step step = run.step();
-    const Time time = run.time();
-    const bool hasFuture = !run.atTip();
-    std::vector<std::string> skipped;
-    std::vector<Fault> errors;
-    if (hasFuture) run.seek(run.stepCount());
-    result.timeline = script::replayIn(run, header, skipped, errors);
-    result.skipped = skipped.size();
-    if (!result.timeline) result.error = errors.front().message;
-    if (!hasFuture) return;
-    run.seek(step);
-    run.wait(time);
-    if (result.timeline) seekLike(*result.timeline, run);
-}
-
-std::string describeRepeat(std::size_t skipped) {
-    if (skipped == 0) return "The run was repeated from the start with this change.";
-    return text::message(
-        "The run was repeated from the start with this change, except for {actions} that became "
-        "impossible.",
-        {{"actions", text::count(skipped, "action")}});
-}
-
-void changeHeader(Simulation& simulation, const figures::Edit& edit, const EditPreview& result) {
-    Run& run = simulation.run;
-    // A new timeline stops playback, including one that a form has only suspended.
-    simulation.sandbox.closeMenu();
-    const bool wasPlaying = simulation.playback.isPlaying();
-    if (result.timeline) {
-        run.adopt(result.timeline, {}, LeftRun::Why::restarted);
-        if (result.timeline->step() > 0 || result.skipped > 0)
-            run.tell(describeRepeat(result.skipped));
-    } else {
-        const Setup& setup = run.timeline().setup();
-        Scenario header = setup.scenario;
-        edit.change(header);
-        for (const auto& entry : setup.scenario.labels)
-            header.labels.emplace(entry.first, "");
-        for (const auto& [name, label] : header.labels)
-            if (label != setup.label(name)) run.relabel(name, label);
-    }
-    if (wasPlaying && run.canStep()) simulation.playback.play();
+void relabelRun(Run& run, const figures::Edit& edit) {
+    const Setup& setup = run.timeline().setup();
+    Scenario header = setup.scenario;
+    edit.change(header);
+    for (const auto& entry : setup.scenario.labels)
+        header.labels.emplace(entry.first, "");
+    for (const auto& [name, label] : header.labels)
+        if (label != setup.label(name)) run.relabel(name, label);
 }
 
 }  // namespace
@@ -103,6 +53,16 @@ Moment EditPreview::moment(const Timeline& original) const {
     result.after = world.get();
     result.events = &events;
     return result;
+}
+
+std::optional<Action> possibleAction(const std::string& line, const TopicInfo& topic,
+                                     const AnyWorld& world, std::string& error) {
+    Fault fault;
+    const auto written = parseAction(line, topic, world.setup(), fault);
+    if (!written) error = fault.message;
+    const auto action = written ? resolve(*written, world, error) : std::nullopt;
+    if (action) error = world.refusal(*action);
+    return error.empty() ? action : std::nullopt;
 }
 
 std::string refusalOfLine(const std::string& line, const Timeline& timeline) {
@@ -123,18 +83,17 @@ EditPreview previewEdit(const Simulation& simulation, const figures::Edit& edit)
     }
     const Run& run = simulation.run;
     result.error = edit.error;
-    if (edit.change && result.error.empty()) {
-        Scenario relabeled = run.timeline().setup().scenario;
-        Scenario header = relabeled;
-        edit.change(header);
-        relabeled.labels = header.labels;
-        if (script::writeHead(header) != script::writeHead(relabeled)) {
-            if (allowsHeaderChanges(simulation)) {
-                repeatWithHeader(*run.sharedTimeline(), header, result);
-            } else {
-                result.error = "To change the starting state, open the sandbox.";
-            }
-        }
+    if (result.error.empty() && changesMoreThanLabels(edit, run.timeline())) {
+        const Timeline& timeline = run.timeline();
+        if (!allowsHeaderChanges(simulation))
+            result.error = "To change the starting state, open the sandbox.";
+        // A run that has started is never shown with a different past.
+        if (!result.error.empty() || timeline.step() > 0) return result;
+        std::vector<Fault> errors;
+        result.timeline = Timeline::start(
+            timeline.topic(), changedHeader(timeline.setup().scenario, edit.change, timeline),
+            errors);
+        if (!result.timeline) result.error = errors.front().message;
     }
     if (!result.error.empty() || edit.actions.empty()) return result;
     result.world = (result.timeline ? *result.timeline : run.timeline()).world().clone();
@@ -154,14 +113,27 @@ std::string applyEdit(Simulation& simulation, const figures::Edit& edit, bool is
     if (simulation.setUp.isOpen()) return simulation.setUp.apply(edit);
     Run& run = simulation.run;
     const auto work = [&] {
-        const EditPreview result = previewEdit(simulation, edit);
-        std::string error = result.error;
-        if (error.empty() && edit.change) changeHeader(simulation, edit, result);
+        std::string error = previewEdit(simulation, edit).error;
+        if (!error.empty()) return error;
+        if (changesMoreThanLabels(edit, run.timeline()))
+            return simulation.sandbox.changeHeader(edit);
+        if (edit.change) relabelRun(run, edit);
         for (const std::string& line : edit.actions)
-            if (error.empty()) error = playEditLine(run, line);
+            if (error.empty()) error = playEditLine(simulation, line);
         return error;
     };
     return isSliderMove ? run.drag(work) : run.edit(work);
+}
+
+figures::Form restartQuestion(const figures::Edit& edit) {
+    figures::Form form{"Start over with this change?"};
+    form.details = {
+        {"", "This change applies only from the start of a run."},
+        {"", "Your current run is kept with all of its branches, and Undo restores it."}};
+    if (!edit.summary.empty()) form.details.insert(form.details.begin(), {"", edit.summary});
+    form.submit = [edit](const figures::FormValues&, std::size_t) { return edit; };
+    form.submitLabel = "Start over";
+    return form;
 }
 
 }  // namespace lockstep::session

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "figures/form.h"
@@ -15,14 +16,16 @@ struct Simulation;
 // The result of an edit that has not been recorded.
 struct EditPreview {
     std::string error;
-    std::shared_ptr<Timeline> timeline;  // a new one, if the header has changed
-    std::size_t skipped = 0;             // actions that it could not repeat
+    std::shared_ptr<Timeline> timeline;  // a new one, if the starting state has changed
     std::unique_ptr<AnyWorld> world;     // after the actions, if there are any
     Events events;
 
     Moment moment(const Timeline& original) const;
 };
 
+// The action of a script line, or else nothing and the reason that it is not possible in `world`.
+std::optional<Action> possibleAction(const std::string& line, const TopicInfo& topic,
+                                     const AnyWorld& world, std::string& error);
 // Why a script line cannot be played now; empty if it can.
 std::string refusalOfLine(const std::string& line, const Timeline& timeline);
 
@@ -33,5 +36,8 @@ bool allowsHeaderChanges(const Simulation& simulation);
 EditPreview previewEdit(const Simulation& simulation, const figures::Edit& edit);
 // Returns an error message, which is empty on success. See Run::drag() for `isSliderMove`.
 std::string applyEdit(Simulation& simulation, const figures::Edit& edit, bool isSliderMove = false);
+
+// Asks whether to start over for an edit that cannot happen now. Submitting it returns the edit.
+figures::Form restartQuestion(const figures::Edit& edit);
 
 }  // namespace lockstep::session

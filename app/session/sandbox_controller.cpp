@@ -5,13 +5,19 @@
 #include <charconv>
 #include <utility>
 
+#include "base/message.h"
+#include "base/text.h"
 #include "figures/header_edits.h"
 #include "lesson/run.h"
 #include "script/player.h"
 #include "script/reader.h"
 #include "session/first_run.h"
 #include "session/narration.h"
+#include "session/node_edits.h"
+#include "session/own_settings.h"
+#include "session/run_editor.h"
 #include "session/sandbox_settings.h"
+#include "session/sandbox_visibility.h"
 #include "session/setting_scale.h"
 #include "session/task_text.h"
 
@@ -57,15 +63,20 @@ bool keepsHeaderChoices(const std::string& source, const Catalog& catalog, const
 
 SandboxController::SandboxController(Run& run, Playback& playback, const LessonFlow& flow)
     : run_(run), playback_(playback), flow_(flow) {
-    run_.replaced.subscribe([this] { actions_.reset(); });
+    run_.replaced.subscribe([this] {
+        actions_.reset();
+        deferredValue_.reset();
+    });
     run_.moved.subscribe([this](Move) {
         if (std::exchange(hasActed_, false)) closeMenu();
     });
     run_.acted.subscribe([this] {
         hasActed_ = true;
-        restarted_.reset();
-        for (Origin& origin : origins_)
-            if (origin.timeline.lock() == run_.sharedTimeline()) origin.isChanged = true;
+        edited_.reset();
+        for (Origin& origin : origins_) {
+            if (origin.timeline.lock() == run_.sharedTimeline())
+                origin.isChanged = origin.hasUserActions = true;
+        }
     });
 }
 
@@ -91,7 +102,7 @@ void SandboxController::closeMenu() {
 
 std::string SandboxController::toggleFlaw(std::size_t index) {
     const bool isOn = run_.timeline().world().flaws().has(index);
-    return run_.act(Action{Verb::setFlaw, {}, {}, static_cast<std::uint32_t>(index), !isOn});
+    return act(Action{Verb::setFlaw, {}, {}, static_cast<std::uint32_t>(index), !isOn});
 }
 
 std::string SandboxController::playUnless(std::string error, bool plays) {
@@ -126,43 +137,170 @@ std::string SandboxController::open(const TopicInterface& topic, std::size_t ind
         lesson::playScript(contentOf(topic).scenarios[index].script, run_.catalog(), faults);
     if (!timeline) return faults.empty() ? "Could not start the scenario." : faults.front().message;
     timeline->seek(0);
-    std::erase_if(origins_, [](const Origin& origin) { return origin.timeline.expired(); });
-    origins_.push_back({timeline, index, false});
+    addOrigin({timeline, index, false, false, manualStepsOf(*timeline).size()});
     run_.adopt(std::move(timeline), {});
     return {};
 }
 
-std::string SandboxController::restart(const std::function<void(Scenario&)>& change) {
-    const Origin* source = run_.hasTimeline() ? originOf(run_.timeline()) : nullptr;
-    const auto index = source ? std::optional(source->scenario) : std::nullopt;
-    const bool wasPlaying = playback_.isPlaying();
+void SandboxController::resume(std::shared_ptr<Timeline> timeline, const RunFile& file) {
+    if (timeline != run_.sharedTimeline()) run_.adopt(std::move(timeline), file);
+    run_.tell("This is where you left off. To start over, choose a scenario.");
+}
+
+// --- When a change applies ----------------------------------------------------------------------
+
+// A goal counts the learner's actions on the page's run, which must therefore stay.
+bool SandboxController::isOwnRun() const {
+    return flow_.isPresenting() || !(flow_.showsLessonDiagram() || flow_.isInGoal());
+}
+
+HeaderChange SandboxController::startingChangeFor(const Action& action) const {
+    const Timeline& timeline = run_.timeline();
+    if (timeline.step() > 0 || !isOwnRun() || !timeline.world().refusal(action).empty()) return {};
+    HeaderChange change = startingValueOf(action, timeline);
+    // Some values are valid only as actions.
+    if (change && !headerError(changedHeader(timeline.setup().scenario, change, timeline)).empty())
+        return {};
+    return change;
+}
+
+bool SandboxController::setsStartingValue(const std::string& line) const {
+    std::string error;
+    const auto action =
+        possibleAction(line, run_.timeline().topic().info(), run_.timeline().world(), error);
+    return action && startingChangeFor(*action);
+}
+
+std::string SandboxController::act(const Action& action) {
+    const HeaderChange change = startingChangeFor(action);
+    std::string error = change ? changeHeader({{}, change}) : run_.act(action);
+    if (error.empty() && isOwnRun()) run_.tell(whyNoEffect(action, content(), run_.timeline()));
+    return error;
+}
+
+std::string SandboxController::act(const std::string& line) {
+    std::string error;
+    const auto action =
+        possibleAction(line, run_.timeline().topic().info(), run_.timeline().world(), error);
+    return action ? act(*action) : error;
+}
+
+std::string SandboxController::changeHeader(const figures::Edit& edit, bool mayRestart) {
+    return run_.edit([&] {
+        const Timeline& timeline = run_.timeline();
+        std::string error;
+        std::shared_ptr<Timeline> extended;
+        // An edit with actions declares a node that then joins, which need not affect the past.
+        if (!canEditStart() && !edit.actions.empty() && !mayRestart) {
+            const Scenario header = changedHeader(timeline.setup().scenario, edit.change, timeline);
+            extended = withSameHistory(timeline, header, run_.catalog());
+        }
+        if (canEditStart()) {
+            error = editStart(edit.change);
+        } else if (extended) {
+            replaceRun(extended, true);
+        } else if (mayRestart) {
+            error = restart(edit.change);
+        } else {
+            error = headerError(changedHeader(run_.presentScenario(), edit.change, timeline));
+            if (error.empty()) restartProposed.notify(edit);
+            return error;
+        }
+        for (const std::string& line : edit.actions)
+            if (error.empty()) error = run_.act(line);
+        return error;
+    });
+}
+
+// Branches and notes would not survive a new starting state, so the user is asked first.
+bool SandboxController::canEditStart() const {
+    return run_.timeline().step() == 0 && !hasBranchesOrNotes(run_.timeline());
+}
+
+std::string SandboxController::headerError(const Scenario& header) const {
+    std::vector<Fault> errors;
+    if (run_.timeline().topic().start(header, errors)) return {};
+    return errors.empty() ? "Could not start the simulation." : errors.front().message;
+}
+
+std::string SandboxController::editStart(const HeaderChange& change) {
+    Timeline& old = *run_.sharedTimeline();
+    const Scenario header = changedHeader(old.setup().scenario, change, old);
+    if (std::string error = headerError(header); !error.empty()) return error;
+    const Origin* origin = originOf(old);
+    std::shared_ptr<Timeline> timeline;
+    std::vector<std::string> skipped;
+    bool keepsAllWork = true;
+    if (origin && !origin->hasUserActions) {
+        std::vector<Fault> errors;
+        timeline = Timeline::start(old.topic(), header, errors);
+        replayScenario(content().scenarios[origin->scenario].script.text, run_.catalog(),
+                       *timeline);
+    } else {
+        timeline = withSameActionsAhead(old, header, skipped);
+        keepsAllWork = edited_.lock().get() == &old || manualStepsOf(old).empty();
+    }
+    // The clock may have moved on without a step.
+    if (const auto due = timeline->world().next(); timeline->atTip())
+        timeline->wait(due ? std::min(due->time, old.time()) : old.time());
+    replaceRun(timeline, keepsAllWork);
+    edited_ = timeline;
+    if (!skipped.empty()) {
+        run_.tell(text::message("The new starting state makes {actions} impossible.",
+                                {{"actions", text::count(skipped.size(), "later action")}}));
+    }
+    return {};
+}
+
+void SandboxController::replaceRun(const std::shared_ptr<Timeline>& timeline, bool keepsAllWork) {
+    if (const Origin* origin = originOf(run_.timeline()))
+        addOrigin(
+            {timeline, origin->scenario, true, origin->hasUserActions, origin->scriptedActions});
+    // Saving must not replace a file's steps with different ones.
+    const bool keepsFile = run_.timeline().stepCount() == 0 || timeline->step() > 0;
+    const Time shown = run_.shownTime();
+    playback_.continueAfter([&] {
+        superseded_ = keepsAllWork ? &run_.timeline() : nullptr;
+        run_.adopt(timeline, keepsFile ? RunFile(run_.file()) : RunFile(), LeftRun::Why::restarted);
+        superseded_ = nullptr;
+        run_.showTime(shown);
+    });
+}
+
+std::string SandboxController::restart(const HeaderChange& change) {
+    std::optional<Origin> source;
+    for (Origin& origin : origins_) {
+        if (origin.timeline.lock() != run_.sharedTimeline()) continue;
+        // The old run is kept even if the user has only watched it.
+        if (run_.timeline().step() > 0) origin.isChanged = true;
+        source = origin;
+    }
     const auto work = [&] {
-        isRestarting_ = true;
         std::string error = run_.restart(change);
-        isRestarting_ = false;
-        if (error.empty()) restarted_ = run_.sharedTimeline();
-        if (!error.empty() || !index) return error;
-        std::erase_if(origins_, [](const Origin& origin) { return origin.timeline.expired(); });
-        origins_.push_back({run_.sharedTimeline(), *index, true});
+        if (!error.empty() || !source) return error;
+        addOrigin({run_.sharedTimeline(), source->scenario, true, false, source->scriptedActions});
         run_.change([&](Timeline& timeline) {
-            replayScenario(content().scenarios[*index].script.text, run_.catalog(), timeline);
+            replayScenario(content().scenarios[source->scenario].script.text, run_.catalog(),
+                           timeline);
         });
         return error;
     };
-    return playUnless(run_.edit(work), wasPlaying);
+    std::string error;
+    playback_.continueAfter([&] { error = run_.edit(work); });
+    return error;
 }
+
+// --- Settings -----------------------------------------------------------------------------------
 
 std::string SandboxController::changeSetting(std::size_t dial, DialValue value) {
     const Timeline& timeline = run_.timeline();
-    const DialInfo& info = timeline.topic().info().dials[dial];
     if (value == timeline.world().dial(dial)) return {};
-    if (!info.headOnly) return run_.act(settingAction(timeline, dial, value));
-    const std::string text = toText(info, value, &timeline.setup());
-    return restart([&](Scenario& scenario) {
-        std::erase_if(scenario.dials,
-                      [&](const Setting& setting) { return setting.name == info.name; });
-        scenario.dials.push_back({info.name, text, {}, {}});
-    });
+    const DialInfo& info = timeline.topic().info().dials[dial];
+    if (!info.headOnly) return act(settingAction(timeline, dial, value));
+    return changeHeader(
+        {{}, [&info, value, setup = timeline.world().sharedSetup()](Scenario& header) {
+             putSetting(header, info, value, *setup);
+         }});
 }
 
 std::string SandboxController::typeSetting(std::size_t dial, std::string typed) {
@@ -188,7 +326,10 @@ std::string SandboxController::typeSetting(std::size_t dial, std::string typed) 
 }
 
 std::string SandboxController::dragSetting(std::size_t dial, DialValue value) {
-    if (std::exchange(draggedSetting_, dial) != dial) run_.endDrag();
+    if (std::exchange(draggedSetting_, dial) != dial) {
+        run_.endDrag();
+        deferredValue_.reset();
+    }
     const Timeline& timeline = run_.timeline();
     const auto refusalOf = [&](DialValue tried) {
         return timeline.world().refusal(settingAction(timeline, dial, tried));
@@ -201,11 +342,25 @@ std::string SandboxController::dragSetting(std::size_t dial, DialValue value) {
             value.high = ++value.low;
         if (tries == maxRoundUp) return refusal;
     }
+    const bool isStartOnly = timeline.topic().info().dials[dial].headOnly;
+    if ((isStartOnly || timeline.step() == 0) && !canEditStart()) {
+        deferredValue_ = value;
+        return {};
+    }
+    deferredValue_.reset();
     return run_.drag([&] { return changeSetting(dial, value); });
 }
 
 void SandboxController::endDrag() {
-    if (std::exchange(draggedSetting_, std::nullopt)) run_.endDrag();
+    const auto dial = std::exchange(draggedSetting_, std::nullopt);
+    const auto value = std::exchange(deferredValue_, std::nullopt);
+    if (dial) run_.endDrag();
+    if (dial && value) run_.tell(changeSetting(*dial, *value));
+}
+
+std::string SandboxController::noteOnSetting(std::size_t dial) const {
+    const std::string reason = whyNoEffect(dial, content(), run_.timeline());
+    return reason.empty() ? describeOwnValues(run_.timeline(), dial) : reason;
 }
 
 std::string SandboxController::changeSeed(std::string_view typed) {
@@ -216,17 +371,35 @@ std::string SandboxController::changeSeed(std::string_view typed) {
     const auto [stop, error] = std::from_chars(typed.data(), end, seed);
     if (error != std::errc() || stop != end) return "The seed must be a whole number, such as 7.";
     if (seed == run_.timeline().setup().scenario.seed) return {};
-    return restart([seed](Scenario& scenario) { scenario.seed = seed; });
+    return changeHeader({{}, [seed](Scenario& scenario) { scenario.seed = seed; }});
+}
+
+int SandboxController::serverCount() const {
+    return static_cast<int>(currentServers(run_.timeline(), content()).size());
 }
 
 std::string SandboxController::changeServerCount(int count) {
-    return restart([count, &topic = run_.timeline().topic().info()](Scenario& scenario) {
-        const auto wanted = static_cast<std::size_t>(std::max(count, 1));
-        for (std::size_t n = scenario.servers.size(); n > wanted; --n)
-            figures::removeNode(scenario, std::string(scenario.servers.back().name), topic);
-        for (std::size_t n = scenario.servers.size(); n < wanted; ++n)
-            figures::addNode(scenario);
+    if (count == serverCount()) return {};
+    const figures::Edit edit = resizeEdit(run_.timeline(), content(), count);
+    if (edit.change) return changeHeader(edit);
+    return run_.edit([&] {
+        std::string error;
+        for (const std::string& line : edit.actions)
+            if (error.empty()) error = run_.act(line);
+        return error;
     });
+}
+
+// --- Scenarios ----------------------------------------------------------------------------------
+
+void SandboxController::addOrigin(Origin origin) {
+    std::erase_if(origins_, [](const Origin& old) { return old.timeline.expired(); });
+    origins_.push_back(std::move(origin));
+}
+
+std::optional<std::size_t> SandboxController::scriptedActions(const Timeline& timeline) const {
+    const Origin* origin = originOf(timeline);
+    return origin ? std::optional(origin->scriptedActions) : std::nullopt;
 }
 
 const SandboxController::Origin* SandboxController::originOf(const Timeline& timeline) const {
@@ -247,7 +420,7 @@ std::optional<std::size_t> SandboxController::scenario() const {
 }
 
 bool SandboxController::isUnchangedScenario(const Timeline& timeline) const {
-    if (isRestarting_ && restarted_.lock().get() == &timeline) return true;
+    if (superseded_ == &timeline) return true;
     const Origin* origin = originOf(timeline);
     return origin && !origin->isChanged;
 }

@@ -16,6 +16,16 @@ bool isHiddenBy(const lesson::Code& when, const Timeline& timeline) {
     return condition && !condition->holds(timeline);
 }
 
+std::string firstReason(const std::vector<lesson::Sandbox::NoEffect>& cases,
+                        const Timeline& timeline) {
+    for (const lesson::Sandbox::NoEffect& entry : cases) {
+        std::vector<Fault> ignored;
+        const auto condition = lesson::readCondition(entry.when, timeline, ignored);
+        if (condition && condition->holds(timeline)) return entry.reason;
+    }
+    return {};
+}
+
 }  // namespace
 
 bool isRuleShown(const lesson::Sandbox::Rule& rule, const Timeline& timeline) {
@@ -35,6 +45,22 @@ bool isFlawShown(std::size_t flaw, const lesson::Sandbox& content, const Timelin
     return std::none_of(content.flaws.begin(), content.flaws.end(), [&](const auto& entry) {
         return entry.flaw.name == name && isHiddenBy(entry.when, timeline);
     });
+}
+
+std::string whyNoEffect(std::size_t dial, const lesson::Sandbox& content,
+                        const Timeline& timeline) {
+    const auto* control = content.find(timeline.topic().info().dials[dial].name);
+    return control ? firstReason(control->noEffect, timeline) : std::string();
+}
+
+std::string whyNoEffect(const Action& action, const lesson::Sandbox& content,
+                        const Timeline& timeline) {
+    if (action.verb == Verb::setDial) return whyNoEffect(action.n, content, timeline);
+    if (!isTopicVerb(action.verb)) return {};
+    const std::string_view verb = timeline.topic().info().verbs[topicVerbIndex(action.verb)].name;
+    for (const lesson::Sandbox::Button& button : content.actions)
+        if (button.verb.name == verb) return firstReason(button.noEffect, timeline);
+    return {};
 }
 
 std::vector<Offer> shownOffers(std::vector<Offer> offers, const lesson::Sandbox& content,

@@ -2,6 +2,7 @@
 // Decides which of a sandbox's rules, actions and flaws apply under the current settings.
 #pragma once
 
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -17,6 +18,11 @@ bool isActionShown(std::string_view verb, const lesson::Sandbox& content, const 
 
 // A flaw that is on is always shown, so that the user can turn it off.
 bool isFlawShown(std::size_t flaw, const lesson::Sandbox& content, const Timeline& timeline);
+
+// Why a visible setting, or an action, does nothing at the current step. Empty if it has an effect.
+std::string whyNoEffect(std::size_t dial, const lesson::Sandbox& content, const Timeline& timeline);
+std::string whyNoEffect(const Action& action, const lesson::Sandbox& content,
+                        const Timeline& timeline);
 
 // Removes the offers for those of the topic's own actions that are hidden.
 std::vector<Offer> shownOffers(std::vector<Offer> offers, const lesson::Sandbox& content,

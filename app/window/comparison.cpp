@@ -237,7 +237,11 @@ void CompareWindow::goToDifference() {
 }
 
 void CompareWindow::act(const QString& line) {
-    const QString refusal = bothRefusals(session(0).act(line), session(1).act(line));
+    // The two sides keep the starting states that are being compared.
+    const auto actOn = [&](std::size_t side) {
+        return QString::fromStdString(session(side).run().act(line.toStdString()));
+    };
+    const QString refusal = bothRefusals(actOn(0), actOn(1));
     findDifference();
     setDifference(refusal.isEmpty() ? describeDifference() : refusal);
 }

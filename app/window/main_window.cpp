@@ -425,8 +425,12 @@ void MainWindow::newLecture() {
 }
 
 void MainWindow::startTopic(const TopicInterface& topic, bool playing) {
-    const std::string error =
-        session_.sandbox().openTopic(topic, playing && !look_.reducedMotion());
+    // Choosing the topic that is already on screen asks for a new run.
+    const bool isShown = session_.hasRun() && &session_.timeline().topic() == &topic &&
+                         !workspace_->isHidden() && !session_.lesson().showsPage();
+    std::string error;
+    if (!playing || isShown || !lastRuns_->keeper().resume(topic))
+        error = session_.sandbox().openTopic(topic, playing && !look_.reducedMotion());
     if (!error.empty()) return banner_->complain(QString::fromStdString(error));
     showOpened();
 }

@@ -60,11 +60,11 @@ public:
         return lesson().isOwnWork() && !sandbox().isUnchangedScenario(timeline());
     }
 
-    // The same as in Run, with Qt strings.
+    // The same as in Run and SandboxController, with Qt strings.
     QString runName() const { return QString::fromStdString(run().file().path); }
-    QString act(const Action& action) { return QString::fromStdString(run().act(action)); }
+    QString act(const Action& action) { return QString::fromStdString(sandbox().act(action)); }
     QString act(const QString& line) {
-        return QString::fromStdString(run().act(line.toStdString()));
+        return QString::fromStdString(sandbox().act(line.toStdString()));
     }
 
     // The selected server, or an empty string.

@@ -29,17 +29,25 @@ auto readEach(Fields& parent, std::string_view name, const char* what,
     return items;
 }
 
+std::vector<Sandbox::NoEffect> readNoEffect(Fields& fields, Faults& faults) {
+    return readEach(fields, "no-effect", "a reason", faults, [](Fields& one) {
+        return Sandbox::NoEffect{one.code("when", true), one.text("reason")};
+    });
+}
+
 Sandbox::Control readControl(Fields& fields, Faults& faults) {
     return {requiredReference(fields, "name"),
             fields.text("label"),
             fields.text("tooltip"),
             fields.yesNo("main"),
             fields.code("when", false),
-            readEach(fields, "choices", "a choice", faults, [](Fields& choice) {
-                return Sandbox::Option{requiredReference(choice, "value"),
-                                       choice.text("label"),
-                                       choice.text("description")};
-            })};
+            readEach(fields, "choices", "a choice", faults,
+                     [](Fields& choice) {
+                         return Sandbox::Option{
+                             requiredReference(choice, "value"),
+                             choice.text("label"), choice.text("description")};
+                     }),
+            readNoEffect(fields, faults)};
 }
 
 Sandbox::Rule readRule(Fields& fields, Faults& faults) {
@@ -69,11 +77,13 @@ Sandbox readSandboxFile(std::string_view text, Faults& faults) {
                                              one.code("script", true)};
                  }),
         readEach(file, "actions", "an action", faults,
-                 [](Fields& one) {
-                     return Sandbox::Button{
-                         requiredReference(one, "verb"), one.text("label"),
-                         one.code("when", false), one.yesNo("menu"),
-                         one.textIfAny("prefix")};
+                 [&](Fields& one) {
+                     return Sandbox::Button{requiredReference(one, "verb"),
+                                            one.text("label"),
+                                            one.code("when", false),
+                                            one.yesNo("menu"),
+                                            one.textIfAny("prefix"),
+                                            readNoEffect(one, faults)};
                  }),
         readEach(file, "settings", "a setting", faults,
                  [&](Fields& one) { return readControl(one, faults); }),
@@ -84,6 +94,7 @@ Sandbox readSandboxFile(std::string_view text, Faults& faults) {
                                  one.code("when", true)};
         })};
     sandbox.holdsBackMessages = file.yesNo("hold-back");
+    sandbox.membersFact = file.textIfAny("members");
     file.finish();
     return sandbox;
 }

@@ -17,12 +17,18 @@ struct Sandbox {
         std::string description;
         Code script;
     };
+    // While `when` holds, a control stays visible but says why it does nothing.
+    struct NoEffect {
+        Code when;
+        std::string reason;
+    };
     struct Button {
         Reference verb;
         std::string label;
         Code when = {};         // if given, it is shown only while this holds
         bool isInMenu = false;  // under More instead of on the toolbar
         std::string targetPrefix = {};
+        std::vector<NoEffect> noEffect = {};
     };
     struct Flaw {
         Reference flaw;
@@ -40,6 +46,7 @@ struct Sandbox {
         bool isMain = false;  // the others are under Advanced
         Code when;  // if given, it has an effect only while this holds
         std::vector<Option> options;
+        std::vector<NoEffect> noEffect = {};
     };
     // A line of pseudocode. It is highlighted by any of its events.
     struct Line {
@@ -64,6 +71,8 @@ struct Sandbox {
     std::vector<Flaw> flaws = {};
     // Whether nodes receive a message first and deliver it later.
     bool holdsBackMessages = false;
+    // The fact that lists the servers, where they can leave during a run.
+    std::string membersFact = {};
 
     // Null if the file does not describe this setting.
     const Control* find(std::string_view setting) const;

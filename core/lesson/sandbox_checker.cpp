@@ -97,6 +97,10 @@ void checkConditions(const Sandbox& sandbox, const Timeline& run,
             if (!entry.when.empty()) readCondition(entry.when, run, found);
     };
     check(sandbox.actions);
+    for (const Sandbox::Button& action : sandbox.actions)
+        check(action.noEffect);
+    for (const Sandbox::Control& setting : sandbox.settings)
+        check(setting.noEffect);
     check(sandbox.flaws);
     check(sandbox.rules);
     for (const Sandbox::Rule& rule : sandbox.rules)

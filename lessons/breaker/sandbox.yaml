@@ -91,18 +91,18 @@ settings:
   - name: failure-rate
     label: Failure threshold
     tooltip: The breaker opens when this percentage of the calls in its window have failed.
-    when: not dial.trip contains consecutive
+    when: dial.throttle = none and not dial.trip contains consecutive
   - name: minimum-calls
     label: Minimum calls
     tooltip: How many calls the window must hold before the breaker checks its failure rate.
-    when: not dial.trip contains consecutive
+    when: dial.throttle = none and not dial.trip contains consecutive
   - name: slow-call
     label: Slow call duration
     tooltip: A call that takes longer than this counts as slow.
   - name: slow-rate
     label: Slow call threshold
     tooltip: The breaker opens when this percentage of the calls in its window are slow.
-    when: not dial.trip contains consecutive
+    when: dial.throttle = none and not dial.trip contains consecutive
   - name: wait-jitter
     label: Wait jitter
     tooltip: Randomly lengthens or shortens each wait by up to this percentage.

@@ -76,6 +76,11 @@ settings:
       - value: exponential
         label: Exponential
         description: Multiplies the delay after each failure.
+    no-effect:
+      - when: dial.attempts = 1
+        reason: No effect, because a call with one attempt is never retried.
+      - when: dial.jitter = decorrelated
+        reason: Decorrelated jitter calculates each delay from the previous one instead.
   - name: jitter
     label: Jitter
     tooltip: Randomizes the delay so that clients do not retry at the same time.
@@ -96,6 +101,11 @@ settings:
       - value: fifth
         label: ±20% (gRPC)
         description: Waits up to 20% more or less than the delay.
+    no-effect:
+      - when: dial.attempts = 1
+        reason: No effect, because a call with one attempt is never retried.
+      - when: flaws contains no-jitter
+        reason: A broken rule switches jitter off.
   - name: attempts
     label: Maximum attempts
     tooltip: How many attempts a call may make, including the first.
@@ -107,13 +117,26 @@ settings:
   - name: base
     label: Initial delay
     tooltip: The delay before the first retry.
+    no-effect:
+      - when: dial.attempts = 1
+        reason: No effect, because a call with one attempt is never retried.
   - name: factor
     label: Backoff multiplier
     tooltip: Each delay is the previous one multiplied by this factor.
     when: dial.backoff = exponential
+    no-effect:
+      - when: dial.attempts = 1
+        reason: No effect, because a call with one attempt is never retried.
+      - when: dial.jitter = decorrelated
+        reason: Decorrelated jitter calculates each delay from the previous one instead.
   - name: cap
     label: Backoff cap
     tooltip: The maximum delay between attempts.
+    no-effect:
+      - when: dial.attempts = 1
+        reason: No effect, because a call with one attempt is never retried.
+      - when: flaws contains no-cap
+        reason: A broken rule removes this limit.
   - name: timeout
     label: Attempt timeout
     tooltip: How long a client waits for the response to one attempt.

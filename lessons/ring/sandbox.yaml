@@ -43,6 +43,8 @@ scenarios:
       keys 20
       trace k11
 
+members: servers
+
 actions:
   - verb: add
     label: Add a server
@@ -52,6 +54,9 @@ actions:
     label: Look up a key
   - verb: weight
     label: Set a weight
+    no-effect:
+      - when: dial.scheme = mod or dial.scheme = jump
+        reason: This scheme ignores weights.
 
 settings:
   - name: scheme
@@ -82,6 +87,11 @@ settings:
     tooltip: How many points a server has on the ring for each unit of weight.
     main: yes
     when: (dial.scheme = ring or dial.scheme = bounded) and dial.hash != crc32 and dial.hash != md5-ketama
+    no-effect:
+      - when: flaws contains no-virtual-nodes
+        reason: A broken rule gives every server a single point.
+      - when: hand-built = yes
+        reason: No effect, because every point on this ring was placed by hand.
   - name: keys
     label: Keys
     tooltip: The number of keys, or their names separated by spaces.

@@ -91,6 +91,8 @@ scenarios:
       crash S3
       get foo
 
+members: shards
+
 actions:
   - verb: put
     label: Write a row

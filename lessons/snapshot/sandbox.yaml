@@ -87,6 +87,9 @@ settings:
     choices:
       - {value: complete, label: Fully connected, description: Each process has a channel to every other process.}
       - {value: ring, label: One-way ring, description: Each process has a channel only to the next process.}
+    no-effect:
+      - when: hand-built = yes
+        reason: No effect, because every channel was chosen in Set up.
   - name: transfer-every
     label: Transfer interval
     tooltip: How often a random process sends up to $30 to a neighbor.

@@ -65,6 +65,12 @@ actions:
   - {verb: crash, label: Crash a server}
   - {verb: hang, label: Hang a server}
   - {verb: restart, label: Restart a server}
+  - verb: weight
+    label: Set a weight
+    menu: yes
+    no-effect:
+      - when: dial.policy = random or dial.policy = round-robin or dial.policy = dynamic-weighted-round-robin or dial.policy = least-connections or dial.policy = two-choices or dial.policy = ewma or dial.policy = source-hash
+        reason: This algorithm ignores weights. Choose a weighted one to use them.
 
 settings:
   - name: arrivals
@@ -133,6 +139,9 @@ settings:
       - {value: constant, label: Constant, description: Every delay is the same.}
       - {value: linear, label: Linear, description: Each delay adds the initial delay.}
       - {value: exponential, label: Exponential, description: Each delay is a multiple of the previous one.}
+    no-effect:
+      - when: dial.jitter = decorrelated
+        reason: Decorrelated jitter calculates each delay from the previous one instead.
   - name: base
     label: Initial delay
     tooltip: The delay before the first retry.
@@ -141,6 +150,9 @@ settings:
     label: Backoff multiplier
     tooltip: Each delay is this many times the previous one.
     when: dial.attempts > 1 and dial.backoff = exponential
+    no-effect:
+      - when: dial.jitter = decorrelated
+        reason: Decorrelated jitter calculates each delay from the previous one instead.
   - name: cap
     label: Maximum delay
     tooltip: The longest delay between two attempts.
@@ -183,6 +195,9 @@ settings:
     label: Failure threshold
     tooltip: With a window, the breaker opens at this failure rate.
     when: dial.breaker = on
+    no-effect:
+      - when: dial.trip contains consecutive
+        reason: No effect while the breaker counts consecutive failures.
   - name: slow-call
     label: Slow call duration
     tooltip: With a window, a call that takes longer than this counts as slow.
@@ -191,10 +206,16 @@ settings:
     label: Slow call threshold
     tooltip: With a window, the breaker opens when this percentage of calls is slow.
     when: dial.breaker = on
+    no-effect:
+      - when: dial.trip contains consecutive
+        reason: No effect while the breaker counts consecutive failures.
   - name: minimum-calls
     label: Minimum calls in the window
     tooltip: The breaker ignores the rates until its window has this many calls.
     when: dial.breaker = on
+    no-effect:
+      - when: dial.trip contains consecutive
+        reason: No effect while the breaker counts consecutive failures.
   - name: wait
     label: Wait duration
     tooltip: How long an open breaker rejects calls before it allows a probe.
@@ -266,6 +287,9 @@ settings:
   - name: slow-start
     label: Slow start
     tooltip: How long a recovered server takes to ramp up to its full share of requests.
+    no-effect:
+      - when: dial.policy = source-hash or dial.policy = ring-hash or dial.policy = bounded-hash or dial.policy = maglev
+        reason: The hashing algorithms ignore slow start.
   - name: shards
     label: Database shards
     tooltip: The number of shards that store orders. With none, there is no queue or database.

@@ -92,7 +92,7 @@ TEST(Gestures, RenamingKeepsTheRun) {
     EXPECT_EQ(before->setup().label("S1"), "S1");
 }
 
-TEST(Gestures, AddingANodeUsesTheTopicsActionOrRepeatsTheRun) {
+TEST(Gestures, AddingANodeUsesTheTopicsActionOrAsksToStartOver) {
     Driver raft(
         "topic raft\nservers 3\nrun 1 s\nrequest S1 x=1\nrequest S2 x=1\nrequest S3 x=1\nrun 1 s");
     raft.click("add-node");
@@ -101,11 +101,13 @@ TEST(Gestures, AddingANodeUsesTheTopicsActionOrRepeatsTheRun) {
 
     Driver user("topic eventual\nservers a b c\ncrash b\nrun 1 s");
     user.click("add-node");
+    EXPECT_FALSE(user.has("server/d"));
+    user.diagram.submitForm();
     EXPECT_THAT(user.header(), ::testing::HasSubstr("servers a b c d"));
-    EXPECT_FALSE(user.timeline().world().up({1}));
-    EXPECT_EQ(user.messages.size(), 1U);
+    EXPECT_EQ(user.timeline().step(), 0U);
     user.diagram.undo();
     EXPECT_FALSE(user.has("server/d"));
+    EXPECT_FALSE(user.timeline().world().up({1}));
 }
 
 TEST(Gestures, PlaybackWaitsForAMenu) {

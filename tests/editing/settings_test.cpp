@@ -125,7 +125,10 @@ TEST(Sliders, AHeaderSettingAutosavesOnlyTheOriginalRun) {
     });
     for (const std::int64_t n : {2, 3, 4})
         ASSERT_EQ(user.sandbox.dragSetting(settingIndex(user, "callers"), {n, n}), "");
+    EXPECT_FALSE(user.diagram.form());
     user.sandbox.endDrag();
+    EXPECT_EQ(user.run.sharedTimeline(), original);
+    user.diagram.submitForm();
     EXPECT_EQ(user.fact("dial.callers"), "4");
     EXPECT_EQ(saves, 1);
     user.diagram.undo();
@@ -197,6 +200,7 @@ TEST(RunUndo, UndoesEditsInReverseAndThenStepsBack) {
     user.run.relabel("S3", "New York");
     EXPECT_THAT(script::writeSession(user.timeline()), HasSubstr("label S3 \"New York\""));
     ASSERT_EQ(user.sandbox.changeSeed("9"), "");
+    user.diagram.submitForm();
     std::vector<Step> steps;
     while (user.run.canUndo() && user.run.undo())
         steps.push_back(user.timeline().step());

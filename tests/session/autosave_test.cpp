@@ -39,10 +39,16 @@ TEST_F(AutosaveTest, OnlyTheLastRunThatWasLeftStaysInMemory) {
 
 TEST(AutosaveRetention, DeletesOldRunsUntilTheRestFitButNeverTheNewest) {
     constexpr auto half = Autosave::maxBytes / 2;
-    EXPECT_THAT(Autosave::keysToDelete({{"c", half, true}, {"b", half, true}, {"a", 1, true}}),
+    EXPECT_THAT(Autosave::keysToDelete({{"c", half, 1}, {"b", half, 1}, {"a", 1, 1}}),
                 ::testing::ElementsAre("a"));
-    EXPECT_THAT(Autosave::keysToDelete({{"b", half * 3, false}, {"a", 1, true}}),
+    EXPECT_THAT(Autosave::keysToDelete({{"b", half * 3, 0}, {"a", 1, 1}}),
                 ::testing::ElementsAre("a"));
+}
+
+TEST(AutosaveRetention, SmallEditsDoNotPushOutRealWork) {
+    std::vector<Autosave::StoredRun> runs(Autosave::maxRuns, {"small edit", 1, 1});
+    runs.push_back({"real work", 1, 3});
+    EXPECT_THAT(Autosave::keysToDelete(runs), ::testing::ElementsAre("small edit"));
 }
 
 TEST_F(AutosaveTest, ASnapshotOfAnyTopicIsUnaffectedByLaterChanges) {

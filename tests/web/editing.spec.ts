@@ -195,19 +195,21 @@ test('a goal accepts a drag, and keeps it through Set up and a reload', async ({
 });
 
 test('sliders act while they are dragged, and each drag is one undo step', async ({ page }) => {
-    await page.goto(linkTo('topic balance\nservers 3\n'));
+    await page.goto(linkTo('topic balance\nservers 3\nrequest\n'));
     await page.getByRole('tab', { name: 'Settings' }).click();
     for (const owner of ['tabpanel', 'dialog'] as const) {
         if (owner === 'dialog') await server(page, 'S2').click();
         const slider = page.getByRole(owner).getByRole('slider').first();
         await startDrag(page, await pointOf(slider, 0.3), await pointOf(slider, 0.9));
-        await expect(position(page)).toContainText('Step 1 ');
+        await expect(position(page)).toContainText('Step 2 ');
         await page.mouse.up();
         await page.keyboard.press('Escape');
         await button(page, 'Undo').click();
-        await expect(position(page)).toContainText('Step 0');
-        await expect(button(page, 'Undo')).toBeDisabled();
+        await expect(position(page)).toContainText('Step 1 ');
     }
+    await button(page, 'Undo').click();
+    await expect(position(page)).toContainText('Step 0');
+    await expect(button(page, 'Undo')).toBeDisabled();
 });
 
 test.describe('on a phone', () => {

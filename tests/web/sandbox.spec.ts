@@ -24,7 +24,7 @@ test('every topic steps forward and back, and has all its tabs', async ({ page }
         await page.goto(link);
         await expect(position(page)).toContainText('Step 0');
         const sandbox = readFileSync(
-            `${root}/lessons/${link.split('/')[2] ?? ''}/sandbox.yaml`,
+            `${root}/lessons/${link.split(/[/?]/)[2] ?? ''}/sandbox.yaml`,
             'utf8',
         );
         const hasRules = /^rules:/m.test(sandbox);
@@ -139,6 +139,31 @@ test('a setting takes a valid value, and explains an invalid one', async ({ page
     await expect(loss).toHaveValue(/^2\.5 ?%$/);
     await button(page, 'Fewer servers').click();
     await expect(server(page, 'S5')).toHaveCount(0);
+});
+
+test('starting over needs consent, and the old run can be restored', async ({ page }) => {
+    await page.goto(linkTo('topic raft\nservers 3\nstep 7\n'));
+    await tab(page, 'Settings').click();
+    await button(page, 'Fewer servers').click();
+    await expect(page.getByRole('dialog', { name: /^Start over/ })).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(position(page)).toContainText('Step 7 ');
+    await button(page, 'Fewer servers').click();
+    await button(page, 'Start over').click();
+    await expect(server(page, 'S3')).toHaveCount(0);
+    await button(page, 'Previous run').click();
+    await expect(position(page)).toContainText('Step 7 ');
+});
+
+test('returning to a topic resumes its run', async ({ page }) => {
+    await page.goto(linkTo('topic raft\nservers 3\nstep 7\n'));
+    await expect(position(page)).toContainText('Step 7 ');
+    for (const topic of ['paxos', 'raft']) {
+        await page.evaluate(() => (location.hash = '#/sandbox'));
+        await page.locator(`.cards a[href^="#/sandbox/${topic}"]`).click();
+        await expect(position(page)).toBeVisible();
+    }
+    await expect(position(page)).toContainText('Step 7 ');
 });
 
 test('the search can be canceled, and finds the failure that a flaw causes', async ({ page }) => {

@@ -247,18 +247,27 @@ TEST_F(Acting, AnActionCanBeTyped) {
 TEST_F(Acting, ADialTurnedIsAStepThatCanBeUndone) {
     window::DialEditor* latency = workspace().settings().editor(u"latency"_s);
     ASSERT_NE(latency, nullptr);
+    session().run().step();
     latency->type(u"1..2 ms"_s);
-    EXPECT_EQ(step(), 1u);
+    EXPECT_EQ(step(), 2u);
     EXPECT_EQ(session().run().presentScenario().dials.front().value, "1..2 ms");
     session().run().back();
     EXPECT_TRUE(session().run().presentScenario().dials.empty());
     latency->type(u"soon"_s);
-    EXPECT_EQ(step(), 0u);
+    EXPECT_EQ(step(), 1u);
 }
 
-TEST_F(Acting, ServersAndSeedStartTheRunAgain) {
+TEST_F(Acting, FewerServersAskBeforeStartingOver) {
     session().run().step();
-    workspace().settings().servers()->setValue(3);
+    QSpinBox* servers = workspace().settings().servers();
+    servers->setValue(3);
+    ASSERT_NE(QApplication::activePopupWidget(), nullptr);
+    QTest::keyClick(QApplication::activePopupWidget(), Qt::Key_Escape);
+    EXPECT_EQ(step(), 1u);
+    EXPECT_EQ(servers->value(), 5);
+    servers->setValue(3);
+    ASSERT_NE(QApplication::activePopupWidget(), nullptr);
+    QTest::keyClick(QApplication::activePopupWidget(), Qt::Key_Return);
     EXPECT_EQ(step(), 0u);
     EXPECT_EQ(session().timeline().setup().serverCount(), 3u);
     workspace().settings().seed()->setText(u"42"_s);

@@ -139,6 +139,35 @@ TEST_F(AutosaveStoreTest, ARunIsThereAfterTheNextStartWithItsBranches) {
     EXPECT_EQ(place->session.timeline().branches().size(), 2u);
 }
 
+TEST_F(AutosaveStoreTest, ATopicResumesAfterARelaunch) {
+    auto place = open();
+    place->start(3);
+    ASSERT_EQ(place->session.act(u"crash S2"_s), QString());
+    const std::uint64_t digest = place->digest();
+    place->start(4, "ring");
+    place->keeper.keepNow();
+    place.reset();
+    place = openAgain();
+    EXPECT_FALSE(place->keeper.resume(*catalog.find("paxos")));
+    ASSERT_TRUE(place->keeper.resume(*catalog.find("raft")));
+    EXPECT_EQ(place->digest(), digest);
+}
+
+TEST_F(AutosaveStoreTest, TinkeringWithScenariosDoesNotPushOutRealWork) {
+    auto place = open();
+    place->start(3);
+    for (const QString& line : {u"crash S2"_s, u"timeout S1"_s})
+        ASSERT_EQ(place->session.act(line), QString());
+    for (std::size_t i = 0; i < session::Autosave::maxRuns + 2; ++i) {
+        ASSERT_EQ(place->session.sandbox().openTopic(*catalog.find("paxos")), "");
+        place->session.run().goToTip();
+        ASSERT_EQ(place->session.act(u"latency %1 ms"_s.arg(i + 1)), QString());
+    }
+    const auto runs = place->keeper.runs();
+    ASSERT_EQ(runs.size(), session::Autosave::maxRuns);
+    EXPECT_EQ(runs.back().topic, u"raft"_s);
+}
+
 TEST_F(AutosaveStoreTest, WhatHadNotBegunIsNotKept) {
     auto place = open();
     QSignalSpy left(&place->keeper, &RunKeeper::left);

@@ -370,6 +370,7 @@ TEST_F(Panels, ADialTakesADecimalComma) {
     const window::LineResult result = window::runLine(session(), u"loss 7,5 %"_s);
     EXPECT_FALSE(result.failed) << result.text.toStdString();
     EXPECT_EQ(loss->findChild<QLineEdit*>()->text(), u"7.5 %"_s);
+    EXPECT_EQ(session().timeline().stepCount(), 0U) << "both edited the starting state";
 }
 
 }  // namespace

@@ -214,12 +214,24 @@ TEST_F(Starting, ARunThatContinuesAfterAnEditIsNotOffered) {
     enter();
     window->startTopic(*catalog.find("chord"));
     ASSERT_EQ(session().act(u"stabilize-all"_s), QString());
+    window->lastRuns().offer().hide();
     const Step before = session().timeline().step();
-    ASSERT_EQ(session().run().restart([](Scenario& header) { header.seed = 9; }), "");
-    while (session().timeline().step() <= before)
-        ASSERT_EQ(session().act(u"stabilize-all"_s), QString());
+    ASSERT_EQ(session().sandbox().changeServerCount(session().sandbox().serverCount() + 1), "");
+    EXPECT_EQ(session().timeline().step(), before + 1);
     settle();
     EXPECT_FALSE(window->lastRuns().offer().isVisible());
+}
+
+TEST_F(Starting, ReturningToATopicResumesItsRun) {
+    enter();
+    elect();
+    const std::uint64_t place = digest();
+    window->startTopic(*catalog.find("ring"));
+    window->startTopic(*catalog.find("raft"));
+    EXPECT_EQ(digest(), place);
+    // Choosing the topic on screen starts a new run.
+    window->startTopic(*catalog.find("raft"));
+    EXPECT_NE(digest(), place);
 }
 
 TEST_F(Starting, ARunThatWasLeftIsOfferedAtOnceAndOneKeyBringsItBack) {

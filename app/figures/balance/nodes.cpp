@@ -125,7 +125,8 @@ private:
         if (showsState_) node.state = stateText();
         Mark& mark =
             addNode(figure_, {"server", scene_.name(id_)}, node, describe(scene_.after, id_));
-        mark.lit = scene_.isPicked(id_) || scene_.before.up(id_) != scene_.after.up(id_);
+        const bool isNew = id_.index >= scene_.before.servers.size();
+        mark.lit = isNew || scene_.isPicked(id_) || scene_.before.up(id_) != scene_.after.up(id_);
         if (!node.isDown && scene_.after.cluster.machine(id_).slow > 1)
             mark.add("slow", Circle{{}, radius}, stroked(Ink::candidate, 3)).reveals =
                 "mean.SERVER";

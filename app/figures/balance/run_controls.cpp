@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "balance/start.h"
+#include "balance/topic.h"
 #include "figures/balance/editing.h"
 #include "figures/widgets.h"
 #include "kernel/words.h"
@@ -20,6 +21,7 @@ struct ServerValues {
     std::int64_t slowdown = 1;
     const char* condition = "";
     bool isInPool = true;
+    bool usesWeight = true;
 };
 
 FormField weightField(std::int64_t weight) {
@@ -81,6 +83,7 @@ Form serverForm(const ServerValues& server) {
                {"Health", FormField::Kind::choice, server.condition, conditionChoices()},
                {"In the pool", FormField::Kind::toggle, server.isInPool ? "on" : "off"}}};
     form.style = Form::Style::live;
+    if (!server.usesWeight) form.details = {{"", "This algorithm ignores weights."}};
     const auto condition = std::make_shared<std::string>(server.condition);
     form.submit = [name = quotedWord(server.name), condition](const FormValues& values,
                                                               std::size_t changed) {
@@ -121,7 +124,8 @@ void addRunControls(const Figure& figure, const Scene& scene, Controls& controls
                                   server.speed,
                                   scene.after.cluster.machine(id).slow,
                                   core::conditionText(scene.after, id),
-                                  !server.down};
+                                  !server.down,
+                                  core::readsConfiguredWeights(scene.after.settings.policy)};
         controls[{"server", values.name}] = {
             "Click to change the weight, speed or health.", Cursor::hand,
             [values](Point) { return showForm(serverForm(values)); }};

@@ -97,7 +97,7 @@ void captureState(const AnyWorld& state, Scenario& scenario) {
     const auto& world = state.as<core::World>();
     const bool usesLatency = world.settings.policy == core::Policy::ewma ||
                              world.settings.policy == core::Policy::dynamicWeightedRoundRobin;
-    scenario.servers = world.setup->scenario.servers;
+    scenario.servers.clear();
     for (std::size_t i = 0; i < world.servers.size(); ++i) {
         const ServerId id = serverAt(i);
         const core::Server& server = world.servers[i];
@@ -105,7 +105,7 @@ void captureState(const AnyWorld& state, Scenario& scenario) {
         const auto add = [&](const char* option, const std::string& value, const char* standard) {
             if (value != standard) given.settings.push_back({option, value, {}, {}});
         };
-        scenario.servers[i].weight = server.weight;
+        scenario.servers.push_back({given.server, server.weight});
         add("speed", std::to_string(server.speed), "1");
         add("slow", std::to_string(world.cluster.machine(id).slow), "1");
         add("state", core::healthText(world, id), "up");

@@ -128,7 +128,8 @@ std::vector<SetUpRow> setUpRows(const core::World& world) {
     }
     std::vector<SetUpRow> rows{
         {"Name", "name", addNameCell},
-        {"Weight", "weight", addWeightCell},
+        {core::readsConfiguredWeights(policy) ? "Weight" : "Weight (unused)", "weight",
+         addWeightCell},
         {"Open requests", "active",
          [](SetUpCell& c) { c.number(c.server().conns, 0, core::maxGivenRequests); }},
         {hasBlocks ? "Turns left" : "Rotation", "turn", addTurnCell,

@@ -5,12 +5,14 @@
 #include <array>
 #include <functional>
 #include <map>
+#include <memory>
 #include <nlohmann/json.hpp>
 #include <string>
 #include <vector>
 
 #include "catalog/catalog.h"
 #include "figures/catalog.h"
+#include "kernel/timeline.h"
 #include "lesson/review.h"
 #include "session/shelf.h"
 #include "theme/palette.h"
@@ -34,6 +36,12 @@ struct Context {
     std::vector<lesson::LessonFile> ownPractice;
     std::string visitedCourse;  // the key of the course page that the student came from
     std::string lastLesson;     // the id of the lesson that was saved last
+    // By topic: the sandbox's latest run, and the last one that the user started over from.
+    struct TopicRuns {
+        std::shared_ptr<Timeline> latest;
+        std::shared_ptr<Timeline> previous;
+    };
+    std::map<std::string, TopicRuns> runs;
 
     theme::Palette palette;
     bool reducesMotion = false;

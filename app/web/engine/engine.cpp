@@ -122,9 +122,11 @@ void Engine::addOpenCommands() {
     };
     commands_["openSandbox"] = [this](const Json& request) {
         auto sandbox = std::make_unique<SandboxScreen>(context_);
-        error_ = request.contains("script")
-                     ? sandbox->openScript(request.at("script"))
-                     : sandbox->openTopic(request.at("topic"), request.at("scenario"));
+        if (request.contains("script")) {
+            error_ = sandbox->openScript(request.at("script"));
+        } else if (!request.value("resumes", false) || !sandbox->resumeTopic(request.at("topic"))) {
+            error_ = sandbox->openTopic(request.at("topic"), request.at("scenario"));
+        }
         if (!error_.empty()) return;
         if (request.value("isSetUp", false)) sandbox->setUp().openAtStart();
         sandbox->setUp().restore(request.value("draft", ""));

@@ -83,13 +83,13 @@ Json settingsPanel(const Stage& stage, const session::SettingList& list) {
     for (const session::SettingRow& row : list.rows) {
         const SettingGroup group = row.groupAt(stage.timeline());
         if (group == SettingGroup::hidden) continue;
-        panel[group == SettingGroup::main ? "main" : "advanced"].push_back(
-            settingJson(row.dial, row.text, stage.timeline()));
+        panel[group == SettingGroup::main ? "main" : "advanced"].push_back(settingJson(
+            row.dial, row.text, stage.timeline(), stage.sandbox.noteOnSetting(row.dial)));
     }
     const Scenario& scenario = stage.timeline().setup().scenario;
     panel["seed"] = std::to_string(scenario.seed);
     if (list.serverCount != SettingGroup::hidden) {
-        panel["servers"] = {{"count", scenario.servers.size()},
+        panel["servers"] = {{"count", stage.sandbox.serverCount()},
                             {"fewest", stage.topic().fewestServers},
                             {"most", stage.topic().mostServers}};
     }

@@ -7,6 +7,7 @@
 #include "base/message.h"
 #include "kernel/characters.h"
 #include "script/recording.h"
+#include "session/autosave.h"
 #include "session/mend.h"
 #include "session/narration.h"
 #include "session/sandbox_visibility.h"
@@ -26,8 +27,14 @@ SandboxScreen::SandboxScreen(Context& context)
     stage_.run.replaced.subscribe([this] {
         settings_ = session::listSettings(stage_.sandbox.content(), stage_.timeline());
         opened_.reset();
+        context_.runs[stage_.topic().id].latest = stage_.run.sharedTimeline();
         sentControls_.clear();
         if (tab_ == "rules" && stage_.sandbox.content().rules.empty()) tab_ = "invariants";
+    });
+    stage_.flow.runLeft.subscribe([this](const session::LeftRun& left) {
+        if (session::Autosave::isWorthKeeping(left) &&
+            !stage_.sandbox.isUnchangedScenario(*left.timeline))
+            context_.runs[left.timeline->topic().info().id].previous = left.timeline;
     });
     stage_.run.acted.subscribe([this] {
         if (opened_) opened_->isChanged = true;
@@ -44,6 +51,9 @@ void SandboxScreen::addRunCommands() {
         context_.tell(stage_.sandbox.toggleFlaw(request.at("index")));
     };
     commands["restoreRules"] = [this](const Json&) { stage_.run.restoreRules(); };
+    commands["previousRun"] = [this](const Json&) {
+        if (auto previous = previousRun()) stage_.run.adopt(std::move(previous), {});
+    };
     commands["servers"] = [this](const Json& request) {
         context_.tell(stage_.sandbox.changeServerCount(std::clamp<int>(
             request.at("count"), stage_.topic().fewestServers, stage_.topic().mostServers)));
@@ -95,6 +105,18 @@ std::string SandboxScreen::openTopic(const std::string& id, std::size_t scenario
         error = stage_.sandbox.openScenario(scenario, !context_.reducesMotion);
     }
     return error;
+}
+
+bool SandboxScreen::resumeTopic(const std::string& id) {
+    const auto found = context_.runs.find(id);
+    if (found == context_.runs.end() || !found->second.latest) return false;
+    stage_.sandbox.resume(found->second.latest, {});
+    return true;
+}
+
+std::shared_ptr<Timeline> SandboxScreen::previousRun() const {
+    const std::shared_ptr<Timeline>& previous = context_.runs[stage_.topic().id].previous;
+    return previous == stage_.run.sharedTimeline() ? nullptr : previous;
 }
 
 std::string SandboxScreen::openScript(const std::string& source) {
@@ -184,6 +206,7 @@ Json SandboxScreen::view() {
         {"title", stage_.topic().title},
         {"isUnchanged", stage_.sandbox.isUnchangedScenario(timeline)},
         {"isAsOpened", opened_ && !opened_->isChanged},
+        {"hasPreviousRun", previousRun() != nullptr},
         {"fileName", opened_ ? opened_->fileName : std::string()},
         {"stage", stage_.view()},
         {"status", statusView()},

@@ -16,6 +16,8 @@ public:
     std::string openScript(const std::string& source);
     // This can take the place of either.
     void openRun(std::shared_ptr<OpenedRun> opened);
+    // So can this, unless it returns false because the topic has no run to continue.
+    bool resumeTopic(const std::string& id);
     SetUpMode& setUp() { return setUp_; }
 
     Json view() override;
@@ -25,6 +27,7 @@ public:
 
 private:
     void addRunCommands();
+    std::shared_ptr<Timeline> previousRun() const;
     Json searchOptions();
     void addControls(Json& view);
     Json statusView() const;

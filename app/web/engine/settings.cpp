@@ -4,7 +4,6 @@
 #include <memory>
 #include <string>
 
-#include "session/own_settings.h"
 #include "session/setting_scale.h"
 
 namespace lockstep::web {
@@ -19,7 +18,7 @@ Json stopJson(std::int64_t stop) { return stop == DialValue::unset ? unsetStop :
 }  // namespace
 
 Json settingJson(std::size_t dial, const session::SettingText& text, const Timeline& timeline,
-                 bool inGoal) {
+                 const std::string& note) {
     const DialInfo& info = timeline.topic().info().dials[dial];
     const DialValue value = timeline.world().dial(dial);
     const bool hasAmount = info.kind == DialKind::amount;
@@ -44,7 +43,7 @@ Json settingJson(std::size_t dial, const session::SettingText& text, const Timel
             {"value", hasAmount ? info.choices[static_cast<std::size_t>(value.low)]
                                 : toText(info, value, &timeline.setup())},
             {"amount", hasAmount ? session::amountText(info, value) : std::string()},
-            {"ownValues", inGoal ? std::string() : session::describeOwnValues(timeline, dial)},
+            {"note", note},
             {"choices", choices},
             {"stops", stops},
             {"handles", handles}};

@@ -114,9 +114,8 @@ Json goalCard(const session::PageScreens& screens, const session::TaskState& tas
     for (std::size_t at = 0; at < task.tools().size(); ++at) {
         const lesson::Tool& tool = task.tools()[at];
         if (tool.kind == lesson::Tool::Kind::dial) {
-            settings.push_back(settingJson(tool.index,
-                                           session::describeSetting(topic, topic.dials[tool.index]),
-                                           run, /*inGoal=*/true));
+            settings.push_back(settingJson(
+                tool.index, session::describeSetting(topic, topic.dials[tool.index]), run));
         } else {
             buttons.push_back({{"index", at}, {"label", session::toolLabel(tool, run)}});
         }

@@ -136,7 +136,8 @@ export interface Setting {
     choices: { value: string; label: string; description: string }[];
     /** The number or duration that goes with the choice, if it has one. */
     amount: string;
-    ownValues: string;
+    /** Why the setting has no effect, or else the values of single servers and links. */
+    note: string;
     /** The values that the slider offers, and the one or two that it is at. */
     stops: number[];
     handles: number[];
@@ -413,6 +414,8 @@ export interface SandboxView {
     isUnchanged: boolean;
     /** The run is from a link or a file, and the user has not acted in it. */
     isAsOpened: boolean;
+    /** The user has started over, and the run before that can be restored. */
+    hasPreviousRun: boolean;
     /** Empty unless the run is from a file. */
     fileName: string;
     stage: Stage;
@@ -549,6 +552,7 @@ export type Command = Commands[keyof Commands];
 
 type StudentCommand =
     | { call: 'close' | 'play' | 'step' | 'stepBack' | 'faster' | 'slower' | 'restoreRules' }
+    | { call: 'previousRun' }
     | { call: 'primary' | 'secondary' | 'skip' | 'back' | 'return' | 'replay' | 'rewind' }
     | { call: 'hint' | 'reveal' | 'tryAgain' | 'showReport' | 'lastPage' | 'practice' }
     | { call: 'playComparison' | 'closeComparison' | 'redoMistakes' }
@@ -573,7 +577,8 @@ type StudentCommand =
     | { call: 'openRole'; role: string; seed: number }
     | { call: 'openPractice'; course: string; seed: number }
     | ({ call: 'openSandbox'; draft?: string } & (
-          { topic: string; scenario: number } | { script: string; isSetUp: boolean }
+          | { topic: string; scenario: number; resumes?: boolean }
+          | { script: string; isSetUp: boolean }
       ))
     | ({ call: 'openTask' } & Task)
     | { call: 'tick'; seconds: number }

@@ -51,6 +51,8 @@ export const links = {
     lesson: (id: string, page?: number | 'report') =>
         path('lesson', id) + (page ? `?page=${page}` : ''),
     sandbox: (topic: string, scenario = 0) => path('sandbox', topic, scenario + 1),
+    /** Continues the topic's latest run in this tab, or else opens its first scenario. */
+    resume: (topic: string) => path('sandbox', topic) + '?resume',
     teach: '#/teach',
     teachCourse: (course: string) => path('teach', course),
     gallery: '#/gallery',
@@ -161,7 +163,12 @@ async function parse(fragment: string, store?: Store): Promise<Route> {
             );
         case 'sandbox':
             return name
-                ? screen({ call: 'openSandbox', topic: name, scenario: toIndex(rest[0] ?? '1') })
+                ? screen({
+                      call: 'openSandbox',
+                      topic: name,
+                      scenario: toIndex(rest[0] ?? '1'),
+                      resumes: query === 'resume',
+                  })
                 : { page: 'topics' };
         case 'file':
             return screen({ call: 'openRunFile' });

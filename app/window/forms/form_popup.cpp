@@ -35,6 +35,7 @@ public:
         addToBox(column, {makeFormHeading(form, "heading", this), {scroller_, 1}, error_});
         error_->hide();
         scroller_->setFocusPolicy(Qt::NoFocus);
+        scroller_->setHidden(form.fields.empty() && form.buttons.empty());
         auto* body = columnIn(content_);
         body->addLayout(makeFields(form, look));
         for (std::size_t i = 0; i < form.buttons.size(); ++i) {
@@ -57,7 +58,8 @@ public:
         resize(sizeHint());
         move(placeNear(anchor, size(), popupBounds(*parentWidget(), size())));
         show();
-        editors_.front()->setFocus(Qt::TabFocusReason);
+        QWidget* first = editors_.empty() ? findChild<QWidget*>(u"submit"_s) : editors_.front();
+        first->setFocus(Qt::TabFocusReason);
     }
 
     void refresh(const QRect&) override {

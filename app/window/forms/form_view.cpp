@@ -13,8 +13,10 @@ namespace lockstep::window {
 
 namespace {
 
-auto widgetFactoryFor(const figures::Form& form) {
+auto widgetFactoryFor(const session::OpenForm& open) {
     using Kind = figures::FormField::Kind;
+    if (open.asksToRestart) return &makeFormPopup;
+    const figures::Form& form = open.form;
     if (form.fields.empty()) return &makeFormMenu;
     if (form.style != figures::Form::Style::inPlace) return &makeFormPopup;
     const Kind kind = form.fields.front().kind;
@@ -78,11 +80,16 @@ void FormView::refresh() {
     const bool isDocked =
         dock_ && !session_.isSettingUp() && open->form.style != figures::Form::Style::inPlace;
     const Dock dock = isDocked ? dock_() : Dock{window_, {}};
-    shown_ = widgetFactoryFor(open->form)(session_, look_, dock.window);
+    shown_ = widgetFactoryFor(*open)(session_, look_, dock.window);
     // At a presentation's text size, a server's menu would fill the screen.
     if (!window_->styleSheet().isEmpty() && widget()->isWindow())
         widget()->setStyleSheet(
             theme::styleSheet(look_.theme(), std::max(1.0, dock.window->height() / 720.0)));
+    if (open->asksToRestart && !isDocked) {
+        const QSize size = widget()->sizeHint();
+        origin_ = window_->mapToGlobal(window_->rect().center()) -
+                  QPoint(size.width() / 2, size.height());
+    }
     shown_->openAt(isDocked ? QRect(dock.area.topLeft(), QSize(1, 1)) : anchorOf(*open));
 }
 

@@ -40,6 +40,10 @@ QWidget* makeFormHeading(const figures::Form& form, const char* titleRole, QWidg
     if (!form.title.empty()) grid->addWidget(label(form.title, titleRole), 0, 0, 1, 2);
     int row = 1;
     for (const auto& [name, value] : form.details) {
+        if (name.empty()) {
+            grid->addWidget(label(value, ""), row++, 0, 1, 2);
+            continue;
+        }
         grid->addWidget(label(name, "muted"), row, 0, Qt::AlignTop);
         grid->addWidget(label(value, ""), row++, 1);
     }

@@ -43,13 +43,18 @@ SettingsPanel::SettingsPanel(Session& session, const Look& look, QWidget* parent
         invalidate();
     });
     connect(&session_, &Session::runChanged, this, [this] { isNewRun_ = true; });
+    // A change that waits for the user's consent to start over is not in effect yet.
+    connect(&session_, &Session::formChanged, this, [this] {
+        const session::OpenForm* form = session_.diagram().form();
+        if (form && form->asksToRestart) invalidate();
+    });
     connect(&look_, &Look::changed, this, &SettingsPanel::applyLook);
     applyLook();
 }
 
 void SettingsPanel::buildServersRow() {
     serversRow_ = new QWidget(content_);
-    serversRow_->setToolTip(tr("The number of servers. Changing it restarts the run."));
+    serversRow_->setToolTip(tr("The number of servers at this step."));
     servers_ = new QSpinBox(serversRow_);
     servers_->setAccessibleName(tr("Number of servers"));
     auto* row = rowIn(serversRow_);
@@ -61,8 +66,8 @@ void SettingsPanel::buildServersRow() {
 void SettingsPanel::buildSeedRow() {
     seedRow_ = new QWidget(content_);
     seedRow_->setToolTip(
-        tr("The same seed always gives the same delays and timeouts. Changing it restarts the "
-           "run."));
+        tr("The same seed always gives the same delays and timeouts. It applies from the start of "
+           "a run."));
     seed_ = new QLineEdit(seedRow_);
     seed_->setAccessibleName(tr("Random seed"));
     seed_->setAlignment(Qt::AlignRight);
@@ -145,7 +150,7 @@ void SettingsPanel::refresh() {
     const Scenario& scenario = timeline.setup().scenario;
     const QSignalBlocker quiet(servers_);
     servers_->setRange(session_.topic().fewestServers, session_.topic().mostServers);
-    const auto serverCount = static_cast<int>(scenario.servers.size());
+    const auto serverCount = session_.sandbox().serverCount();
     if (servers_->value() != serverCount) servers_->setValue(serverCount);
     serversRow_->setVisible(list_.serverCount != SettingGroup::hidden &&
                             (isServerCountMain_ || showsAdvanced));

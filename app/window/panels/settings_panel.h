@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The sandbox's settings: a few main ones, and the rest under Advanced. Changing a setting is a
-// step like any other, except for those that shape the cluster, which restart the run.
+// The sandbox's settings: a few main ones, and the rest under Advanced. SandboxController decides
+// when a change applies.
 #pragma once
 
 #include <QLabel>

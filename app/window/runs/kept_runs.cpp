@@ -80,7 +80,7 @@ void tidy(const QString& folder, const QString& latestFile) {
     std::vector<session::Autosave::StoredRun> stored;
     stored.reserve(runs.size());
     for (const AutosavedRun& run : runs)
-        stored.push_back({run.kept.toStdString(), QFileInfo(run.kept).size(), run.byHand});
+        stored.push_back({run.kept.toStdString(), QFileInfo(run.kept).size(), run.userActions});
     for (const std::string& path : session::Autosave::keysToDelete(std::move(stored)))
         QFile::remove(QString::fromStdString(path));
 }
@@ -98,15 +98,16 @@ bool isByClock(QByteArrayView line) {
 }
 
 // The commands begin after the first empty line of a recording.
-bool anythingByHand(const QByteArray& recording) {
+int countManualActions(const QByteArray& recording) {
+    int count = 0;
     qsizetype from = recording.indexOf("\n\n");
     while (from >= 0 && from + 1 < recording.size()) {
         const qsizetype to = recording.indexOf('\n', from + 1);
         const QByteArrayView rest = QByteArrayView(recording).sliced(from + 1);
-        if (!isByClock(to < 0 ? rest : rest.first(to - from - 1))) return true;
+        if (!isByClock(to < 0 ? rest : rest.first(to - from - 1))) ++count;
         from = to;
     }
-    return false;
+    return count;
 }
 
 // File names may have line ends in them.
@@ -120,6 +121,9 @@ void take(AutosavedRun& run, const QByteArray& key, const QByteArray& value) {
     if (key == "step") run.step = value.toUInt();
     if (key == "steps") run.steps = value.toUInt();
     if (key == "by-hand") run.byHand = value == "yes";
+    // Older files have no count, which otherwise follows this line.
+    if (key == "by-hand" && run.byHand) run.userActions = session::Autosave::substantialActions;
+    if (key == "user-actions") run.userActions = value.toInt();
     if (key == "when")
         run.when = QDateTime::fromString(QString::fromLatin1(value), Qt::ISODateWithMs);
     if (key == "file") run.file.path = fromOneWord(value).toStdString();
@@ -143,7 +147,8 @@ void takeHead(AutosavedRun& run) {
         if (words[0] == "servers")
             run.servers = isNumber ? count : static_cast<int>(words.size()) - 1;
     }
-    run.byHand = anythingByHand(run.recording);
+    run.userActions = countManualActions(run.recording);
+    run.byHand = run.userActions > 0;
 }
 
 QString sayOfRun(const char* text) { return QCoreApplication::translate("AutosavedRun", text); }
@@ -303,7 +308,13 @@ QByteArray writeKept(const AutosavedRun& run) {
     line("servers", QByteArray::number(run.servers));
     line("step", QByteArray::number(run.step));
     line("steps", QByteArray::number(run.steps));
-    line("by-hand", yes(anythingByHand(run.recording)));
+    const int actions = countManualActions(run.recording);
+    line("by-hand", yes(actions > 0));
+    // Outside a scenario, the starting state is the user's work, too.
+    const qsizetype own = run.scriptedActions
+                              ? actions - static_cast<qsizetype>(*run.scriptedActions)
+                              : actions + run.recording.count("\ngiven ");
+    line("user-actions", QByteArray::number(std::max<qsizetype>(own, 0)));
     line("when", run.when.toUTC().toString(Qt::ISODateWithMs).toLatin1());
     line("file", inOneWord(QString::fromStdString(run.file.path)));
     line("fingerprint", QByteArray::fromStdString(run.file.fingerprint));

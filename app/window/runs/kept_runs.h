@@ -14,6 +14,7 @@
 #include <atomic>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "catalog/catalog.h"
@@ -37,6 +38,8 @@ struct AutosavedRun {
     // Whether anything was done besides letting the clock run, which would do the same again. It is
     // read off the recording.
     bool byHand = false;
+    int userActions = 0;  // also read off the recording; see Autosave::keysToDelete()
+    std::optional<std::size_t> scriptedActions;  // see SandboxController::scriptedActions()
     QDateTime when;
     session::RunFile file;
 

@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "script/recording.h"
-#include "window/call_later.h"
 #include "window/lesson/panel.h"
 #include "window/runs/run_files.h"
 #include "window/stage_view.h"
@@ -41,14 +40,6 @@ LastRuns::LastRuns(Session& session, Settings& settings, FileActions& files, Les
             Qt::QueuedConnection);
     connect(&session_, &Session::setUpToggled, offer_, [this](bool isOpen) {
         if (isOpen) offer_->hide();
-    });
-    // If an edit repeats the run and then acts, the offer would only hide that action's
-    // narration. The check is queued because the new run is not in place yet.
-    connect(&session_, &Session::runLeft, offer_, [this](const LeftRun& gone) {
-        if (gone.why != LeftRun::Why::restarted) return;
-        callQueued(offer_, [this, step = gone.timeline->step()] {
-            if (step > 0 && session_.timeline().step() > step) offer_->hide();
-        });
     });
     connect(&startPage_, &StartPage::runAsked, this, &LastRuns::bringBack);
 }
@@ -158,6 +149,11 @@ RunKeeper::RunKeeper(Session& session, const QString& folder, std::function<Cont
     connect(&session_, &Session::runLeft, this, &RunKeeper::takeLeft);
     connect(&session_, &Session::moved, this, [this] { autosave_.markChanged(); });
     connect(&session_, &Session::runChanged, &soon_, qOverload<>(&QTimer::start));
+    connect(&session_, &Session::runChanged, this, [this] {
+        if (session_.lesson().showsPage()) return;
+        const session::Run& run = session_.run();
+        latestByTopic_[&run.timeline().topic()] = {run.sharedTimeline(), run.file()};
+    });
     session_.setUp().storage = {[this](const std::string& topic) { return runs_.loadDraft(topic); },
                                 [this](const std::string& topic, const std::string& script) {
                                     runs_.saveDraft(topic, script);
@@ -190,6 +186,7 @@ void RunKeeper::keep() {
         recording = [text = run.recording] { return text.toStdString(); };
     } else if (session_.isOwnWork()) {
         run = describe(session_.timeline(), session_.run().file());
+        run.scriptedActions = session_.sandbox().scriptedActions(session_.timeline());
         recording = script::snapshotSession(session_.timeline());
         earlier = autosave_.forget(session_.run().sharedTimeline());
     }
@@ -210,8 +207,12 @@ void RunKeeper::keepNow() {
 }
 
 void RunKeeper::takeLeft(const LeftRun& gone) {
+    Autosave::LoadedRun& latest = latestByTopic_[&gone.timeline->topic()];
+    if (latest.timeline == gone.timeline) latest.file = gone.file;
     if (!Autosave::isWorthKeeping(gone)) return;
     AutosavedRun run = describe(*gone.timeline, gone.file);
+    run.scriptedActions = session_.sandbox().scriptedActions(*gone.timeline);
+    run.inLesson = gone.ofLesson;
     run.kept = runs_.add(run, script::snapshotSession(*gone.timeline),
                          QString::fromStdString(autosave_.forget(gone.timeline)));
     autosave_.rememberLeft(gone, run.kept.toStdString());
@@ -239,6 +240,19 @@ bool RunKeeper::bringBackLast() {
     }
     bringBack(kept);
     return true;
+}
+
+bool RunKeeper::resume(const TopicInterface& topic) {
+    if (const Autosave::LoadedRun latest = latestByTopic_[&topic]; latest.timeline) {
+        session_.sandbox().resume(latest.timeline, latest.file);
+        return true;
+    }
+    for (const AutosavedRun& run : runs()) {
+        if (run.inLesson || run.topic.toStdString() != topic.info().id) continue;
+        bringBack(run.kept);
+        return session_.hasRun() && &session_.timeline().topic() == &topic;
+    }
+    return false;
 }
 
 void RunKeeper::bringBack(const QString& kept) {

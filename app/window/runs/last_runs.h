@@ -7,6 +7,7 @@
 #include <QObject>
 #include <QTimer>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -48,6 +49,8 @@ public:
     void bringBack(const QString& kept);
     // The run before this one; done twice, it leads back to this one. False if there is none.
     bool bringBackLast();
+    // Continues a topic's latest run, from this session or an earlier one. False if there is none.
+    bool resume(const TopicInterface& topic);
 
     // Keeps what is on screen, if anything has changed. It happens by itself every 15 s.
     void keep();
@@ -73,6 +76,7 @@ private:
     RunOpening opening_;
     AutosavedRun coming_;  // whose beginning is on screen
     session::Autosave autosave_;
+    std::map<const TopicInterface*, session::Autosave::LoadedRun> latestByTopic_;
     std::function<Context()> context_;
     QString toldFailure_;  // once is enough
     QTimer every_;

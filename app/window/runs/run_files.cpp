@@ -263,6 +263,10 @@ LineResult runLine(Session& session, const QString& line) {
         return {true, faults.empty() ? say("Unknown command.")
                                      : QString::fromStdString(faults.front().message)};
     }
+    if (commands->size() == 1 && session.sandbox().setsStartingValue(commands->front().text)) {
+        const QString error = session.act(QString::fromStdString(commands->front().text));
+        return {!error.isEmpty(), error};
+    }
     FaultListener listener;
     session.run().changeByHand(
         [&](Timeline& timeline) { script::Player(timeline, listener).play(*commands); });

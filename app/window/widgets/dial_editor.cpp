@@ -12,7 +12,6 @@
 #include <cmath>
 #include <utility>
 
-#include "session/own_settings.h"
 #include "session/sandbox_controller.h"
 #include "session/setting_scale.h"
 #include "window/call_later.h"
@@ -119,7 +118,7 @@ DialEditor::DialEditor(const Look& look, session::SandboxController& sandbox,
     QString tip = tr("%1\nDefault: %2").arg(QString::fromStdString(labels_.tooltip), usual);
     if (isOfServer(dial_.kind))
         tip += tr("\nThis is set per server. Use a server's menu, or enter its name and a value.");
-    if (dial_.headOnly) tip += tr("\nChanging this setting restarts the run.");
+    if (dial_.headOnly) tip += tr("\nThis setting applies from the start of a run.");
     setToolTip(tip);
     columnIn(this);
     constexpr std::int64_t largestStepped = 20;
@@ -264,7 +263,7 @@ void DialEditor::show(const Timeline& timeline) {
     if (toggle_) toggle_->setChecked(value.low != 0);
 
     // In a goal, a server's own value may be what the learner has to find.
-    const std::string own = isRow_ ? session::describeOwnValues(timeline, index_) : std::string();
+    const std::string own = isRow_ ? sandbox_.noteOnSetting(index_) : std::string();
     if (!ownValues_) {
         if (own.empty()) return;
         ownValues_ = makeLabel({}, "small", this);

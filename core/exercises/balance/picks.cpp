@@ -55,6 +55,7 @@ void listChanges(const World& before, const World& after, const Action& action,
         changes.emplace_back("counts refresh");
     for (const ServerId id : serversOf(after)) {
         const std::string name = after.setup->label(id);
+        if (id.index >= before.servers.size()) break;
         if (before.up(id) != after.up(id))
             changes.push_back(name + (after.up(id) ? " restarts" : " crashes"));
         if (isAvailable(before, id) != isAvailable(after, id))
@@ -128,6 +129,9 @@ const char* findProblem(const Trace& trace) {
         if (world.settings != first.settings || world.flaws != first.flaws)
             return "a setting changes between the requests; change it before "
                    "the question";
+        if (world.servers.size() != first.servers.size())
+            return "a server is added between the requests; add it before the "
+                   "question, and use down and up instead";
         if (!textOf(policy).rule || world.settings.slowStart ||
             (measures &&
              (world.cluster.now > Time{} || world.finished > first.finished)))

@@ -13,6 +13,13 @@
 namespace lockstep::balance {
 namespace {
 
+// The setup also names the servers that have yet to join.
+std::optional<ServerId> joinedServer(const World& world,
+                                     std::string_view name) {
+    const auto id = world.setup->find(name);
+    return id && id->index < world.servers.size() ? id : std::nullopt;
+}
+
 struct Decision {
     std::string input;
     std::string options;
@@ -22,7 +29,7 @@ struct Decision {
     Decision(const World& world, const Action& action)
         : input(world.setup->symbols.text(symbolOf(action.n))),
           options(world.setup->symbols.text(symbolOf(action.m))),
-          server(world.setup->find((*this)["server"])) {
+          server(joinedServer(world, (*this)["server"])) {
         const auto request = number("number").value_or(0);
         if (!endsRequest() || request == 0) return;
         slot = requests::slotOf(world.requests, request, 0);
@@ -49,7 +56,7 @@ std::string checkDecision(const World& world, const Action& action) {
         return "the input must be request, finish, fail, check or sweep";
     }
     const auto to = decision["to"];
-    if (!to.empty() && to != "none" && !world.setup->find(to))
+    if (!to.empty() && to != "none" && !joinedServer(world, to))
         return "to= must name a server, or be none";
     const auto status = decision["status"];
     if (!status.empty() && status != "up" && status != "down")

@@ -33,6 +33,7 @@ struct EventKinds {
     EventKind hung{"balance.hung", Weight::milestone, Glyph::warning};
     EventKind weighed{"balance.weight"};
     EventKind sped{"balance.speed"};
+    EventKind added{"balance.added", Weight::milestone, Glyph::up};
 
     // Only when a script overrides the rules.
     EventKind decided{"balance.decided"};

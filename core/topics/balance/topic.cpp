@@ -7,6 +7,7 @@
 #include "balance/serve.h"
 #include "balance/start.h"
 #include "base/message.h"
+#include "base/next_name.h"
 #include "catalog/catalog.h"
 #include "kernel/adapter.h"
 #include "ring/schemes.h"
@@ -250,6 +251,28 @@ Declaration<World> Topic::declare() {
                           "a client with no think time waits 1 ms after an "
                           "instant response"}};
     return {about, verbs(), dials, facts(), claims(), gauges()};
+}
+
+bool readsConfiguredWeights(Policy policy) {
+    return policy == Policy::weightedRoundRobin ||
+           policy == Policy::smoothWeightedRoundRobin ||
+           policy == Policy::weightedLeastConnections ||
+           policy >= Policy::ringHash;
+}
+
+// Names the servers that can join during the run.
+void Topic::prepare(Scenario& scenario, std::vector<Fault>&) {
+    constexpr std::size_t maxJoins = 20;
+    std::vector<std::string> names;
+    for (const ScenarioServer& server :
+         scenario.servers.empty() ? numberedServers(info().usualServers)
+                                  : scenario.servers)
+        names.push_back(server.name);
+    while (scenario.spares.size() < maxJoins &&
+           std::ssize(names) < info().mostServers) {
+        names.push_back(text::nextName(names));
+        scenario.spares.push_back(names.back());
+    }
 }
 
 void Topic::start(World& world, std::vector<Fault>& faults) {

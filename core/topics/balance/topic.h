@@ -23,6 +23,7 @@ enum class BalanceVerb : std::uint16_t {
     sweep,
     refresh,
     decide,
+    add,
 };
 
 std::vector<DeclaredVerb<World>> verbs();
@@ -43,9 +44,13 @@ void startChecks(World& world);
 void startSweeps(World& world);
 void refreshCounts(World& world);
 
+// Whether a policy reads the weights that servers are configured with.
+bool readsConfiguredWeights(Policy policy);
+
 // Load balancing as a topic.
 struct Topic : DeclaredTopic<Topic, World> {
     static Declaration<World> declare();
+    static void prepare(Scenario& scenario, std::vector<Fault>& faults);
     static void start(World& world, std::vector<Fault>& faults);
     static void setDial(World& world, std::size_t index, DialValue value);
     static void apply(World& world, const Action& action,

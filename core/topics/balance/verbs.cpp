@@ -76,6 +76,29 @@ void takeIn(World& world, const Action& action, const Playing& playing) {
         "{server} joins the pool and can receive requests.", action.a);
 }
 
+void addServer(World& world, const Action& action, const Playing& playing) {
+    world.cluster.machines.emplace_back();
+    world.servers.emplace_back();
+    if (!world.staleConns.empty()) world.staleConns.push_back(0);
+    stopWatching(world);
+    warmUp(world, action.a);
+    say(playing, events.added,
+        "A new server, {server}, joins the pool and can receive requests.",
+        action.a);
+}
+
+std::string refusalToAdd(const World& world, const Action& action) {
+    const ServerId next{static_cast<std::uint16_t>(world.servers.size())};
+    if (action.a == next) return {};
+    const std::string server = world.setup->label(action.a);
+    if (action.a < next) {
+        return text::message("{server} already exists", {{"server", server}});
+    }
+    return text::message(
+        "{next} must join before {server}; add servers in order",
+        {{"next", world.setup->label(next)}, {"server", server}});
+}
+
 // Why a server cannot be what it is already: down, up or hanging.
 template <bool Server::*is, bool value>
 std::string isSo(const World& world, const Action& action) {
@@ -270,6 +293,13 @@ std::vector<DeclaredVerb<World>> verbs() {
     for (const auto& more : {verbsOfServers, verbsOfClock})
         all.insert(all.end(), more.begin(), more.end());
     all.push_back(decideVerb());
+    all.push_back(
+        DeclaredVerb<World>(
+            BalanceVerb::add, "add", ofServer, "Add a server…",
+            "Adds a server with weight 1. Its name continues the pattern of "
+            "the others, such as d after a, b and c.",
+            addServer, refusalToAdd)
+            .introducing());
     return all;
 }
 

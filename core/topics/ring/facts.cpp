@@ -25,6 +25,12 @@ Value listOf(const World& world, const std::vector<ServerIndex>& servers) {
     return list.value();
 }
 
+Value isHandBuilt(const World& world) {
+    for (const Member& member : world.members)
+        if (!member.layout.isComplete) return "no";
+    return world.members.empty() ? "no" : "yes";
+}
+
 Value membersOf(const World& world) {
     ListValue list;
     for (const Member& member : world.members)
@@ -232,6 +238,8 @@ void addFactsOfServers(FactTable<World>& facts) {
 FactTable<World> facts() {
     FactTable<World> facts({
         {"servers", list, "SERVER", "The servers in the cluster.", membersOf},
+        {"hand-built", word, "yes no",
+         "Whether every server's points were all placed by hand.", isHandBuilt},
         {"moved", number, "", "Number of keys moved by the last change.",
          [](const World& world) -> Value {
              return std::uint64_t{world.change->moved.size()};

@@ -108,6 +108,16 @@ Value progress(const World& world) {
     return hasPendingMarkers(world) ? "running" : "stuck";
 }
 
+Value isHandBuilt(const World& world) {
+    ServerSet listed;
+    for (const Given& given : world.setup->scenario.givens) {
+        for (const Setting& option : given.settings)
+            if (option.name == "to")
+                listed.insert(*world.setup->find(given.server));
+    }
+    return listed == world.cluster.servers() ? "yes" : "no";
+}
+
 std::vector<DeclaredFact<World>> globalFacts() {
     return {
         {"total", number, "", "The money now in balances and in transit.",
@@ -118,6 +128,9 @@ std::vector<DeclaredFact<World>> globalFacts() {
          }},
         {"snapshot", word, "running stuck complete",
          "The status of the latest snapshot.", progress},
+        {"hand-built", word, "yes no",
+         "Whether the header lists the channels of every process.",
+         isHandBuilt},
         {"markers", number, "", "The number of markers sent for the snapshot.",
          [](const World& world) { return Value(world.snapshot.markersSent); }},
         {"recorded-balances", number, "", "The sum of the recorded balances.",

@@ -163,7 +163,7 @@ export function SettingEditor({ setting }: { setting: Setting }) {
                     </label>
                 ))}
             </div>
-            {setting.ownValues && <p class="small">{setting.ownValues}</p>}
+            {setting.note && <p class="small">{setting.note}</p>}
             <p id={`${id}-help`} class="muted small">
                 {description?.length ? description : setting.help}
             </p>

@@ -52,12 +52,12 @@ export function CoursePage({ topic }: { topic: string }) {
                                 </a>
                             )}
                             {course.hasSandbox && (
-                                <a class="button" href={links.sandbox(topic)}>
+                                <a class="button" href={links.resume(topic)}>
                                     Sandbox
                                 </a>
                             )}
                             {course.otherTopics.map(({ id, title }) => (
-                                <a key={id} class="button" href={links.sandbox(id)}>
+                                <a key={id} class="button" href={links.resume(id)}>
                                     Sandbox: {title}
                                 </a>
                             ))}

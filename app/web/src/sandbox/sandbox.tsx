@@ -182,6 +182,17 @@ export function Actions({ view, isEmbedded }: { view: SandboxView; isEmbedded: b
                     {flaws.label}
                 </button>
             )}
+            {view.hasPreviousRun && (
+                <button
+                    type="button"
+                    title="Restore the run that you started over from"
+                    onClick={() => {
+                        send({ call: 'previousRun' });
+                    }}
+                >
+                    Previous run
+                </button>
+            )}
             {view.branches.length > 1 && (
                 <select
                     aria-label="Branch"
@@ -315,6 +326,7 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
                         view.scenario,
                         view.branches,
                         view.branch,
+                        view.hasPreviousRun,
                         view.canSetUp,
                         view.setUp,
                     ]}
