@@ -119,7 +119,8 @@ HeaderChange startingValueOf(const Action& action, const Timeline& run) {
 Scenario changedHeader(Scenario header, const HeaderChange& change, const Timeline& run) {
     const std::vector<ScenarioServer> before = header.servers;
     change(header);
-    if (header.servers != before) {
+    // A topic that names its own servers does so only when it starts.
+    if (!header.derivedServers && header.servers != before) {
         std::erase_if(header.givens, [&](const Given& given) {
             return std::count(header.spares.begin(), header.spares.end(), given.server) == 0 &&
                    std::none_of(header.servers.begin(), header.servers.end(),

@@ -123,7 +123,8 @@ TEST(BeforeTheFirstStep, EditsOfAScenarioAreNotAutosaved) {
     user.click("add-node");
     EXPECT_EQ(autosaves, 0);
     user.run.goToTip();
-    EXPECT_EQ(user.fact("chosen"), "x");
+    EXPECT_GT(user.timeline().step(), 0U) << "the scenario's script is still ahead";
+    EXPECT_EQ(user.fact("dial.acceptors"), "5");
 }
 
 TEST(BeforeTheFirstStep, BranchesAreNotLeftWithoutAsking) {

@@ -286,6 +286,8 @@ TEST_F(Controllers, TheSandboxContinuesAfterAMenuUnlessTheUserPaused) {
     sandbox.openMenu();
     sandbox.closeMenu();
     ASSERT_EQ(sandbox.changeServerCount(3), "");
+    EXPECT_FALSE(simulation.playback.isPlaying()) << "the user is asked whether to start over";
+    simulation.diagram.submitForm();
     EXPECT_TRUE(simulation.playback.isPlaying());
 
     simulation.playback.pause();
