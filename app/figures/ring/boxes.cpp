@@ -29,9 +29,12 @@ constexpr double tileGap = 6;
 std::string reckoning(const Scene& scene, bool isFound) {
     const auto& plan = scene.placement().plan;
     if (plan.scheme != Scheme::mod) return "";
-    const auto hash = protocol::hashOfKey(scene.name(scene.after.lookedUp), keyHash(plan));
+    const protocol::Keys& keys = *scene.placement().keys;
+    const std::string key(scene.name(scene.after.lookedUp));
+    const std::uint64_t hash = keys.hashOf(key);
     // A key that is not a number has a hash that is too long to read.
-    const bool isNumber = plan.points.hash == protocol::HashKind::number && hash < 1'000'000'000;
+    const bool isNumber = keys.pins.contains(key) ||
+                          (plan.points.hash == protocol::HashKind::number && hash < 1'000'000'000);
     return (isNumber ? std::to_string(hash) : "hash") + " mod " + std::to_string(scene.size()) +
            " = " + (isFound ? std::to_string(hash % scene.size()) : "?");
 }
@@ -93,7 +96,7 @@ private:
     void findTile() {
         const protocol::Keys& keys = *scene_.placement().keys;
         for (protocol::KeyIndex key = 0; key < keys.size(); ++key)
-            tile_ = std::max(tile_, textWidth(scene_.label(keys.names.name(key)), size::label,
+            tile_ = std::max(tile_, textWidth(keyCaption(scene_, keys.names.name(key)), size::label,
                                               Weight::semibold));
         tile_ = std::min(std::max(tile_ + 16, 24.0), box_.width - 2 * boxSide);
     }
@@ -126,7 +129,8 @@ private:
     void addHead() {
         const auto& plan = scene_.placement().plan;
         const bool isMod = plan.scheme == Scheme::mod;
-        const bool isNumber = isMod && plan.points.hash == protocol::HashKind::number;
+        const bool isNumber = isMod && plan.points.hash == protocol::HashKind::number &&
+                              scene_.placement().keys->pins.empty();
         std::string title = schemeTitle(scene_.after);
         if (isMod)
             title = (isNumber ? "key number mod " : "hash mod ") + std::to_string(scene_.size());
@@ -201,7 +205,8 @@ private:
             mark.add("from", Box{{2, 2, 5, tileHeight - 4}, 2}, filled(scene_.ink(moved->second)));
             mark.description += " It moved from " + scene_.label(moved->second) + '.';
         }
-        mark.label("name", elided(scene_.label(name), tile_ - 14, size::label, Weight::semibold),
+        mark.label("name",
+                   elided(keyCaption(scene_, name), tile_ - 14, size::label, Weight::semibold),
                    {tile_ / 2 + (hasMoved ? 2 : 0), tileHeight / 2}, size::label, Weight::semibold,
                    Ink::text);
     }

@@ -34,7 +34,7 @@ std::vector<Share> sharesOf(const protocol::World& world) {
     std::vector<Share> shares;
     for (std::size_t i = 0; i < world.members.size(); ++i) {
         const auto& member = world.members[i];
-        shares.push_back({std::string(world.setup->symbols.text(member.name)),
+        shares.push_back({world.setup->label(world.setup->symbols.text(member.name)),
                           100 * placement.loads[i] / keys,
                           100 * (weighs ? member.weight : 1) / total});
     }

@@ -221,7 +221,7 @@ double Scene::degreesOfKey(protocol::KeyIndex key) const {
 
 double Scene::degreesOfKey(std::string_view key) const {
     if (placement().table.empty()) return degreesOf(protocol::positionOfKey(placement(), key));
-    return degreesInTable(protocol::hashOfKey(key, placement().keys->hash));
+    return degreesInTable(placement().keys->hashOf(key));
 }
 
 void addCircle(Figure& figure, const Scene& scene) {

@@ -233,6 +233,10 @@ NumberInput RingEdits::hashInput(protocol::KeyIndex key) const {
     constexpr std::int64_t maxHash = 999'999'999'999;
     NumberInput input{{}, 0, maxHash};
     input.set = [*this, key](std::int64_t hash) {
+        const protocol::Keys& keys = *placement_->keys;
+        if (keys.pins.contains(keys.names.name(key)) && hash < keys.ringSize)
+            return moveKey(keys.names.name(key),
+                           positionOf(static_cast<std::uint64_t>(hash), keys.hash, keys.ringSize));
         return Edit{{}, [*this, key, hash](Scenario& scenario) { setHash(scenario, key, hash); }};
     };
     if (const std::uint64_t hash = placement_->keys->hashes[key];

@@ -62,14 +62,6 @@ void addDots(Figure& figure, const Scene& scene) {
     }
 }
 
-std::string keyCaption(const Scene& scene, const std::string& key) {
-    const protocol::KeyPins& pins = scene.placement().keys->pins;
-    const auto pin = pins.find(key);
-    if (pin == pins.end() || !labelsPoints(scene)) return scene.label(key);
-    return scene.label(key) + " (" +
-           protocol::positionText(pin->second, scene.placement().plan.points) + ')';
-}
-
 // The names of few keys, where they cover no dot and no other name; else they are left out, and
 // each dot says its name when it is pointed at.
 void addNames(Figure& figure, const Scene& scene) {
@@ -171,6 +163,17 @@ void addDensity(Figure& figure, const Scene& scene) {
 }
 
 }  // namespace
+
+std::string keyCaption(const Scene& scene, const std::string& key) {
+    const protocol::KeyPins& pins = scene.placement().keys->pins;
+    const auto pin = pins.find(key);
+    if (pin == pins.end()) return scene.label(key);
+    if (!usesRing(scene.placement().plan.scheme))
+        return scene.label(key) + " (" + std::to_string(scene.placement().keys->hashOf(key)) + ')';
+    if (!labelsPoints(scene)) return scene.label(key);
+    return scene.label(key) + " (" +
+           protocol::positionText(pin->second, scene.placement().plan.points) + ')';
+}
 
 void addKeys(Figure& figure, const Scene& scene) {
     if (scene.placement().keys->size() <= mostDots) {

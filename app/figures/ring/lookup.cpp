@@ -176,7 +176,7 @@ std::string percentRound(protocol::Position place) {
 
 std::string hashLine(const Scene& scene, const std::string& key) {
     const auto& placement = scene.placement();
-    const auto hash = protocol::hashOfKey(key, protocol::keyHash(placement.plan));
+    const auto hash = placement.keys->hashOf(key);
     switch (placement.plan.scheme) {
         case Scheme::ring:
         case Scheme::bounded:
@@ -204,8 +204,9 @@ std::string landingText(const Scene& scene, const Stop& stop, const std::string&
         case Scheme::mod:
         case Scheme::jump: return ", number " + std::to_string(stop.server);
         case Scheme::rendezvous: {
-            const auto score =
-                protocol::rendezvousScore(placement.servers[stop.server].name, key) >> 32;
+            const auto score = protocol::rendezvousScore(placement.servers[stop.server].name,
+                                                         placement.keys->scoredText(key)) >>
+                               32;
             return ", score " + std::to_string(score * 1000 >> 32) + " of 1000";
         }
     }

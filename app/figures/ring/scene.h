@@ -154,4 +154,7 @@ inline double degreesOf(lockstep::ring::Position place) {
 // side, if given, so that any two such outlines can slide into each other.
 Path bandPiece(Point center, double inner, double outer, double from, double to, int pieces = 0);
 
+// A key's label, with its position if that was typed: "alice (12)".
+std::string keyCaption(const Scene& scene, const std::string& key);
+
 }  // namespace lockstep::figures::ring

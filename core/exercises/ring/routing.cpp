@@ -46,7 +46,7 @@ std::string Routing::position(protocol::Position place) const {
 
 std::string Routing::hashOf(const std::string& key) const {
     return hasRing() ? position(positionOfKey(*placement, key))
-                     : std::to_string(hashOfKey(key, keyHash(placement->plan)));
+                     : std::to_string(placement->keys->hashOf(key));
 }
 
 std::string Routing::holder(const std::string& key, std::size_t rank) const {

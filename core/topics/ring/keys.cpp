@@ -7,6 +7,7 @@
 
 #include "base/message.h"
 #include "kernel/words.h"
+#include "ring/positions.h"
 
 namespace lockstep::ring {
 namespace {
@@ -86,6 +87,16 @@ Position Keys::placeOf(KeyIndex key) const {
                              : pin->second;
 }
 
+std::uint64_t Keys::hashOf(std::string_view key) const {
+    const auto pin = pins.find(key);
+    return pin == pins.end() ? hashOfKey(key, hash)
+                             : positionNumber(pin->second, ringSize);
+}
+
+std::string Keys::scoredText(std::string_view key) const {
+    return pins.contains(key) ? std::to_string(hashOf(key)) : std::string(key);
+}
+
 Keys hashed(std::string_view text, HashKind hash, std::uint32_t ringSize,
             KeyPins pins) {
     Keys keys;
@@ -98,7 +109,7 @@ Keys hashed(std::string_view text, HashKind hash, std::uint32_t ringSize,
     std::vector<std::pair<Position, KeyIndex>> inOrder;
     const auto count = static_cast<KeyIndex>(keys.names.size());
     for (KeyIndex key = 0; key < count; ++key) {
-        keys.hashes.push_back(hashOfKey(keys.names.name(key), hash));
+        keys.hashes.push_back(keys.hashOf(keys.names.name(key)));
         inOrder.emplace_back(keys.placeOf(key), key);
     }
     std::sort(inOrder.begin(), inOrder.end());

@@ -50,6 +50,11 @@ struct Keys {
 
     std::size_t size() const { return hashes.size(); }
     Position placeOf(KeyIndex key) const;
+    // These work for any key, stored or not. In every scheme, a position that
+    // was typed takes the place of the key's hash.
+    std::uint64_t hashOf(std::string_view key) const;
+    // What rendezvous hashing combines with each server's name.
+    std::string scoredText(std::string_view key) const;
 };
 
 // Requires that KeyNames can read the text.

@@ -97,8 +97,7 @@ std::vector<Stop> routeOf(const Placement& placement, std::string_view key,
                           std::size_t copies) {
     const auto holders = replicasOf(placement, key, copies);
     if (holders.empty()) return {};
-    const HashKind kind = keyHash(placement.plan);
-    const std::uint64_t hash = hashOfKey(key, kind);
+    const std::uint64_t hash = placement.keys->hashOf(key);
     std::vector<Stop> stops = {{}};
     const auto& points = placement.ring.points();
     const auto& table = placement.table;

@@ -59,7 +59,7 @@ public:
           placement_(*world.placement),
           key_(world.lookedUp),
           text_(world.setup->symbols.text(key_)),
-          hash_(hashOfKey(text_, keyHash(placement_.plan))),
+          hash_(placement_.keys->hashOf(text_)),
           playing_(playing) {}
 
     void tell(const Stop& stop) {
@@ -207,7 +207,8 @@ private:
         std::string list;
         for (std::size_t i = 0; i < world_.members.size() && i < 8; ++i) {
             const Server& server = placement_.servers[i];
-            const std::uint64_t score = rendezvousScore(server.name, text_);
+            const std::uint64_t score = rendezvousScore(
+                server.name, placement_.keys->scoredText(text_));
             list += (list.empty() ? "" : ", ") + server.name + ' ' +
                     std::to_string((score >> 32) * 1000 >> 32);
         }

@@ -76,8 +76,8 @@ void placeAll(Placement& placement) {
         placeByWalking(placement);
     } else if (scheme == Scheme::rendezvous) {
         for (KeyIndex key = 0; key < keys.size(); ++key) {
-            placement.owners[key] =
-                rendezvousOwner(placement.servers, keys.names.name(key));
+            placement.owners[key] = rendezvousOwner(
+                placement.servers, keys.scoredText(keys.names.name(key)));
         }
     } else {
         for (KeyIndex key = 0; key < keys.size(); ++key) {
@@ -221,14 +221,15 @@ ServerIndex ownerOf(const Placement& placement, std::string_view key) {
         return placement.ring.ownerAt(positionOfKey(placement, key));
     }
     if (scheme == Scheme::rendezvous) {
-        return rendezvousOwner(placement.servers, key);
+        return rendezvousOwner(placement.servers,
+                               placement.keys->scoredText(key));
     }
     if (scheme == Scheme::bounded) {
         // Whoever has room: not always the first on the ring.
         const auto owners = replicasOf(placement, key, 1);
         return owners.empty() ? noServer : owners.front();
     }
-    return ownerByHash(placement, hashOfKey(key, keyHash(placement.plan)));
+    return ownerByHash(placement, placement.keys->hashOf(key));
 }
 
 // [replicas]
@@ -236,11 +237,11 @@ std::vector<ServerIndex> replicasOf(const Placement& placement,
                                     std::string_view key, std::size_t count) {
     const std::size_t servers = placement.servers.size();
     if (servers == 0) return {};
-    const HashKind kind = keyHash(placement.plan);
-    const std::uint64_t hash = hashOfKey(key, kind);
+    const std::uint64_t hash = placement.keys->hashOf(key);
     const Scheme scheme = placement.plan.scheme;
     if (scheme == Scheme::rendezvous) {
-        return rendezvous(placement.servers, key, count);
+        return rendezvous(placement.servers, placement.keys->scoredText(key),
+                          count);
     }
     if (scheme == Scheme::bounded) {
         return boundedReplicas(placement, key, positionOfKey(placement, key),

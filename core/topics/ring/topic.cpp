@@ -157,7 +157,8 @@ std::vector<const char*> notes() {
         "with xxHash64.",
         "A position is a whole number below ring-size, or a percentage of the "
         "way around the ring, such as 37.5%. Schemes without a ring ignore "
-        "positions. Wildcards do not match position.KEY or positions.SERVER.",
+        "servers' positions, and use a key's position, rounded down, as its "
+        "hash. Wildcards do not match position.KEY or positions.SERVER.",
         "The trace command pauses after hashing the key. The lookup takes its "
         "next step on advance, or after 20 ms of simulated time, and is "
         "canceled if the cluster changes. The trace fact lists the steps so "
@@ -193,7 +194,10 @@ Declaration<World> Topic::declare() {
                      "0. The others are hashed."}};
     about.corrections = {
         {"0.3.0", "java-hashcode",
-         "colliding points go to the server whose name sorts first"}};
+         "colliding points go to the server whose name sorts first"},
+        {"0.6.0", "key-positions",
+         "mod N and the other schemes without a ring use a key's position as "
+         "its hash"}};
     return {about, verbs(), dials(), facts(), claims(), gauges()};
 }
 
