@@ -61,8 +61,9 @@ struct Planner {
     // Empty if the target is too large to plan for.
     Plan (*plan)(const AnyWorld& start, const Constraints& constraints);
     // Gets the first and last state of the starting script, and only if there
-    // are no flaws, lost disks or special actions. A `given` state may be
-    // impossible in ways that no check detects, so it needs its own proofs.
+    // are no flaws, lost disks, or special or unlisted actions. A `given` state
+    // may be impossible in ways that no check detects, so it needs its own
+    // proofs.
     std::optional<Exclusion> (*exclude)(const AnyWorld& first,
                                         const AnyWorld& last,
                                         const Constraints& constraints);

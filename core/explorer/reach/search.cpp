@@ -87,9 +87,11 @@ private:
             const bool losesDisk =
                 action.verb == Verb::restart && action.n != 0;
             if (action.verb == Verb::setFlaw || losesDisk) return false;
-            if (isTopicVerb(action.verb) &&
-                std::count(excludedVerbs_.begin(), excludedVerbs_.end(),
-                           topic_.verbs[topicVerbIndex(action.verb)].name))
+            if (!isTopicVerb(action.verb)) continue;
+            // Unlisted verbs, such as `decide`, can bypass the protocol.
+            const VerbSpec& verb = topic_.verbs[topicVerbIndex(action.verb)];
+            if (verb.unlisted || std::count(excludedVerbs_.begin(),
+                                            excludedVerbs_.end(), verb.name))
                 return false;
         }
         return true;

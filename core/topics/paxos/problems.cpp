@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "kernel/invariant.h"
+#include "paxos/reconfiguration.h"
 #include "paxos/text.h"
 
 namespace lockstep::paxos {
@@ -53,6 +54,16 @@ struct SlotChecker {
         return world.setup->symbols.intern(textOf(world, field));
     }
 
+    // Every acceptor counts while the slot's configuration is not chosen.
+    template <class Test>
+    int countMembers(Test test) const {
+        const ServerSet members = membersOf(world, slot);
+        return countAcceptors(world, [&](const Acceptor& one) {
+            return (members.empty() || members.contains(one.server)) &&
+                   test(one);
+        });
+    }
+
     bool mayHavePromised(const Acceptor& acceptor, const Ballot& ballot) const {
         return unknowns.promises.contains(acceptor.server) ||
                acceptor.promised >= ballot;
@@ -69,9 +80,8 @@ struct SlotChecker {
                        "and a promise never decreases.",
                        {named(acceptor), named(ballot)});
         }
-        const int promises = countAcceptors(world, [&](const Acceptor& one) {
-            return mayHavePromised(one, ballot);
-        });
+        const int promises = countMembers(
+            [&](const Acceptor& one) { return mayHavePromised(one, ballot); });
         if (promises >= world.correctQuorum1()) return false;
         return add(
             Kind::tooFewPromises, promisesNeverFall, number, number,
@@ -98,7 +108,7 @@ struct SlotChecker {
                         vote.value, named(acceptor)});
         }
         if (earlier.ballot >= vote.ballot) return false;
-        const int unaware = countAcceptors(world, [&](const Acceptor& one) {
+        const int unaware = countMembers([&](const Acceptor& one) {
             return one.accepted[slot] != earlier &&
                    (unknowns.promises.contains(one.server) ||
                     one.promised > earlier.ballot);

@@ -234,7 +234,9 @@ std::optional<reach::Exclusion> excludeState(
     if (reader.isAmbiguous) return std::nullopt;
     const Goal& goal = reader.goal;
     if (!world.setup->scenario.givens.empty()) {
-        if (!findProblems(world, unknownsAtStart(world)).empty())
+        // Given votes may belong to members that no configuration has named.
+        if (world.dials.members != 0 ||
+            !findProblems(world, unknownsAtStart(world)).empty())
             return std::nullopt;
         return findSecondChoice(world, goal);
     }
