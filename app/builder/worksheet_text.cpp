@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "builder/forks.h"
 #include "builder/replay.h"
+#include "kernel/label.h"
 #include "script/action_text.h"
 
 namespace lockstep::builder {
@@ -19,7 +20,7 @@ std::string withDisplayNames(std::string_view script, const Setup& setup) {
     std::string result;
     while (true) {
         const std::size_t end = script.find_first_of(" =,");
-        result += setup.label(script.substr(0, end));
+        result += labelNames(script.substr(0, end), setup);
         if (end == std::string_view::npos) return result;
         result += script[end];
         script.remove_prefix(end + 1);

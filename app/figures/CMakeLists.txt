@@ -12,7 +12,7 @@ add_library(lockstep_figures_catalog STATIC caption.cpp catalog.cpp chart.cpp le
   sequence_cut.cpp
   sequence_header.cpp sequence_panel.cpp sequence_story.cpp state_graph.cpp)
 target_sources(lockstep_figures_catalog PRIVATE graph_arrows.cpp graph_layout.cpp
-  graph_traffic.cpp node_graph.cpp sequence_answers.cpp label_detail.cpp)
+  graph_traffic.cpp node_graph.cpp sequence_answers.cpp)
 target_link_libraries(lockstep_figures_catalog PUBLIC lockstep_drawing lockstep_kernel
   PRIVATE lockstep_table)
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <numeric>
 
-#include "figures/label_detail.h"
+#include "kernel/label.h"
 #include "kernel/network_events.h"
 
 namespace lockstep::figures {

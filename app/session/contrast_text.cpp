@@ -14,6 +14,7 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "kernel/characters.h"
+#include "kernel/label.h"
 #include "kernel/number.h"
 #include "session/sandbox_settings.h"
 
@@ -135,11 +136,11 @@ std::string subjectOf(const lesson::Contrast& contrast) {
 
 // Nonbreaking spaces keep a label such as "Host A" a single item of a list.
 std::string labeledValue(const FactSpec& fact, const std::string& value, const Setup& setup) {
-    if (fact.kind == FactKind::text) return setup.label(value);
+    if (fact.kind == FactKind::text) return labelNames(value, setup);
     if (fact.kind != FactKind::list && fact.kind != FactKind::server) return value;
     Names items = splitAt(value, ' ');
     for (std::string& item : items)
-        item = text::join(splitAt(setup.label(item), ' '), "\u00a0");
+        item = text::join(splitAt(labelNames(item, setup), ' '), "\u00a0");
     return text::join(items, " ");
 }
 

@@ -6,6 +6,7 @@
 #include <optional>
 #include <unordered_map>
 
+#include "kernel/label.h"
 #include "kernel/overview.h"
 
 namespace lockstep::session {
@@ -100,6 +101,8 @@ FactTable::FactTable(const Moment& moment, const FactTable& before) {
 
 void FactTable::read(const Moment& moment, Before before) {
     const Owners owners = ownersOf(moment.after->setup());
+    if (const Scenario& scenario = moment.after->setup().scenario; !scenario.labels.empty())
+        labels_ = std::make_shared<const Setup>(scenario);
     rows_.reserve(before.size());
     for (auto& [name, value] : overviewOf(*moment.after)) {
         FactRow row;
@@ -131,6 +134,10 @@ void FactTable::read(const Moment& moment, Before before) {
     }
     std::stable_sort(changedServers_.begin(), changedServers_.end(),
                      [&](const auto& a, const auto& b) { return counts[a] > counts[b]; });
+}
+
+std::string FactTable::labeled(const std::string& text) const {
+    return labels_ ? labelDetail(text, *labels_) : text;
 }
 
 const FactRow* FactTable::find(std::string_view name) const {

@@ -3,6 +3,7 @@
 // shows facts.
 #pragma once
 
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -34,6 +35,8 @@ public:
     const FactRow* find(std::string_view name) const;
     // The servers with something changed, the one that changed most first.
     const std::vector<std::string>& changedServers() const { return changedServers_; }
+    // A row's name, value or server with the user's labels. The rows keep what scripts use.
+    std::string labeled(const std::string& text) const;
 
 private:
     class Before;
@@ -41,6 +44,7 @@ private:
 
     std::vector<FactRow> rows_;
     std::vector<std::string> changedServers_;
+    std::shared_ptr<const Setup> labels_;  // a copy, since the table may outlive the run; or null
 };
 
 }  // namespace lockstep::session

@@ -8,6 +8,7 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "kernel/label.h"
 #include "kernel/offers.h"
 #include "kernel/words.h"
 #include "lesson/run.h"
@@ -154,7 +155,7 @@ std::string formatItems(const std::string& value, const std::string& unit, const
     for (const Word& word : expressionWords(value)) {
         const auto number = quantityOf(word.text);
         items.push_back(number ? text::decimal(*number, std::abs(*number) < 100 ? 1 : 0)
-                               : setup.label(word.text));
+                               : labelNames(word.text, setup));
     }
     return text::join(items, ", ") + (unit.empty() || unit.front() == '/' ? "" : " ") + unit;
 }
@@ -302,7 +303,7 @@ std::string GoalChecklist::format(const Condition& condition, const std::string&
                            kind == FactKind::share || kind == FactKind::time;
     const auto number = quantityOf(value);
     if (!isNumeric || !number)
-        return isNumeric && value == "none" ? "–" : run_.setup().label(value);
+        return isNumeric && value == "none" ? "–" : labelNames(value, run_.setup());
     if (kind == FactKind::share) return text::percent(*number);
     const bool isSmall = std::abs(*number) < 100;
     if (kind != FactKind::time && *number >= 1000)

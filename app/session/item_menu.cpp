@@ -7,8 +7,8 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "figures/header_edits.h"
-#include "figures/label_detail.h"
 #include "figures/packets.h"
+#include "kernel/label.h"
 #include "session/message_labels.h"
 #include "session/node_edits.h"
 #include "session/own_settings.h"
@@ -95,7 +95,7 @@ private:
                                   if (value.text().size() > maxLength) return;
                                   menu_.details.emplace_back(
                                       labelFromName(name),
-                                      figures::labelDetail(value.text(), world_.setup()));
+                                      labelDetail(value.text(), world_.setup()));
                               });
         }
         if (menu_.details.empty() && !mark.description.empty())
@@ -150,8 +150,7 @@ private:
                                {"to", words.to}});
             if (scene_.hidesFacts) return;
             for (const auto& [name, value] : message.fields)
-                menu_.details.emplace_back(labelFromName(name),
-                                           figures::labelDetail(value, world_.setup()));
+                menu_.details.emplace_back(labelFromName(name), labelDetail(value, world_.setup()));
         });
         for (Offer& offer : offersAtMessage(world_, id)) {
             if (offer.action.verb == Verb::deliver)

@@ -164,6 +164,7 @@ void Run::changeByHand(const std::function<void(Timeline&)>& work) {
 void Run::relabel(const std::string& name, const std::string& label) {
     edit([&] {
         timeline_->relabel(name, label);
+        factsAreCurrent_ = false;
         acted.notify();
         notifyRewritten();
         return std::string();

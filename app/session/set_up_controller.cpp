@@ -9,6 +9,7 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "kernel/hash.h"
+#include "kernel/label.h"
 #include "lesson/run.h"
 #include "script/reader.h"
 #include "script/recording.h"
@@ -348,7 +349,8 @@ std::string completeCaveat(std::string caveat, const AnyWorld& draft, const std:
         if (shown[std::string(name)] == value.text()) return;
         const std::size_t dot = name.find('.');
         changes.push_back(draft.setup().label(name.substr(0, dot)) + " has " +
-                          std::string(name.substr(dot + 1)) + ' ' + value.text());
+                          std::string(name.substr(dot + 1)) + ' ' +
+                          labelDetail(value.text(), draft.setup()));
     });
     return changes.empty() ? caveat : caveat + " In this run, " + text::list(changes) + '.';
 }

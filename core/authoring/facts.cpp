@@ -9,6 +9,7 @@
 #include <sstream>
 
 #include "base/text.h"
+#include "kernel/label.h"
 #include "lesson/grader.h"
 #include "script/compare.h"
 #include "script/expression.h"
@@ -114,8 +115,9 @@ std::string valueLabel(const FactSpec& fact, const std::string& value,
             word = setup.label(word);
         return text::list(words);
     }
-    if (fact.kind == FactKind::list) return text::join(words, ", ");
-    std::string label = setup.label(value);
+    if (fact.kind == FactKind::list)
+        return labelNames(text::join(words, ", "), setup);
+    std::string label = labelNames(value, setup);
     if (fact.kind != FactKind::word || label.empty()) return label;
     std::replace(label.begin(), label.end(), '-', ' ');
     label[0] = static_cast<char>(std::toupper(label[0]));

@@ -30,7 +30,8 @@ add_library(lockstep_kernel STATIC
   timeline_facts.cpp
   topic.cpp
   unicode.cpp
-  words.cpp)
+  words.cpp
+  label.cpp)
 target_link_libraries(lockstep_kernel PUBLIC lockstep_base)
 
 find_path(LOCKSTEP_UTF8PROC_INCLUDE utf8proc.h REQUIRED)

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "kernel/label.h"
 #include "kernel/setup.h"
 #include "kernel/short_text.h"
 #include "kernel/words.h"
@@ -58,7 +59,7 @@ private:
 
 // Labels a name, or each name in a partition's groups: "S1 S2 | S3".
 std::string withLabels(const std::string& value, const Setup& setup) {
-    if (value.find(" | ") == std::string::npos) return setup.label(value);
+    if (value.find(" | ") == std::string::npos) return labelNames(value, setup);
     std::optional<Fault> ignored;
     std::vector<std::string> groups(1);
     for (const Word& word : splitWords(value, ignored)) {
@@ -78,6 +79,8 @@ std::string labelOf(const Field& field, const Setup& setup) {
     using enum Field::Kind;
     if (setup.scenario.labels.empty() || field.kind == number)
         return toText(field, setup);
+    if (field.kind == duration || field.kind == word)
+        return setup.label(toText(field, setup));
     if (field.kind != servers || field.value == 0)
         return withLabels(toText(field, setup), setup);
     std::vector<std::string> labels;

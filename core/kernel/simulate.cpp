@@ -155,7 +155,7 @@ std::string absence(const TopicInfo& topic, const Setup& setup,
         return server.index < count
                    ? std::string()
                    : text::message("{server} has not joined yet",
-                                   {{"server", setup.name(server)}});
+                                   {{"server", setup.label(server)}});
     };
     if (!isTopicVerb(action.verb)) {
         const bool link =

@@ -52,7 +52,7 @@ std::string quietStep(const Action& action, const AnyWorld& before) {
     if (action.verb != Verb::deliver) return words;
     const Setup& setup = before.setup();
     const auto name = [&](const std::string& role, ServerId server) {
-        return role.empty() ? setup.label(server) : role;
+        return role.empty() ? setup.label(server) : setup.label(role);
     };
     before.visitMessages([&](const MessageView& message) {
         if (message.id != action.n) return;

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/message.h"
+#include "kernel/label.h"
 #include "kernel/offers.h"
 #include "kernel/short_text.h"
 #include "kernel/step_words.h"
@@ -141,7 +142,7 @@ std::optional<ServerId> OthersFinder::placeOf(const Action& action) const {
 std::string OthersFinder::receipt(const MessageView& message,
                                   const char* verb) const {
     const auto name = [&](const std::string& role, ServerId server) {
-        return role.empty() ? setup_.name(server) : role;
+        return role.empty() ? setup_.label(server) : setup_.label(role);
     };
     return fmt::format(
         "{receiver} {verb} the {kind} message from {sender}",
@@ -159,7 +160,7 @@ std::string OthersFinder::whenDue(const Action& action, Duration later) const {
     }
     return text::message(
         "{server}'s timer expires {delay} later.",
-        {{"server", setup_.name(*placeOf(action))}, {"delay", delay}});
+        {{"server", setup_.label(*placeOf(action))}, {"delay", delay}});
 }
 
 std::string OthersFinder::whyRight(bool isByHand) const {
@@ -171,7 +172,7 @@ std::string OthersFinder::whyRight(bool isByHand) const {
     }
     const auto place = placeOf(right_.due.action);
     return place ? text::message("{server}'s timer expires first.",
-                                 {{"server", setup_.name(*place)}})
+                                 {{"server", setup_.label(*place)}})
                  : "Nothing else is scheduled before it.";
 }
 
@@ -302,7 +303,7 @@ void OthersFinder::addInstead() {
 void OthersFinder::addCrash(ServerId server) {
     addAfter({Verb::crash, server, {}, 0, 0},
              text::message("{server} crashed right now",
-                           {{"server", setup_.name(server)}}));
+                           {{"server", setup_.label(server)}}));
 }
 
 void OthersFinder::addIfSomebodyActs() {
@@ -311,8 +312,10 @@ void OthersFinder::addIfSomebodyActs() {
         if (!offer.open.empty() || !isTopicVerb(offer.action.verb)) continue;
         addAfter(
             offer.action,
-            text::message("you took the action “{action}” now",
-                          {{"action", toText(offer.action, topic_, setup_)}}));
+            text::message(
+                "you took the action “{action}” now",
+                {{"action",
+                  labelDetail(toText(offer.action, topic_, setup_), setup_)}}));
     }
     const std::size_t servers = topic_.machines ? eve_.serverCount() : 0;
     for (std::uint16_t i = 0; i < std::min(servers, mostTried); ++i) {
@@ -337,7 +340,7 @@ void OthersFinder::addNothing() {
     if (!isQuiet || wait < longWait) return;
     const auto place = placeOf(right_.due.action);
     add(nothingHappens,
-        place ? fmt::format("{}'s timer expires in {}.", setup_.name(*place),
+        place ? fmt::format("{}'s timer expires in {}.", setup_.label(*place),
                             toShortText(wait))
               : fmt::format("The next event occurs in {}.", toShortText(wait)));
 }
@@ -358,9 +361,10 @@ void OthersFinder::lookAtActions() {
         world->play(action, &events);
         const auto other = milestoneOf(events, {action, eve_.now()}, setup_);
         if (!other) continue;
-        addComing(*other,
-                  fmt::format("That happens only if you take the action “{}”.",
-                              toText(action, topic_, setup_)));
+        addComing(
+            *other,
+            fmt::format("That happens only if you take the action “{}”.",
+                        labelDetail(toText(action, topic_, setup_), setup_)));
     }
 }
 

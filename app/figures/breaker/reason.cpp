@@ -8,6 +8,7 @@
 #include "figures/breaker/scene.h"
 #include "figures/count.h"
 #include "figures/graph.h"
+#include "kernel/label.h"
 
 namespace lockstep::figures::breaker {
 namespace {
@@ -152,8 +153,9 @@ void addReason(Figure& figure, const Scene& scene, const Rect& area) {
     const core::World& world = scene.after;
     const core::Breaker& breaker = scene.breaker();
     const Phrase title =
-        (scene.many() ? "Breaker for " + world.setup->label(core::nameOf(world, world.shown)) + ": "
-                      : "") +
+        (scene.many()
+             ? "Breaker for " + labelNames(core::nameOf(world, world.shown), *world.setup) + ": "
+             : "") +
         reason.title;
     Mark& mark =
         addMark(figure, "reason", Role::note, Layer::nodes, {}, title + ". " + reason.rule);

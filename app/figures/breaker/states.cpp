@@ -10,6 +10,7 @@
 #include "figures/breaker/scene.h"
 #include "figures/graph.h"
 #include "figures/state_machine.h"
+#include "kernel/label.h"
 
 namespace lockstep::figures::breaker {
 namespace {
@@ -384,9 +385,11 @@ private:
             const State state = scene_.after.guards[i].breaker.state;
             const std::size_t index = state == State::halfOpen ? 2 : isOpenLike(state) ? 1 : 0;
             const std::string name = core::nameOf(scene_.after, i);
-            Mark& mark = addMark(figure, {"breaker", name}, Role::entry, Layer::packets,
-                                 tokenPlace(state, ranks[index]++),
-                                 "The breaker for " + name + " is " + core::stateText(state) + ".");
+            const std::string label = labelNames(name, *scene_.after.setup);
+            Mark& mark =
+                addMark(figure, {"breaker", name}, Role::entry, Layer::packets,
+                        tokenPlace(state, ranks[index]++),
+                        "The breaker for " + label + " is " + core::stateText(state) + ".");
             mark.lit = scene_.before.guards[i].breaker.state != state;
             const bool asked = scene_.many() && i == scene_.after.shown;
             const Ink ink = inkOf(state);
@@ -397,8 +400,8 @@ private:
                               : hasName ? ink
                                         : Ink::ground,
                               asked || hasName ? 1.6 : 1));
-            if (hasName && textWidth(name, size::small) <= grid_.pitch)
-                mark.label("name", name, {0, 0}, size::small, Weight::semibold, Ink::text);
+            if (hasName && textWidth(label, size::small) <= grid_.pitch)
+                mark.label("name", label, {0, 0}, size::small, Weight::semibold, Ink::text);
         }
     }
 

@@ -58,10 +58,10 @@ void addStorageCard(Figure& figure, const Step& step, const Rect& card) {
     }
     if (storage.previous) lines.push_back(lineOf(step, *storage.previous));
     if (storage.latest) lines.push_back(lineOf(step, *storage.latest));
-    Phrase title = "Storage: file is empty";
+    const std::string name = shortLabel(step, core::storageServer);
+    Phrase title = name + ": file is empty";
     if (storage.writer)
-        title =
-            "Storage" + revealing("writer", ": " + shortLabel(step, *storage.writer) + "'s data");
+        title = name + revealing("writer", ": " + shortLabel(step, *storage.writer) + "'s data");
     Mark& mark = addTextCard(figure, "file", card, title, lines);
     mark.of = {"server", step.name(core::storageServer)};
     mark.lit = storage != step.before.storage;

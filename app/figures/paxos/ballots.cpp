@@ -21,7 +21,7 @@ void styleMessage(SequenceMessage& message, const MessageView& view, const AnyWo
     const protocol::Message& body = world.cluster.find(view.id)->body;
     const protocol::Ballot& ballot = protocol::ballotOf(body);
     message.name = messageName(body);
-    message.contents = protocol::ballotText(ballot);
+    message.contents = ballotLabel(world, ballot);
     message.ink = inkOf(world, ballot);
     message.isReply = !protocol::isRequest(body);
     const auto setPhase = [&](Rung phase, protocol::Slot slot) {
@@ -78,7 +78,7 @@ void styleEvent(SequenceEvent& event, const AnyWorld& earlier, const AnyWorld& l
     }
     event.state = {
         event.changesState ? SequenceText{"promised"} : SequenceText{"keeps", Ink::muted},
-        {revealing(promisedFact, protocol::ballotText(acceptor->promised), "?"),
+        {revealing(promisedFact, ballotLabel(world, acceptor->promised), "?"),
          inkOf(world, acceptor->promised)}};
 }
 
@@ -131,7 +131,7 @@ void addStateCards(Sequence& sequence, const protocol::World& world, bool isWide
         SequenceLane& lane = sequence.lanes[acceptor.server.index];
         lane.cardId = {"registers", protocol::textOf(world, acceptor)};
         lane.card = {{(isWide ? "promised " : "") +
-                      revealing(promisedFact, protocol::ballotText(acceptor.promised), "?")},
+                      revealing(promisedFact, ballotLabel(world, acceptor.promised), "?")},
                      {(isWide ? "accepted " : "") + revealing(acceptedFact, accepted, "?")}};
     }
 }
@@ -141,7 +141,7 @@ void addBallotKey(Figure& figure, const protocol::World& world,
                   const std::vector<Attempt>& attempts, const Rect& area) {
     double x = area.right();
     for (auto attempt = attempts.rbegin(); attempt != attempts.rend(); ++attempt) {
-        const std::string title = "Ballot " + protocol::ballotText(attempt->ballot);
+        const std::string title = "Ballot " + ballotLabel(world, attempt->ballot);
         const Phrase text = title + " · " + shortLineOf(world, *attempt);
         x -= textWidth(text.text, size::small, Weight::medium);
         if (x < area.x) return;

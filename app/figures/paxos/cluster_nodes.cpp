@@ -135,7 +135,7 @@ private:
             addCardRow(card, CardRow::acceptedOnly, caption,
                        vote.none() ? "none" : valueWords(world_, vote.value), vote.ballot);
         } else {
-            addCardRow(card, CardRow::promised, "promised", protocol::ballotText(acceptor.promised),
+            addCardRow(card, CardRow::promised, "promised", ballotLabel(world_, acceptor.promised),
                        acceptor.promised);
             addCardRow(card, CardRow::accepted, caption, accepted, vote.ballot);
         }
@@ -181,7 +181,7 @@ private:
         }
         return {revealing(phaseFact, proposer.retry.running ? "backing off" : "idle", "?"),
                 Ink::muted,
-                revealing(phaseFact, "gave up " + protocol::ballotText(proposer.ballot))};
+                revealing(phaseFact, "gave up " + ballotLabel(world_, proposer.ballot))};
     }
 
     NodeStatus statusOf(const protocol::Proposer& proposer) const {
@@ -190,7 +190,7 @@ private:
         const bool isWide = layout_.isWide;
         const bool isPreparing = proposer.phase == protocol::Phase::preparing;
         NodeStatus status{(isWide ? "ballot " : "") +
-                              revealing(ballotFact, protocol::ballotText(proposer.ballot), "?"),
+                              revealing(ballotFact, ballotLabel(world_, proposer.ballot), "?"),
                           inkOf(world_, proposer.ballot)};
         if (world_.dials.multi) {
             if (!isPreparing) status.pill += revealing(phaseFact, " · leader");

@@ -145,7 +145,10 @@ private:
     }
 
     void addTable(const Rect& area) {
-        const char* hint = area.width < 500 ? "" : "Ballot 2.P1 is round 2 of proposer P1.";
+        const std::string hint =
+            text::message(area.width < 500 ? "" : "Ballot {ballot} is round 2 of proposer {name}.",
+                          {{"ballot", ballotLabel(world_, {2, 0})},
+                           {"name", roleLabel(world_, world_.proposers[0])}});
         const Rect inside = widgets_.card({"state-card"}, area, "STATE", hint);
         widgets_.dropDown(
             {{"multi"}, {inside.right() - 112, area.y + 5, 112, 23}, "Algorithm"},
@@ -197,7 +200,7 @@ private:
         const Participant who{protocol::Acceptor::letter, acceptor.number};
         addName(who, row);
         const bool isOpen = unknownsAtStart(world_).promises.contains(acceptor.server);
-        const std::string promised = protocol::ballotText(acceptor.promised);
+        const std::string promised = ballotLabel(world_, acceptor.promised);
         TextInput input{isOpen ? "" : promised,
                         [draft = draft_, who](const std::string& typed) {
                             return draft.setPromised(who.number, typed);
@@ -223,7 +226,7 @@ private:
                  cellName("{name}'s accepted ballot", who, slot),
                  ink,
                  frame},
-                {vote.none() ? "" : protocol::ballotText(vote.ballot),
+                {vote.none() ? "" : ballotLabel(world_, vote.ballot),
                  [draft = draft_, who, slot](const std::string& typed) {
                      return draft.setBallot(who.number, slot, typed);
                  },
@@ -291,7 +294,7 @@ private:
             {{"round", who.name()}, grid_.cell(row, 0), cellName("{name}'s highest round", who)},
             text::message("round {round}", {{"round", proposer.seen}}), std::move(input));
         if (world_.dials.multi) return addLearned(who, row);
-        const std::string next = protocol::ballotText({proposer.seen + 1, who.number});
+        const std::string next = ballotLabel(world_, {proposer.seen + 1, who.number});
         const Rect rect = grid_.cell(row, 1);
         addMuted(addMark(figure_, {"next-ballot", who.name()}, Role::decoration, Layer::table),
                  "text", text::message("Its next ballot is {ballot}.", {{"ballot", next}}),

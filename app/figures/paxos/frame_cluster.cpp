@@ -138,7 +138,7 @@ private:
         const Ink ink = hasBallot ? inkOf(world_, proposer.ballot) : Ink::follower;
         Mark& mark = addRole(figure, node, "proposer", ink, sentenceOf(world_, proposer));
         mark.parts.front().shape = hexagon({}, radius_ + 1.5);
-        addNotes(mark, hasBallot ? "ballot " + protocol::ballotText(proposer.ballot) : "",
+        addNotes(mark, hasBallot ? "ballot " + ballotLabel(world_, proposer.ballot) : "",
                  statusOf(proposer), ink);
     }
 

@@ -65,7 +65,7 @@ FrameTable acceptorTable(const protocol::World& world, const Extent& extent) {
         table.rows.push_back(roleRow(world, "acceptors", name, acceptor.server));
         table.rows.back().cells = {
             {{"cell", name, "promised"},
-             protocol::ballotText(acceptor.promised),
+             ballotLabel(world, acceptor.promised),
              inkOf(world, acceptor.promised)},
             {{"cell", name, "accepted"}, accepted, inkOf(world, vote.ballot)}};
     }
@@ -89,7 +89,7 @@ FrameTable phaseTable(const protocol::World& world, const Extent& extent,
             attempts.rbegin(), attempts.rend(),
             [&](const Attempt& one) { return one.ballot.proposer == proposer.number; });
         if (latest == attempts.rend()) continue;
-        row.cells[0].text = protocol::ballotText(latest->ballot);
+        row.cells[0].text = ballotLabel(world, latest->ballot);
         row.cells[1].text = outOf(world, Reply::promise, latest->promises).text;
         if (latest->has(Rung::accept)) {
             row.cells[2].text = valueWords(world, latest->value);
@@ -143,7 +143,7 @@ FrameTable slotTable(const protocol::World& world, const Extent& extent) {
             row.cells.push_back({{"cell", name, slot}, "", inkOf(world, vote.ballot)});
             if (vote.none()) continue;
             row.cells.back().text = valueWords(world, vote.value);
-            row.cells.back().detail = protocol::ballotText(vote.ballot);
+            row.cells.back().detail = ballotLabel(world, vote.ballot);
         }
         table.rows.insert(table.rows.end() - 1, std::move(row));
     }
@@ -174,7 +174,7 @@ FrameTable slotTable(const protocol::World& world, const Extent& extent) {
 namespace {
 
 std::string acceptedTitle(const protocol::World& world, const protocol::Vote& vote) {
-    return "Accepted " + valueWords(world, vote.value) + " in " + protocol::ballotText(vote.ballot);
+    return "Accepted " + valueWords(world, vote.value) + " in " + ballotLabel(world, vote.ballot);
 }
 
 // Two quorums that chose different values. They come from the messages, because an acceptor in
@@ -223,7 +223,7 @@ Panel ballotQuorumsPanel(const protocol::World& world, const std::vector<Attempt
     }
     Quorums quorums{{}, "No value is accepted", "No ballot is promised", acceptedFact};
     if (!vote.none()) quorums.firstTitle = acceptedTitle(world, vote);
-    if (!promised.none()) quorums.secondTitle = "Promised " + protocol::ballotText(promised);
+    if (!promised.none()) quorums.secondTitle = "Promised " + ballotLabel(world, promised);
     for (const protocol::Acceptor& acceptor : world.acceptors)
         quorums.members.push_back({world.setup->name(acceptor.server), roleLabel(world, acceptor),
                                    !vote.none() && acceptor.accepted[slot] == vote,

@@ -153,7 +153,7 @@ private:
     }
 
     void addRow(const Attempt& attempt, Point place) {
-        const std::string ballot = protocol::ballotText(attempt.ballot);
+        const std::string ballot = ballotLabel(world_, attempt.ballot);
         const std::string slot = "Slot " + std::to_string(attempt.slot);
         const std::string title = attempt.slot == 0 ? (isWide_ ? "Ballot " : "") + ballot
                                   : isWide_         ? slot + ", " + ballot

@@ -240,7 +240,7 @@ private:
             cell.lit = !(step_.before.acceptors[acceptor.number].accepted[slot] == vote);
             cell.description = step_.label(name) + " accepted " + cell.text + " in slot " +
                                std::to_string(slot) + ", ballot " +
-                               protocol::ballotText(vote.ballot) + '.';
+                               ballotLabel(world_, vote.ballot) + '.';
         } else if (const ServerSet members = membersOf(world_, slot); !members.empty()) {
             cell.isExcluded = !members.contains(acceptor.server);
         }

@@ -25,20 +25,20 @@ std::vector<std::string> stillAccepting(const World& world, const Ballot& ballot
 }
 
 // What a message's label says after its name.
-Phrase messageDetail(const World&, const Prepare& prepare, bool) {
-    return ' ' + ballotText(prepare.ballot);
+Phrase messageDetail(const World& world, const Prepare& prepare, bool) {
+    return ' ' + ballotLabel(world, prepare.ballot);
 }
 
 Phrase messageDetail(const World& world, const Promise& promise, bool isBrief) {
-    if (promise.accepted.empty()) return isBrief ? "" : ' ' + ballotText(promise.ballot);
+    if (promise.accepted.empty()) return isBrief ? "" : ' ' + ballotLabel(world, promise.ballot);
     const std::string report = world.dials.multi ? text::count(promise.accepted.size(), "slot")
                                                  : voteWords(world, promise.accepted[0].vote());
     return revealing(acceptedFact, ": " + report);
 }
 
-Phrase messageDetail(const World&, const Nack& nack, bool) {
-    return ' ' + ballotText(nack.ballot) +
-           revealing(promisedFact, " < " + ballotText(nack.promised));
+Phrase messageDetail(const World& world, const Nack& nack, bool) {
+    return ' ' + ballotLabel(world, nack.ballot) +
+           revealing(promisedFact, " < " + ballotLabel(world, nack.promised));
 }
 
 // Accept, Accepted and Learn.
@@ -70,7 +70,7 @@ ObserverWords chosenWords(const World& world, const SmallVector<Symbol, 1>& valu
         return words;
     }
     const std::vector<std::string> still = stillAccepting(world, chosen.ballot);
-    const std::string ballot = "ballot " + ballotText(chosen.ballot);
+    const std::string ballot = "ballot " + ballotLabel(world, chosen.ballot);
     words.text += " is chosen";
     words.detail =
         static_cast<int>(still.size()) >= world.quorum2()
@@ -143,7 +143,7 @@ std::string valueWords(const World& world, Symbol value) {
 
 std::string voteWords(const World& world, const Vote& vote) {
     if (vote.none()) return "none";
-    return valueWords(world, vote.value) + " (" + ballotText(vote.ballot) + ')';
+    return valueWords(world, vote.value) + " (" + ballotLabel(world, vote.ballot) + ')';
 }
 
 const char* phaseName(Rung rung) {
@@ -186,7 +186,8 @@ MessageWords wordsOf(const World& world, const FlyingPacket& packet) {
 Phrase sentenceOf(const World& world, const Proposer& proposer) {
     const std::string name = roleLabel(world, proposer);
     if (!world.up(proposer.server)) return name + " is down.";
-    const Phrase ballot = "ballot " + revealing(ballotFact, ballotText(proposer.ballot), "?");
+    const Phrase ballot =
+        "ballot " + revealing(ballotFact, ballotLabel(world, proposer.ballot), "?");
     const Phrase value = revealing(valueFact, valueWords(world, proposer.value), "a value");
     switch (proposer.phase) {
         case Phase::idle:
@@ -209,7 +210,7 @@ Phrase sentenceOf(const World& world, const Proposer& proposer) {
 Phrase sentenceOf(const World& world, const Acceptor& acceptor) {
     const Slot last = acceptor.accepted.last();
     const std::string promised =
-        acceptor.promised.none() ? "nothing" : "ballot " + ballotText(acceptor.promised);
+        acceptor.promised.none() ? "nothing" : "ballot " + ballotLabel(world, acceptor.promised);
     const std::string accepted = last == 0           ? "nothing"
                                  : world.dials.multi ? fmt::format("proposals up to slot {}", last)
                                                      : voteWords(world, acceptor.accepted[1]);

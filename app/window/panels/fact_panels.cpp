@@ -68,18 +68,6 @@ private:
 
 }  // namespace
 
-FactLine FactLine::of(const session::FactRow& row, const QString& shownName) {
-    FactLine line;
-    line.name = shownName;
-    line.fullName = QString::fromStdString(row.name);
-    line.value = QString::fromStdString(row.value);
-    if (!row.changed) return line;
-    line.kind = Kind::changed;
-    const QString old = row.old.empty() ? u"–"_s : QString::fromStdString(row.old);
-    line.value = old + u" → "_s + (row.gone ? u"–"_s : line.value);
-    return line;
-}
-
 void FactModel::setEntries(std::shared_ptr<const session::FactTable> table,
                            std::vector<FactEntry> entries) {
     const bool same = entries.size() == entries_.size();
@@ -95,10 +83,19 @@ void FactModel::setEntries(std::shared_ptr<const session::FactTable> table,
 
 FactLine FactModel::line(int row) const {
     const FactEntry& entry = entries_[static_cast<std::size_t>(row)];
-    if (isHeading(row)) return FactLine::heading(entry.heading);
+    const auto labeled = [&](const std::string& text) {
+        return QString::fromStdString(table_->labeled(text));
+    };
+    if (isHeading(row))
+        return {FactLine::Kind::heading, labeled(entry.heading.toStdString()), {}, entry.heading};
     const session::FactRow& fact = table_->rows()[entry.row];
-    return FactLine::of(fact,
-                        QString::fromStdString(entry.withServer ? fact.name : fact.shortName));
+    FactLine line{FactLine::Kind::plain, labeled(entry.withServer ? fact.name : fact.shortName),
+                  labeled(fact.value), QString::fromStdString(fact.name + " = " + fact.value)};
+    if (!fact.changed) return line;
+    line.kind = FactLine::Kind::changed;
+    const QString old = fact.old.empty() ? u"–"_s : labeled(fact.old);
+    line.value = old + u" → "_s + (fact.gone ? u"–"_s : line.value);
+    return line;
 }
 
 bool FactModel::isHeading(int row) const {
@@ -115,7 +112,9 @@ QVariant FactModel::data(const QModelIndex& index, int role) const {
     const FactLine line = this->line(index.row());
     if (role == Qt::DisplayRole) return index.column() == 0 ? line.name : line.value;
     if (role == Qt::ToolTipRole) {
-        return line.fullName.isEmpty() ? QVariant() : line.fullName + u" = "_s + line.value;
+        if (line.kind == FactLine::Kind::heading) return {};
+        if (line.source.endsWith(line.name + u" = "_s + line.value)) return line.source;
+        return tr("%1 = %2\nIn scripts: %3").arg(line.name, line.value, line.source);
     }
     if (role == Qt::AccessibleTextRole) {
         if (line.kind == FactLine::Kind::changed) {
@@ -149,7 +148,7 @@ FactView::FactView(const Look& look, QWidget* parent)
     connect(&look_, &Look::changed, this, &FactView::applyLook);
     connect(this, &QTableView::clicked, this, [this](const QModelIndex& index) {
         const FactLine line = model_->line(index.row());
-        if (line.kind == FactLine::Kind::heading) Q_EMIT headingActivated(line.name);
+        if (line.kind == FactLine::Kind::heading) Q_EMIT headingActivated(line.source);
     });
     applyLook();
 }
@@ -173,7 +172,7 @@ void FactView::resizeEvent(QResizeEvent* event) {
 void FactView::keyPressEvent(QKeyEvent* event) {
     if (event->matches(QKeySequence::Copy) && currentIndex().isValid()) {
         const FactLine line = model_->line(currentIndex().row());
-        QApplication::clipboard()->setText(line.fullName + u" = "_s + line.value);
+        QApplication::clipboard()->setText(line.source);
         return;
     }
     QTableView::keyPressEvent(event);
@@ -220,12 +219,14 @@ StatePanel::StatePanel(Session& session, const Look& look, QWidget* parent)
 }
 
 void StatePanel::refresh() {
-    const auto& rows = session_.run().facts()->rows();
+    const session::FactTable& table = *session_.run().facts();
+    const auto& rows = table.rows();
     const QString wanted = filter_->text().trimmed();
     const auto passes = [&](const session::FactRow& row) {
         if (wanted.isEmpty()) return true;
         if (wanted == tr("changed")) return row.changed;
-        return QString::fromStdString(row.name).contains(wanted, Qt::CaseInsensitive);
+        return QString::fromStdString(row.name + '\n' + table.labeled(row.name))
+            .contains(wanted, Qt::CaseInsensitive);
     };
 
     // The places of each server's facts, the servers in the order of their first.

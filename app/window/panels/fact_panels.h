@@ -21,12 +21,9 @@ struct FactLine {
     Kind kind = Kind::plain;
     QString name;
     QString value;
-    QString fullName;  // "S1.role", for copying into a script
+    QString source;  // without labels, as in a script: "S1.role = leader", or a heading's "S1"
 
     bool operator==(const FactLine&) const = default;
-
-    static FactLine heading(const QString& name) { return {Kind::heading, name, {}, {}}; }
-    static FactLine of(const session::FactRow& row, const QString& shownName);
 };
 
 // What a line of the view is of: a fact by its place in the table, or a heading.

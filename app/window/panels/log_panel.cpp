@@ -168,6 +168,11 @@ bool LogPanel::eventFilter(QObject* watched, QEvent* event) {
 
 void LogPanel::refresh() {
     if (choicesAreStale_) fillChoices();
+    // A server can be renamed during a run.
+    for (int i = 1; i < servers_->count(); ++i) {
+        const ServerId id{static_cast<std::uint16_t>(i - 1)};
+        servers_->setItemText(i, QString::fromStdString(session_.timeline().setup().label(id)));
+    }
     model_->sync();
     follow();
 }
@@ -191,10 +196,8 @@ void LogPanel::fillChoices() {
     servers_->addItem(tr("All servers"));
     const Setup& setup = session_.timeline().setup();
     const std::size_t all = setup.serverCount() + setup.scenario.spares.size();
-    for (std::size_t i = 0; i < all; ++i) {
-        servers_->addItem(
-            QString::fromStdString(setup.name(ServerId{static_cast<std::uint16_t>(i)})));
-    }
+    for (std::size_t i = 0; i < all; ++i)
+        servers_->addItem(QString());
     applyFilter();
 }
 

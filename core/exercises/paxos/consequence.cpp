@@ -245,9 +245,9 @@ std::string describeDisagreement(const World& wrong, const World& correct) {
         "ballot {late}. After the correct decision, the same events choose "
         "{safe}.",
         {{"first", valueText(wrong, chosen[0])},
-         {"early", ballotText(tally.chosen.ballot)},
+         {"early", ballotLabel(wrong, tally.chosen.ballot)},
          {"second", valueText(wrong, chosen[1])},
-         {"late", ballotText(second)},
+         {"late", ballotLabel(wrong, second)},
          {"safe", safe == Symbol::none ? "nothing yet"
                                        : "only " + valueText(correct, safe)}});
 }

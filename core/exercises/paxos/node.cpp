@@ -51,6 +51,9 @@ private:
         std::string options;
     };
 
+    std::string ballotText(const Ballot& ballot) const {
+        return ballotLabel(world_, ballot);
+    }
     void show(const char* name, std::string value) {
         view_.state.push_back({name, std::move(value)});
     }
@@ -95,7 +98,7 @@ private:
             {sheet_.items.size() - 1, value, item.id + '=' + argument});
     }
     void offer(const Ballot& ballot) {
-        offer(ballotText(ballot), ballotText(ballot));
+        offer(ballotText(ballot), textOf(world_, ballot));
     }
     void offer(const Vote& vote) {
         offer(voteText(world_, vote), textOf(world_, vote));

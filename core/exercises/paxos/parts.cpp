@@ -85,7 +85,8 @@ std::string valueText(const World& world, Symbol value) {
 
 std::string voteText(const World& world, const Vote& vote) {
     if (vote.none()) return "none";
-    return valueText(world, vote.value) + " (" + ballotText(vote.ballot) + ')';
+    return valueText(world, vote.value) + " (" +
+           ballotLabel(world, vote.ballot) + ')';
 }
 
 std::string compareWithPromise(const World& world, const Ballot& ballot,
@@ -101,9 +102,9 @@ std::string compareWithPromise(const World& world, const Ballot& ballot,
             "The rounds are equal, so the ID decides: {ballot} is {order} than "
             "{promised}.";
     }
-    return text::message(format, {{"ballot", ballotText(ballot)},
+    return text::message(format, {{"ballot", ballotLabel(world, ballot)},
                                   {"order", isLower ? "lower" : "higher"},
-                                  {"promised", ballotText(promised)}});
+                                  {"promised", ballotLabel(world, promised)}});
 }
 
 Item& addCell(Sheet& sheet, std::size_t column, std::string id,

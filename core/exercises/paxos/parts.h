@@ -14,7 +14,7 @@ namespace protocol = lockstep::paxos;
 using protocol::Accept;
 using protocol::Acceptor;
 using protocol::Ballot;
-using protocol::ballotText;
+using protocol::ballotLabel;
 using protocol::Phase;
 using protocol::Prepare;
 using protocol::Promise;

@@ -19,7 +19,7 @@ bool isForAcceptor(const Arrival& arrival) {
 
 std::string requestText(const Arrival& arrival) {
     if (const auto* prepare = arrival.message<Prepare>())
-        return "Prepare " + ballotText(prepare->ballot);
+        return "Prepare " + ballotLabel(arrival.was(), prepare->ballot);
     if (const auto* accept = arrival.message<Accept>())
         return "Accept " + voteText(arrival.was(), accept->proposal.vote());
     return arrival.action.n == 0 ? "Restart" : "Disk lost";
@@ -78,7 +78,7 @@ Explanation explainRequest(const Arrival& arrival, bool isAboutVote) {
         return Explanation{
             title,
             compareWithPromise(world, ballot, before.promised) + ' ' + rule,
-            {{"Promised before", ballotText(before.promised)},
+            {{"Promised before", ballotLabel(world, before.promised)},
              {"Request", requestText(arrival), true}}};
     };
     if (isPrepare && isAboutVote)
@@ -130,11 +130,12 @@ Explanation explainGrant(const std::vector<Arrival>& arrivals,
             "Event {number} raised the promise to {promised}{why}. The "
             "acceptor now rejects lower ballots, including {ballot}.",
             {{"number", number},
-             {"promised", ballotText(acceptor.promised)},
+             {"promised", ballotLabel(arrival.was(), acceptor.promised)},
              {"why", earlier.message<Accept>()
                          ? ", because accepting a ballot also promises it"
                          : ""},
-             {"ballot", ballotText(ballotOf(arrival.packet()->body))}});
+             {"ballot",
+              ballotLabel(arrival.was(), ballotOf(arrival.packet()->body))}});
     }
     return result;
 }
@@ -145,15 +146,15 @@ bool followsInTrace(const Arrival& arrival, std::size_t item,
     const World& world = arrival.was();
     const std::size_t row = item - item % 2;
     if (values[row - 2].empty()) return false;
-    std::string ignored;
     Acceptor acceptor = *world.acceptorOn(arrival.at);
     acceptor.promised =
-        readBallot(values[row - 2], world, ignored).value_or(Ballot{});
+        readBallotLabel(values[row - 2], world).value_or(Ballot{});
     // A placeholder shows what happens to whichever proposal the student had.
     const Vote placeholder{{protocol::highestRound + 1, 0}, world.noop};
     acceptor.accepted.set(1, placeholder);
     handle(arrival, acceptor);
-    if (item == row) return values[item] == ballotText(acceptor.promised);
+    if (item == row)
+        return values[item] == ballotLabel(world, acceptor.promised);
     const Vote& vote = acceptor.accepted[1];
     std::string expected = values[item - 2];
     if (vote.ballot != protocol::lostBallot) {
@@ -187,7 +188,7 @@ void addTraceOptions(Sheet& sheet, const World& world,
     std::vector<Option> options[2] = {{{"none"}}, {{"none"}}};
     for (const Arrival& arrival : arrivals) {
         if (const Envelope* packet = arrival.packet())
-            addOption(options[0], ballotText(ballotOf(packet->body)));
+            addOption(options[0], ballotLabel(world, ballotOf(packet->body)));
         const auto* accept = arrival.message<Accept>();
         const Vote vote = accept ? accept->proposal.vote() : first.accepted[1];
         addOption(options[1], voteText(world, vote));
@@ -225,14 +226,15 @@ std::optional<Sheet> buildTrace(const Request& request, std::string& error) {
     sheet.note = rulesNote(world);
     sheet.rows = {"At the start"};
     const Acceptor& first = *arrivals[0].was().acceptorOn(server);
-    addGiven(sheet, 0, ballotText(first.promised));
+    addGiven(sheet, 0, ballotLabel(world, first.promised));
     addGiven(sheet, 1, voteText(world, first.accepted[1]));
     for (const Arrival& arrival : arrivals) {
         const std::string number = std::to_string(sheet.rows.size());
         sheet.rows.push_back(number + ". " + requestText(arrival));
         const Acceptor& after = *arrival.now().acceptorOn(server);
         addCell(sheet, 0, "promised" + number,
-                "the promise after event " + number, ballotText(after.promised))
+                "the promise after event " + number,
+                ballotLabel(world, after.promised))
             .reason = explainRequest(arrival, false).text;
         addCell(sheet, 1, "accepted" + number,
                 "the accepted proposal after event " + number,
@@ -267,7 +269,7 @@ std::optional<Sheet> buildGranted(const Request& request, std::string& error) {
     for (const ServerId server : servers) {
         sheet.columns.push_back(acceptorName(world, server));
         addGiven(sheet, sheet.columns.size() - 1,
-                 ballotText(world.acceptorOn(server)->promised));
+                 ballotLabel(world, world.acceptorOn(server)->promised));
     }
     const std::size_t givens = sheet.items.size();
     std::vector<std::size_t> counts(givens);

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "breaker/events.h"
+#include "kernel/label.h"
 
 namespace lockstep::breaker {
 namespace {
@@ -249,7 +250,8 @@ void change(World& world, std::size_t guard, const Playing& playing,
                      playing,           &world.cluster.random};
     if (world.guards.size() > 1 && playing.events) {
         by.who = world.setup->symbols.intern(
-            "The breaker for " + world.setup->label(nameOf(world, guard)));
+            "The breaker for " +
+            labelNames(nameOf(world, guard), *world.setup));
     }
     Ghosts& ghosts = world.guards[guard].ghosts;
     Breaker& breaker = world.guards[guard].breaker;

@@ -44,7 +44,7 @@ std::string refuseBroadcast(const World& world, const Action& action) {
         if (world.at(id).queue.size() < maxHeld) continue;
         return text::message(
             "{node} is holding back {max} messages, which is the limit",
-            {{"node", world.setup->name(id)}, {"max", maxHeld}});
+            {{"node", world.setup->label(id)}, {"max", maxHeld}});
     }
     const Symbol name = symbolOf(action.n);
     if (name == Symbol::none) return {};

@@ -55,13 +55,13 @@ void playTell(World& world, const Action& action, const Playing& playing) {
 std::string refuseTraitor(const World& world, const Action& action) {
     if (action.a == world.clientId()) return "the client is always honest";
     if (!world.traitors.contains(action.a)) return {};
-    return world.setup->name(action.a) + " is already a traitor";
+    return world.setup->label(action.a) + " is already a traitor";
 }
 
 std::string refuseTell(const World& world, const Action& action) {
     if (!world.traitors.contains(action.a)) {
         return text::message("{name} is loyal; make it a traitor first",
-                             {{"name", world.setup->name(action.a)}});
+                             {{"name", world.setup->label(action.a)}});
     }
     if (action.a == action.b) return "a node sends no messages to itself";
     if (!world.isPbft() && action.b == commander)
@@ -102,8 +102,8 @@ std::string refuseLie(const World& world, const Action& action) {
     std::string why = refuseTell(world, action);
     if (!why.empty() || chosenMessage(world, action) != 0) return why;
     return text::message("no such message from {from} to {to} is in flight",
-                         {{"from", world.setup->name(action.a)},
-                          {"to", world.setup->name(action.b)}});
+                         {{"from", world.setup->label(action.a)},
+                          {"to", world.setup->label(action.b)}});
 }
 
 // Reads the KIND and "VALUE [NUMBER]" of `send`, or says what is wrong.

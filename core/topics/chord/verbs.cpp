@@ -10,7 +10,7 @@ namespace {
 
 std::string refuseOutsider(const World& world, const Action& action) {
     if (world.at(action.a).hasJoined()) return refuseIfDown(world, action);
-    return world.setup->name(action.a) + " has not joined the ring";
+    return world.setup->label(action.a) + " has not joined the ring";
 }
 
 template <Purpose Why>
@@ -79,7 +79,7 @@ std::string refuseJoin(const World& world, const Action& action) {
         return text::message(ringCount(world) > 1
                                  ? "{node} must contact a node in another ring"
                                  : "{node} is already in the ring",
-                             {{"node", world.setup->name(action.a)}});
+                             {{"node", world.setup->label(action.a)}});
     }
     if (!hasContact && !world.at(action.a).hasJoined())
         return "a new node must contact a node that is already in the ring";
@@ -100,7 +100,7 @@ void askForFinger(Inputs& in) {
 
 std::string refusePing(const World& world, const Action& action) {
     if (world.at(action.a).predecessor) return refuseOutsider(world, action);
-    return world.setup->name(action.a) + " has no predecessor";
+    return world.setup->label(action.a) + " has no predecessor";
 }
 
 void playTimeout(World& world, const Action& action, const Playing& playing) {
@@ -115,7 +115,7 @@ std::string refuseTimeout(const World& world, const Action& action) {
     for (const Call& call : world.at(action.a).calls) {
         if (call.to == action.b) return {};
     }
-    return world.setup->name(action.a) + " is not waiting for that node";
+    return world.setup->label(action.a) + " is not waiting for that node";
 }
 
 void playMaintain(World& world, const Action& action, const Playing& playing) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The verb that makes a node take a student's decision, right or wrong.
 #include "base/text.h"
+#include "kernel/label.h"
 #include "kernel/number.h"
 #include "paxos/events.h"
 #include "paxos/outbox.h"
@@ -82,8 +83,9 @@ private:
 
     void noteField(const std::string& name, const std::string& before,
                    const std::string& after) {
-        actions_.push_back(before == after ? "leaves " + name + " at " + after
-                                           : "sets " + name + " to " + after);
+        const std::string shown = labelNames(after, *world_.setup);
+        actions_.push_back(before == after ? "leaves " + name + " at " + shown
+                                           : "sets " + name + " to " + shown);
     }
 
     void applyTo(Acceptor& acceptor) {
@@ -153,7 +155,8 @@ private:
             proposer.ballot = {round, proposer.number};
             proposer.value = proposer.wish;
             world_.noteUsed(proposer.ballot);
-            actions_.push_back("starts ballot " + ballotText(proposer.ballot));
+            actions_.push_back("starts ballot " +
+                               ballotLabel(world_, proposer.ballot));
         }
         if (const Round seen = read("highest", Round{}); seen != 0) {
             noteField("its highest round", std::to_string(proposer.seen),
@@ -165,7 +168,9 @@ private:
                                  : proposer.accepts;
         if (const ServerSet set = read("counted", replies); set != replies) {
             actions_.push_back(
-                "counts " + (set.empty() ? "no replies" : textOf(world_, set)));
+                "counts " +
+                (set.empty() ? "no replies"
+                             : labelNames(textOf(world_, set), *world_.setup)));
             replies = set;
         }
         if (const Vote vote = read("report", proposer.reported[1]);
@@ -186,7 +191,8 @@ private:
         } else if (next.empty() || next == "wait") {
             actions_.emplace_back("waits");
         } else if (next == "abandon") {
-            actions_.push_back("abandons " + ballotText(proposer.ballot));
+            actions_.push_back("abandons " +
+                               ballotLabel(world_, proposer.ballot));
             endAttempt(proposer);
         } else if (next == "prepare") {
             actions_.emplace_back("sends Prepare");

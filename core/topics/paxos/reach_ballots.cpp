@@ -73,7 +73,7 @@ private:
                 names.push_back(setup.label(id));
             return text::message(
                 format, {{"proposer", setup.label(textOf(world_, proposer()))},
-                         {"ballot", ballotText(ballot_)},
+                         {"ballot", ballotLabel(world_, ballot_)},
                          {"servers", text::list(names)},
                          {"value", what}});
         });

@@ -25,6 +25,12 @@ std::string ballotText(const Ballot& ballot) {
     return std::to_string(ballot.round) + '.' + roleName('P', ballot.proposer);
 }
 
+std::string ballotLabel(const World& world, const Ballot& ballot) {
+    if (ballot.none() || ballot == lostBallot) return ballotText(ballot);
+    return std::to_string(ballot.round) + '.' +
+           world.setup->label(roleName('P', ballot.proposer));
+}
+
 std::string textOf(const World&, const Ballot& ballot) {
     return ballotText(ballot);
 }
@@ -112,6 +118,17 @@ std::optional<Vote> readVote(std::string_view text, const World& world,
                             : readBallot(text.substr(0, equals), world, why);
     if (!ballot) return std::nullopt;
     return Vote{*ballot, world.setup->symbols.intern(text.substr(equals + 1))};
+}
+
+std::optional<Ballot> readBallotLabel(std::string_view text,
+                                      const World& world) {
+    const auto round = readNumber(text.substr(0, text.find('.')), highestRound);
+    for (const Proposer& proposer : world.proposers) {
+        const Ballot ballot{round.value_or(0), proposer.number};
+        if (ballot.round > 0 && ballotLabel(world, ballot) == text)
+            return ballot;
+    }
+    return std::nullopt;
 }
 
 std::string joinAcceptors(const World& world, ServerSet acceptors) {

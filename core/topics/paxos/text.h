@@ -19,6 +19,9 @@ const char* phaseText(Phase phase);
 // "2.P1"; "none" for none.
 std::string ballotText(const Ballot& ballot);
 
+// For people to read: "2.Alice" once P1 is labeled Alice.
+std::string ballotLabel(const World& world, const Ballot& ballot);
+
 // What fills a place in messages and events.
 std::string textOf(const World& world, const Ballot& ballot);
 // "2.P1=x"; "none" for none.
@@ -46,6 +49,9 @@ std::optional<Ballot> readBallot(std::string_view text, const World& world,
                                  std::string& why);
 std::optional<Vote> readVote(std::string_view text, const World& world,
                              std::string& why);
+// The reverse of ballotLabel(). Nothing if the text is not such a ballot.
+std::optional<Ballot> readBallotLabel(std::string_view text,
+                                      const World& world);
 
 // "A1+A2+A3", or "none".
 std::string joinAcceptors(const World& world, ServerSet acceptors);

@@ -13,8 +13,9 @@ namespace {
 std::string noProposer(const World& world, const Action& action) {
     const std::string name = world.setup->label(action.a);
     if (!world.proposerOn(action.a)) {
-        return text::message("{server} is not a proposer; name one, such as P1",
-                             {{"server", name}});
+        return text::message(
+            "{server} is not a proposer; name one, such as {example}",
+            {{"server", name}, {"example", world.setup->label("P1")}});
     }
     return world.up(action.a)
                ? ""
@@ -86,8 +87,10 @@ std::string cannotSend(const World& world, const Action& action) {
     }
     if (world.acceptorOn(action.a))
         return "manual requests are for slot 1; send to one of its members";
-    return text::message("{server} is not an acceptor; send to one, such as A1",
-                         {{"server", world.setup->label(action.a)}});
+    return text::message(
+        "{server} is not an acceptor; send to one, such as {example}",
+        {{"server", world.setup->label(action.a)},
+         {"example", world.setup->label("A1")}});
 }
 
 // Each proposer has its own default, so that two of them compete.

@@ -93,10 +93,10 @@ private:
     }
     // "S1, S2 and S3"
     Symbol listed(ServerSet servers) const {
-        std::vector<std::string> labels;
+        std::vector<std::string> names;
         for (ServerId id : servers)
-            labels.push_back(world_.setup->label(id));
-        return world_.setup->symbols.intern(text::list(labels));
+            names.push_back(world_.setup->name(id));
+        return world_.setup->symbols.intern(text::list(names));
     }
     template <class Test>
     ServerSet serversWhere(Test test) const {

@@ -33,7 +33,7 @@ std::string refuseSnapshot(const World& world, const Action& action) {
     return text::message(
         "{name} has already recorded its balance; let the markers arrive "
         "before starting another snapshot",
-        {{"name", world.setup->name(action.a)}});
+        {{"name", world.setup->label(action.a)}});
 }
 
 void playTransfer(World& world, const Action& action, const Playing& playing) {
@@ -46,15 +46,16 @@ void playTransfer(World& world, const Action& action, const Playing& playing) {
 std::string refuseTransfer(const World& world, const Action& action) {
     if (!world.cluster.up(action.a)) return refuseIfDown(world, action);
     const Process& sender = world.at(action.a);
-    const std::string& name = world.setup->name(action.a);
+    const std::string name = world.setup->label(action.a);
     if (action.n == 0) return "the amount must be at least $1";
     if (action.n > sender.balance) {
         return text::message("{name} has only ${balance}",
                              {{"name", name}, {"balance", sender.balance}});
     }
     if (sender.outgoing.contains(action.b)) return {};
-    return text::message("there is no channel from {from} to {to}",
-                         {{"from", name}, {"to", world.setup->name(action.b)}});
+    return text::message(
+        "there is no channel from {from} to {to}",
+        {{"from", name}, {"to", world.setup->label(action.b)}});
 }
 
 void askForAmount(Inputs& in) {
