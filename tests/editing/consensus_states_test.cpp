@@ -136,6 +136,11 @@ TEST(ImpossibleStates, RaftNamesTheProblemAndReportsItAtStep0) {
         user.openSetUp();
         for (int fixes = 0; fixes < 3 && user.has("problem"); ++fixes)
             user.click("problem/fix");
+        // What is left concerns values that were not set.
+        if (user.has("problem")) {
+            EXPECT_TRUE(user.setUp.problems().front().isWarning) << user.header();
+            user.click("problem/fix");
+        }
         EXPECT_FALSE(user.has("problem")) << user.header();
     }
 }

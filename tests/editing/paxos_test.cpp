@@ -54,18 +54,18 @@ TEST(PaxosSetUp, WarnsOfPromisesThatWouldLetALowerBallotWin) {
     const std::string run = "crash A3\npropose P1 x\nsettle";
     user.openSetUp();
     EXPECT_EQ(Driver(user.header() + run).fact("broken"), "chosen-stays");
-    EXPECT_EQ(askIfReachable(user).verdict, session::ReachAnswer::Verdict::no);
+    EXPECT_EQ(askIfReachable(user).verdict, session::ReachAnswer::Verdict::yes);
     user.click("problem/fix");
     EXPECT_FALSE(user.has("problem"));
     EXPECT_EQ(Driver(user.header() + run).fact("broken"), "none");
 }
 
-TEST(PaxosSetUp, AStateCanHappenOnlyOnceItsPromisesAreRaised) {
+TEST(PaxosSetUp, AYesIsUnqualifiedOnceThePromisesAreRaised) {
     Driver user("topic paxos\ngiven A1 accepted=1.P1=pizza\ngiven A3 accepted=2.P2=sushi");
     user.openSetUp();
     const auto answer = askIfReachable(user);
-    EXPECT_EQ(answer.verdict, session::ReachAnswer::Verdict::no);
-    EXPECT_THAT(answer.explanation, HasSubstr("2 acceptors must have promised"));
+    EXPECT_EQ(answer.verdict, session::ReachAnswer::Verdict::yes);
+    EXPECT_THAT(answer.explanation, HasSubstr("must be higher than shown"));
     user.click("problem/fix");
     EXPECT_EQ(askIfReachable(user).title, "Yes, this can happen");
 }

@@ -12,6 +12,14 @@
 namespace lockstep::figures::balance {
 namespace {
 
+bool isScoreSet(const core::World& world, ServerId id) {
+    for (const Given& given : world.setup->scenario.givens) {
+        for (const Setting& option : given.settings)
+            if (option.name == "current" && given.server == world.setup->name(id)) return true;
+    }
+    return false;
+}
+
 void checkScores(const core::World& world, std::vector<StateProblem>& problems) {
     std::int64_t sum = 0;
     std::vector<ItemId> cells;
@@ -20,7 +28,10 @@ void checkScores(const core::World& world, std::vector<StateProblem>& problems) 
         cells.emplace_back("given", world.setup->name(serverAt(i)), "current");
     }
     if (sum == 0 || world.has(core::Flaw::ownWeight)) return;
-    const ServerId last = serverAt(world.servers.size() - 1);
+    // A score that is not set could make up the difference.
+    ServerId last = serverAt(world.servers.size() - 1);
+    for (std::size_t i = 0; i < world.servers.size(); ++i)
+        if (!isScoreSet(world, serverAt(i))) last = serverAt(i);
     const std::string score = std::to_string(world.server(last).currentWeight - sum);
     problems.push_back(
         {text::message("The scores add up to {sum}, not 0", {{"sum", sum}}),
@@ -29,7 +40,8 @@ void checkScores(const core::World& world, std::vector<StateProblem>& problems) 
          std::move(cells),
          givenEdit(world.setup->name(last), "current", score,
                    text::message("Change {server}'s score to {score}",
-                                 {{"server", world.setup->label(last)}, {"score", score}}))});
+                                 {{"server", world.setup->label(last)}, {"score", score}})),
+         !isScoreSet(world, last)});
 }
 
 void checkServer(const core::World& world, ServerId id, std::vector<StateProblem>& problems) {
@@ -127,7 +139,7 @@ void captureState(const AnyWorld& state, Scenario& scenario) {
 ReachTarget reachTarget(const AnyWorld& state) {
     const auto& world = state.as<core::World>();
     ReachTarget target;
-    target.caveat = "The next pick and the measured latencies may differ.";
+    target.caveat = "The next pick, the latencies and scores that you did not set may differ.";
     target.start = world.setup->scenario;
     // Speeds describe the servers, not something that a run has to bring about.
     for (Given& given : target.start.givens) {
@@ -136,8 +148,6 @@ ReachTarget reachTarget(const AnyWorld& state) {
         });
     }
     std::erase_if(target.start.givens, [](const Given& given) { return given.settings.empty(); });
-    const bool hasScores = std::any_of(world.servers.begin(), world.servers.end(),
-                                       [](const core::Server& s) { return s.currentWeight != 0; });
     std::vector<std::string> conditions;
     for (std::size_t i = 0; i < world.servers.size(); ++i) {
         const ServerId id = serverAt(i);
@@ -148,7 +158,8 @@ ReachTarget reachTarget(const AnyWorld& state) {
         require("active.", std::to_string(world.server(id).conns));
         require("health.", core::healthText(world, id));
         require("state.", core::conditionText(world, id));
-        if (hasScores) require("current.", std::to_string(world.server(id).currentWeight));
+        if (isScoreSet(world, id))
+            require("current.", std::to_string(world.server(id).currentWeight));
     }
     target.expression = text::join(conditions, " and ");
     return target;

@@ -29,7 +29,8 @@ struct SetUpCell {
     void number(std::int64_t value, std::int64_t min, std::int64_t max,
                 const char* unit = "") const {
         const auto set = [owner = name(), key = option, min, unit](std::int64_t n) {
-            const bool isDefault = n == std::max<std::int64_t>(min, 0);
+            // Only scores can be negative, and a score of 0 is not the same as an unset one.
+            const bool isDefault = min >= 0 && n == min;
             return givenEdit(owner, key, isDefault ? "" : std::to_string(n) + unit);
         };
         widgets.numberCell(widget, {value, min, max, set, {}, *unit ? 10 : 1});

@@ -32,6 +32,7 @@ std::optional<protocol::Ballot> typedBallot(const protocol::World& world, std::s
         return protocol::Ballot{*round,
                                 static_cast<std::uint16_t>((*round - 1) % world.proposers.size())};
     }
+    if (const auto labeled = readBallotLabel(typed, world)) return labeled;
     std::erase_if(typed, [](char letter) { return letter == 'p' || letter == 'P'; });
     if (const std::size_t dot = typed.find('.'); dot != std::string::npos)
         typed.insert(dot + 1, 1, 'P');
@@ -40,9 +41,10 @@ std::optional<protocol::Ballot> typedBallot(const protocol::World& world, std::s
 }
 
 Edit invalidBallot(const protocol::World& world) {
-    return rejected(
-        text::message("Enter a round and a proposer, such as 2.P1. The last proposer is P{last}.",
-                      {{"last", world.proposers.size()}}));
+    return rejected(text::message(
+        "Enter a round and a proposer, such as {ballot}. The last proposer is {last}.",
+        {{"ballot", ballotLabel(world, {2, 0})},
+         {"last", roleLabel(world, world.proposers.back())}}));
 }
 
 // Writes neighboring slots with the same value as a range: accepted.1..3.
@@ -95,15 +97,19 @@ void captureState(const AnyWorld& any, Scenario& scenario) {
     writeGivens(world, open, scenario);
 }
 
-// An accepted ballot with so few promises that a lower ballot could still win, or none.
+// The highest accepted ballot with so few promises that a lower ballot could still win, or none.
 protocol::Ballot unprotectedBallot(const protocol::World& world) {
     protocol::Ballot ballot;
-    for (const auto& problem : findProblems(world)) {
-        if (problem.kind != protocol::Problem::Kind::tooFewPromises ||
-            !world.chosenIn(problem.slot).empty())
-            continue;
+    for (protocol::Slot slot = 1; slot <= lastSlot(world); ++slot) {
+        if (!world.chosenIn(slot).empty()) continue;
+        protocol::Ballot highest;
         for (const protocol::Acceptor& acceptor : world.acceptors)
-            ballot = std::max(ballot, acceptor.accepted[problem.slot].ballot);
+            highest = std::max(highest, acceptor.accepted[slot].ballot);
+        int behind = 0;
+        for (const ServerId id : membersOf(world, slot))
+            if (world.acceptorOn(id)->promised < highest) ++behind;
+        if (behind > world.memberCount() - world.correctQuorum1())
+            ballot = std::max(ballot, highest);
     }
     bool hasLowerBallot = false;
     for (const protocol::Proposer& proposer : world.proposers)
@@ -128,11 +134,9 @@ ReachTarget reachTarget(const AnyWorld& any) {
         }
     };
     const protocol::Slot last = std::max<protocol::Slot>(1, lastSlot(world));
-    // The answer must agree with the warning about low promises, which takes them as shown.
-    const bool matchesAllPromises = !unprotectedBallot(world).none();
     for (const protocol::Acceptor& acceptor : world.acceptors) {
         const std::string name = protocol::textOf(world, acceptor);
-        if (matchesAllPromises || !unknownsAtStart(world).promises.contains(acceptor.server))
+        if (!unknownsAtStart(world).promises.contains(acceptor.server))
             require(name + ".promised", protocol::ballotText(acceptor.promised));
         for (protocol::Slot slot = 1; slot <= last; ++slot)
             require(name + ".accepted" + inSlot(slot),
@@ -150,7 +154,7 @@ ReachTarget reachTarget(const AnyWorld& any) {
     target.start.givens.clear();
     target.caveat = "Promises, rounds and learned values that you did not set may differ.";
     // Set up replaces the pattern in braces with the facts that differ in the run it finds.
-    if (!matchesAllPromises && any.flaws() == FlawSet() && !findProblems(world).empty())
+    if (any.flaws() == FlawSet() && !findProblems(world).empty())
         target.caveat = "However, some promises must be higher than shown.{*.promised}";
     return target;
 }
@@ -186,11 +190,10 @@ StateProblem presentProblem(const Draft& draft, const protocol::Problem& problem
         for (const protocol::Acceptor& other : world.acceptors)
             if (!isOwn && other.promised < ballot && !open.contains(other.server))
                 fixed.number = other.number;
-        const std::string written = protocol::ballotText(ballot);
         return card(isOwn ? "{name}'s promise is too low" : "{name}'s ballot has too few promises",
                     {{"ballot", who.name(), slot}, {"promised", fixed.name()}},
-                    draft.setPromised(fixed.number, written), "Change {name}'s promise to {value}",
-                    written);
+                    draft.setPromised(fixed.number, ballotLabel(world, ballot)),
+                    "Change {name}'s promise to {value}", ballotLabel(world, ballot));
     }
     const protocol::Vote& vote = world.acceptors[problem.other].accepted[slot];
     std::vector<ItemId> items{{"value", who.name(), slot}};
@@ -214,7 +217,7 @@ void warnOfLowPromises(const Draft& draft, std::vector<StateProblem>& problems) 
         if (world.acceptorOn(id)->promised < ballot) behind.push_back(protocol::textOf(world, id));
     const std::string written = protocol::ballotText(ballot);
     const auto say = [&](const char* format) {
-        return text::message(format, {{"ballot", written}});
+        return text::message(format, {{"ballot", ballotLabel(world, ballot)}});
     };
     StateProblem& warning = problems.emplace_back();
     warning.title = say("Too few acceptors have promised ballot {ballot}");
@@ -229,6 +232,31 @@ void warnOfLowPromises(const Draft& draft, std::vector<StateProblem>& problems) 
     warning.isWarning = true;
 }
 
+// Nothing protects a vote in a slot whose quorums are not known yet.
+void warnOfUnknownMembers(const Draft& draft, std::vector<StateProblem>& problems) {
+    const protocol::World& world = draft.world();
+    for (const protocol::Acceptor& acceptor : world.acceptors) {
+        for (protocol::Slot slot = 1; slot <= acceptor.accepted.last(); ++slot) {
+            if (acceptor.accepted[slot].none() || !membersOf(world, slot).empty()) continue;
+            const Participant who{protocol::Acceptor::letter, acceptor.number};
+            const auto say = [&](const char* format) {
+                return text::message(format, {{"name", draft.label(who)},
+                                              {"slot", slot},
+                                              {"needed", slot - world.dials.alpha}});
+            };
+            Edit fix = draft.setValue(who.number, slot, "");
+            fix.summary = say("Clear {name}'s slot {slot}");
+            problems.push_back({say("The members for slot {slot} are not known yet"),
+                                say("A leader proposes in slot {slot} only once every slot up to "
+                                    "{needed} is chosen, because those slots decide the members."),
+                                {{"value", who.name(), slot}},
+                                std::move(fix),
+                                true});
+            return;
+        }
+    }
+}
+
 }  // namespace
 
 std::vector<StateProblem> stateProblems(const AnyWorld& world) {
@@ -236,6 +264,7 @@ std::vector<StateProblem> stateProblems(const AnyWorld& world) {
     std::vector<StateProblem> all;
     for (const auto& problem : findProblems(draft.world(), unknownsAtStart(draft.world())))
         all.push_back(presentProblem(draft, problem));
+    if (all.empty()) warnOfUnknownMembers(draft, all);
     if (all.empty()) warnOfLowPromises(draft, all);
     return all;
 }
@@ -262,7 +291,7 @@ std::vector<std::string> Draft::suggestedBallots(protocol::Ballot current) const
     std::vector<std::string> ballots;
     for (protocol::Round round = last - rounds + 1; round <= last; ++round) {
         for (const protocol::Proposer& proposer : world().proposers)
-            ballots.push_back(protocol::ballotText({round, proposer.number}));
+            ballots.push_back(ballotLabel(world(), {round, proposer.number}));
     }
     return ballots;
 }

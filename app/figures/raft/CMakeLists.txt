@@ -15,7 +15,8 @@ add_library(lockstep_figures_raft STATIC
     term_inks.cpp
     traffic.cpp
     words.cpp
-  story.cpp)
+  story.cpp
+  draft_warnings.cpp)
 target_link_libraries(lockstep_figures_raft PUBLIC lockstep_figures_tables)
 if(TARGET lockstep_raft)
   target_link_libraries(lockstep_figures_raft PUBLIC lockstep_raft)

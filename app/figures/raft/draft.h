@@ -3,6 +3,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -51,5 +52,8 @@ private:
 TopicEditor editor();
 Diagram setUpDiagram(const Moment& moment, const ViewState& view);
 std::vector<StateProblem> stateProblems(const AnyWorld& world);
+// A warning if correct Raft could violate an invariant from the state as it is shown, for a reason
+// that findProblems() does not cover. It never reports a state that a run can reach.
+std::optional<StateProblem> findUnsafeStart(const Draft& draft);
 
 }  // namespace lockstep::figures::raft

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Gives each problem of a starting state its title, its cells in the diagram and a fix.
-#include <algorithm>
+#include <utility>
 
 #include "base/message.h"
-#include "figures/header_edits.h"
 #include "figures/raft/draft.h"
 #include "raft/problems.h"
 
@@ -151,34 +150,6 @@ private:
     protocol::Index index_;
 };
 
-// Terms that only follow the logs can be too low to run from, although the logs are possible.
-void warnOfLowTerms(const Draft& draft, std::vector<StateProblem>& problems) {
-    const auto& servers = draft.world().servers;
-    protocol::Term term = 0;
-    std::size_t started = 0;
-    for (const protocol::Server& server : servers) {
-        term = std::max(term, server.log.lastTerm());
-        if (server.log.lastIndex() > 0) ++started;
-    }
-    std::vector<std::string> behind;
-    for (const protocol::Server& server : servers)
-        if (server.currentTerm < term) behind.push_back(draft.name(server.id));
-    // While most logs are empty, the user has only begun to draw.
-    if (std::min(started, behind.size()) <= servers.size() / 2) return;
-    const auto say = [term](const char* format) { return text::message(format, {{"term", term}}); };
-    StateProblem& warning = problems.emplace_back();
-    warning.title = say("Most servers have not reached term {term}");
-    warning.explanation =
-        say("An entry from term {term} means that a majority voted in that term. Raise the "
-            "terms before you run, or term {term} could elect a second leader.");
-    warning.fix.summary = say("Raise the lower terms to {term}");
-    warning.fix.change = [behind, term](Scenario& scenario) {
-        for (const std::string& name : behind)
-            setGiven(scenario, name, "term", std::to_string(term));
-    };
-    warning.isWarning = true;
-}
-
 }  // namespace
 
 std::vector<StateProblem> stateProblems(const AnyWorld& world) {
@@ -186,7 +157,17 @@ std::vector<StateProblem> stateProblems(const AnyWorld& world) {
     std::vector<StateProblem> all;
     for (const auto& problem : findProblems(draft.world(), unknownsAtStart(draft.world())))
         all.push_back(ProblemPresenter(draft, problem).present());
-    if (all.empty()) warnOfLowTerms(draft, all);
+    if (!all.empty()) return all;
+    // The state is possible, but a run takes the values that are not set as they are shown.
+    if (auto warning = findUnsafeStart(draft)) return {std::move(*warning)};
+    for (const auto& problem : findProblems(draft.world())) {
+        // These two are unsafe only in the cases that findUnsafeStart() reports.
+        if (problem.kind == ProblemKind::termWithoutMajority ||
+            problem.kind == ProblemKind::voteWithoutCandidate)
+            continue;
+        all.push_back(ProblemPresenter(draft, problem).present());
+        all.back().isWarning = true;
+    }
     return all;
 }
 
