@@ -21,7 +21,15 @@ const std::string& Setup::name(ServerId id) const {
 
 std::string Setup::label(std::string_view name) const {
     const auto found = scenario.labels.find(name);
-    return found == scenario.labels.end() ? std::string(name) : found->second;
+    if (found != scenario.labels.end()) return found->second;
+    // An event such as A-2 is named after its node.
+    const std::size_t dash = name.find_last_not_of("0123456789");
+    if (dash == name.npos || dash + 1 == name.size() || name[dash] != '-')
+        return std::string(name);
+    const auto node = scenario.labels.find(name.substr(0, dash));
+    if (node == scenario.labels.end() || !find(node->first) || find(name))
+        return std::string(name);
+    return node->second + std::string(name.substr(dash));
 }
 
 std::optional<ServerId> Setup::find(std::string_view name) const {

@@ -73,6 +73,8 @@ private:
         };
         const std::size_t end = at + name.size();
         if (isWordAt(at - 1) || isWordAt(end)) return false;
+        // The JSON that a user's program sends is shown as it was sent.
+        if (at > 0 && text[at - 1] == '"' && text.compare(end, 2, "\":") == 0) return false;
         if (name.find_first_of("0123456789") != std::string::npos) return true;
         if (name == "a" || name == "A") return !(text[end] == ' ' && isWordAt(end + 1));
         if (name.size() == 1) return at == 0 || (text[at - 1] != '\'' && text[at - 1] != '\x99');

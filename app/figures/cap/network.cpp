@@ -9,6 +9,7 @@
 #include "figures/cap/scene.h"
 #include "figures/card.h"
 #include "figures/graph.h"
+#include "kernel/label.h"
 
 namespace lockstep::figures::cap {
 namespace {
@@ -251,7 +252,7 @@ private:
         const bool hasHints = core::hintCount(world_.at(id)) != 0;
         if (hasHints) {
             mark.add("hint-frame", Box{rect, 8}, stroked(Ink::candidate, 2, Dash::dashed));
-            mark.description += " Hints: " + core::hintsText(world_, world_.at(id)) + '.';
+            mark.description += " Hints: " + labelDetail(core::hintsText(world_, world_.at(id)), *world_.setup) + '.';
         }
         mark.label(
             "hint",

@@ -19,9 +19,14 @@ Phrase transitText(const World& world, const lockstep::clocks::Stamps& stamps,
     return "in transit";
 }
 
+// "A-2", with the user's name for the process.
+static std::string numberedName(const World& world, EventId id) {
+    return world.setup->label(id.process) + '-' + std::to_string(id.number);
+}
+
 std::string eventLabel(const World& world, EventId id) {
-    const std::string name = nameOf(world, id);
-    const std::string label = world.setup->label(name);
+    const std::string name = numberedName(world, id);
+    const std::string label = world.setup->label(nameOf(world, id));
     return label == name ? name : name + " (" + label + ')';
 }
 
@@ -59,8 +64,8 @@ SequenceLines eventLabels(const World& world, EventId id, const ShownClocks& clo
     };
     if (clocks.vector) addTimestamp("vector.EVENT", vectorText(world, stamps.vector));
     if (clocks.hybrid) addTimestamp("hybrid.EVENT", textOf(world, stamps.hybrid));
-    const std::string name = nameOf(world, id);
-    const std::string label = world.setup->label(name);
+    const std::string name = numberedName(world, id);
+    const std::string label = world.setup->label(nameOf(world, id));
     if (label == name && name.size() > maxLength) return lines;
     const double width = std::max(7 * textSize, 0.7 * textWidth(label, textSize, Weight::semibold));
     for (const std::string& line : wrapped(label, width, textSize, Weight::semibold, label.size()))

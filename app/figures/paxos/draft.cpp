@@ -8,6 +8,7 @@
 #include "kernel/number.h"
 #include "kernel/words.h"
 #include "paxos/problems.h"
+#include "kernel/label.h"
 
 namespace lockstep::figures::paxos {
 namespace {
@@ -38,6 +39,20 @@ std::optional<protocol::Ballot> typedBallot(const protocol::World& world, std::s
         typed.insert(dot + 1, 1, 'P');
     std::string why;
     return protocol::readBallot(typed, world, why);
+}
+
+// A configuration can be typed with its acceptors' labels.
+Symbol typedValue(const protocol::World& world, const std::string& typed) {
+    std::vector<std::string> names;
+    for (std::size_t start = 0; world.dials.alpha != 0 && start < typed.size();) {
+        const std::string part = typed.substr(start, typed.find('+', start) - start);
+        start += part.size() + 1;
+        names.push_back(part);
+        for (const protocol::Acceptor& acceptor : world.acceptors)
+            if (roleLabel(world, acceptor) == part) names.back() = protocol::textOf(world, acceptor);
+    }
+    const std::string joined = text::join(names, "+");
+    return world.setup->symbols.intern(readAcceptors(joined, world).empty() ? typed : joined);
 }
 
 Edit invalidBallot(const protocol::World& world) {
@@ -203,7 +218,7 @@ StateProblem presentProblem(const Draft& draft, const protocol::Problem& problem
     return card(problem.kind == Kind::twoValuesInBallot
                     ? "One ballot has two values"
                     : "{name}'s value cannot have been proposed",
-                std::move(items), draft.setValue(who.number, slot, draft.text(vote.value)),
+                std::move(items), draft.setValue(who.number, slot, draft.cellText(vote.value)),
                 "Change {name}'s value to {value}", valueWords(world, vote.value));
 }
 
@@ -269,6 +284,11 @@ std::vector<StateProblem> stateProblems(const AnyWorld& world) {
     return all;
 }
 
+std::string Draft::cellText(Symbol value) const {
+    if (configurationIn(world(), value).empty()) return text(value);
+    return labelNames(text(value), world_->setup());
+}
+
 protocol::Round Draft::usedRound(std::uint16_t proposer) const {
     protocol::Round highest = 0;
     for (const protocol::Ballot& ballot : ballotsHeld(world()))
@@ -300,7 +320,7 @@ std::vector<std::string> Draft::suggestedValues(protocol::Slot slot) const {
     std::vector<std::string> values{"x", "y", "z"};
     if (world().dials.multi) values = {"a", "b", "c", "d", "e", "noop"};
     for (const protocol::Acceptor& acceptor : world().acceptors) {
-        const std::string value = text(acceptor.accepted[slot].value);
+        const std::string value = cellText(acceptor.accepted[slot].value);
         if (!value.empty() && std::count(values.begin(), values.end(), value) == 0)
             values.push_back(value);
     }
@@ -353,7 +373,7 @@ Edit Draft::setBallot(std::uint16_t acceptor, protocol::Slot slot,
 
 Edit Draft::setValue(std::uint16_t acceptor, protocol::Slot slot, const std::string& value) const {
     if (value.empty() || value == "none") return setVote(acceptor, slot, {});
-    const Symbol symbol = world_->setup().symbols.intern(value);
+    const Symbol symbol = typedValue(world(), value);
     protocol::Ballot ballot = world().acceptors[acceptor].accepted[slot].ballot;
     // A new proposal joins the ballot that has this value, or else starts a higher one.
     protocol::Round highest = 0;
@@ -371,7 +391,7 @@ Edit Draft::setValue(std::uint16_t acceptor, protocol::Slot slot, const std::str
 Edit Draft::setLearned(Participant who, protocol::Slot slot, const std::string& value) const {
     return rewrite([who, slot, value](protocol::World& changed, ServerSet&) {
         protocol::Tally tally;
-        tally.chosen.value = changed.setup->symbols.intern(value);
+        tally.chosen.value = typedValue(changed, value);
         (who.letter == protocol::Learner::letter ? changed.learners[who.number]
                                                  : changed.proposers[who.number].known)
             .tallies.set(slot, tally);

@@ -30,6 +30,8 @@ public:
     std::string text(Symbol value) const {
         return std::string(world_->setup().symbols.text(value));
     }
+    // The same for a cell, where a configuration has its acceptors' labels.
+    std::string cellText(Symbol value) const;
     // The highest round among a proposer's ballots that acceptors have.
     protocol::Round usedRound(std::uint16_t proposer) const;
     Symbol learned(Participant who, protocol::Slot slot) const;

@@ -120,7 +120,7 @@ private:
     EditGrid::Column slotColumn(protocol::Slot slot) const {
         double half = 42;
         for (const protocol::Acceptor& acceptor : world_.acceptors) {
-            const std::string value = draft_.text(acceptor.accepted[slot].value);
+            const std::string value = draft_.cellText(acceptor.accepted[slot].value);
             half = std::clamp(textWidth(value, size::small, Weight::semibold) + 10, half, 84.0);
         }
         return {text::message("SLOT {slot}", {{"slot", slot}}), 2 * half, 2 * half + 46};
@@ -238,7 +238,7 @@ private:
                  cellName("{name}'s accepted value", who, slot),
                  ink,
                  frame},
-                {draft_.text(vote.value),
+                {draft_.cellText(vote.value),
                  [draft = draft_, who, slot](const std::string& typed) {
                      return draft.setValue(who.number, slot, typed);
                  },
@@ -269,7 +269,7 @@ private:
     void addLearned(Participant who, std::size_t row) {
         for (protocol::Slot slot = 1; slot < grid_.columns.size(); ++slot) {
             if (!grid_.shows(slot)) continue;
-            const std::string value = draft_.text(draft_.learned(who, slot));
+            const std::string value = draft_.cellText(draft_.learned(who, slot));
             addText({{"learned", who.name(), slot},
                      grid_.cell(row, slot),
                      cellName("{name}'s learned value", who, slot),

@@ -9,6 +9,7 @@
 #include "figures/paxos/frames.h"
 #include "figures/quorums.h"
 #include "figures/table.h"
+#include "kernel/label.h"
 
 namespace lockstep::figures::paxos {
 namespace {
@@ -152,7 +153,7 @@ FrameTable slotTable(const protocol::World& world, const Extent& extent) {
         for (protocol::Slot slot = shown.first; slot <= shown.end(); ++slot) {
             const ServerSet members = membersOf(world, slot);
             row.cells.push_back({{"cell", "members", slot},
-                                 members.empty() ? "unknown" : joinAcceptors(world, members),
+                                 members.empty() ? "unknown" : labelNames(joinAcceptors(world, members), *world.setup),
                                  Ink::follower});
         }
         table.rows.push_back(std::move(row));

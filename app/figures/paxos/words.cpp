@@ -7,6 +7,7 @@
 
 #include "paxos/paxos.h"
 #include "paxos/text.h"
+#include "kernel/label.h"
 
 namespace lockstep::figures::paxos {
 namespace {
@@ -138,7 +139,7 @@ Phrase repliesText(const World& world, Reply reply, int count) {
 std::string valueWords(const World& world, Symbol value) {
     if (value == Symbol::none) return "–";
     if (value == world.noop && world.dials.multi) return "no-op";
-    return elided(world.setup->label(world.setup->symbols.text(value)), maxValueWidth, size::small);
+    return elided(labelNames(world.setup->symbols.text(value), *world.setup), maxValueWidth, size::small);
 }
 
 std::string voteWords(const World& world, const Vote& vote) {

@@ -133,13 +133,17 @@ private:
         for (std::size_t i = 0; i < world_.pool.servers.size(); ++i) {
             const std::string& name = world_.setup->name(serverAt(i));
             const Mark* server = findMark(figure_, ItemId("server", name).key());
-            if (!server) break;
+            // Only the cluster panel draws a server as a circle that the queue can connect to.
+            const Circle* body = server && !server->parts.empty()
+                                     ? std::get_if<Circle>(&server->parts.front().shape)
+                                     : nullptr;
+            if (!body) break;
             const balance::Server& now = world_.pool.servers[i];
             const bool hasSent = now.finished > scene_.before.pool.servers[i].finished;
             if (hasSent) sender = server->place;
-            const double radius = std::get<Circle>(server->parts.front().shape).radius;
             addElbow(figure_, {"way", "queue", name},
-                     {server->place + Point{radius, 0}, {box_.x, box_.center().y}}, area_.x - 4,
+                     {server->place + Point{body->radius, 0}, {box_.x, box_.center().y}},
+                     area_.x - 4,
                      !world_.cluster.up(serverAt(i)) ? Traffic::unused
                      : hasSent                       ? Traffic::active
                                                      : Traffic::idle);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "exercises/paxos/parts.h"
 
+#include "kernel/label.h"
+
 namespace lockstep::exercises::paxos {
 namespace {
 
@@ -80,7 +82,7 @@ std::string acceptorNames(const World& world, ServerSet servers) {
 std::string valueText(const World& world, Symbol value) {
     if (value == Symbol::none) return "none";
     if (value == world.noop && world.dials.multi) return "no-op";
-    return world.setup->label(world.setup->symbols.text(value));
+    return labelNames(world.setup->symbols.text(value), *world.setup);
 }
 
 std::string voteText(const World& world, const Vote& vote) {

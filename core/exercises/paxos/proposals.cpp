@@ -2,6 +2,7 @@
 // Exercises about which value is proposed or chosen, and by which acceptors.
 #include "exercises/paxos/parts.h"
 #include "paxos/outbox.h"
+#include "kernel/label.h"
 
 namespace lockstep::exercises::paxos {
 namespace {
@@ -146,7 +147,7 @@ bool followsInLog(Values waiting, std::size_t width, std::size_t item,
 
 std::string membersText(const World& world, Slot slot) {
     const ServerSet members = membersOf(world, slot);
-    return members.empty() ? "unknown" : joinAcceptors(world, members);
+    return members.empty() ? "unknown" : labelNames(joinAcceptors(world, members), *world.setup);
 }
 
 // Whether the student's earlier values and this one all fit another α. Each row
@@ -392,7 +393,7 @@ std::optional<Sheet> buildMembers(const Request& request, std::string& error) {
     std::vector<Option> options{{membersText(world, 1)}, {"unknown"}};
     for (Slot slot = 1; slot <= last; ++slot) {
         const ServerSet named = configurationIn(world, log.learned(slot));
-        if (!named.empty()) addOption(options, joinAcceptors(world, named));
+        if (!named.empty()) addOption(options, labelNames(joinAcceptors(world, named), *world.setup));
     }
     Values reasons;
     for (Slot slot = 1; slot <= last; ++slot) {
