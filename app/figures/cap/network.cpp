@@ -252,7 +252,9 @@ private:
         const bool hasHints = core::hintCount(world_.at(id)) != 0;
         if (hasHints) {
             mark.add("hint-frame", Box{rect, 8}, stroked(Ink::candidate, 2, Dash::dashed));
-            mark.description += " Hints: " + labelDetail(core::hintsText(world_, world_.at(id)), *world_.setup) + '.';
+            mark.description +=
+                " Hints: " + labelDetail(core::hintsText(world_, world_.at(id)), *world_.setup) +
+                '.';
         }
         mark.label(
             "hint",

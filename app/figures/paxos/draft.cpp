@@ -5,10 +5,10 @@
 
 #include "base/message.h"
 #include "figures/header_edits.h"
+#include "kernel/label.h"
 #include "kernel/number.h"
 #include "kernel/words.h"
 #include "paxos/problems.h"
-#include "kernel/label.h"
 
 namespace lockstep::figures::paxos {
 namespace {
@@ -49,7 +49,8 @@ Symbol typedValue(const protocol::World& world, const std::string& typed) {
         start += part.size() + 1;
         names.push_back(part);
         for (const protocol::Acceptor& acceptor : world.acceptors)
-            if (roleLabel(world, acceptor) == part) names.back() = protocol::textOf(world, acceptor);
+            if (roleLabel(world, acceptor) == part)
+                names.back() = protocol::textOf(world, acceptor);
     }
     const std::string joined = text::join(names, "+");
     return world.setup->symbols.intern(readAcceptors(joined, world).empty() ? typed : joined);

@@ -153,7 +153,9 @@ FrameTable slotTable(const protocol::World& world, const Extent& extent) {
         for (protocol::Slot slot = shown.first; slot <= shown.end(); ++slot) {
             const ServerSet members = membersOf(world, slot);
             row.cells.push_back({{"cell", "members", slot},
-                                 members.empty() ? "unknown" : labelNames(joinAcceptors(world, members), *world.setup),
+                                 members.empty()
+                                     ? "unknown"
+                                     : labelNames(joinAcceptors(world, members), *world.setup),
                                  Ink::follower});
         }
         table.rows.push_back(std::move(row));

@@ -6,8 +6,8 @@
 
 #include "figures/paxos/scene.h"
 #include "figures/table.h"
-#include "paxos/text.h"
 #include "kernel/label.h"
+#include "paxos/text.h"
 
 namespace lockstep::figures::paxos {
 namespace {
@@ -193,7 +193,9 @@ private:
             const ServerSet members = membersOf(world_, first);
             while (last < grid_.end() && membersOf(world_, last + 1) == members)
                 ++last;
-            const std::string names = members.empty() ? "unknown" : labelNames(joinAcceptors(world_, members), *world_.setup);
+            const std::string names =
+                members.empty() ? "unknown"
+                                : labelNames(joinAcceptors(world_, members), *world_.setup);
             Mark mark = markAt({"cell", "members", first}, Role::note, {},
                                "Members from slot " + std::to_string(first) + ": " + names + '.');
             mark.reveals = membersFact;

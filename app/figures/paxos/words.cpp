@@ -5,9 +5,9 @@
 
 #include <algorithm>
 
+#include "kernel/label.h"
 #include "paxos/paxos.h"
 #include "paxos/text.h"
-#include "kernel/label.h"
 
 namespace lockstep::figures::paxos {
 namespace {
@@ -139,7 +139,8 @@ Phrase repliesText(const World& world, Reply reply, int count) {
 std::string valueWords(const World& world, Symbol value) {
     if (value == Symbol::none) return "–";
     if (value == world.noop && world.dials.multi) return "no-op";
-    return elided(labelNames(world.setup->symbols.text(value), *world.setup), maxValueWidth, size::small);
+    return elided(labelNames(world.setup->symbols.text(value), *world.setup), maxValueWidth,
+                  size::small);
 }
 
 std::string voteWords(const World& world, const Vote& vote) {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Exercises about which value is proposed or chosen, and by which acceptors.
 #include "exercises/paxos/parts.h"
-#include "paxos/outbox.h"
 #include "kernel/label.h"
+#include "paxos/outbox.h"
 
 namespace lockstep::exercises::paxos {
 namespace {
@@ -147,7 +147,9 @@ bool followsInLog(Values waiting, std::size_t width, std::size_t item,
 
 std::string membersText(const World& world, Slot slot) {
     const ServerSet members = membersOf(world, slot);
-    return members.empty() ? "unknown" : labelNames(joinAcceptors(world, members), *world.setup);
+    return members.empty()
+               ? "unknown"
+               : labelNames(joinAcceptors(world, members), *world.setup);
 }
 
 // Whether the student's earlier values and this one all fit another α. Each row
@@ -393,7 +395,9 @@ std::optional<Sheet> buildMembers(const Request& request, std::string& error) {
     std::vector<Option> options{{membersText(world, 1)}, {"unknown"}};
     for (Slot slot = 1; slot <= last; ++slot) {
         const ServerSet named = configurationIn(world, log.learned(slot));
-        if (!named.empty()) addOption(options, labelNames(joinAcceptors(world, named), *world.setup));
+        if (!named.empty())
+            addOption(options,
+                      labelNames(joinAcceptors(world, named), *world.setup));
     }
     Values reasons;
     for (Slot slot = 1; slot <= last; ++slot) {
