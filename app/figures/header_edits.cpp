@@ -171,7 +171,7 @@ Form renameForm(const Scenario& scenario, const std::string& name) {
         labels.emplace(node, node);
     for (const std::string& node : scenario.spares)
         labels.emplace(node, node);
-    const std::string current = labels.emplace(name, name).first->second;
+    const std::string current = Setup(scenario).label(name);
     std::vector<std::string> taken;
     for (const auto& entry : labels)
         if (entry.first != name) taken.push_back(entry.second);

@@ -164,7 +164,7 @@ void play(typename T::World& world, const Action& action,
 template <class T>
 std::string refusal(const typename T::World& world, const Action& action) {
     const auto& cluster = world.cluster;
-    const auto name = [&](ServerId id) { return world.setup->name(id); };
+    const auto name = [&](ServerId id) { return world.setup->label(id); };
     if (std::max(action.a, action.b).index >= cluster.size()) {
         std::string absent =
             absence(T::info(), *world.setup, action, cluster.size());

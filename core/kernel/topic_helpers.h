@@ -23,7 +23,7 @@ inline Value namesOf(const Setup& setup, ServerSet servers) {
 template <class World>
 std::string refuseIfDown(const World& world, const Action& action) {
     if (world.cluster.up(action.a)) return {};
-    return world.setup->name(action.a) + " is down";
+    return world.setup->label(action.a) + " is down";
 }
 
 // Removes messages from the network. The sentence names the message, its sender

@@ -311,7 +311,7 @@ void drawClocksEditor(Figure& figure, const Moment& moment, const ViewState& sta
         controls[{"message", message + 1}] = givenMessageControl(pointer, message);
     for (Mark& mark : figure.marks) {
         if (mark.id.kind() == "labels")
-            mark.description = "Name of event " + std::string(mark.id.name());
+            mark.description = "Name of event " + edits.setup().label(mark.id.name());
         const ItemId arrow("message", mark.id.number().value_or(0));
         if (mark.id == arrow.child("label")) mark.of = arrow;
     }

@@ -90,6 +90,17 @@ void emblem(Mark& mark) {
 
 }  // namespace
 
+double extraBallotWidth(const protocol::World& world) {
+    const auto widthOf = [](const std::string& name) {
+        return textWidth(name, size::label, Weight::bold);
+    };
+    double extra = 0;
+    for (const protocol::Proposer& proposer : world.proposers)
+        extra = std::max(extra, widthOf(roleLabel(world, proposer)) -
+                                    widthOf(protocol::textOf(world, proposer)));
+    return extra;
+}
+
 std::vector<double> measure(const AnyWorld& any) {
     constexpr std::size_t recentValues = 8;
     const auto& world = any.as<protocol::World>();
@@ -112,7 +123,8 @@ std::vector<double> measure(const AnyWorld& any) {
         round = std::max(round, proposer.tried);
         ballots += proposer.tried > 1 ? 2 : proposer.tried;
     }
-    const double ballot = widthOf(std::string(std::to_string(round).size(), '0') + ".P0");
+    const double ballot =
+        widthOf(std::string(std::to_string(round).size(), '0') + ".P0") + extraBallotWidth(world);
     return {static_cast<double>(lastSlot(world)), cellWidthFor(world), value, ballot, ballots};
 }
 

@@ -42,7 +42,7 @@ public:
           world_(world),
           area_(area),
           isWide_(area.width >= wideStripWidth),
-          titleWidth_(isWide_ ? 104 : 58),
+          titleWidth_((isWide_ ? 104 : 58) + std::min(extraBallotWidth(world_), area.width / 3)),
           pitch_(std::min(maxStripPitch, (area.height - stripHeader - stripPadding) / rows)),
           rows_(static_cast<std::size_t>(rows)) {}
 

@@ -26,6 +26,8 @@ struct Extent {
 // An Extent as numbers, for TopicFigures::measure.
 std::vector<double> measure(const AnyWorld& world);
 protocol::Slot lastSlot(const protocol::World& world);
+// How much wider the proposers' labels make a ballot than "P1" does.
+double extraBallotWidth(const protocol::World& world);
 double cellWidthFor(const protocol::World& world);
 
 using SharedAttempts = std::shared_ptr<const std::vector<Attempt>>;

@@ -16,7 +16,8 @@ std::string isElsewhere(const World& world) {
 std::string cannotRequest(const World& world, const Action&) {
     const std::string why = isElsewhere(world);
     if (!why.empty()) return why;
-    return world.cluster.up(front) ? "" : "front is down";
+    return world.cluster.up(front) ? ""
+                                   : world.setup->label(front) + " is down";
 }
 
 std::string cannotArrive(const World& world, const Action& action) {
