@@ -339,9 +339,8 @@ private:
         if (was.seen != nack.promised.round) {
             askState(
                 "highest", std::to_string(now.seen),
-                text::message("You choose your next ballot from the highest "
-                              "round that you "
-                              "know of, and max({own}, {other}) = {result}.",
+                text::message("Your next ballot follows the highest round that "
+                              "you know of: max({own}, {other}) = {result}.",
                               {{"own", was.seen},
                                {"other", nack.promised.round},
                                {"result", now.seen}}));
@@ -352,9 +351,9 @@ private:
         askReply(
             "next", "next step", abandons ? "Abandon" : "Wait",
             text::message(abandons ? "{promised} has preempted {own}. Waiting "
-                                     "for the other acceptors "
-                                     "is also safe, but our proposers give up "
-                                     "at the first rejection."
+                                     "for the other acceptors is also safe, "
+                                     "but our proposers give up at the first "
+                                     "rejection."
                                    : "This rejection is for {ballot}, and you "
                                      "have moved on to {own}.",
                           {{"promised", ballotText(nack.promised)},
@@ -383,8 +382,8 @@ private:
                  text::message(
                      was.seen > was.tried
                          ? "An acceptor has promised a ballot in round "
-                           "{round}. The next "
-                           "round beats it, whichever proposer ID is higher."
+                           "{round}. The next round beats it, whichever "
+                           "proposer ID is higher."
                          : "You may already have proposed a value in any round "
                            "up to {round}, so you need a higher one.",
                      {{"round", was.seen}}));
