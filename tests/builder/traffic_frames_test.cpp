@@ -13,7 +13,7 @@ namespace lockstep::builder::traffic_frames_test {
 namespace {
 
 using drawing::Figure;
-using testing::ElementsAre;
+using ::testing::ElementsAre;
 
 // Each panel at its minimum size, by name.
 std::map<std::string, Figure> panelsAfter(const std::string& script, bool isBlank) {
@@ -92,7 +92,7 @@ TEST(TrafficFrames, PanelsAreLegibleAtTheirMinimumSize) {
         for (const bool isBlank : {false, true})
             for (const auto& [name, figure] :
                  panelsAfter(std::string("topic ") + script + '\n', isBlank))
-                EXPECT_THAT(legibilityProblems(figure, drawing::size::small), testing::IsEmpty())
+                EXPECT_THAT(legibilityProblems(figure, drawing::size::small), ::testing::IsEmpty())
                     << name << " of " << script;
     }
 }

@@ -181,7 +181,7 @@ TEST_F(Stepping, NarrationCodeAndFactsFollow) {
     for (int row = 0; row < facts.rowCount(); ++row) {
         const window::FactLine line = facts.line(row);
         if (line.kind == window::FactLine::Kind::changed)
-            changes << line.fullName + u": "_s + line.value;
+            changes << line.source.section(u" = "_s, 0, 0) + u": "_s + line.value;
     }
     EXPECT_TRUE(changes.contains(u"S3.role: follower → candidate"_s));
 }
