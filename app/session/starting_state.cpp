@@ -161,7 +161,15 @@ std::shared_ptr<Timeline> withSameActionsAhead(Timeline& run, const Scenario& he
     std::shared_ptr<Timeline> result = script::replayIn(run, header, skipped, errors);
     run.seek(0);
     run.wait(time);
-    if (result) result->seek(0);
+    if (!result) return nullptr;
+    // A run of the user's own program stands still until the program is attached again, so the
+    // actions would all land before its first step.
+    const bool hadOwnSteps = manual.back() > manual.size();
+    if (hadOwnSteps && manualStepsOf(*result).size() == result->stepCount()) {
+        skipped.clear();
+        return Timeline::start(run.topic(), header, errors);
+    }
+    result->seek(0);
     return result;
 }
 

@@ -342,7 +342,6 @@ TEST_F(ProgramWindow, ARestartRunsTheCurrentVersionOfTheSameProgram) {
     const auto first = session().run().sharedTimeline();
     setNode(buggyNode);
     ASSERT_EQ(session().sandbox().changeServerCount(3), "");
-    session().diagram().submitForm();
     EXPECT_FALSE(nodes::isAttached(*first));
     ASSERT_TRUE(isAttached());
     session().run().advance(Time(std::chrono::seconds(5)), 200);

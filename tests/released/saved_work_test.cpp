@@ -250,7 +250,7 @@ protected:
     const lesson::LessonFile file = *lesson::embeddedLessonFile("raft/election");
     const lesson::Lesson played = lesson::readLesson(file).lesson;
     lesson::Outline now = builtInOutline(file);
-    const lesson::Release release = *History(now).find("0.4.0");
+    const lesson::Release release = History(now).releases.back();  // only the last has the text
     lesson::PieceKey replacement;
     lesson::ReleasedTask retired;
 };
