@@ -77,7 +77,7 @@ std::vector<AskedMark> tasksWithoutPlaces(std::vector<AskedMark> tasks) {
     std::erase_if(tasks,
                   [](const AskedMark& task) { return isRetired(task.place); });
     for (AskedMark& task : tasks)
-        task.place = {};
+        task.place = PieceKey();
     return tasks;
 }
 

@@ -338,7 +338,7 @@ void ScreenWalk::clickInDiagram() {
 
 void ScreenWalk::typeSomething() {
     const std::vector<std::string> keys{"1", "2", "31", "2\n", "\n", " "};
-    const std::string typed = keys[below(keys.size())];
+    const std::string& typed = keys[below(keys.size())];
     log_.push_back("type " + ::testing::PrintToString(typed));
     typeText(typed);
 }
