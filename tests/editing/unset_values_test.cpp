@@ -24,8 +24,8 @@ TEST(UnsetValues, AreFreeInTheSearch) {
           "topic paxos\nmulti on\ngiven A1 accepted.1=1.P1=a accepted.2..3=2.P2=b",
           "topic paxos\nacceptors 5\ngiven A1 promised=4.P1 accepted=3.P2=x",
           "topic raft\nservers 3\ngiven S1 log=1,1,2",
-          "topic balance\nservers a:2 b:1\npolicy smooth-weighted-round-robin\ngiven b "
-          "current=1"}) {
+          ("topic balance\nservers a:2 b:1\npolicy smooth-weighted-round-robin\n"
+           "given b current=1")}) {
         Driver user(draft);
         user.openSetUp();
         EXPECT_EQ(canThisHappen(user).verdict, session::ReachAnswer::Verdict::yes) << draft;
