@@ -3,9 +3,10 @@
 # Only the teaching module lays out slides, so the student's engine links none of this.
 set(files fribidi-bidi fribidi-bidi-types fribidi-brackets fribidi-mirroring fribidi-run)
 list(TRANSFORM files REPLACE ".+" "${sources}/fribidi/lib/\\0.c")
-lockstep_web_library(fribidi ${files})
+lockstep_web_library(bidi ${files})
 file(CONFIGURE OUTPUT fribidi/fribidi-config.h CONTENT "#define FRIBIDI_SIZEOF_INT 4\n")
 set(LOCKSTEP_FRIBIDI_INCLUDE "${sources}/fribidi/lib" "${PROJECT_BINARY_DIR}/fribidi")
-target_include_directories(fribidi PRIVATE ${LOCKSTEP_FRIBIDI_INCLUDE})
-target_compile_definitions(fribidi PRIVATE HAVE_STDLIB_H HAVE_STRING_H HAVE_STRINGIZE STDC_HEADERS)
-set(LOCKSTEP_FRIBIDI fribidi)
+target_include_directories(bidi PRIVATE ${LOCKSTEP_FRIBIDI_INCLUDE})
+target_compile_definitions(bidi PRIVATE HAVE_STDLIB_H HAVE_STRING_H HAVE_STRINGIZE STDC_HEADERS)
+# find_library would take a target with the name of a folder in the build for that folder.
+set(LOCKSTEP_FRIBIDI bidi)
