@@ -8,6 +8,7 @@ export type Input = 'mouse' | 'touch' | 'keyboard';
 export type ScreenKind = 'text' | 'question' | 'feedback' | 'comparison' | 'goal' | 'report';
 
 const MAX_TAB_PRESSES = 80;
+const DOUBLE_TAP_MILLISECONDS = 400;
 
 export class Student {
     constructor(
@@ -17,7 +18,11 @@ export class Student {
 
     async activate(control: Locator, key = 'Space'): Promise<void> {
         if (this.input === 'mouse') return control.click();
-        if (this.input === 'touch') return control.tap();
+        if (this.input === 'touch') {
+            // The second half of a double tap never presses the button that has just appeared.
+            await this.page.waitForTimeout(DOUBLE_TAP_MILLISECONDS);
+            return control.tap();
+        }
         await this.tabTo(control);
         await this.page.keyboard.press(key);
     }
