@@ -144,7 +144,6 @@ test('the switch keeps the undo history, and each export shows the current run',
     const servers = page.locator('.canvas [data-i^="server/"]:not([data-o])');
     await page.getByRole('tab', { name: 'Settings' }).click();
     await button(page, 'More servers').click();
-    await button(page, 'Start over').click();
     await expect(servers).toHaveCount(4);
     await teachWithRun(page, /^Export…/);
     await expect(page.locator('.export-preview')).toContainText('S4');
