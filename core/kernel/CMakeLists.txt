@@ -31,7 +31,9 @@ add_library(lockstep_kernel STATIC
   topic.cpp
   unicode.cpp
   words.cpp
-  label.cpp)
+  label.cpp
+  step_trace.cpp
+  causes.cpp)
 target_link_libraries(lockstep_kernel PUBLIC lockstep_base)
 
 find_path(LOCKSTEP_UTF8PROC_INCLUDE utf8proc.h REQUIRED)

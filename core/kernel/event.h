@@ -110,6 +110,8 @@ struct Event {
     ServerId where;                 // the server it happened at
     bool atServer = true;           // false: on the network, or everywhere
     MessageId cause = 0;            // the message that caused it, 0 for none
+    // The quorum that was counted, if the event is the decision of one.
+    ServerSet deciders = {};
 };
 
 using Events = std::vector<Event>;

@@ -78,6 +78,12 @@ public:
             addSaid(playing_, &self_, kind, sentence, fields...);
     }
 
+    // Names the quorum that decided the event that was just reported.
+    void decidedBy(ServerSet quorum) {
+        if (playing_.events && !playing_.events->empty())
+            playing_.events->back().deciders = quorum;
+    }
+
     ServerId self() const { return self_; }
     std::size_t clusterSize() const { return cluster_.size(); }
 

@@ -1,5 +1,12 @@
 # How the sandbox presents Paxos. See resources/manual/writing-lessons.md for the format.
 scenarios:
+  - name: One proposer
+    description: A single ballot goes through both phases without interruption.
+    script: |
+      topic paxos
+      proposers 1
+      seed 1
+      propose P1 x
   - name: Dueling proposers
     description: Two proposers compete for the same acceptors. One is rejected, backs off, and then adopts the chosen value.
     script: |
@@ -9,13 +16,6 @@ scenarios:
       propose P1 x
       run 12 ms
       propose P2 y
-  - name: One proposer
-    description: A single ballot goes through both phases without interruption.
-    script: |
-      topic paxos
-      proposers 1
-      seed 1
-      propose P1 x
   - name: A late proposer
     description: P2 wants y, but x is already chosen, so the value selection rule makes it propose x.
     script: |

@@ -14,7 +14,8 @@ struct EventKinds {
     EventKind requestRefused{"paxos.refused"};
     EventKind promiseCounted{"paxos.promise_counted"};
     EventKind promiseIgnored{"paxos.promise_ignored", Weight::small};
-    EventKind valueAdopted{"paxos.value_adopted"};
+    EventKind valueAdopted{"paxos.value_adopted", Weight::milestone,
+                           Glyph::pencil};
     EventKind valueFree{"paxos.value_free"};
     EventKind promisesIgnored{"paxos.promises_ignored"};
     EventKind nothingToPropose{"paxos.nothing_to_propose"};

@@ -42,6 +42,7 @@ void sayLearned(const Learner& learner, const Proposal& proposal,
                            "in ballot {ballot}, which makes a quorum of "
                            "{needed} [§2.3]."),
             learner, proposal.value, voters, proposal.ballot, out.quorum2());
+        out.decidedBy(voters);
         return;
     }
     out.say(events.valueLearned,
@@ -55,6 +56,7 @@ void sayLearned(const Learner& learner, const Proposal& proposal,
                            "{slot}. {voters} "
                            "accepted it in ballot {ballot} [§2.3]."),
             learner, proposal.value, proposal.slot, voters, proposal.ballot);
+    out.decidedBy(voters);
     if (learner.executed > executedBefore) {
         out.say(events.slotsExecuted,
                 "{learner} executes the log through slot {slot}. It has "

@@ -181,6 +181,7 @@ void sayIssued(const Proposer& proposer, Outbox& out) {
                 "{ballot}. It has promises from a quorum of {needed} [§2.2].",
                 proposer, proposer.value, proposer.ballot, out.quorum1());
     }
+    out.decidedBy(proposer.promises);
 }
 
 void sayLeading(const Proposer& proposer, Outbox& out) {
@@ -198,6 +199,7 @@ void sayLeading(const Proposer& proposer, Outbox& out) {
                 "all slots [§3].",
                 proposer, proposer.ballot, proposer.promises, out.quorum1());
     }
+    out.decidedBy(proposer.promises);
 }
 
 void sayChosen(const Proposal& proposal, ServerSet voters, Outbox& out) {
@@ -234,6 +236,7 @@ void sayChosen(const Proposal& proposal, ServerSet voters, Outbox& out) {
                 proposal.value, voters, proposal.ballot, voters.size(),
                 out.acceptorCount());
     }
+    out.decidedBy(voters);
 }
 
 void sayIfReconfigured(const Proposal& chosen, ServerSet members, Outbox& out) {
@@ -263,6 +266,7 @@ void sayDone(const Proposer& proposer, Outbox& out) {
                 proposer, proposer.value, proposer.accepts, proposer.ballot,
                 out.quorum2());
     }
+    out.decidedBy(proposer.accepts);
 }
 
 void saySlotDone(const Proposer& proposer, const Proposal& proposal,

@@ -192,6 +192,7 @@ void countPreVote(Server& node, const VoteReply& reply, ServerId voter,
     }
     sayIfWrongQuorum(node, node.votesGranted, "start an election", out);
     if (out.isQuorum(node.configuration, node.votesGranted)) {
+        out.decidedBy(node.votesGranted);
         startElection(node, out);
     }
 }

@@ -23,7 +23,8 @@ struct EventKinds {
                               Glyph::pencil};
     EventKind requestRefused{"raft.request_refused"};
     EventKind entriesAppended{"raft.entries_appended"};
-    EventKind entriesDeleted{"raft.entries_deleted"};
+    EventKind entriesDeleted{"raft.entries_deleted", Weight::milestone,
+                             Glyph::cross};
     EventKind heartbeatHeard{"raft.heartbeat_heard", Weight::small};
     EventKind appendRefused{"raft.append_refused"};
     EventKind replyIgnored{"raft.reply_ignored", Weight::small};

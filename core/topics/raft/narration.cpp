@@ -195,6 +195,7 @@ void sayElected(const Server& node, Outbox& out) {
                 node.id, node.currentTerm, tally.votes, tally.servers,
                 tally.servers / 2 + 1);
     }
+    out.decidedBy(node.votesGranted);
 }
 
 void sayRequestAccepted(const Server& node, Symbol command,
@@ -261,6 +262,7 @@ void sayCommitWithheld(const Server& node, Index stored, Outbox& out) {
                 "its current term, {term} [§5.4.2].",
                 stored, node.id, node.log.termAt(stored), node.currentTerm);
     }
+    out.decidedBy(replicasOf(node, stored));
 }
 
 void sayCommitted(const Server& node, Outbox& out) {
@@ -302,6 +304,7 @@ void sayCommitted(const Server& node, Outbox& out) {
                  "leader would wait for more than half [§5.3]."},
                 index, node.id, out.quorum(members), members.size());
     }
+    out.decidedBy(replicasOf(node, index));
 }
 
 void sayIfExecutedAgain(const Server& node, const Entry& entry, Outbox& out) {
