@@ -12,7 +12,7 @@
 #include "drawing/bounds.h"
 #include "drawing/shapes.h"
 #include "drawing/text_width.h"
-#include "figures/marks.h"
+#include "figures/kit/marks.h"
 
 namespace lockstep::builder {
 namespace {

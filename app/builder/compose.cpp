@@ -18,7 +18,7 @@
 #include "drawing/text_width.h"
 #include "drawing/transform.h"
 #include "figures/caption.h"
-#include "figures/marks.h"
+#include "figures/kit/marks.h"
 
 namespace lockstep::builder {
 namespace {

@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "builder/forks.h"
-#include "figures/chart_panel.h"
-#include "figures/sequence_answers.h"
+#include "figures/kit/chart_panel.h"
+#include "figures/kit/sequence_answers.h"
 #include "figures/space_time.h"
 #include "figures/view.h"
 

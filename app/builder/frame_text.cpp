@@ -5,7 +5,7 @@
 #include <limits>
 
 #include "drawing/text_width.h"
-#include "figures/marks.h"
+#include "figures/kit/marks.h"
 #include "lesson/math_spans.h"
 #include "slides/rich_text.h"
 

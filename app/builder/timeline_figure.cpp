@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "builder/positions.h"
-#include "figures/marks.h"
+#include "figures/kit/marks.h"
 
 namespace lockstep::builder {
 namespace {

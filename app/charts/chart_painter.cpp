@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "charts/chart_painter.h"
-#include "figures/chart_panel.h"
+#include "figures/kit/chart_panel.h"
 
 #include <QGraphicsLayout>
 #include <QtCharts/QAreaSeries>

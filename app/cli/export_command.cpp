@@ -20,7 +20,7 @@
 #include "cli/specs.h"
 #include "drawing/transform.h"
 #include "figures/catalog.h"
-#include "figures/chart_panel.h"
+#include "figures/kit/chart_panel.h"
 #include "figures/space_time.h"
 #include "lesson/pack.h"
 #include "publish/summary_pdf.h"

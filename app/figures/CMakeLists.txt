@@ -5,14 +5,14 @@ if(NOT TARGET lockstep_kernel)
 endif()
 lockstep_folders_with(LOCKSTEP_FIGURE_TOPICS "${CMAKE_CURRENT_SOURCE_DIR}" CMakeLists.txt)
 
-add_library(lockstep_figures_catalog STATIC caption.cpp catalog.cpp chart.cpp legend.cpp
-  emphasis.cpp graph.cpp header_edits.cpp panel_layout.cpp
-  marks.cpp names.cpp packets.cpp plain.cpp widgets.cpp
-  sequence.cpp sequence_layout.cpp sequence_marks.cpp sequence_reader.cpp
-  sequence_cut.cpp
-  sequence_header.cpp sequence_panel.cpp sequence_story.cpp state_graph.cpp)
-target_sources(lockstep_figures_catalog PRIVATE graph_arrows.cpp graph_layout.cpp
-  graph_traffic.cpp node_graph.cpp sequence_answers.cpp)
+add_library(lockstep_figures_catalog STATIC caption.cpp catalog.cpp chart.cpp kit/legend.cpp
+  emphasis.cpp kit/graph.cpp header_edits.cpp panel_layout.cpp
+  kit/marks.cpp kit/names.cpp kit/packets.cpp plain.cpp kit/widgets.cpp
+  kit/sequence.cpp kit/sequence_layout.cpp kit/sequence_marks.cpp kit/sequence_reader.cpp
+  kit/sequence_cut.cpp
+  kit/sequence_header.cpp kit/sequence_panel.cpp kit/sequence_story.cpp kit/state_graph.cpp)
+target_sources(lockstep_figures_catalog PRIVATE kit/graph_arrows.cpp kit/graph_layout.cpp
+  kit/graph_traffic.cpp kit/node_graph.cpp kit/sequence_answers.cpp)
 target_link_libraries(lockstep_figures_catalog PUBLIC lockstep_drawing lockstep_kernel
   PRIVATE lockstep_table)
 
@@ -25,13 +25,13 @@ add_library(lockstep_figures_sheets STATIC sheet.cpp sheet_grid.cpp sheet_lanes.
   sheet_parts.cpp sheet_ring.cpp)
 target_link_libraries(lockstep_figures_sheets PUBLIC lockstep_figures_overlays lockstep_sheets)
 
-add_library(lockstep_figures_tables STATIC axis.cpp card.cpp count.cpp frame_table.cpp
-  quorums.cpp table.cpp tokens.cpp)
-target_sources(lockstep_figures_tables PRIVATE chart_panel.cpp state_machine.cpp still_panel.cpp)
+add_library(lockstep_figures_tables STATIC kit/axis.cpp kit/card.cpp kit/count.cpp kit/frame_table.cpp
+  kit/quorums.cpp kit/table.cpp kit/tokens.cpp)
+target_sources(lockstep_figures_tables PRIVATE kit/chart_panel.cpp kit/state_machine.cpp kit/still_panel.cpp)
 target_link_libraries(lockstep_figures_tables PUBLIC lockstep_figures_catalog)
 
-add_library(lockstep_figures_cards STATIC card_graph.cpp channel_traffic.cpp given_editor.cpp
-  queue_table.cpp ring_edits.cpp ring_graph.cpp ring_scale.cpp state_table.cpp verdict_list.cpp)
+add_library(lockstep_figures_cards STATIC kit/card_graph.cpp kit/channel_traffic.cpp kit/given_editor.cpp
+  kit/queue_table.cpp kit/ring_edits.cpp kit/ring_graph.cpp kit/ring_scale.cpp kit/state_table.cpp kit/verdict_list.cpp)
 target_link_libraries(lockstep_figures_cards PUBLIC lockstep_figures_catalog)
 
 # A topic without a folder here has the plain picture.

@@ -5,7 +5,7 @@
 
 #include "base/message.h"
 #include "base/text.h"
-#include "figures/marks.h"
+#include "figures/kit/marks.h"
 #include "kernel/step_words.h"
 
 namespace lockstep::figures {

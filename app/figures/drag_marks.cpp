@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "figures/emphasis.h"
-#include "figures/marks.h"
+#include "figures/kit/marks.h"
 
 namespace lockstep::figures {
 namespace {

@@ -9,7 +9,7 @@
 #include "drawing/motion.h"
 #include "drawing/shapes.h"
 #include "drawing/text_width.h"
-#include "figures/marks.h"
+#include "figures/kit/marks.h"
 
 namespace lockstep::figures {
 namespace {

@@ -6,7 +6,7 @@
 #include <limits>
 
 #include "drawing/bounds.h"
-#include "figures/marks.h"
+#include "figures/kit/marks.h"
 
 namespace lockstep::figures {
 namespace {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "figures/graph.h"
-#include "figures/legend.h"
-#include "figures/node_graph.h"
-#include "figures/state_graph.h"
+#include "figures/kit/graph.h"
+#include "figures/kit/legend.h"
+#include "figures/kit/node_graph.h"
+#include "figures/kit/state_graph.h"
 
 namespace lockstep::figures {
 namespace {

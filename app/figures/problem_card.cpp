@@ -7,7 +7,7 @@
 #include "drawing/bounds.h"
 #include "drawing/transform.h"
 #include "figures/emphasis.h"
-#include "figures/widgets.h"
+#include "figures/kit/widgets.h"
 
 namespace lockstep::figures {
 namespace {

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "drawing/bounds.h"
-#include "figures/marks.h"
+#include "figures/kit/marks.h"
 #include "figures/sheet.h"
 
 namespace lockstep::figures::sheets {

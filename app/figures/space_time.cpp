@@ -5,9 +5,9 @@
 
 #include "drawing/spoilers.h"
 #include "figures/clocks/frame.h"
-#include "figures/sequence_layout.h"
-#include "figures/sequence_panel.h"
-#include "figures/sequence_story.h"
+#include "figures/kit/sequence_layout.h"
+#include "figures/kit/sequence_panel.h"
+#include "figures/kit/sequence_story.h"
 #include "figures/space_time_styles.h"
 
 namespace lockstep::figures {

@@ -8,8 +8,8 @@
 #include "figures/broadcast/story.h"
 #include "figures/byzantine/story.h"
 #include "figures/chord/scene.h"
+#include "figures/kit/sequence_story.h"
 #include "figures/paxos/ballots.h"
-#include "figures/sequence_story.h"
 
 namespace lockstep::figures {
 namespace {

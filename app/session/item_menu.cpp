@@ -7,7 +7,7 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "figures/header_edits.h"
-#include "figures/packets.h"
+#include "figures/kit/packets.h"
 #include "kernel/label.h"
 #include "session/message_labels.h"
 #include "session/node_edits.h"

@@ -6,7 +6,7 @@
 
 #include "base/message.h"
 #include "base/text.h"
-#include "figures/packets.h"
+#include "figures/kit/packets.h"
 #include "lesson/sandbox.h"
 #include "session/sandbox_settings.h"
 

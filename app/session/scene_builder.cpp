@@ -6,8 +6,8 @@
 
 #include "drawing/bounds.h"
 #include "figures/free_spot.h"
+#include "figures/kit/widgets.h"
 #include "figures/problem_card.h"
-#include "figures/widgets.h"
 #include "session/node_edits.h"
 #include "session/run_editor.h"
 #include "session/simulation.h"

@@ -7,7 +7,7 @@
 #include "base/message.h"
 #include "drawing/slide_page.h"
 #include "drawing/text_width.h"
-#include "figures/marks.h"
+#include "figures/kit/marks.h"
 
 namespace lockstep::slides {
 

@@ -3,7 +3,7 @@
 // and the live diagram in its placement.
 #pragma once
 
-#include "figures/chart_panel.h"
+#include "figures/kit/chart_panel.h"
 #include "session/presentation_controller.h"
 #include "slides/renderer.h"
 

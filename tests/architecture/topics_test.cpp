@@ -29,7 +29,7 @@ TEST(Topics, AFolderOfFiguresOrLessonsHasATopic) {
     Complaints wrong;
     for (const char* root : {"app/figures", "lessons"}) {
         for (const std::string& folder : roomsOf(root)) {
-            if (topics().count(folder) == 0) {
+            if (topics().count(folder) == 0 && folder != "kit") {
                 wrong.add(std::string(root) + "/" + folder,
                           "there is no core/topics/" + folder + "/topic.cpp");
             }

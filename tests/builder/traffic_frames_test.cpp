@@ -6,8 +6,8 @@
 #include "builder/document_file.h"
 #include "drawing/bounds.h"
 #include "drawing/legibility.h"
-#include "figures/axis.h"
-#include "figures/chart_panel.h"
+#include "figures/kit/axis.h"
+#include "figures/kit/chart_panel.h"
 
 namespace lockstep::builder::traffic_frames_test {
 namespace {

@@ -11,7 +11,7 @@
 #include "charts/chart_painter.h"
 #include "charts/chart_view.h"
 #include "exporting/exporting.h"
-#include "figures/chart_panel.h"
+#include "figures/kit/chart_panel.h"
 
 namespace lockstep::charts {
 namespace {

@@ -5,10 +5,10 @@
 #include "drawing/bounds.h"
 #include "drawing/legibility.h"
 #include "drawing/tween.h"
-#include "figures/axis.h"
-#include "figures/card.h"
+#include "figures/kit/axis.h"
+#include "figures/kit/card.h"
+#include "figures/kit/table.h"
 #include "figures/scripted_picture.h"
-#include "figures/table.h"
 
 namespace lockstep::figures {
 namespace {

@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "driver.h"
-#include "figures/ring_scale.h"
+#include "figures/kit/ring_scale.h"
 
 namespace lockstep::testing {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Short names: what tells servers apart stays.
-#include "figures/names.h"
+#include "figures/kit/names.h"
 
 #include <gtest/gtest.h>
 

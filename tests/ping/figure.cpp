@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Servers around a ring; a question mark at one points to whom it suspects.
-#include "figures/graph.h"
-#include "figures/legend.h"
-#include "figures/node_graph.h"
+#include "figures/kit/graph.h"
+#include "figures/kit/legend.h"
+#include "figures/kit/node_graph.h"
 #include "ping/topic.h"
 
 namespace lockstep::figures::ping {

@@ -10,7 +10,7 @@
 #include "clocks/world.h"
 #include "diagrams/sandbox_walk.h"
 #include "drawing/legibility.h"
-#include "figures/marks.h"
+#include "figures/kit/marks.h"
 #include "figures/space_time.h"
 #include "figures/view.h"
 

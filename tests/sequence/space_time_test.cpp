@@ -3,8 +3,8 @@
 
 #include <gmock/gmock.h>
 
+#include "figures/kit/sequence_story.h"
 #include "figures/raft_run.h"
-#include "figures/sequence_story.h"
 #include "figures/space_time_styles.h"
 #include "support/lab.h"
 

@@ -5,8 +5,8 @@
 
 #include "figures/balance/editing.h"
 #include "figures/balance/scene.h"
-#include "figures/legend.h"
-#include "figures/packets.h"
+#include "figures/kit/legend.h"
+#include "figures/kit/packets.h"
 
 namespace lockstep::figures::balance {
 namespace {

@@ -8,7 +8,7 @@
 #include "drawing/bounds.h"
 #include "figures/balance/scene.h"
 #include "figures/balance/shade.h"
-#include "figures/count.h"
+#include "figures/kit/count.h"
 
 namespace lockstep::figures::balance {
 namespace {

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "figures/balance/scene.h"
-#include "figures/still_panel.h"
+#include "figures/kit/still_panel.h"
 
 namespace lockstep::figures::balance {
 namespace {

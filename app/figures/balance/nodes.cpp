@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "figures/balance/scene.h"
-#include "figures/card.h"
+#include "figures/kit/card.h"
 
 namespace lockstep::figures::balance {
 namespace {

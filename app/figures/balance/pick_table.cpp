@@ -5,7 +5,7 @@
 
 #include "balance/serve.h"
 #include "figures/balance/scene.h"
-#include "figures/frame_table.h"
+#include "figures/kit/frame_table.h"
 
 namespace lockstep::figures::balance {
 namespace {

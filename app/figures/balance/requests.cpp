@@ -4,7 +4,7 @@
 #include <set>
 
 #include "figures/balance/scene.h"
-#include "figures/count.h"
+#include "figures/kit/count.h"
 
 namespace lockstep::figures::balance {
 namespace {

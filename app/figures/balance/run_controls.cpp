@@ -7,7 +7,7 @@
 #include "balance/start.h"
 #include "balance/topic.h"
 #include "figures/balance/editing.h"
-#include "figures/widgets.h"
+#include "figures/kit/widgets.h"
 #include "kernel/words.h"
 
 namespace lockstep::figures::balance {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "balance/world.h"
-#include "figures/graph.h"
+#include "figures/kit/graph.h"
 #include "figures/panel.h"
 
 namespace lockstep::figures::balance {

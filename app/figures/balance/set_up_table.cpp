@@ -8,7 +8,7 @@
 #include "balance/topic.h"
 #include "figures/balance/editing.h"
 #include "figures/header_edits.h"
-#include "figures/widgets.h"
+#include "figures/kit/widgets.h"
 
 namespace lockstep::figures::balance {
 namespace {

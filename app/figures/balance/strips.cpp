@@ -9,8 +9,8 @@
 
 #include "balance/hashing.h"
 #include "figures/balance/scene.h"
-#include "figures/card.h"
-#include "figures/table.h"
+#include "figures/kit/card.h"
+#include "figures/kit/table.h"
 
 namespace lockstep::figures::balance {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "figures/breaker/editing.h"
 #include "figures/breaker/scene.h"
-#include "figures/still_panel.h"
+#include "figures/kit/still_panel.h"
 
 namespace lockstep::figures::breaker {
 namespace {

@@ -7,10 +7,10 @@
 #include <span>
 
 #include "figures/breaker/scene.h"
-#include "figures/card.h"
-#include "figures/count.h"
-#include "figures/graph.h"
-#include "figures/node_graph.h"
+#include "figures/kit/card.h"
+#include "figures/kit/count.h"
+#include "figures/kit/graph.h"
+#include "figures/kit/node_graph.h"
 
 namespace lockstep::figures::breaker {
 namespace {

@@ -13,10 +13,10 @@
 #include "breaker/events.h"
 #include "drawing/text_width.h"
 #include "figures/breaker/scene.h"
-#include "figures/frame_table.h"
-#include "figures/graph.h"
-#include "figures/recent.h"
-#include "figures/table.h"
+#include "figures/kit/frame_table.h"
+#include "figures/kit/graph.h"
+#include "figures/kit/recent.h"
+#include "figures/kit/table.h"
 
 namespace lockstep::figures::breaker {
 namespace {

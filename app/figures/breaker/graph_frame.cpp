@@ -6,8 +6,8 @@
 #include <algorithm>
 
 #include "figures/breaker/scene.h"
-#include "figures/graph.h"
-#include "figures/table.h"
+#include "figures/kit/graph.h"
+#include "figures/kit/table.h"
 
 namespace lockstep::figures::breaker {
 namespace {

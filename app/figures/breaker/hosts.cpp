@@ -4,7 +4,7 @@
 
 #include "breaker/events.h"
 #include "figures/breaker/scene.h"
-#include "figures/recent.h"
+#include "figures/kit/recent.h"
 
 namespace lockstep::figures::breaker {
 namespace {

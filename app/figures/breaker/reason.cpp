@@ -6,8 +6,8 @@
 #include <algorithm>
 
 #include "figures/breaker/scene.h"
-#include "figures/count.h"
-#include "figures/graph.h"
+#include "figures/kit/count.h"
+#include "figures/kit/graph.h"
 #include "kernel/label.h"
 
 namespace lockstep::figures::breaker {

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "figures/breaker/editing.h"
-#include "figures/widgets.h"
+#include "figures/kit/widgets.h"
 #include "kernel/words.h"
 
 namespace lockstep::figures::breaker {

@@ -8,7 +8,7 @@
 
 #include "breaker/topic.h"
 #include "figures/catalog.h"
-#include "figures/marks.h"
+#include "figures/kit/marks.h"
 #include "figures/panel.h"
 #include "kernel/moment.h"
 

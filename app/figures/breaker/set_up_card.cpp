@@ -6,7 +6,7 @@
 #include "breaker/start.h"
 #include "figures/breaker/editing.h"
 #include "figures/header_edits.h"
-#include "figures/widgets.h"
+#include "figures/kit/widgets.h"
 
 namespace lockstep::figures::breaker {
 namespace {

@@ -3,7 +3,7 @@
 #include <cmath>
 
 #include "figures/breaker/scene.h"
-#include "figures/legend.h"
+#include "figures/kit/legend.h"
 
 namespace lockstep::figures::breaker {
 

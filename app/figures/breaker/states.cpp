@@ -8,8 +8,8 @@
 
 #include "breaker/events.h"
 #include "figures/breaker/scene.h"
-#include "figures/graph.h"
-#include "figures/state_machine.h"
+#include "figures/kit/graph.h"
+#include "figures/kit/state_machine.h"
 #include "kernel/label.h"
 
 namespace lockstep::figures::breaker {

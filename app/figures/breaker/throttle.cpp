@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "figures/breaker/scene.h"
-#include "figures/table.h"
+#include "figures/kit/table.h"
 
 namespace lockstep::figures::breaker {
 namespace {

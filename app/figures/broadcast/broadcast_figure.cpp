@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The group as a graph of nodes and links, with its legend and Set up.
 #include "figures/broadcast/scene.h"
-#include "figures/card_graph.h"
-#include "figures/given_editor.h"
-#include "figures/legend.h"
+#include "figures/kit/card_graph.h"
+#include "figures/kit/given_editor.h"
+#include "figures/kit/legend.h"
 
 namespace lockstep::figures::broadcast {
 namespace {

@@ -3,7 +3,7 @@
 #include "figures/broadcast/story.h"
 
 #include "figures/broadcast/scene.h"
-#include "figures/sequence_story.h"
+#include "figures/kit/sequence_story.h"
 
 namespace lockstep::figures::broadcast {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "figures/sequence_reader.h"
+#include "figures/kit/sequence_reader.h"
 
 namespace lockstep::figures::broadcast {
 

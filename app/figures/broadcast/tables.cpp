@@ -2,7 +2,7 @@
 // What each node has delivered and is holding back, and which orders the deliveries satisfy.
 #include "broadcast/member.h"
 #include "figures/broadcast/scene.h"
-#include "figures/verdict_list.h"
+#include "figures/kit/verdict_list.h"
 
 namespace lockstep::figures::broadcast {
 namespace {

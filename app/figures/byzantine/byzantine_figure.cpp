@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The list of panels, the legend and Set up.
 #include "figures/byzantine/scene.h"
-#include "figures/channel_traffic.h"
-#include "figures/given_editor.h"
-#include "figures/legend.h"
+#include "figures/kit/channel_traffic.h"
+#include "figures/kit/given_editor.h"
+#include "figures/kit/legend.h"
 
 namespace lockstep::figures::byzantine {
 namespace {

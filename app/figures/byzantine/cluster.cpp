@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The generals, or the replicas and their client, with the messages between them.
 #include "figures/byzantine/scene.h"
-#include "figures/card_graph.h"
-#include "figures/legend.h"
+#include "figures/kit/card_graph.h"
+#include "figures/kit/legend.h"
 
 namespace lockstep::figures::byzantine {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The table and menus with which the user plays a traitor.
 #include "figures/byzantine/scene.h"
-#include "figures/widgets.h"
+#include "figures/kit/widgets.h"
 #include "kernel/words.h"
 
 namespace lockstep::figures::byzantine {

@@ -3,8 +3,8 @@
 
 #include "byzantine/oral.h"
 #include "byzantine/pbft.h"
-#include "figures/sequence.h"
-#include "figures/state_table.h"
+#include "figures/kit/sequence.h"
+#include "figures/kit/state_table.h"
 
 namespace lockstep::figures::byzantine {
 

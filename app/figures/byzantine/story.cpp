@@ -3,7 +3,7 @@
 #include "figures/byzantine/story.h"
 
 #include "figures/byzantine/scene.h"
-#include "figures/sequence_story.h"
+#include "figures/kit/sequence_story.h"
 
 namespace lockstep::figures::byzantine {
 namespace {

@@ -7,8 +7,8 @@
 #include "figures/cap/editor.h"
 #include "figures/cap/imported.h"
 #include "figures/cap/scene.h"
-#include "figures/graph.h"
-#include "figures/legend.h"
+#include "figures/kit/graph.h"
+#include "figures/kit/legend.h"
 
 namespace lockstep::figures::cap {
 namespace {

@@ -7,7 +7,7 @@
 #include "cap/verdict.h"
 #include "figures/cap/scene.h"
 #include "figures/editor.h"
-#include "figures/widgets.h"
+#include "figures/kit/widgets.h"
 
 namespace lockstep::figures::cap {
 

@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include "figures/cap/scene.h"
-#include "figures/sequence_story.h"
-#include "figures/state_graph.h"
+#include "figures/kit/sequence_story.h"
+#include "figures/kit/state_graph.h"
 
 namespace lockstep::figures::cap {
 namespace {

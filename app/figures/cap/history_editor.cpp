@@ -5,8 +5,8 @@
 
 #include "figures/cap/editor.h"
 #include "figures/cap/operation_edits.h"
-#include "figures/card.h"
 #include "figures/header_edits.h"
+#include "figures/kit/card.h"
 
 namespace lockstep::figures::cap {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <map>
 
-#include "figures/legend.h"
+#include "figures/kit/legend.h"
 
 namespace lockstep::figures::cap {
 namespace {

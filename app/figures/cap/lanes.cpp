@@ -6,12 +6,12 @@
 #include <numeric>
 #include <optional>
 
-#include "figures/axis.h"
 #include "figures/cap/imported.h"
 #include "figures/cap/scene.h"
-#include "figures/card.h"
-#include "figures/graph.h"
-#include "figures/table.h"
+#include "figures/kit/axis.h"
+#include "figures/kit/card.h"
+#include "figures/kit/graph.h"
+#include "figures/kit/table.h"
 
 namespace lockstep::figures::cap {
 namespace {

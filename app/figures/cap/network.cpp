@@ -7,8 +7,8 @@
 
 #include "cap/stand_in.h"
 #include "figures/cap/scene.h"
-#include "figures/card.h"
-#include "figures/graph.h"
+#include "figures/kit/card.h"
+#include "figures/kit/graph.h"
 #include "kernel/label.h"
 
 namespace lockstep::figures::cap {

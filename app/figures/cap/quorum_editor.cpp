@@ -4,8 +4,8 @@
 
 #include "base/message.h"
 #include "figures/cap/editor.h"
-#include "figures/card.h"
 #include "figures/header_edits.h"
+#include "figures/kit/card.h"
 
 namespace lockstep::figures::cap {
 namespace {

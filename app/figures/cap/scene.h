@@ -4,9 +4,9 @@
 
 #include "cap/models.h"
 #include "cap/world.h"
-#include "figures/marks.h"
-#include "figures/node_graph.h"
-#include "figures/packets.h"
+#include "figures/kit/marks.h"
+#include "figures/kit/node_graph.h"
+#include "figures/kit/packets.h"
 #include "figures/panel.h"
 
 namespace lockstep::figures::cap {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "figures/chord/scene.h"
-#include "figures/ring_edits.h"
-#include "figures/sequence_story.h"
+#include "figures/kit/ring_edits.h"
+#include "figures/kit/sequence_story.h"
 
 namespace lockstep::figures::chord {
 namespace {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "figures/chord/scene.h"
-#include "figures/given_editor.h"
-#include "figures/ring_edits.h"
-#include "figures/widgets.h"
+#include "figures/kit/given_editor.h"
+#include "figures/kit/ring_edits.h"
+#include "figures/kit/widgets.h"
 #include "kernel/words.h"
 
 namespace lockstep::figures::chord {

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "chord/observer.h"
-#include "figures/ring_graph.h"
-#include "figures/sequence_reader.h"
+#include "figures/kit/ring_graph.h"
+#include "figures/kit/sequence_reader.h"
 
 namespace lockstep::figures::chord {
 

@@ -12,9 +12,9 @@
 #include "figures/clocks/icons.h"
 #include "figures/clocks/log_overview.h"
 #include "figures/clocks/process_labels.h"
-#include "figures/node_graph.h"
-#include "figures/recent.h"
-#include "figures/sequence.h"
+#include "figures/kit/node_graph.h"
+#include "figures/kit/recent.h"
+#include "figures/kit/sequence.h"
 
 namespace lockstep::figures::clocks {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "clocks/world.h"
 #include "figures/catalog.h"
-#include "figures/sequence.h"
+#include "figures/kit/sequence.h"
 
 namespace lockstep::figures::clocks {
 

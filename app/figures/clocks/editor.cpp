@@ -10,7 +10,7 @@
 #include "figures/clocks/keys.h"
 #include "figures/clocks/starting_state.h"
 #include "figures/header_edits.h"
-#include "figures/widgets.h"
+#include "figures/kit/widgets.h"
 #include "kernel/number.h"
 
 namespace lockstep::figures::clocks {

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "figures/clocks/keys.h"
-#include "figures/sequence.h"
+#include "figures/kit/sequence.h"
 
 namespace lockstep::figures::clocks {
 

@@ -10,7 +10,7 @@
 #include "figures/clocks/gestures.h"
 #include "figures/clocks/log_overview.h"
 #include "figures/clocks/process_labels.h"
-#include "figures/sequence_panel.h"
+#include "figures/kit/sequence_panel.h"
 
 namespace lockstep::figures::clocks {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "figures/sequence.h"
-#include "figures/widgets.h"
+#include "figures/kit/sequence.h"
+#include "figures/kit/widgets.h"
 #include "kernel/words.h"
 
 namespace lockstep::figures::clocks {

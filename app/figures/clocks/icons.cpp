@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "drawing/bounds.h"
-#include "figures/legend.h"
-#include "figures/sequence.h"
+#include "figures/kit/legend.h"
+#include "figures/kit/sequence.h"
 
 namespace lockstep::figures::clocks {
 namespace {

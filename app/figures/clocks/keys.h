@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "clocks/world.h"
-#include "figures/marks.h"
+#include "figures/kit/marks.h"
 #include "figures/panel.h"
 
 namespace lockstep::figures::clocks {

@@ -6,7 +6,7 @@
 
 #include "clocks/world.h"
 #include "figures/catalog.h"
-#include "figures/marks.h"
+#include "figures/kit/marks.h"
 
 namespace lockstep::figures::clocks {
 

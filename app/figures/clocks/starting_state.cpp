@@ -8,7 +8,7 @@
 #include "clocks/topic.h"
 #include "figures/clocks/history_edits.h"
 #include "figures/header_edits.h"
-#include "figures/marks.h"
+#include "figures/kit/marks.h"
 
 namespace lockstep::figures::clocks {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "figures/detector/scene.h"
-#include "figures/legend.h"
+#include "figures/kit/legend.h"
 
 namespace lockstep::figures::detector {
 namespace {

@@ -2,8 +2,8 @@
 // Failure detection in the figure builder: as a small cluster, and as a space-time diagram.
 #include "detector/events.h"
 #include "figures/detector/scene.h"
-#include "figures/sequence_story.h"
-#include "figures/state_graph.h"
+#include "figures/kit/sequence_story.h"
+#include "figures/kit/state_graph.h"
 
 namespace lockstep::figures::detector {
 namespace {

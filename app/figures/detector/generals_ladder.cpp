@@ -2,7 +2,7 @@
 // The two generals: a sequence diagram of their messages, and a card with what each one knows.
 #include "detector/generals.h"
 #include "figures/detector/scene.h"
-#include "figures/sequence.h"
+#include "figures/kit/sequence.h"
 
 namespace lockstep::figures::detector {
 namespace {

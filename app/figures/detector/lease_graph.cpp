@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Leases: the lock service and storage above their clients, each with a card of its own state.
-#include "figures/count.h"
 #include "figures/detector/scene.h"
+#include "figures/kit/count.h"
 
 namespace lockstep::figures::detector {
 namespace {

@@ -3,8 +3,8 @@
 #include <cmath>
 
 #include "detector/phi.h"
-#include "figures/axis.h"
 #include "figures/detector/scene.h"
+#include "figures/kit/axis.h"
 
 namespace lockstep::figures::detector {
 namespace {

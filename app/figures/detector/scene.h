@@ -9,10 +9,10 @@
 #include <vector>
 
 #include "detector/topic.h"
-#include "figures/card.h"
 #include "figures/chart.h"
-#include "figures/graph.h"
-#include "figures/node_graph.h"
+#include "figures/kit/card.h"
+#include "figures/kit/graph.h"
+#include "figures/kit/node_graph.h"
 #include "figures/panel.h"
 
 namespace lockstep::figures::detector {

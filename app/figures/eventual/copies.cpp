@@ -6,8 +6,8 @@
 #include "eventual/links.h"
 #include "eventual/text.h"
 #include "figures/eventual/scene.h"
-#include "figures/graph.h"
-#include "figures/node_graph.h"
+#include "figures/kit/graph.h"
+#include "figures/kit/node_graph.h"
 
 namespace lockstep::figures::eventual {
 namespace {

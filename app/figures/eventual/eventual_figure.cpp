@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "eventual/spread.h"
 #include "figures/eventual/scene.h"
-#include "figures/legend.h"
-#include "figures/node_graph.h"
+#include "figures/kit/legend.h"
+#include "figures/kit/node_graph.h"
 
 namespace lockstep::figures::eventual {
 namespace {

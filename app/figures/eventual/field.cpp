@@ -9,8 +9,8 @@
 #include "base/text.h"
 #include "eventual/links.h"
 #include "figures/eventual/scene.h"
-#include "figures/packet_traffic.h"
-#include "figures/table.h"
+#include "figures/kit/packet_traffic.h"
+#include "figures/kit/table.h"
 
 namespace lockstep::figures::eventual {
 namespace {

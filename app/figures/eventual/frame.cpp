@@ -8,8 +8,8 @@
 #include "eventual/spread.h"
 #include "eventual/topic.h"
 #include "figures/eventual/scene.h"
-#include "figures/sequence_story.h"
-#include "figures/state_graph.h"
+#include "figures/kit/sequence_story.h"
+#include "figures/kit/state_graph.h"
 
 namespace lockstep::figures::eventual {
 namespace {

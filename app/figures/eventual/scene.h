@@ -5,7 +5,7 @@
 
 #include "eventual/world.h"
 #include "figures/chart.h"
-#include "figures/marks.h"
+#include "figures/kit/marks.h"
 #include "figures/panel.h"
 
 namespace lockstep::figures::eventual {

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <utility>
 
-#include "figures/graph.h"
+#include "figures/kit/graph.h"
 #include "figures/maelstrom/scene.h"
 #include "maelstrom/output_text.h"
 

@@ -6,8 +6,8 @@
 #include <functional>
 #include <set>
 
+#include "figures/kit/table.h"
 #include "figures/maelstrom/scene.h"
-#include "figures/table.h"
 
 namespace lockstep::figures::maelstrom {
 namespace {

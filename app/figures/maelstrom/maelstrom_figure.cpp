@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "base/message.h"
-#include "figures/graph.h"
-#include "figures/legend.h"
+#include "figures/kit/graph.h"
+#include "figures/kit/legend.h"
+#include "figures/kit/state_graph.h"
 #include "figures/maelstrom/scene.h"
-#include "figures/state_graph.h"
 
 namespace lockstep::figures::maelstrom {
 namespace {

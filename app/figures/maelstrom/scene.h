@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "figures/marks.h"
-#include "figures/node_graph.h"
+#include "figures/kit/marks.h"
+#include "figures/kit/node_graph.h"
 #include "figures/panel.h"
 #include "maelstrom/world.h"
 

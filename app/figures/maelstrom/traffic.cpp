@@ -2,8 +2,8 @@
 // The messages in flight, and those that this step lost.
 #include <algorithm>
 
+#include "figures/kit/packet_traffic.h"
 #include "figures/maelstrom/scene.h"
-#include "figures/packet_traffic.h"
 #include "maelstrom/output_text.h"
 
 namespace lockstep::figures::maelstrom {

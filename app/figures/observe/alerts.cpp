@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "figures/count.h"
+#include "figures/kit/count.h"
 #include "figures/observe/scene.h"
 
 namespace lockstep::figures::observe {

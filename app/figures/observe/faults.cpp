@@ -3,7 +3,7 @@
 // panel of their own, which a lesson leaves out when the learner has to find them.
 #include <fmt/format.h>
 
-#include "figures/card.h"
+#include "figures/kit/card.h"
 #include "figures/observe/scene.h"
 
 namespace lockstep::figures::observe {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The latency histogram, with the true 95th percentile and the estimate from its buckets.
+#include "figures/kit/table.h"
 #include "figures/observe/scene.h"
-#include "figures/table.h"
 
 namespace lockstep::figures::observe {
 namespace {

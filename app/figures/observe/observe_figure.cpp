@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "figures/legend.h"
+#include "figures/kit/legend.h"
+#include "figures/kit/state_graph.h"
+#include "figures/kit/table.h"
 #include "figures/observe/scene.h"
-#include "figures/state_graph.h"
-#include "figures/table.h"
 #include "observe/skew.h"
 
 namespace lockstep::figures::observe {

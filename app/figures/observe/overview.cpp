@@ -4,8 +4,8 @@
 #include <map>
 #include <tuple>
 
+#include "figures/kit/table.h"
 #include "figures/observe/scene.h"
-#include "figures/table.h"
 
 namespace lockstep::figures::observe {
 namespace {

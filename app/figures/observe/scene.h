@@ -3,8 +3,8 @@
 // metrics and alerts.
 #pragma once
 
-#include "figures/graph.h"
-#include "figures/packets.h"
+#include "figures/kit/graph.h"
+#include "figures/kit/packets.h"
 #include "observe/world.h"
 
 namespace lockstep::figures::observe {

@@ -5,7 +5,7 @@
 #include <set>
 #include <utility>
 
-#include "figures/node_graph.h"
+#include "figures/kit/node_graph.h"
 #include "figures/observe/scene.h"
 #include "observe/shop.h"
 #include "observe/trace.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <cmath>
 
-#include "figures/axis.h"
-#include "figures/card.h"
+#include "figures/kit/axis.h"
+#include "figures/kit/card.h"
 #include "figures/observe/trace_rows.h"
 #include "kernel/characters.h"
 #include "observe/trace.h"

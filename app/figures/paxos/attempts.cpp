@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "figures/packets.h"
+#include "figures/kit/packets.h"
 #include "figures/paxos/scene.h"
 #include "paxos/text.h"
 

@@ -4,8 +4,8 @@
 
 #include <vector>
 
-#include "figures/graph.h"
-#include "figures/node_graph.h"
+#include "figures/kit/graph.h"
+#include "figures/kit/node_graph.h"
 #include "figures/paxos/scene.h"
 
 namespace lockstep::figures::paxos {

@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "base/message.h"
-#include "figures/graph.h"
 #include "figures/header_edits.h"
+#include "figures/kit/graph.h"
+#include "figures/kit/widgets.h"
 #include "figures/paxos/draft.h"
-#include "figures/widgets.h"
 #include "paxos/problems.h"
 
 namespace lockstep::figures::paxos {

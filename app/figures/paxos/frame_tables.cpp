@@ -6,9 +6,9 @@
 #include <map>
 #include <optional>
 
+#include "figures/kit/quorums.h"
+#include "figures/kit/table.h"
 #include "figures/paxos/frames.h"
-#include "figures/quorums.h"
-#include "figures/table.h"
 #include "kernel/label.h"
 
 namespace lockstep::figures::paxos {

@@ -3,13 +3,13 @@
 // an observer sees chosen, and a sequence diagram of the ballots.
 #include <algorithm>
 
-#include "figures/legend.h"
+#include "figures/kit/legend.h"
+#include "figures/kit/sequence_panel.h"
+#include "figures/kit/sequence_story.h"
 #include "figures/paxos/ballots.h"
 #include "figures/paxos/cluster.h"
 #include "figures/paxos/draft.h"
 #include "figures/paxos/frames.h"
-#include "figures/sequence_panel.h"
-#include "figures/sequence_story.h"
 
 namespace lockstep::figures::paxos {
 namespace {

@@ -2,7 +2,7 @@
 // The phase strip: one row for each recent ballot, showing how far its proposer has come.
 #include <algorithm>
 
-#include "figures/graph.h"
+#include "figures/kit/graph.h"
 #include "figures/paxos/scene.h"
 #include "paxos/text.h"
 

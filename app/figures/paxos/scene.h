@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "figures/catalog.h"
-#include "figures/packets.h"
+#include "figures/kit/packets.h"
 #include "figures/paxos/attempts.h"
 #include "paxos/reconfiguration.h"
 #include "paxos/text.h"

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "figures/kit/table.h"
 #include "figures/paxos/scene.h"
-#include "figures/table.h"
 #include "kernel/label.h"
 #include "paxos/text.h"
 

@@ -2,7 +2,7 @@
 // Where each message is, as a table that is narrow enough for several frames side by side.
 #include <algorithm>
 
-#include "figures/frame_table.h"
+#include "figures/kit/frame_table.h"
 #include "figures/queue/scene.h"
 
 namespace lockstep::figures::queue {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <fmt/format.h>
 
-#include "figures/legend.h"
+#include "figures/kit/legend.h"
+#include "figures/kit/still_panel.h"
 #include "figures/queue/scene.h"
-#include "figures/still_panel.h"
 
 namespace lockstep::figures::queue {
 namespace {

@@ -2,9 +2,9 @@
 // Optional panels with results: the latest messages to finish, and totals.
 #include <fmt/format.h>
 
+#include "figures/kit/recent.h"
+#include "figures/kit/table.h"
 #include "figures/queue/scene.h"
-#include "figures/recent.h"
-#include "figures/table.h"
 #include "queue/events.h"
 
 namespace lockstep::figures::queue {

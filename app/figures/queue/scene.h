@@ -3,8 +3,8 @@
 // Besides servers and keys, a scenario can label "Clients", "Producer" and "message".
 #pragma once
 
+#include "figures/kit/tokens.h"
 #include "figures/panel.h"
-#include "figures/tokens.h"
 #include "queue/queue.h"
 
 namespace lockstep::figures::queue {

@@ -2,8 +2,8 @@
 // The editable logs in Set up.
 #pragma once
 
+#include "figures/kit/widgets.h"
 #include "figures/raft/draft.h"
-#include "figures/widgets.h"
 
 namespace lockstep::figures::raft {
 

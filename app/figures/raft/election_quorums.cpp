@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <fmt/format.h>
 
-#include "figures/quorums.h"
+#include "figures/kit/quorums.h"
 #include "figures/raft/frames.h"
 
 namespace lockstep::figures::raft {

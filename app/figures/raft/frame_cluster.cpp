@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The cluster as a still picture: each server's name and term, its role as a shape, and a short
 // note on its vote or its latest entry.
-#include "figures/graph.h"
+#include "figures/kit/graph.h"
 #include "figures/raft/frames.h"
 
 namespace lockstep::figures::raft {

@@ -2,7 +2,7 @@
 // Raft's textbook panels, for frames, worksheets and slides.
 #pragma once
 
-#include "figures/frame_table.h"
+#include "figures/kit/frame_table.h"
 #include "figures/raft/scene.h"
 
 namespace lockstep::figures::raft {

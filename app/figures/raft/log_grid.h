@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "figures/kit/table.h"
 #include "figures/raft/scene.h"
-#include "figures/table.h"
 
 namespace lockstep::figures::raft {
 

@@ -2,7 +2,7 @@
 // The picture of Raft: a ring of servers with what flies between them, and their logs.
 #include <algorithm>
 
-#include "figures/legend.h"
+#include "figures/kit/legend.h"
 #include "figures/raft/draft.h"
 #include "figures/raft/frames.h"
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "figures/catalog.h"
-#include "figures/node_graph.h"
+#include "figures/kit/node_graph.h"
 #include "figures/raft/term_inks.h"
 #include "raft/world.h"
 

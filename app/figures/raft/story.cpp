@@ -4,8 +4,8 @@
 
 #include <utility>
 
+#include "figures/kit/sequence_story.h"
 #include "figures/raft/scene.h"
-#include "figures/sequence_story.h"
 #include "raft/events.h"
 
 namespace lockstep::figures::raft {

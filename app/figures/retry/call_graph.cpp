@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "figures/count.h"
-#include "figures/packets.h"
+#include "figures/kit/count.h"
+#include "figures/kit/packets.h"
 #include "figures/retry/scene.h"
 #include "retry/dependency.h"
 

@@ -2,7 +2,7 @@
 // Layers that retry each other, as a tree: each attempt by one layer is a whole call for the next.
 #include <algorithm>
 
-#include "figures/count.h"
+#include "figures/kit/count.h"
 #include "figures/retry/scene.h"
 
 namespace lockstep::figures::retry {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "figures/chart.h"
-#include "figures/recent.h"
+#include "figures/kit/recent.h"
 #include "figures/retry/scene.h"
 
 namespace lockstep::figures::retry {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "figures/frame_table.h"
-#include "figures/legend.h"
+#include "figures/kit/frame_table.h"
+#include "figures/kit/legend.h"
+#include "figures/kit/still_panel.h"
 #include "figures/retry/scene.h"
-#include "figures/still_panel.h"
 
 namespace lockstep::figures::retry {
 namespace {

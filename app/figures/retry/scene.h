@@ -7,8 +7,8 @@
 #include <optional>
 #include <vector>
 
-#include "figures/axis.h"
-#include "figures/graph.h"
+#include "figures/kit/axis.h"
+#include "figures/kit/graph.h"
 #include "figures/panel.h"
 #include "retry/client.h"
 #include "retry/topic.h"

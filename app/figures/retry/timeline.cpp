@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "figures/kit/table.h"
 #include "figures/retry/scene.h"
-#include "figures/table.h"
 
 namespace lockstep::figures::retry {
 namespace {

@@ -5,7 +5,7 @@
 #include <memory>
 #include <string>
 
-#include "figures/widgets.h"
+#include "figures/kit/widgets.h"
 #include "ring/positions.h"
 
 namespace lockstep::figures::ring {

@@ -5,7 +5,7 @@
 #include <cmath>
 #include <map>
 
-#include "figures/still_panel.h"
+#include "figures/kit/still_panel.h"
 
 namespace lockstep::figures::ring {
 namespace {

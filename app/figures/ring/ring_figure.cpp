@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "figures/count.h"
-#include "figures/legend.h"
+#include "figures/kit/count.h"
+#include "figures/kit/legend.h"
 #include "figures/ring/editor.h"
 #include "figures/ring/frames.h"
 #include "figures/ring/gestures.h"

@@ -3,7 +3,7 @@
 #include <cmath>
 #include <numbers>
 
-#include "figures/axis.h"
+#include "figures/kit/axis.h"
 #include "figures/ring/frames.h"
 #include "ring/lookup.h"
 #include "ring/positions.h"

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "figures/card.h"
 #include "figures/chart.h"
-#include "figures/count.h"
+#include "figures/kit/card.h"
+#include "figures/kit/count.h"
 #include "figures/panel.h"
 #include "ring/world.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The most recent jobs, one per row and to scale: how long each waited, and for which earlier job.
-#include "figures/recent.h"
+#include "figures/kit/recent.h"
+#include "figures/kit/table.h"
 #include "figures/scale/scene.h"
-#include "figures/table.h"
 #include "scale/events.h"
 
 namespace lockstep::figures::scale {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "figures/axis.h"
+#include "figures/kit/axis.h"
 
 namespace lockstep::figures::scale {
 

@@ -3,7 +3,7 @@
 // so it slides from each place to the next.
 #include <fmt/format.h>
 
-#include "figures/count.h"
+#include "figures/kit/count.h"
 #include "figures/scale/scene.h"
 
 namespace lockstep::figures::scale {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <fmt/format.h>
 
-#include "figures/legend.h"
+#include "figures/kit/legend.h"
+#include "figures/kit/still_panel.h"
 #include "figures/scale/scene.h"
 #include "figures/scale/split_job.h"
-#include "figures/still_panel.h"
 #include "scale/topic.h"
 
 namespace lockstep::figures::scale {

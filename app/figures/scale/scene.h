@@ -5,9 +5,9 @@
 
 #include <vector>
 
-#include "figures/axis.h"
-#include "figures/card.h"
 #include "figures/chart.h"
+#include "figures/kit/axis.h"
+#include "figures/kit/card.h"
 #include "figures/panel.h"
 #include "scale/measure.h"
 #include "scale/topic.h"

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "figures/axis.h"
+#include "figures/kit/axis.h"
 #include "scale/work.h"
 
 namespace lockstep::figures::scale {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Next to the timeline of a split job: a card with its phases, or the graph of its exchange.
-#include "figures/packets.h"
+#include "figures/kit/packets.h"
 #include "figures/scale/split_job.h"
 
 namespace lockstep::figures::scale {

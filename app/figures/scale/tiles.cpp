@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The measurements, each with the theoretical value below it.
+#include "figures/kit/still_panel.h"
 #include "figures/scale/scene.h"
-#include "figures/still_panel.h"
 
 namespace lockstep::figures::scale {
 namespace {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Sharding in the figure builder: as a small cluster, and as a space-time diagram.
-#include "figures/sequence_story.h"
+#include "figures/kit/sequence_story.h"
+#include "figures/kit/state_graph.h"
 #include "figures/shard/scene.h"
-#include "figures/state_graph.h"
 #include "shard/events.h"
 
 namespace lockstep::figures::shard {

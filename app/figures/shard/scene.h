@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "figures/graph.h"
-#include "figures/node_graph.h"
+#include "figures/kit/graph.h"
+#include "figures/kit/node_graph.h"
 #include "figures/panel.h"
 #include "shard/world.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The sharding diagram: its panels and legend.
-#include "figures/card.h"
-#include "figures/legend.h"
+#include "figures/kit/card.h"
+#include "figures/kit/legend.h"
 #include "figures/shard/scene.h"
 
 namespace lockstep::figures::shard {

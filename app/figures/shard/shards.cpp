@@ -2,7 +2,7 @@
 // The shards: a node for each server, above a table with the shard's key range and its rows.
 #include <algorithm>
 
-#include "figures/count.h"
+#include "figures/kit/count.h"
 #include "figures/shard/scene.h"
 
 namespace lockstep::figures::shard {

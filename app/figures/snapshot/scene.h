@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "figures/state_table.h"
+#include "figures/kit/state_table.h"
 #include "snapshot/observer.h"
 
 namespace lockstep::figures::snapshot {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The bank as a graph of processes and channels, with its legend and Set up.
-#include "figures/card_graph.h"
-#include "figures/channel_traffic.h"
-#include "figures/given_editor.h"
-#include "figures/legend.h"
+#include "figures/kit/card_graph.h"
+#include "figures/kit/channel_traffic.h"
+#include "figures/kit/given_editor.h"
+#include "figures/kit/legend.h"
 #include "figures/snapshot/scene.h"
 #include "kernel/words.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The space-time diagram, with the cut through the points at which the processes recorded.
-#include "figures/sequence_story.h"
+#include "figures/kit/sequence_story.h"
 #include "figures/snapshot/scene.h"
 
 namespace lockstep::figures {

@@ -2,9 +2,9 @@
 // For calls that are made one at a time: what happened to each attempt of the latest calls.
 #include <fmt/format.h>
 
-#include "figures/recent.h"
+#include "figures/kit/recent.h"
+#include "figures/kit/table.h"
 #include "figures/system/scene.h"
-#include "figures/table.h"
 #include "retry/events.h"
 #include "system/events.h"
 

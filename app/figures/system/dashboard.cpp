@@ -5,9 +5,9 @@
 
 #include <algorithm>
 
-#include "figures/recent.h"
+#include "figures/kit/recent.h"
+#include "figures/kit/table.h"
 #include "figures/system/scene.h"
-#include "figures/table.h"
 #include "system/night.h"
 
 namespace lockstep::figures::system {

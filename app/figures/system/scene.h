@@ -6,8 +6,8 @@
 
 #include <string>
 
+#include "figures/kit/tokens.h"
 #include "figures/panel.h"
-#include "figures/tokens.h"
 #include "system/topic.h"
 
 namespace lockstep::figures::system {

@@ -3,8 +3,8 @@
 
 #include "balance/events.h"
 #include "figures/breaker/scene.h"
-#include "figures/legend.h"
-#include "figures/state_graph.h"
+#include "figures/kit/legend.h"
+#include "figures/kit/state_graph.h"
 #include "figures/system/scene.h"
 #include "system/events.h"
 

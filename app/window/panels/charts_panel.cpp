@@ -6,7 +6,7 @@
 #include <QGridLayout>
 
 #include "exporting/exporting.h"
-#include "figures/chart_panel.h"
+#include "figures/kit/chart_panel.h"
 #include "window/widgets/picture_menu.h"
 #include "window/widgets/roles.h"
 

@@ -1,0 +1,374 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/kit/graph_traffic.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
+
+#include "drawing/motion.h"
+#include "figures/kit/graph.h"
+
+namespace lockstep::figures {
+namespace {
+
+using MessageState = GraphMessage::State;
+
+constexpr double messageRadius = 9;
+constexpr std::size_t maxMessageLabels = 16;  // more would hide the graph
+constexpr std::size_t maxTrails = 60;
+constexpr std::size_t closeSpots = 12;
+
+// Three rounds of positions around an item. Those behind a moving item come first.
+std::vector<Point> labelSpots(Size label, double radius, Point direction) {
+    const auto isBehind = [&](Point spot) {
+        return spot.x * direction.x + spot.y * direction.y <= 6;
+    };
+    std::vector<Point> spots;
+    for (const double gap : {radius + 4, radius + 15, radius + 27}) {
+        const double dx = gap + label.width / 2;
+        const double dy = gap + label.height / 2;
+        spots.insert(spots.end(), {{0, -dy}, {0, dy}, {dx, 0}, {-dx, 0}});
+        for (const double share : {0.45, -0.45, 0.8, -0.8})
+            spots.insert(spots.end(), {{share * dx, -dy}, {share * dx, dy}});
+        std::stable_partition(spots.end() - closeSpots, spots.end(), isBehind);
+    }
+    return spots;
+}
+
+// Moves one end of a route off a node's plate, unless too little of the route would remain.
+Point offPlate(const NodeGraph::Node& node, Point end, Point other) {
+    if (node.plate.isEmpty()) return end;
+    const Rect plate = moved(node.plate, node.center);
+    constexpr int maxPercent = 60;
+    for (int percent = 0; percent <= maxPercent; percent += 2) {
+        const Point point = between(end, other, percent / 100.0);
+        if (distanceToRect(point, plate) > messageRadius) return point;
+    }
+    return end;
+}
+
+// The part of a link up to the partition. It swerves if it would run through another node.
+Flight linkToPartition(const NodeGraph& graph, std::size_t from, const Flight& link) {
+    const Rect side = grown(graph.boxOf(from), partitionGap / 2);
+    const Point along = link.to - link.from;
+    const double share = graph.areGroupsStacked
+                             ? ((along.y > 0 ? side.bottom() : side.y) - link.from.y) / along.y
+                             : ((along.x > 0 ? side.right() : side.x) - link.from.x) / along.x;
+    const Point crossing = between(link.from, link.to, share);
+    for (const double shift : {0, 30, -30, 60, -60, 90, -90, 120, -120}) {
+        const Point end = crossing + (graph.areGroupsStacked ? Point{shift, 0} : Point{0, shift});
+        const auto isHit = [&](const NodeGraph::Node& node) {
+            return &node != &graph.nodes[from] &&
+                   distanceToSegment(node.center, link.from, end) < node.radius + messageRadius;
+        };
+        if (contains(grown(graph.area, -2 * messageRadius), end) &&
+            std::none_of(graph.nodes.begin(), graph.nodes.end(), isHit))
+            return {link.from, end};
+    }
+    return {link.from, crossing};
+}
+
+// A message keeps to the right, so that requests and replies pass each other. It starts where its
+// sender's links have fanned out.
+Flight routeOf(const NodeGraph& graph, const GraphMessage& message) {
+    constexpr double laneOffset = 5;
+    const Flight link = openPartOfLink(graph, message);
+    const Point along = unit(link.to - link.from);
+    const auto shortOf = [&](Point end, double gap) {
+        return end - along * std::min(gap, distance(link.from, end) / 4);
+    };
+    const Point lane = Point{-along.y, along.x} * laneOffset;
+    Point end;
+    if (graph.isSeparated(message.from, message.to)) {
+        end = link.to + lane;
+    } else if (graph.isCut(message.from, message.to)) {
+        end = shortOf(link.to, 2 * messageRadius) + lane;
+    } else {
+        end = offPlate(graph.nodes[message.to], shortOf(link.to, messageRadius) + lane,
+                       link.from + lane);
+    }
+    const double headStart = std::min(graph.maxHeadStart, 0.28 * distance(link.from + lane, end));
+    return {offPlate(graph.nodes[message.from], link.from + lane + along * headStart, end), end,
+            message.sent, message.due};
+}
+
+void customizeShape(Mark& mark, const GraphMessage& message) {
+    if (!message.hasTrail)
+        std::erase_if(mark.parts, [](const Part& one) { return one.key == "trail"; });
+    for (Part& one : mark.parts) {
+        one.reveals = message.reveals;
+        // An outline keeps overlapping messages from merging into one shape.
+        if (one.key == "head" && !one.style.stroke) one.style.stroke = Ink::ground;
+        if (message.head && one.key == "head") one.shape = *message.head;
+    }
+    if (message.reveals.empty()) return;
+    mark.add("blank", Circle{{}, messageRadius - 2}, filled(Ink::muted)).standsInFor =
+        message.reveals;
+}
+
+class TrafficPainter {
+public:
+    TrafficPainter(Figure& figure, const NodeGraph& graph, GraphTraffic traffic, KeepClear clear)
+        : figure_(figure), graph_(graph), traffic_(std::move(traffic)), clear_(std::move(clear)) {}
+
+    void draw() {
+        // Text about a node must not stray to another side of the partition.
+        for (Label& label : traffic_.labels)
+            keepInGroup(label.wish);
+        omitExcess();
+        for (GraphMessage& message : traffic_.messages) {
+            if (traffic_.messages.size() > maxTrails) message.hasTrail = false;
+            ++queues_[queueKey(message)].length;
+            // The label goes with the message that travels longest.
+            const GraphMessage*& carrier = labelCarriers_[labelKey(message)];
+            if (!carrier || message.due > carrier->due) carrier = &message;
+        }
+        for (const GraphMessage& message : traffic_.messages)
+            message.state == MessageState::lost ? addLoss(message) : addMessage(message);
+        clear_.anchorRadius = messageRadius + 1;
+        addLabels(figure_, std::move(traffic_.labels), clear_,
+                  {traffic_.until, maxMessageLabels, messageRadius});
+    }
+
+private:
+    struct Queue {
+        double length = 0;
+        double drawn = 0;
+    };
+    using QueueKey = std::tuple<std::size_t, std::size_t, drawing::Time>;
+    using LabelKey = std::tuple<std::size_t, drawing::Time, MessageState, std::string_view>;
+
+    static QueueKey queueKey(const GraphMessage& message) {
+        return {message.from, message.to, message.sent};
+    }
+    static LabelKey labelKey(const GraphMessage& message) {
+        return {message.from, message.sent, message.state, message.label.text};
+    }
+
+    void keepInGroup(LabelWish& wish) const {
+        for (const NodeGraph::Group& group : graph_.groups) {
+            if (!contains(group.box, wish.anchors.front())) continue;
+            std::erase_if(wish.spots, [&](Point spot) {
+                return !contains(grown(group.box, partitionGap / 2),
+                                 around(wish.anchors.front() + spot, wish.size));
+            });
+        }
+    }
+
+    void omitExcess() {
+        std::size_t drawn = 0;
+        std::size_t omitted = traffic_.omitted;
+        std::erase_if(traffic_.messages, [&](const GraphMessage& message) {
+            const bool isKnown = std::max(message.from, message.to) < graph_.nodes.size();
+            if (isKnown && ++drawn <= traffic_.maxDrawn) return false;
+            if (message.state == MessageState::inFlight) ++omitted;
+            return true;
+        });
+        if (omitted > 0) addOmittedMessages(figure_, graph_, omitted, clear_);
+    }
+
+    void addMessage(const GraphMessage& message) {
+        constexpr double queuePitch = 22;
+        Flight route = routeOf(graph_, message);
+        const Point along = unit(route.to - route.from);
+        const Point origin = graph_.link(message.from, message.to).from;
+        // Messages that left together line up over the first half of the route.
+        Queue& queue = queues_[queueKey(message)];
+        const double pitch = std::min(
+            queuePitch, distance(route.from, route.to) / 2 / std::max(1.0, queue.length - 1));
+        queue.drawn += 1;
+        route.from = route.from + along * (pitch * (queue.length - queue.drawn));
+
+        const Ink ink = message.ink ? message.ink : inkOfPacket(message.look);
+        Mark mark = markAt(message.id, Role::decoration, Layer::packets, route.to);
+        PacketSize size;
+        size.trail = std::min(size.trail, distance(origin, route.from));
+        addPacketShape(mark, message.look, ink, along, size);
+        customizeShape(mark, message);
+        if (message.state == MessageState::inFlight) {
+            mark.role = Role::packet;
+            mark.place = route.from;
+            mark.flight = route;
+            mark.lit = message.isNew;
+            mark.description = message.description;
+            mark.tip = message.tip;
+            tintRoute(message, ink);
+            addLabel(message, mark, message.label, along);
+        } else {
+            std::erase_if(mark.parts, [](const Part& one) { return one.key == "trail"; });
+            // It slides under its receiver, so a still picture does not show it as in flight.
+            mark.place = graph_.nodes[message.to].center;
+            mark.layer = Layer::links;
+        }
+        figure_.marks.push_back(std::move(mark));
+    }
+
+    // Shows where a message is going if no plain link does.
+    void tintRoute(const GraphMessage& message, Ink ink) {
+        if (traffic_.messages.size() > maxMessageLabels || message.from == message.to) return;
+        const auto [a, b] = std::minmax(message.from, message.to);
+        const bool hasLink = !graph_.linkKind || graph_.linkKind(a, b) != LinkKind::none;
+        if (hasLink && !graph_.decorateLink && !graph_.isSeparated(a, b)) return;
+        if (!tinted_.emplace(message.from, message.to).second) return;
+        Style style = stroked(ink, 1.5);
+        style.opacity = 0.3;
+        addEdge(figure_, {"route", message.from, message.to}, openPartOfLink(graph_, message),
+                style)
+            .reveals = message.reveals;
+    }
+
+    void addLoss(const GraphMessage& message) {
+        const Flight route = routeOf(graph_, message);
+        const bool isBlocked = graph_.isSeparated(message.from, message.to) ||
+                               graph_.isCut(message.from, message.to) ||
+                               !graph_.nodes[message.to].machine.up;
+        const bool hasTraveled = message.sent < figure_.time && message.sent < message.due;
+        const Point place = isBlocked     ? route.to
+                            : hasTraveled ? placeAt(route, figure_.time)
+                                          : between(route.from, route.to, 0.6);
+        Mark mark = lostMark(0, graph_.link(message.from, message.to), place);
+        mark.id = message.id;
+        mark.lit = message.isNew;
+        mark.description = message.description;
+        addLabel(message, mark, message.label.empty() ? "lost" : "lost: " + message.label, {});
+        figure_.marks.push_back(std::move(mark));
+    }
+
+    // A message without a label of its own gets one without spots, so that the others avoid it.
+    void addLabel(const GraphMessage& message, const Mark& mark, const Phrase& text, Point along) {
+        const bool hasText = !text.empty() && labelCarriers_[labelKey(message)] == &message;
+        Label& label =
+            traffic_.labels.emplace_back(hasText ? labelFor(mark.id, text.text) : Label());
+        const int samples = traffic_.messages.size() > 3 * maxMessageLabels ? 3 : 9;
+        label.wish.anchors = placesBetween(mark, figure_.time, traffic_.until, samples);
+        if (!hasText) return;
+        label.mark.reveals = message.reveals;
+        label.mark.parts.back().spoilers = text.spoilers;
+        if (message.ink) label.mark.parts.back().style.fill = message.ink;
+        label.flies = mark.flight.has_value();
+        label.rank = label.flies ? message.rank : 0;
+        label.wish.close = label.flies ? closeSpots : 0;
+        label.wish.ownRadius = messageRadius - 1;
+        label.wish.leastGap = label.rank <= 1 ? messageRadius / 2 : messageRadius;
+        label.wish.spots = labelSpots(label.wish.size, messageRadius, along);
+    }
+
+    Figure& figure_;
+    const NodeGraph& graph_;
+    GraphTraffic traffic_;
+    KeepClear clear_;
+    std::map<QueueKey, Queue> queues_;
+    std::map<LabelKey, const GraphMessage*> labelCarriers_;
+    std::set<std::pair<std::size_t, std::size_t>> tinted_;
+};
+
+GraphMessage styledMessage(const AnyWorld& world, const MessageView& view,
+                           const MessageStyle& style) {
+    GraphMessage message{
+        {"packet", view.id}, view.from.index, view.to.index, view.sent.count(), view.due.count()};
+    message.label = view.kind;
+    if (style) style(world, view, message);
+    if (message.description.empty()) {
+        const MessageWords details = wordsOf(view, world.setup());
+        message.description = details.sentence();
+        message.tip = details.tip(view.sent, view.due, view.id);
+    }
+    return message;
+}
+
+// The messages that the step lost, or delivered before they were due.
+void addEndedMessages(GraphTraffic& traffic, const Moment& moment, const MessageStyle& style) {
+    std::map<MessageId, GraphMessage> lost;
+    for (const Event& event : *moment.events) {
+        if (const auto id = lostIn(event)) lost[*id] = messageIn(event);
+    }
+    const Action action =
+        moment.history && moment.step > 0 ? moment.history->actionAt(moment.step) : Action();
+    const auto due = moment.before->next();
+    const bool isEarly = action.verb == lockstep::Verb::deliver && due &&
+                         (due->action != action || due->time > moment.time);
+    if (lost.empty() && !isEarly) return;
+    moment.before->visitMessages([&](const MessageView& view) {
+        if (lost.contains(view.id)) {
+            lost[view.id] = styledMessage(*moment.before, view, style);
+        } else if (isEarly && view.id == action.n) {
+            traffic.messages.push_back(styledMessage(*moment.before, view, style));
+            traffic.messages.back().state = MessageState::delivered;
+        }
+    });
+    for (auto& [id, message] : lost)
+        traffic.messages.push_back(asLost(id, std::move(message)));
+}
+
+}  // namespace
+
+void addOmittedMessages(Figure& figure, const NodeGraph& graph, std::size_t omitted,
+                        KeepClear& clear) {
+    const std::string count = text::count(omitted, "more message");
+    Label label = labelFor({}, count);
+    label.mark.id = {"omitted", "messages", omitted};
+    label.mark.description = count + " in flight.";
+    label.wish.anchors = {graph.area.corner()};
+    constexpr int steps = 16;
+    for (int row = steps; row > 0; --row) {
+        for (int column = steps; column > 0; --column)
+            label.wish.spots.push_back(
+                {graph.area.width * column / steps, graph.area.height * row / steps});
+    }
+    // Unlike other labels, the count is shown even if it has to cover something.
+    const Point corner{label.wish.size.width / 2, label.wish.size.height / 2};
+    const auto spot = placeLabels({label.wish}, clear).front();
+    label.mark.place = graph.area.corner() + (spot ? spot->first : corner);
+    clear.rects.push_back(around(label.mark.place, label.wish.size));
+    figure.marks.push_back(std::move(label.mark));
+}
+
+Flight openPartOfLink(const NodeGraph& graph, const GraphMessage& message) {
+    Flight link = graph.link(message.from, message.to);
+    if (graph.isSeparated(message.from, message.to))
+        return linkToPartition(graph, message.from, link);
+    if (graph.isCut(message.from, message.to)) link.to = graph.cutPoint(message.from, message.to);
+    return link;
+}
+
+GraphMessage messageIn(const Event& loss) {
+    if (loss.fields.size() < 3) return {};
+    return {{},
+            static_cast<std::size_t>(loss.fields[1].value),
+            static_cast<std::size_t>(loss.fields[2].value)};
+}
+
+GraphMessage asLost(MessageId id, GraphMessage message) {
+    message.id = {"lost", id};
+    message.state = MessageState::lost;
+    message.isNew = true;
+    message.description = "Message " + std::to_string(id) + " was lost.";
+    return message;
+}
+
+GraphTraffic trafficOf(const Moment& moment, const MessageStyle& style) {
+    GraphTraffic traffic;
+    const auto next = moment.after->next();
+    traffic.until = std::max(moment.time, next ? next->time : moment.time).count();
+    if (moment.before && moment.events) addEndedMessages(traffic, moment, style);
+    moment.after->visitMessages([&](const MessageView& view) {
+        traffic.messages.push_back(styledMessage(*moment.after, view, style));
+        traffic.messages.back().isNew = moment.before && view.id > moment.before->messagesSent();
+    });
+    return traffic;
+}
+
+Label labelBeside(const NodeGraph::Node& node, const std::string& text) {
+    Label label = labelFor({"server", node.name}, text);
+    label.wish.anchors = {node.center};
+    label.wish.spots = labelSpots(label.wish.size, node.radius + 1, {});
+    return label;
+}
+
+void addGraphTraffic(Figure& figure, const NodeGraph& graph, GraphTraffic traffic,
+                     KeepClear clear) {
+    TrafficPainter(figure, graph, std::move(traffic), std::move(clear)).draw();
+}
+
+}  // namespace lockstep::figures

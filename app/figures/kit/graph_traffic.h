@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "figures/kit/node_graph.h"
+
+namespace lockstep::figures {
+
+// The part of drawGraph() that adds the messages and places all labels.
+void addGraphTraffic(Figure& figure, const NodeGraph& graph, GraphTraffic traffic, KeepClear clear);
+// The same for a frame.
+void addGraphArrows(Figure& figure, const NodeGraph& graph, GraphTraffic traffic, KeepClear clear);
+
+// From the sender to the receiver, or to whatever blocks the message.
+Flight openPartOfLink(const NodeGraph& graph, const GraphMessage& message);
+void addOmittedMessages(Figure& figure, const NodeGraph& graph, std::size_t omitted,
+                        KeepClear& clear);
+
+}  // namespace lockstep::figures

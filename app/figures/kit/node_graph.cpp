@@ -1,0 +1,298 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/kit/node_graph.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+
+#include "drawing/bounds.h"
+#include "drawing/transform.h"
+#include "figures/kit/graph.h"
+#include "figures/kit/graph_traffic.h"
+
+namespace lockstep::figures {
+namespace {
+
+constexpr double cutRadius = 8;
+constexpr std::size_t maxLinkedNodes = 64;  // no link beyond these can be cut
+
+void addCutCross(Mark& mark, Point at) {
+    mark.add("cross-disc", Circle{at, cutRadius}, outlined(Ink::no.soft(), Ink::no, 1.5));
+    mark.add("cross", crossGlyph(at, cutRadius), stroked(Ink::no, 1.8));
+}
+
+std::string describeLink(const NodeGraph& graph, std::size_t a, std::size_t b) {
+    if (graph.isCut(a, b) == graph.isCut(b, a)) {
+        return fmt::format("The link between {} and {}{}.", graph.nodes[a].label,
+                           graph.nodes[b].label, graph.isCut(a, b) ? " is cut" : "");
+    }
+    if (graph.isCut(b, a)) std::swap(a, b);
+    return fmt::format("Messages from {} to {} are blocked. The other direction still works.",
+                       graph.nodes[a].label, graph.nodes[b].label);
+}
+
+class GraphPainter {
+public:
+    GraphPainter(Figure& figure, const NodeGraph& graph) : figure_(figure), graph_(graph) {
+        clear_.bounds = grown(graph.area, 4);
+    }
+
+    void draw(GraphTraffic traffic, FunctionRef<void()> drawNodes) {
+        const std::size_t firstBox = figure_.marks.size();
+        for (std::size_t i = 0; i < graph_.groups.size(); ++i)
+            addGroupBox(i);
+        for (std::size_t a = 0; a < graph_.nodes.size(); ++a) {
+            clear_.discs.push_back({graph_.nodes[a].center, graph_.nodes[a].radius + 3});
+            for (std::size_t b = a + 1; b < std::min(graph_.nodes.size(), maxLinkedNodes); ++b)
+                if (!graph_.isSeparated(a, b)) addLink(a, b);
+        }
+        const std::size_t firstNode = figure_.marks.size();
+        drawNodes();
+        for (std::size_t i = firstNode; i < figure_.marks.size(); ++i)
+            keepClearOf(figure_.marks[i]);
+        const std::size_t firstDivider = figure_.marks.size();
+        for (std::size_t i = 1; i < graph_.groups.size(); ++i)
+            addDivider(i);
+        for (std::size_t i = 0; i < graph_.groups.size(); ++i)
+            addGroupTitle(figure_.marks[firstBox + i], graph_.groups[i]);
+        if (!graph_.isFrame) return addGraphTraffic(figure_, graph_, std::move(traffic), clear_);
+        // Still labels have no plate, so a partition's line would strike them through.
+        KeepClear withDividers = clear_;
+        const std::size_t firstArrow = figure_.marks.size();
+        for (std::size_t i = firstDivider; i < firstArrow; ++i)
+            withDividers.rects.push_back(boundsOf(figure_.marks[i]));
+        if (!graph_.isBlank)
+            addGraphArrows(figure_, graph_, std::move(traffic), std::move(withDividers));
+        if (graph_.groups.size() < 2) return;
+        // A frame is small, so the partition's name gives way to everything else.
+        for (std::size_t i = firstArrow; i < figure_.marks.size(); ++i)
+            keepClearOf(figure_.marks[i]);
+        addPartitionName();
+    }
+
+private:
+    void keepClearOf(const Mark& mark) {
+        if (mark.layer <= Layer::links) return;
+        if (mark.role == Role::node && graph_.hasCornerBadges)
+            clear_.rects.push_back(boundsOf(mark));
+        for (const Part& one : mark.parts) {
+            const Rect rect = moved(boundsOf(one), mark.place);
+            const bool isText = std::holds_alternative<Text>(one.shape);
+            // The shapes of a node are within its disc.
+            if (mark.role == Role::node && !isText && !std::holds_alternative<Box>(one.shape))
+                continue;
+            if (clear_.rects.empty() || !contains(clear_.rects.back(), rect))
+                clear_.rects.push_back(grown(rect, 1));
+        }
+    }
+
+    // Takes the first of the spots that is free.
+    std::optional<Point> reserve(Size size, std::vector<Point> spots) {
+        const auto spot = placeLabels({{size, {Point()}, std::move(spots)}}, clear_).front();
+        if (!spot) return std::nullopt;
+        clear_.rects.push_back(around(spot->first, size));
+        return spot->first;
+    }
+
+    void addGroupBox(std::size_t index) {
+        std::vector<std::string> members;
+        for (const std::size_t member : graph_.groups[index].members)
+            members.push_back(graph_.nodes[member].label);
+        addSideBox(figure_, index, graph_.groups[index].box, members);
+    }
+
+    void addGroupTitle(Mark& mark, const NodeGraph::Group& group) {
+        int inside = 0;
+        int total = 0;
+        for (std::size_t i = 0; i < graph_.nodes.size(); ++i) {
+            if (!graph_.nodes[i].isCounted) continue;
+            ++total;
+            if (!graph_.isSeparated(i, group.members.front())) ++inside;
+        }
+        if (total < 3) return;
+        for (const std::string& all :
+             {text::count(total, graph_.countedNoun), std::to_string(total)}) {
+            const std::string title = fmt::format("{} of {}", inside, all);
+            const Size space{textWidth(title, size::small, Weight::semibold) + 4, 13};
+            const double shift = (group.box.width - space.width) / 2 - 6;
+            if (shift < 0) continue;
+            const Point top{group.box.center().x, group.box.y + 13};
+            std::vector spots{top, top - Point{shift, 0}, top + Point{shift, 0}};
+            // Messages pass the middle on their way up to the partition.
+            if (graph_.areGroupsStacked) std::swap(spots.front(), spots.back());
+            const auto spot = reserve(space, std::move(spots));
+            if (!spot) continue;
+            mark.label("title", title, *spot, size::small, Weight::semibold, Ink::muted);
+            return;
+        }
+    }
+
+    std::pair<Point, Point> dividerEnds(std::size_t index) const {
+        const Rect& box = graph_.groups[index].box;
+        const bool isLevel = graph_.areGroupsStacked;
+        const Point from =
+            box.corner() - (isLevel ? Point{0, 1} : Point{1, 0}) * (partitionGap / 2);
+        const Point to = from + (isLevel ? Point{box.width, 0} : Point{0, box.height});
+        return {from, to};
+    }
+
+    void addDivider(std::size_t index) {
+        const auto [from, to] = dividerEnds(index);
+        addZigzag(addMark(figure_, {"partition", index}, Role::decoration, Layer::links), from, to);
+        if (index == 1 && !graph_.isFrame) addPartitionName();
+    }
+
+    void addPartitionName() {
+        const auto [from, to] = dividerEnds(1);
+        const Size pill = pillSize("partition");
+        std::vector<Point> spots;
+        for (int offset = 12; offset < distance(from, to); offset += 8)
+            spots.push_back(from + unit(to - from) * offset);
+        // In a small frame, the top is needed for the titles.
+        if (graph_.isFrame) std::reverse(spots.begin(), spots.end());
+        if (const auto spot = reserve(pill, std::move(spots))) {
+            addPill(addMark(figure_, "partition", Role::note, Layer::labels, *spot,
+                            "No messages cross the network partition."),
+                    "name", "partition", {}, Ink::no);
+        }
+    }
+
+    void addLink(std::size_t a, std::size_t b) {
+        const NodeGraph::Node& one = graph_.nodes[a];
+        const NodeGraph::Node& other = graph_.nodes[b];
+        const bool isImplied = graph_.isFrame && !graph_.linkEnds && !graph_.decorateLink;
+        LinkKind kind = isImplied ? LinkKind::none : LinkKind::plain;
+        if (graph_.linkKind) kind = graph_.linkKind(a, b);
+        const bool isCut = graph_.isCut(a, b) || graph_.isCut(b, a);
+        if (kind == LinkKind::none && (!isCut || graph_.linkEnds)) return;
+        const ItemId id = ItemId::link(one.name, other.name);
+        // Where nodes share a server, several lines can stand for one link.
+        const bool isLocal = one.name == other.name;
+        const bool isFirst = !isLocal && linkIds_.insert(id.key()).second;
+        Mark& mark = addMark(figure_, isFirst ? id : ItemId("edge", a, b),
+                             isLocal ? Role::decoration : Role::link, Layer::links, {},
+                             describeLink(graph_, a, b));
+        if (!isFirst && !isLocal) mark.of = id;
+        addLinkLine(mark, a, b, kind);
+        if (graph_.decorateLink) graph_.decorateLink(a, b, mark);
+    }
+
+    void addLinkLine(Mark& mark, std::size_t a, std::size_t b, LinkKind kind) {
+        const Flight ends = graph_.link(a, b);
+        Style style = stroked(Ink::line, kind == LinkKind::strong ? 3.5 : 1.4);
+        if (!graph_.isCut(a, b) && !graph_.isCut(b, a)) {
+            if (!graph_.nodes[a].machine.up || !graph_.nodes[b].machine.up)
+                style.dash = Dash::dotted;
+            mark.add("line", segment(ends.from, ends.to), style);
+            return;
+        }
+        const Style broken = stroked(Ink::no, 1.4, Dash::dashed);
+        const Point middle = between(ends.from, ends.to, 0.5);
+        mark.add("half-a", segment(ends.from, middle), graph_.isCut(b, a) ? broken : style);
+        mark.add("half-b", segment(middle, ends.to), graph_.isCut(a, b) ? broken : style);
+        addCutCross(mark, graph_.cutPoint(a, b));
+        clear_.discs.push_back({graph_.cutPoint(a, b), cutRadius + 2});
+    }
+
+    Figure& figure_;
+    const NodeGraph& graph_;
+    KeepClear clear_;
+    std::set<std::string> linkIds_;
+};
+
+}  // namespace
+
+bool NodeGraph::isCut(std::size_t from, std::size_t to) const {
+    const unsigned bit = nodes[to].server.index;
+    return bit < 64 && (nodes[from].machine.cutTo >> bit & 1U) != 0;
+}
+
+bool NodeGraph::isSeparated(std::size_t a, std::size_t b) const {
+    return nodes[a].machine.group != nodes[b].machine.group && !nodes[a].isShared &&
+           !nodes[b].isShared;
+}
+
+const Rect& NodeGraph::boxOf(std::size_t node) const {
+    for (const Group& group : groups)
+        if (!isSeparated(group.members.front(), node)) return group.box;
+    return area;
+}
+
+Flight NodeGraph::link(std::size_t from, std::size_t to) const {
+    const Node& sender = nodes[from];
+    const Node& receiver = nodes[to];
+    // A message to its own sender passes over the node.
+    if (from == to) {
+        return {onCircle(sender.center, 1.3 * sender.radius, -45),
+                onCircle(sender.center, 1.3 * sender.radius, 45)};
+    }
+    if (linkEnds) {
+        const Flight ends = linkEnds(std::min(from, to), std::max(from, to));
+        return from < to ? ends : Flight{ends.to, ends.from};
+    }
+    const Point along = unit(receiver.center - sender.center);
+    return {sender.center + along * sender.radius, receiver.center - along * receiver.radius};
+}
+
+// A one-way cut has its cross near the node that does not get the messages.
+Point NodeGraph::cutPoint(std::size_t a, std::size_t b) const {
+    const Flight ends = link(a, b);
+    return between(ends.from, ends.to,
+                   isCut(a, b) == isCut(b, a) ? 0.5
+                   : isCut(a, b)              ? 0.68
+                                              : 0.32);
+}
+
+void drawGraph(Figure& figure, const NodeGraph& graph, GraphTraffic traffic,
+               FunctionRef<void()> drawNodes) {
+    const auto first = std::ssize(figure.marks);
+    GraphPainter(figure, graph).draw(std::move(traffic), drawNodes);
+    if (graph.scale >= 1) return;
+    Figure large;
+    large.marks.assign(figure.marks.begin() + first, figure.marks.end());
+    figure.marks.erase(figure.marks.begin() + first, figure.marks.end());
+    for (const Mark& mark : scaled(std::move(large), graph.scale).marks)
+        figure.marks.push_back(moved(mark, graph.area.corner() * (1 - graph.scale)));
+}
+
+void addSideBox(Figure& figure, std::size_t index, const Rect& box,
+                const std::vector<std::string>& members) {
+    const std::string letter =
+        index < 26 ? std::string(1, static_cast<char>('A' + index)) : std::to_string(index + 1);
+    Mark& mark =
+        addMark(figure, {"side", letter}, Role::decoration, Layer::backdrop, {},
+                fmt::format("Side {} of the partition: {}.", letter, text::join(members, " ")));
+    mark.add("box", Box{box, 12}, outlined(Ink::panel, Ink::line, 1.2));
+}
+
+void addZigzag(Mark& mark, Point from, Point to) {
+    constexpr double pitch = 11;
+    const Point along = unit(to - from);
+    const int count = std::max(2, static_cast<int>(distance(from, to) / pitch));
+    Path path;
+    path.moveTo(from);
+    for (int i = 1; i < count; ++i) {
+        path.lineTo(between(from, to, static_cast<double>(i) / count) +
+                    Point{along.y, -along.x} * (i % 2 == 0 ? 4 : -4));
+    }
+    mark.add("line", path.lineTo(to), stroked(Ink::no, 2));
+}
+
+void addCutIcon(Mark& mark) {
+    mark.add("whole", segment({-36, 0}, {0, 0}), stroked(Ink::line, 1.4));
+    mark.add("broken", segment({0, 0}, {36, 0}), stroked(Ink::no, 1.4, Dash::dashed));
+    addCutCross(mark, {14, 0});
+}
+
+void addLostIcon(Mark& mark) { mark.parts = lostMark(0, {{-36, 0}, {}}, {}).parts; }
+
+void addSideIcon(Mark& mark) {
+    const Style box = outlined(Ink::panel, Ink::line, 1.2);
+    mark.add("left", Box{{-36, -17, 26, 34}, 6}, box);
+    mark.add("right", Box{{10, -17, 26, 34}, 6}, box);
+    addZigzag(mark, {0, -17}, {0, 17});
+}
+
+}  // namespace lockstep::figures

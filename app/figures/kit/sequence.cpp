@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/kit/sequence.h"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+
+#include "figures/kit/sequence_layout.h"
+
+namespace lockstep::figures {
+
+void Sequence::addLane(SequenceLane lane) {
+    rows.push_back(lanes.size());
+    lanes.push_back(std::move(lane));
+}
+
+void Sequence::focusOn(EventNumber number) {
+    const auto found = std::find_if(events.begin(), events.end(),
+                                    [&](const auto& event) { return event.number == number; });
+    if (found == events.end()) return;
+    focus = number;
+    // Walks away from the focus. Once it reaches a lane, all further events there are related.
+    const auto spread = [&](auto event, auto end, Causality causality) {
+        const bool isPast = causality == Causality::past;
+        std::vector<bool> isLaneReached(lanes.size());
+        std::map<EventNumber, bool> isReached{{number, true}};
+        for (; event != end; ++event) {
+            if (event->kind != SequenceEvent::Kind::normal) continue;
+            if (!isLaneReached[event->lane] && !isReached[event->number]) continue;
+            isLaneReached[event->lane] = true;
+            event->causality = causality;
+            for (SequenceMessage& message : messages) {
+                if ((isPast ? message.endedAt : message.sentAt) != event->number) continue;
+                if (message.endedAt > 0 && message.endedAt < message.sentAt) continue;  // a cycle
+                const bool isDelivered = message.status == SequenceMessage::Status::delivered;
+                if (isDelivered || !isPast) message.causality = causality;
+                if (isDelivered) isReached[isPast ? message.sentAt : message.endedAt] = true;
+            }
+        }
+    };
+    spread(found, events.end(), Causality::future);
+    spread(std::make_reverse_iterator(found + 1), events.rend(), Causality::past);
+}
+
+void Sequence::cutThroughEvents(EventNumber first) {
+    cut.assign(lanes.size(), 0);
+    std::size_t count = 0;
+    for (SequenceEvent& event : events) {
+        event.isOnCut = event.isOnCut && event.number >= first;
+        if (!event.isOnCut) continue;
+        cut[event.lane] = event.number - 1;
+        ++count;
+    }
+    if (count != lanes.size()) cut.clear();
+}
+
+bool Sequence::violatesCut(const SequenceMessage& message) const {
+    return !cut.empty() && !hidesCutVerdict &&
+           message.status == SequenceMessage::Status::delivered &&
+           message.sentAt > cut[message.from] && message.endedAt <= cut[message.to];
+}
+
+std::size_t SequenceExtent::laneAt(double y) const {
+    const auto isCloser = [y](double a, double b) { return std::abs(a - y) < std::abs(b - y); };
+    return static_cast<std::size_t>(std::min_element(laneY.begin(), laneY.end(), isCloser) -
+                                    laneY.begin());
+}
+
+SequenceText blankText() { return {{}, Ink::text, 14, 15}; }
+
+EventNumber eventsToList(double width) {
+    return static_cast<EventNumber>(std::clamp(width / 8, 64.0, 240.0));
+}
+
+Ink sequenceInk(std::size_t index) {
+    static constexpr unsigned colors[] = {0, 1, 3, 5, 2};
+    return Ink::series(colors[index % std::size(colors)]);
+}
+
+SequenceLines SequenceLayout::fitted(SequenceLines lines) const {
+    for (; isCompact && lines.size() > 1; lines.erase(lines.begin() + 1))
+        lines[0].text += " " + lines[1].text;
+    return lines;
+}
+
+SequenceExtent SequenceLayout::extent(Point corner, double columns) const {
+    SequenceExtent result{first, last, corner.x + left * scale, columnWidth(columns) * scale};
+    for (const double y : laneY)
+        result.laneY.push_back(corner.y + y * scale);
+    return result;
+}
+
+Point SequenceLayout::undecidedEnd(const Arrow& arrow) const {
+    const std::size_t lane = arrow.message->to;
+    double x = nodes[arrow.to.value_or(0)].center.x;
+    double gap = 14;
+    for (const Arrow& other : arrows) {
+        if (!other.to || other.message->endedAt > 0 || other.message->to != lane) continue;
+        x = std::max(x, nodes[*other.to].center.x);
+        if (&other > &arrow) gap += 15;
+    }
+    const double towardSender = laneY[arrow.message->from] - laneY[lane];
+    return {x, laneY[lane] + std::copysign(std::min(gap, 0.55 * pitch), towardSender)};
+}
+
+Size sizeOfLines(const SequenceLines& lines) {
+    Size size{0, SequenceLayout::lineGap};
+    for (const SequenceText& line : lines) {
+        const double width = textWidth(line.text.text, line.size, Weight::semibold);
+        size.width = std::max(size.width, std::max(width, line.minWidth) + 8);
+        size.height += line.size + SequenceLayout::lineGap;
+    }
+    return size;
+}
+
+}  // namespace lockstep::figures

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/kit/still_panel.h"
+
+#include <algorithm>
+#include <span>
+
+#include "figures/kit/graph.h"
+
+namespace lockstep::figures {
+
+Panel stillPanel(Panel panel) {
+    panel.draw = [draw = std::move(panel.draw)](Figure& figure, const Rect& area) {
+        const std::size_t first = figure.marks.size();
+        draw(figure, area);
+        for (Mark& mark : std::span(figure.marks).subspan(first)) {
+            mark.lit = false;
+            std::vector<std::string> timers;
+            for (Part& one : mark.parts) {
+                if (one.style.fill.ink == Ink::lit) one.style.fill = Ink::panel;
+                if (one.countdown) timers.push_back(one.key);
+            }
+            for (const std::string& key : timers)
+                std::erase_if(mark.parts, [&](const Part& one) {
+                    return one.key == key || one.key == key + "-track";
+                });
+        }
+    };
+    return panel;
+}
+
+DrawPanel withoutFacts(DrawPanel draw) {
+    return [draw = std::move(draw)](Figure& figure, const Rect& area) {
+        Figure own;
+        own.size = figure.size;
+        draw(own, area);
+        hideFacts(own, {everyFact});
+        for (Mark& mark : own.marks) {
+            // A node's state, such as "idle", would be a wrong answer.
+            std::erase_if(mark.parts, [](const Part& one) {
+                return one.key.starts_with("state") || one.key == "idle";
+            });
+            figure.marks.push_back(std::move(mark));
+        }
+    };
+}
+
+DrawPanel blankArea(const char* name) {
+    return [name](Figure& figure, const Rect& area) {
+        addBlank(addMark(figure, {"blank", name}, Role::decoration, Layer::table), "blank", area);
+    };
+}
+
+Panel valuesPanel(std::string name, std::string title, ValueTable table, const ViewState& view,
+                  PanelKind kind) {
+    constexpr double valueWidth = 76;
+    constexpr double rowHeight = 21;
+    constexpr std::size_t maxRows = 12;
+    const double top = title.empty() ? 0 : 16;
+    double width = textWidth(title, size::small, Weight::semibold);
+    for (const ValueTable::Row& row : table.rows)
+        width =
+            std::max(width, std::min(140.0, textWidth(row.name, size::small, Weight::semibold)) +
+                                valueWidth);
+    const auto rows = static_cast<double>(std::clamp<std::size_t>(table.rows.size(), 1, maxRows));
+    const Placement placement{
+        Dock::center, {width, top + minTableRow * rows}, {width + 60, top + rowHeight * rows}};
+    table.isBlank = view.isBlank;
+    const auto draw = [id = ItemId("title", name), title = std::move(title),
+                       table = std::move(table), top, rows](Figure& figure, const Rect& area) {
+        if (!title.empty())
+            addMark(figure, id, Role::decoration, area.corner())
+                .label("text", title, {0, 7}, size::small, Weight::semibold, Ink::muted,
+                       Anchor::start);
+        addTable(figure, table,
+                 {area.x, area.y + top, area.width, std::min(area.height - top, rowHeight * rows)});
+    };
+    return {std::move(name), {placement}, draw, kind};
+}
+
+}  // namespace lockstep::figures

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Adapts a topic's ordinary drawing code to frames and worksheets.
+#pragma once
+
+#include "figures/kit/table.h"
+#include "figures/panel.h"
+
+namespace lockstep::figures {
+
+// The panel without its timer rings and the last step's glow.
+Panel stillPanel(Panel panel);
+
+// Draws without any facts. `draw` should show a world in which nothing has happened, because the
+// number and the positions of marks are answers too.
+DrawPanel withoutFacts(DrawPanel draw);
+
+// An empty box that fills the panel.
+DrawPanel blankArea(const char* name);
+
+// Names and values under an optional title. On a worksheet, the values are blank.
+Panel valuesPanel(std::string name, std::string title, ValueTable table, const ViewState& view,
+                  PanelKind kind = PanelKind::optional);
+
+// The larger of a frame's own measurement and what the view reserves for it.
+inline double reservedOr(const ViewState& view, std::size_t index, double own) {
+    return index < view.reserved.size() ? std::max(own, view.reserved[index]) : own;
+}
+
+}  // namespace lockstep::figures

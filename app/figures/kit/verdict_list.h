@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Properties of a run, each with a verdict and the reason for it.
+#pragma once
+
+#include "figures/kit/state_table.h"
+
+namespace lockstep::figures {
+
+struct VerdictRow {
+    std::string label;
+    StateValue verdict;       // the row is the item PANEL/FACT
+    std::string reason = {};  // hidden along with the verdict
+};
+
+Panel verdictListPanel(const char* name, std::vector<VerdictRow> rows, const ViewState& view);
+
+}  // namespace lockstep::figures
