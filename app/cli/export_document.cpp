@@ -104,8 +104,7 @@ bool wantsDocument(const Arguments& arguments) {
         return true;
     // Numbered files and videos show the frames one after another.
     const auto format = exporting::formatOf(path);
-    const bool isSeries = publish::isNumbered(path) || format == exporting::Format::gif ||
-                          format == exporting::Format::mp4;
+    const bool isSeries = publish::isNumbered(path) || (format && isVideo(*format));
     return arguments.has("--frames") && (addsPanel || !isSeries);
 }
 

@@ -21,10 +21,11 @@ constexpr OptionSpec exportOptions[] = {
     {.name = "-o",
      .value = "OUT",
      .summary = "output file. The file extension selects the format: .pptx, .html, .mp4, .gif, "
-                ".pdf, .svg, .png, .lockstep-figure for the figure builder, or .csv for chart "
+                ".pdf, .svg, .png, .vtt for a video's captions, .lockstep-figure for the figure "
+                "builder, or .csv for chart "
                 "data. Put %03d in the name to write one "
                 "numbered file per frame",
-     .choice = {Source::files, ".pptx .html .mp4 .gif .pdf .svg .png .csv .lockstep-figure"},
+     .choice = {Source::files, ".pptx .html .mp4 .gif .vtt .pdf .svg .png .csv .lockstep-figure"},
      .needed = true,
      .alsoCalled = "--out --output --file"},
     {.name = "--at",
@@ -93,7 +94,8 @@ constexpr OptionSpec exportOptions[] = {
      .summary = "convert text to outlines, for office programs that ignore embedded fonts"},
     {.name = "--speed",
      .value = "SPEED",
-     .summary = "playback speed; at 1/50, one second of video shows 20 ms (default: automatic)",
+     .summary = "play at a steady speed; at 1/50, one second of video shows 20 ms (default: the "
+                "guided pace, which pauses at milestones)",
      .heading = "Video"},
     {.name = "--hold",
      .value = "SECONDS",
@@ -107,6 +109,7 @@ constexpr Example exportExamples[] = {
     {"lockstep export {topic}/summary -o summary.pdf", "save a course's one-page summary"},
     {"lockstep export run.lockstep -o run.html", "create a web page that steps through the run"},
     {"lockstep export run.lockstep -o run.mp4 --to 200ms", "record a video of the first 200 ms"},
+    {"lockstep export run.lockstep -o run.vtt --to 200ms", "write that video's captions"},
     {"lockstep export run.lockstep -o run-%03d.svg --each step", "write one file per step"},
     {"lockstep export run.lockstep -o run.pdf --strip 4 --for column",
      "make a four-panel figure for a paper"},

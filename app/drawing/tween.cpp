@@ -143,6 +143,10 @@ Mark leaving(const Mark& mark) {
 
 bool jumps(const Mark& mark) { return mark.flight && mark.flight->sent == mark.flight->due; }
 
+bool isNewIn(const Mark& mark, const Mark* earlier) {
+    return !earlier || (jumps(mark) && earlier->flight != mark.flight);
+}
+
 Mark appearing(const Mark& mark, Time time, double share) {
     Mark result = at(mark, time);
     if (!jumps(mark)) return mark.layer == Layer::labels ? result : faded(result, share);
@@ -199,7 +203,7 @@ Figure tween(const Figure& before, const Figure& after, double share) {
         const auto found = old.find(mark.id.key());
         const Mark now = at(mark, after.time);
         const bool isNew =
-            found == old.end() ||
+            isNewIn(mark, found == old.end() ? nullptr : found->second) ||
             changesSides(*found->second, {&before, before.time}, mark, {&after, after.time});
         if (isNew) {
             result.marks.push_back(appearing(mark, after.time, share));

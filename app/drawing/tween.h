@@ -24,6 +24,9 @@ Mark leaving(const Mark& mark);
 // its way, and takes longer over it.
 bool jumps(const Mark& mark);
 
+// Whether a mark has no earlier version to slide from: there was none, or it makes a new jump.
+bool isNewIn(const Mark& mark, const Mark* earlier);
+
 // A mark that was not there before, `share` of the way: it fades in; one that jumps slides in from
 // where it came.
 Mark appearing(const Mark& mark, Time time, double share);

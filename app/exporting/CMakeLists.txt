@@ -51,7 +51,8 @@ add_library(lockstep_exporting STATIC
     series.cpp
     svg.cpp
     web_page.cpp
-    missing_glyphs.cpp)
+    missing_glyphs.cpp
+    captions.cpp)
 target_include_directories(lockstep_exporting SYSTEM PRIVATE ${LOCKSTEP_GIF_INCLUDE})
 target_link_libraries(lockstep_exporting
   PUBLIC lockstep_theme lockstep_writers

@@ -25,7 +25,8 @@ QByteArray bytesOf(const drawing::Figure& figure, const ExportOptions& options,
         case Format::pptx:
         case Format::html:
         case Format::gif:
-        case Format::mp4: break;
+        case Format::mp4:
+        case Format::vtt: break;
     }
     SeriesOptions series;
     series.theme = options.theme;
@@ -128,7 +129,7 @@ std::optional<double> parseScale(std::string_view words) {
 
 std::span<const Format> allFormats() {
     static constexpr Format all[] = {Format::svg,  Format::pdf, Format::png, Format::pptx,
-                                     Format::html, Format::gif, Format::mp4};
+                                     Format::html, Format::gif, Format::mp4, Format::vtt};
     return all;
 }
 
@@ -143,6 +144,7 @@ QString nameOf(Format format) {
         case Format::html: return u"HTML"_s;
         case Format::gif: return u"GIF"_s;
         case Format::mp4: return u"MP4"_s;
+        case Format::vtt: return u"VTT"_s;
     }
     return {};
 }

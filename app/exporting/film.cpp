@@ -27,13 +27,6 @@ bool paintsAlike(const Mark& a, const Mark& b) {
     return a.place == b.place && a.layer == b.layer && a.parts == b.parts;
 }
 
-// Whether something in it is new and jumps: then one is to see where it goes.
-bool hasJump(const Figure& figure, const std::optional<Figure>& before) {
-    return std::any_of(figure.marks.begin(), figure.marks.end(), [&](const Mark& mark) {
-        return jumps(mark) && before && !findMark(*before, mark.id.key());
-    });
-}
-
 // Captions and slide text switch at once, instead of sliding or fading in.
 Figure withTextOf(Figure picture, const Figure& now) {
     const auto isText = [](const Mark& mark) {
@@ -45,6 +38,14 @@ Figure withTextOf(Figure picture, const Figure& now) {
 }
 
 }  // namespace
+
+double secondsToAppear(const Figure& figure, const Figure& before) {
+    const auto isNewJump = [&](const Mark& mark) {
+        return jumps(mark) && isNewIn(mark, findMark(before, mark.id.key()));
+    };
+    return std::any_of(figure.marks.begin(), figure.marks.end(), isNewJump) ? longSlide
+                                                                            : shortSlide;
+}
 
 bool FramePainter::begin(Size size) {
     int width = static_cast<int>(std::lround(size.width * scale_));
@@ -161,14 +162,14 @@ bool Film::play(const Frame& shot, Time from, Time until, double seconds) {
 }
 
 bool Film::add(const Frame& shot) {
-    slide_ = hasJump(shot.figure, seen_) ? longSlide : shortSlide;
+    slide_ = seen_ ? secondsToAppear(shot.figure, *seen_) : 0;
     slid_ = 0;
     const Time start = shot.figure.time;
     const Time end = std::max(start, shot.until);
-    if (shot.isStop && !play(shot, start, start, options_.hold + (seen_ ? slide_ : 0)))
-        return false;
+    if (shot.isStop && !play(shot, start, start, options_.hold + slide_)) return false;
     if (shot.seconds > 0 && !play(shot, start, end, shot.seconds)) return false;
-    seen_ = at(shot.figure, shot.seconds > 0 ? end : start);
+    seen_ = shot.figure;
+    seen_->time = shot.seconds > 0 ? end : start;
     return true;
 }
 

@@ -12,6 +12,9 @@
 
 namespace lockstep::exporting {
 
+// How long a figure takes to slide in. It is longer if something new jumps across it.
+double secondsToAppear(const drawing::Figure& figure, const drawing::Figure& before);
+
 // Paints one figure after the other into the same image, and only where they differ.
 class FramePainter {
 public:

@@ -11,6 +11,7 @@ std::unique_ptr<Series> makeWebPage(const SeriesOptions& options);
 std::unique_ptr<Series> makePages(const SeriesOptions& options);
 std::unique_ptr<Series> makeGif(const SeriesOptions& options);
 std::unique_ptr<Series> makeMp4(const SeriesOptions& options);
+std::unique_ptr<Series> makeCaptions(const SeriesOptions& options);
 
 // Font subsets from HarfBuzz, and arcs and (if asked for) text outlines from Qt.
 SvgHooks qtSvgHooks(const theme::Theme& theme, bool outlines);

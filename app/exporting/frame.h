@@ -9,11 +9,16 @@
 
 namespace lockstep::exporting {
 
-enum class Format { svg, pdf, png, pptx, html, gif, mp4 };
+enum class Format { svg, pdf, png, pptx, html, gif, mp4, vtt };
 
 // Whether the format is for a single picture. A PDF can also have a page for each of many.
 constexpr bool isPicture(Format format) {
     return format == Format::svg || format == Format::pdf || format == Format::png;
+}
+
+// Captions count, because they have a video's frames and times.
+constexpr bool isVideo(Format format) {
+    return format == Format::gif || format == Format::mp4 || format == Format::vtt;
 }
 
 struct WebLink {
@@ -24,7 +29,7 @@ struct WebLink {
 // A slide (a stop), or a moment on the way from one slide to the next.
 struct Frame {
     drawing::Figure figure;
-    std::string title;  // one sentence
+    std::string title;  // one sentence; the headline in captions
     std::string notes;  // for the speaker, one paragraph per line
     bool isStop = true;
 

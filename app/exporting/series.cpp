@@ -36,12 +36,11 @@ std::unique_ptr<Series> makeSeries(Format format, const SeriesOptions& options) 
         case Format::html: return makeWebPage(options);
         case Format::gif: return makeGif(options);
         case Format::mp4: return makeMp4(options);
+        case Format::vtt: return makeCaptions(options);
     }
     return nullptr;
 }
 
-bool hasMotion(Format format) {
-    return format == Format::html || format == Format::gif || format == Format::mp4;
-}
+bool hasMotion(Format format) { return format == Format::html || isVideo(format); }
 
 }  // namespace lockstep::exporting

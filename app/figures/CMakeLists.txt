@@ -28,6 +28,8 @@ target_link_libraries(lockstep_figures_sheets PUBLIC lockstep_figures_overlays l
 add_library(lockstep_figures_tables STATIC kit/axis.cpp kit/card.cpp kit/count.cpp kit/frame_table.cpp
   kit/quorums.cpp kit/table.cpp kit/tokens.cpp)
 target_sources(lockstep_figures_tables PRIVATE kit/chart_panel.cpp kit/state_machine.cpp kit/still_panel.cpp)
+target_sources(lockstep_figures_tables PRIVATE kit/outline.cpp kit/server_graph.cpp
+  kit/server_graph_editor.cpp kit/server_graph_still.cpp kit/tally.cpp)
 target_link_libraries(lockstep_figures_tables PUBLIC lockstep_figures_catalog)
 
 add_library(lockstep_figures_cards STATIC kit/card_graph.cpp kit/channel_traffic.cpp kit/given_editor.cpp
@@ -54,6 +56,6 @@ lockstep_write_calls("${CMAKE_CURRENT_BINARY_DIR}/all_figures.cpp"
 list(TRANSFORM LOCKSTEP_FIGURE_TOPICS PREPEND lockstep_figures_
      OUTPUT_VARIABLE figureLibraries)
 add_library(lockstep_figures STATIC "${CMAKE_CURRENT_BINARY_DIR}/all_figures.cpp"
-  picture.cpp view.cpp space_time.cpp space_time_styles.cpp)
+  picture.cpp view.cpp space_time.cpp space_time_styles.cpp spotlight.cpp)
 target_link_libraries(lockstep_figures PUBLIC lockstep_figures_catalog lockstep_figures_sheets
   PRIVATE ${figureLibraries})

@@ -4,8 +4,10 @@
 #pragma once
 
 #include <functional>
+#include <set>
 
 #include "drawing/figure.h"
+#include "kernel/server_id.h"
 
 namespace lockstep::figures {
 
@@ -65,6 +67,12 @@ struct Diagram {
 
 struct Controls;
 
+// What stays bright while the rest of the diagram is dimmed. Without servers, nothing is dimmed.
+struct Spotlight {
+    std::set<ServerId> servers = {};
+    std::vector<std::uint32_t> messages = {};
+};
+
 // What a topic may know about how it is being viewed.
 struct ViewState {
     // The space to reserve for later steps, from TopicFigures::measure, so that nothing shifts.
@@ -85,6 +93,9 @@ struct ViewState {
     std::vector<std::string> framePanels = {};
     // The step of the earlier frame that leads to this one, for marking what has changed since.
     std::optional<std::uint32_t> previousFrame = {};
+    Spotlight spotlight = {};
+    // Nobody knows the later steps, as in the sandbox, so panels keep space for what may come.
+    bool isOpenEnded = false;
 };
 
 }  // namespace lockstep::figures

@@ -55,7 +55,11 @@ Sequence sequenceOf(const Moment& moment, const SpaceTimeOptions& options) {
     if (options.overflow == Overflow::shrink && first == 1)
         sequence.minScale = moment.step <= textbookEvents ? 0 : minExportScale;
     if (options.overflow == Overflow::widen) sequence.minScale = 0;
-    if (options.focus) sequence.focusOn(*options.focus);
+    if (options.focus) {
+        sequence.focusOn(*options.focus);
+    } else if (!options.causes.empty()) {
+        sequence.focusOnChain(options.causes);
+    }
     // The user's cut replaces the topic's, whose verdict could also answer a question.
     if (!options.cut.empty() || !options.isNarrated) {
         sequence.cut = options.cut;

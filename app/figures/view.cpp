@@ -10,6 +10,7 @@
 #include "figures/panel_layout.h"
 #include "figures/sheet.h"
 #include "figures/space_time.h"
+#include "figures/spotlight.h"
 #include "kernel/timeline.h"
 
 namespace lockstep::figures {
@@ -165,6 +166,7 @@ private:
                 caption_, {0, figure.size.height - footer_, figure.size.width, footer_}));
         }
         hideFacts(figure, view_.hiddenFacts, shownFacts_);
+        dimOutside(figure, view_.state.spotlight, moment_.after->setup());
         for (const std::string& item : view_.highlights)
             addHighlight(figure, item);
         for (const Callout& callout : view_.callouts)

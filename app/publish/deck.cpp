@@ -6,6 +6,7 @@
 #include "builder/strip.h"
 #include "drawing/transform.h"
 #include "figures/picture.h"
+#include "figures/spotlight.h"
 #include "lesson/link.h"
 #include "slides/way.h"
 
@@ -65,33 +66,36 @@ std::vector<exporting::WebLink> webLinksOf(const Slide& slide) {
     return links;
 }
 
-// Adds the slide's pages and, if there is a next slide to move to, the frames on the way there.
-bool addSlide(const Deck::Sink& add, const Plan& plan, const Slide& slide, const Slide* next,
-              Renderer& renderer) {
-    const std::vector<slides::Passage> way =
-        next ? wayBetween(slide, *next, plan.speed)
-             : std::vector<slides::Passage>{{slide.at, slide.at.time, 0}};
-    const std::vector<drawing::Figure> pages = renderer.draw(slide);
-    for (const drawing::Figure& page : pages) {
-        const bool isLast = &page == &pages.back();
-        if (!add({page, slide.title, plan.notes ? slide.notes : "", true, way.front().until.count(),
-                  isLast ? way.front().seconds : 0, webLinksOf(slide)}))
-            return false;
-    }
-    if (!next) return true;
-    Slide passed = *next;
-    passed.blocks = passed.blocksOnTheWay;
-    passed.caption.clear();
-    passed.view.emphasis = {};
-    if (passed.view.work && passed.view.work->showsAnswers) passed.view.work = nullptr;
-    for (std::size_t i = 1; i < way.size(); ++i) {
-        passed.at = way[i].at;
-        if (!add({renderer.draw(passed).front(),
-                  {},
+session::Pace paceOf(const Plan& plan, const Slide& slide, const figures::FigureCatalog& figures) {
+    if (plan.speed) return {session::Pace::Kind::steady, *plan.speed};
+    const auto* topic = slide.run ? figures.find(slide.run->topic().info().id) : nullptr;
+    return topic ? session::Pace{session::Pace::Kind::guided, topic->pace} : session::Pace();
+}
+
+Slide withSpotlight(Slide slide) {
+    lesson::moveTo(*slide.run, slide.at);
+    slide.state.spotlight = figures::spotlightOn(slide.run->moment());
+    return slide;
+}
+
+bool addWay(const Deck::Sink& add, const Slide& from, const Slide& to, session::Pace pace,
+            Renderer& renderer) {
+    for (const slides::Passage& passage : wayBetween(from, to, pace)) {
+        const bool isAtSlide = passage.headline.empty() && passage.detail.empty();
+        const bool keepsTitle = passage.headline.empty() && to.isNarration;
+        Slide slide =
+            isAtSlide && (to.isNarration || passage.at == from.at) && from.hasDiagram()
+                ? from
+                : slideOnTheWay(to, keepsTitle ? from.title : passage.headline, passage.detail);
+        slide.at = passage.at;
+        if (passage.isSpotlit) slide = withSpotlight(std::move(slide));
+        const std::string& title = passage.headline.empty() ? from.title : passage.headline;
+        if (!add({renderer.draw(slide).front(),
+                  title,
                   {},
                   false,
-                  way[i].until.count(),
-                  way[i].seconds}))
+                  passage.until.count(),
+                  passage.seconds}))
             return false;
     }
     return true;
@@ -125,7 +129,7 @@ Look lookFor(const Plan& plan, std::size_t slideCount) {
     std::optional<Use> use = plan.use;
     if (isPptx || (!use && holdsAll(plan, slideCount))) use = Use::slide;
     drawing::Size size = use ? slides::roomFor(*use).size : slides::Layout().size;
-    if (format == Format::mp4) size = {1920, 1080};
+    if (format == Format::mp4 || format == Format::vtt) size = {1920, 1080};
     if (plan.size && !isPptx) size = *plan.size;
 
     Look look;
@@ -173,6 +177,7 @@ drawing::Figure drawPreview(const Plan& plan, const std::vector<Slide>& slides,
 Deck::Deck(const Plan& plan, const std::vector<Slide>& slides,
            const figures::FigureCatalog& figures, slides::ImageDecoder decode)
     : plan_(plan),
+      figures_(figures),
       slides_(withTitleSlide(plan, slides)),
       renderer_(figures, lookFor(plan, slides.size()).layout, std::move(decode)) {
     renderer_.prepare(slides);
@@ -186,8 +191,16 @@ bool Deck::drawNext(const Sink& add, bool hasMotion) {
     const bool moves = hasMotion && next_ + 1 < slides_.size();
     while (arranged_ <= next_ + (moves ? 1 : 0))
         arranged_ = renderer_.arrangeGroup(slides_, arranged_, plan_.title);
-    if (!addSlide(add, plan_, slides_[next_], moves ? &slides_[next_ + 1] : nullptr, renderer_))
-        return false;
+    const Slide& slide = slides_[next_];
+    const session::Pace pace = paceOf(plan_, slides_[next_ + (moves ? 1 : 0)], figures_);
+    const bool isSpotlit = hasMotion && slide.isNarration && !plan_.speed && slide.at.step > 0 &&
+                           slide.at.time == slide.run->timeAt(slide.at.step);
+    for (const drawing::Figure& page : renderer_.draw(isSpotlit ? withSpotlight(slide) : slide)) {
+        if (!add({page, slide.title, plan_.notes ? slide.notes : "", true, page.time, 0,
+                  webLinksOf(slide)}))
+            return false;
+    }
+    if (moves && !addWay(add, slide, slides_[next_ + 1], pace, renderer_)) return false;
     ++next_;
     return true;
 }

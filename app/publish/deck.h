@@ -22,7 +22,7 @@ struct Content {
     bool crop = false;
     std::string title;            // of the file and its title slide
     std::size_t strip = 0;        // this many moments side by side on one page
-    std::optional<double> speed;  // simulated seconds per second of video
+    std::optional<double> speed;  // simulated seconds per second; by default, Guided
     double hold = 2;              // seconds that a video stays at a stop
     std::string subtitle = {};    // on the title slide; defaults to the topic's name
     bool notesPages = false;      // in a PDF, prints the speaker notes below each slide
@@ -73,6 +73,7 @@ public:
 
 private:
     Plan plan_;
+    const figures::FigureCatalog& figures_;
     std::vector<slides::Slide> slides_;
     slides::Renderer renderer_;
     std::size_t next_ = 0;

@@ -71,19 +71,24 @@ Result saveSeries(const Order& order, Deck& deck, const Look& look, const Progre
         return !isCancelled;
     };
     const auto series = exporting::makeSeries(order.file.format, options);
+    const auto captions = exporting::makeSeries(exporting::Format::vtt, options);
     bool isFine = true;
     exporting::MissingGlyphs missing;
     const auto add = [&](const exporting::Frame& frame) {
         missing.add(frame.figure, order.file.format);
         if (order.notesPages) missing.add(frame.notes);
-        return series->add(frame);
+        return series->add(frame) && (!order.writesCaptions || captions->add(frame));
     };
     while (isFine && !deck.isDone())
         isFine = deck.drawNext(add, exporting::hasMotion(order.file.format));
     if (isCancelled) return cancelled();
     const QByteArray bytes = isFine ? series->finish() : QByteArray();
-    if (!bytes.isEmpty())
-        return {exporting::writeFile(order.file.path, bytes).error, missing.warning()};
+    if (!bytes.isEmpty()) {
+        Result written = exporting::writeFile(order.file.path, bytes);
+        if (written && order.writesCaptions)
+            written = exporting::writeFile(captionsPath(order.file.path), captions->finish());
+        return {written.error, missing.warning()};
+    }
     const std::string lack = series->fault();
     return {u"%1: cannot export as %2: %3"_s.arg(
         QDir::toNativeSeparators(order.file.path), exporting::nameOf(order.file.format),
@@ -101,6 +106,11 @@ slides::ImageDecoder imageDecoder() {
     return [](const std::string& file) {
         return theme::scaledBitmap(file, {slides::maxImageSide, slides::maxImageSide});
     };
+}
+
+QString captionsPath(const QString& video) {
+    const QFileInfo file(video);
+    return file.dir().filePath(file.completeBaseName() + u".vtt"_s);
 }
 
 bool isNumbered(const QString& path) { return QFileInfo(path).fileName().count(numberForm()) == 1; }

@@ -14,7 +14,10 @@ namespace lockstep::publish {
 struct Order : Content {
     exporting::ExportOptions file;  // its path, format and theme
     QString modules = {};           // see exporting::SeriesOptions
+    bool writesCaptions = false;    // beside a video, at captionsPath()
 };
+
+QString captionsPath(const QString& video);
 
 Look lookFor(const Order& order, std::size_t slideCount = 1);
 

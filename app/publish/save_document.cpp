@@ -31,7 +31,7 @@ exporting::Result saveDocument(const builder::Document& document,
             output.path, QString::fromStdString(error))};
     }
     const auto format = exporting::formatOf(output.path);
-    if (!format || format == exporting::Format::mp4 || format == exporting::Format::gif) {
+    if (!format || isVideo(*format)) {
         return {
             u"%1: a figure is a still image; use the file extension .svg, .pdf, .png, .pptx "
             u"or .html"_s.arg(output.path)};

@@ -67,7 +67,11 @@ add_library(lockstep_session STATIC
     task_state.cpp
     task_drafts.cpp
     answer_comparison.cpp
-    starting_state.cpp)
+    starting_state.cpp
+    # Pacing
+    beat_timing.cpp
+    caption_lines.cpp
+    pacing.cpp)
 target_link_libraries(lockstep_session
     PUBLIC lockstep_lesson lockstep_practice lockstep_figures lockstep_figures_overlays
     PRIVATE lockstep_io lockstep_reach)

@@ -8,6 +8,23 @@
 #include "exercises/checking.h"
 
 namespace lockstep::session {
+namespace {
+
+void leadWithViolation(Narration& narration, const Timeline& timeline, const Break& found,
+                       const Events& events) {
+    const InvariantSpec& invariant =
+        timeline.topic().info().invariants[static_cast<std::size_t>(found.invariant)];
+    const bool isFlawed = narration.event && narration.event->sentence.flaw;
+    // On its own, the invariant would read as a description of what happened.
+    narration.why = isFlawed
+                        ? narration.what + ' ' + narration.why
+                        : text::message("Expected: {invariant}", {{"invariant", invariant.claim}});
+    narration.what = text::message("Invariant violated. {summary}", {{"summary", found.summary}});
+    narration.others = static_cast<int>(events.size()) - (isFlawed ? 1 : 0);
+    narration.breaksPromise = true;
+}
+
+}  // namespace
 
 Narration narrate(const Moment& moment, Citations citations) {
     if (moment.step == 0) {
@@ -28,18 +45,24 @@ Narration narrate(const Timeline& timeline, Citations citations) {
         narration.why = text::message("This run has {steps}. Step forward or play to watch it.",
                                       {{"steps", text::count(timeline.stepCount(), "step")}});
     }
-    for (const Break& found : timeline.currentBreaks()) {
-        const InvariantSpec& promise =
-            timeline.topic().info().invariants[static_cast<std::size_t>(found.invariant)];
-        const bool isFlawed = narration.event && narration.event->sentence.flaw;
-        // On its own, the invariant would read as a description of what happened.
-        narration.why =
-            isFlawed ? narration.what + ' ' + narration.why
-                     : text::message("Expected: {invariant}", {{"invariant", promise.claim}});
-        narration.what =
-            text::message("Invariant violated. {summary}", {{"summary", found.summary}});
-        narration.others = static_cast<int>(timeline.events().size()) - (isFlawed ? 1 : 0);
-        narration.breaksPromise = true;
+    if (const auto breaks = timeline.currentBreaks(); !breaks.empty())
+        leadWithViolation(narration, timeline, breaks.front(), timeline.events());
+    return narration;
+}
+
+Narration narrateStep(const Timeline& timeline, Step step, Citations citations) {
+    if (step == 0) return {"This is the initial state.", {}};
+    Narration narration;
+    const auto visit = [&](Step, const AnyWorld& before, const AnyWorld& after, const Events& all) {
+        const auto events = std::make_shared<const Events>(all);
+        narration =
+            narrate({&before, &after, events.get(), step, after.now(), &timeline}, citations);
+        narration.events = events;
+    };
+    timeline.visitSteps(step, step, visit);
+    for (const Break& found : timeline.breaks()) {
+        if (found.step != step) continue;
+        leadWithViolation(narration, timeline, found, *narration.events);
         break;
     }
     return narration;
@@ -70,10 +93,12 @@ Narration narrateInLesson(const Timeline& timeline, const lesson::View& view) {
     if (view.isAsking) return {"The narration is hidden.", "It returns after the question."};
     if (timeline.step() == 0 && timeline.currentBreaks().empty())
         return {"This is the initial state.", "No steps have been taken yet."};
-    Narration narration = narrate(timeline, Citations::omit);
-    if (isHidden(narration.event, view))
-        return {hiddenEventText, "Its narration is hidden until you identify the bug."};
-    return narration;
+    return unlessHidden(narrate(timeline, Citations::omit), view);
+}
+
+Narration unlessHidden(Narration narration, const lesson::View& view) {
+    if (!isHidden(narration.event, view)) return narration;
+    return {hiddenEventText, "Its narration is hidden until you identify the bug."};
 }
 
 drawing::Ink inkOf(const Narration& narration) {

@@ -2,6 +2,7 @@
 // What a step's events come to in words: the one that matters most, and why.
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -14,17 +15,20 @@
 namespace lockstep::session {
 
 struct Narration {
-    std::string what;              // one sentence
-    std::string why;               // the rest; may be empty
-    int others = 0;                // further events of the step that are not told here
-    const Event* event = nullptr;  // of the moment's events; null at the start
-    bool breaksPromise = false;    // that is what matters most
+    std::string what;                           // one sentence
+    std::string why;                            // the rest; may be empty
+    int others = 0;                             // further events of the step that are not told here
+    const Event* event = nullptr;               // of the moment's events; null at the start
+    bool breaksPromise = false;                 // that is what matters most
+    std::shared_ptr<const Events> events = {};  // holds `event`, if the moment is gone
 };
 
 using lockstep::mainEvent;
 Narration narrate(const Moment& moment, Citations citations = Citations::keep);
 // The step that a run is at; a promise that it breaks goes before its events.
 Narration narrate(const Timeline& timeline, Citations citations = Citations::keep);
+// The same for any step of the current branch, which it replays.
+Narration narrateStep(const Timeline& timeline, Step step, Citations citations);
 // The same below a lesson's diagram. While a question is open, the step is not described, because
 // that could answer it. Neither is a flawed step, if the view hides the fact `flaws`.
 Narration narrateInLesson(const Timeline& timeline, const lesson::View& view);
@@ -34,6 +38,7 @@ bool hidesFlaws(const lesson::View& view);
 bool isHidden(const Event* event, const lesson::View& view);
 // Replaces the text of a hidden event.
 inline constexpr const char* hiddenEventText = "Watch this step closely.";
+Narration unlessHidden(Narration narration, const lesson::View& view);
 
 // The color of the bar beside the narration. It only repeats what the sentence says.
 drawing::Ink inkOf(const Narration& narration);

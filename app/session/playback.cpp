@@ -4,16 +4,19 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <utility>
 
 #include "base/message.h"
 #include "base/text.h"
+#include "figures/spotlight.h"
 #include "lesson/stopwatch.h"
+#include "session/beat_timing.h"
 
 namespace lockstep::session {
 
 namespace {
 
-constexpr int stepsAFrame = 400;
+constexpr Step stepsAFrame = 400;
 constexpr std::array<double, 13> usualSpeeds{0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1,
                                              0.2,   0.5,   1,     2,    5,    10};
 
@@ -26,18 +29,76 @@ bool anythingInFlight(const AnyWorld& world) {
 }
 
 Playback::Playback(Run& run) : run_(run) {
-    run_.interrupted.subscribe([this] { pause(); });
-    // An action starts a branch that does not contain the target.
-    run_.aboutToAct.subscribe([this] {
-        if (target_) pause();
+    run_.interrupted.subscribe([this] {
+        pause();
+        isUserMove_ = true;
     });
-    run_.shownTimeReset.subscribe([this] { resetPace(); });
+    run_.aboutToAct.subscribe([this] {
+        // An action starts a branch that does not contain the target.
+        if (target_) pause();
+        isUserMove_ = true;
+    });
+    run_.replaced.subscribe([this] {
+        pacer_.reset();
+        isReleased_ = true;
+    });
+    run_.shownTimeReset.subscribe([this] { noticeJump(); });
+}
+
+// A milestone that the user steps to looks as it does in playback. One that a lesson jumps to is
+// not dimmed, because its text may be about anything in the diagram.
+void Playback::noticeJump() {
+    isReleased_ = !std::exchange(isUserMove_, false);
+    hasJumped_ = true;
+    explanation_.reset();
+    lines_.forgetText();
+}
+
+Pace Playback::paceSetting() const {
+    return {pace_, pace_ == Pace::Kind::guided ? topicSpeed_ : speed_};
+}
+
+Pacer& Playback::pacer() const {
+    if (!pacer_ || !pacer_->isFor(run_.timeline())) pacer_.emplace(run_.timeline(), paceSetting());
+    return *pacer_;
+}
+
+const Beat& Playback::currentBeat() const {
+    const Step step = run_.timeline().step();
+    const bool isPlanned = !beats_.empty() && step >= beats_.front().step && step < target_;
+    return isPlanned ? beats_[step - beats_.front().step] : pacer().at(step);
+}
+
+// Continues from the time on screen, which may be after the step.
+void Playback::showCurrentStep() {
+    const Beat& beat = currentBeat();
+    const Duration span = beat.until - beat.time;
+    if (span.count() > 0) {
+        traveled_ = std::clamp(
+            steadySeconds(run_.shownTime() - beat.time, 1) / steadySeconds(span, 1), 0.0, 1.0);
+    } else {
+        traveled_ = 0;
+    }
+    step_ = beat.step;
+    // The user knows what they did, so a slider does not stop the clock, and a crash only briefly.
+    held_ = beat.isSpotlit && !isReleased_ ? beat.hold - readingSeconds : beat.hold;
+    hasJumped_ = false;
+    lines_.show(beat);
 }
 
 void Playback::play() {
-    if (playing_ || !run_.hasTimeline()) return;
-    if ((!target_ && run_.holdsBack()) || !run_.checkCanStep()) return;
+    if (playing_ || !run_.hasTimeline() || run_.holdsBack() || !run_.checkCanStep()) return;
+    const bool wasEmphasized = explanation_ || !isReleased_;
+    explanation_.reset();
+    isReleased_ = true;
+    beginPlaying();
+    if (wasEmphasized) spotlightChanged.notify();
+}
+
+void Playback::beginPlaying() {
+    showCurrentStep();
     playing_ = true;
+    isUserMove_ = false;
     changed.notify();
 }
 
@@ -63,31 +124,28 @@ void Playback::pause() {
     if (!playing_) return;
     playing_ = false;
     target_.reset();
-    resetPace();
+    beats_.clear();
     changed.notify();
 }
 
-void Playback::resetPace() {
-    gliding_ = false;
-    rest_ = 0;
+void Playback::playBeats(std::vector<Beat> beats, Step target) {
+    beats_ = std::move(beats);
+    target_ = target;
+    isReleased_ = true;
+    beginPlaying();
+    spotlightChanged.notify();
 }
 
-void Playback::playTo(Step step, double seconds) {
+void Playback::playTo(Step step, double seconds, Pace::Kind pace) {
     pause();
     const Timeline& timeline = run_.timeline();
     if (step <= timeline.step()) return;
-    const Time end = timeline.timeAt(step);
-    const auto length =
-        (end - (run_.shownTime() < end ? run_.shownTime() : timeline.time())).count();
-    target_ = step;
-    if (length > 0) {
-        targetSpeed_ = std::max(static_cast<double>(length) / (seconds * 1e6), slowest);
-    } else {
-        // No simulated time passes, so the speed counts steps per second. The first is due at once.
-        targetSpeed_ = static_cast<double>(step - timeline.step()) / seconds;
-        rest_ = 1;
-    }
-    play();
+    std::vector<Beat> beats =
+        beatsBetween(timeline, {timeline.branch(), timeline.step(), run_.shownTime()},
+                     {timeline.branch(), step, timeline.timeAt(step)}, {pace, topicSpeed_});
+    fitBeats(beats, pace, seconds);
+    explanation_.reset();
+    playBeats(std::move(beats), step);
 }
 
 void Playback::playRecording(const lesson::Recording& recording) {
@@ -95,13 +153,65 @@ void Playback::playRecording(const lesson::Recording& recording) {
     const Step end = recording.end.step;
     if (end <= timeline.step() || timeline.branch() != recording.end.branch) return;
     const bool timePasses = timeline.timeAt(end) > timeline.time();
-    playTo(end, lesson::secondsToShow(end - recording.start, timePasses));
+    playTo(end, lesson::secondsToShow(end - recording.start, timePasses), pace_);
+}
+
+bool Playback::canExplain(const lesson::View& view) const {
+    if (!run_.hasTimeline() || target_ || view.isAsking || view.work || hidesFlaws(view))
+        return false;
+    const Narration headline = narration({}, false);
+    const Event* event = headline.event;
+    return run_.timeline().step() > 0 &&
+           (headline.breaksPromise ||
+            (event && (event->kind->weight == Weight::milestone || !event->deciders.empty())));
+}
+
+void Playback::explain(const lesson::View& view) {
+    if (!canExplain(view))
+        return run_.tell("“Why?” explains milestones and violations, once no question is open.");
+    const Step step = lines_.headline();
+    CausalChain chain = causesOf(run_.timeline(), step);
+    if (chain.steps.size() == 1) {
+        return run_.tell(StepTrace(run_.timeline(), step).at(step).isByClock
+                             ? "No earlier event led to this one. A timer ran out."
+                             : "No earlier event led to this one. It was a user's action.");
+    }
+    run_.goTo(chain.steps.front());
+    std::vector<Beat> beats = beatsOfChain(run_.timeline(), chain);
+    explanation_ = std::move(chain);
+    playBeats(std::move(beats), step);
+    held_ = 0;
+}
+
+void Playback::setPace(Pace::Kind pace) {
+    if (std::exchange(pace_, pace) == pace) return;
+    pacer_.reset();
+    changed.notify();
+    spotlightChanged.notify();
+}
+
+void Playback::togglePace() {
+    setPace(pace_ == Pace::Kind::guided ? Pace::Kind::steady : Pace::Kind::guided);
+}
+
+void Playback::setTopicSpeed(double speed) {
+    if (std::exchange(topicSpeed_, speed) == speed) return;
+    speed_ = speed;
+    pacer_.reset();
+    changed.notify();
+}
+
+void Playback::copySettings(const Playback& other) {
+    setPace(other.pace_);
+    setTopicSpeed(other.topicSpeed_);
+    setSpeed(other.speed_);
 }
 
 void Playback::setSpeed(double speed) {
     speed = std::clamp(speed, slowest, fastest);
     if (speed == speed_) return;
     speed_ = speed;
+    if (pace_ == Pace::Kind::steady) pacer_.reset();
     changed.notify();
 }
 
@@ -115,46 +225,98 @@ void Playback::slower() {
     setSpeed(next == usualSpeeds.begin() ? slowest : *std::prev(next));
 }
 
-// The speed for now: faster where nothing is in flight and the next thing is far off.
-double Playback::paceTowards(std::optional<Time> next) {
-    const double speed = target_ ? targetSpeed_ : speed_;
-    const Time stepTime = run_.timeline().time();
-    if (!next || target_ || anythingInFlight(run_.timeline().world())) {
-        gliding_ = false;
-        return speed;
+std::string Playback::speedLabel() const {
+    return speedText(pace_ == Pace::Kind::guided ? speed_ / topicSpeed_ : speed_);
+}
+
+std::string Playback::speedHint() const {
+    if (pace_ == Pace::Kind::guided) return "Speed scales both the messages and the pauses.";
+    return speedMeaning(speed_) + ". Long idle periods play faster.";
+}
+
+figures::Spotlight Playback::spotlight(const lesson::View& view) const {
+    if (view.isAsking || view.work) return {};
+    if (explanation_) return {explanation_->servers, explanation_->messages};
+    const Timeline& timeline = run_.timeline();
+    if (isReleased_ || !view.emphasis.highlights.empty() || !view.emphasis.callouts.empty())
+        return {};
+    const Beat& beat = playing_ ? currentBeat() : pacer().untimedAt(timeline.step());
+    return beat.isSpotlit ? figures::spotlightOn(timeline.moment()) : figures::Spotlight();
+}
+
+Narration Playback::narration(const lesson::View& view, bool isInLesson) const {
+    const Timeline& timeline = run_.timeline();
+    if (isInLesson && (!playing_ || view.isAsking || view.work))
+        return narrateInLesson(timeline, view);
+    if (!playing_ || hasJumped_) {
+        Beat beat = pacer().untimedAt(timeline.step());
+        if (explanation_ || !timeline.currentBreaks().empty()) beat.headline = beat.step;
+        lines_.show(beat);
     }
-    const double gap = static_cast<double>((*next - stepTime).count()) / 1e6;
-    gliding_ = gap > longestWait * speed;
-    return gliding_ ? gap / longestWait : speed;
+    if (isInLesson && lines_.headline() == 0) return {"This is the initial state.", {}};
+    return lines_.narrate(timeline, view, isInLesson ? Citations::omit : Citations::keep, playing_);
+}
+
+// Moves through the current beat. Returns true if it is over.
+bool Playback::spend(double& seconds) {
+    const Beat beat = currentBeat();
+    if (std::exchange(step_, beat.step) != beat.step) {
+        held_ = traveled_ = 0;
+        isReleased_ = false;
+        lines_.reach(beat);
+    }
+    const auto take = [&](double wanted) {
+        const double taken = std::clamp(wanted, 0.0, seconds);
+        seconds -= taken;
+        lines_.wait(taken);
+        return taken;
+    };
+    const double holdLeft = beat.hold - held_;
+    const double waited = take(holdLeft);
+    held_ += waited;
+    if (waited < holdLeft) return false;
+    held_ = beat.hold;
+    isReleased_ = true;
+    const double travelLeft = beat.travel * (1 - traveled_);
+    const double moved = take(travelLeft);
+    traveled_ = moved < travelLeft ? traveled_ + moved / beat.travel : 1;
+    return moved >= travelLeft;
 }
 
 void Playback::advance(double seconds) {
     if (!run_.hasTimeline()) return;
-    const auto next = run_.nextTime();
-    if (!next) {
-        suspend();
-        run_.tell("The simulation is idle.");
-        return;
-    }
-    if (target_ && run_.timeline().timeAt(*target_) == run_.timeline().time()) {
-        rest_ += seconds * targetSpeed_;
-        if (rest_ < 1) return;
-        rest_ = 0;
-        run_.change([](Timeline& timeline) { timeline.forward(); }, Move::step);
-        if (target_ && run_.timeline().step() >= *target_) pause();
-        return;
-    }
-    const double moved = seconds * 1e6 * paceTowards(next) + rest_;
-    rest_ = moved - std::floor(moved);
-    Time until = run_.shownTime() + Time(static_cast<Time::rep>(moved));
-    // A glide ends at what it goes to: from there on the speed counts again.
-    if (gliding_) until = std::min(until, *next);
-    if (target_ && run_.timeline().timeAt(*target_) <= until) {
-        run_.goTo(*target_);  // which also pauses
-        return;
-    }
-    if (until >= *next) run_.advance(until, stepsAFrame, !target_);
-    run_.showTime(until);
+    if (hasJumped_ || step_ != run_.timeline().step()) showCurrentStep();
+    if (pace_ == Pace::Kind::guided && (!target_ || explanation_)) seconds *= speed_ / topicSpeed_;
+    const Step from = step_;
+    const bool wasSpotlit = !isReleased_ && currentBeat().isSpotlit;
+    bool isIdle = false;
+    bool arrives = false;
+    run_.advanceWhile(
+        [&](std::optional<Time> next) {
+            const bool isOver = spend(seconds);
+            isIdle = isOver && !next;
+            arrives = isOver && step_ + 1 == target_;
+            return isOver && !arrives && step_ - from < stepsAFrame;
+        },
+        !target_);
+    // An observer of the steps may have moved or replaced the run.
+    if (hasJumped_) return;
+    if (arrives) return arrive();
+    const Beat beat = currentBeat();
+    const double span = static_cast<double>((beat.until - beat.time).count());
+    run_.showTime(beat.time + Duration(std::llround(span * traveled_)));
+    if (wasSpotlit && isReleased_ && step_ == from) spotlightChanged.notify();
+    if (!isIdle) return;
+    suspend();
+    run_.tell("The simulation is idle.");
+}
+
+// The last step is taken after playback has stopped, so that its observers can start the next.
+void Playback::arrive() {
+    const Step last = step_;
+    run_.showTime(currentBeat().until);
+    pause();
+    run_.advanceWhile([&](std::optional<Time>) { return run_.timeline().step() == last; }, false);
 }
 
 std::string speedText(double speed) {

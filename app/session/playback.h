@@ -1,20 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Turns real time into simulated time: at speed 1/50, one second plays 20 ms. When no message is in
-// flight and the next step is far off, playback glides there faster. The front end supplies the
-// timer, and calls advance() on every frame while isPlaying().
+// Plays a run's beats (pacing.h) in real time, and says what to emphasize and narrate at each
+// instant. The front end supplies the timer, and calls advance() on every frame while isPlaying().
 #pragma once
 
 #include <functional>
 #include <optional>
 #include <string>
 
+#include "figures/panel.h"
 #include "lesson/page_player.h"
+#include "session/caption_lines.h"
 #include "session/run.h"
 
 namespace lockstep::session {
 
-// While no message is in flight, nobody waits more than this many seconds for a timer.
-inline constexpr double longestWait = 1.6;
 bool anythingInFlight(const AnyWorld& world);
 
 class Playback {
@@ -39,32 +38,72 @@ public:
     void toggle() { playing_ ? pause() : play(); }
     // Plays the recorded steps up to this one in about `seconds`, then stops. Nothing holds it
     // back.
-    void playTo(Step step, double seconds);
+    void playTo(Step step, double seconds, Pace::Kind pace = Pace::Kind::steady);
     // Plays the rest of a lesson's recording, at a pace that suits its length.
     void playRecording(const lesson::Recording& recording);
     // Moves on by this much real time.
     void advance(double seconds);
 
+    // "Why?" replays the causes of the headline's milestone or violation, and stops there. The
+    // causes stay highlighted until the run moves again.
+    bool canExplain(const lesson::View& view) const;
+    void explain(const lesson::View& view);
+    const std::optional<CausalChain>& explanation() const { return explanation_; }
+
+    Pace::Kind pace() const { return pace_; }
+    void setPace(Pace::Kind pace);
+    void togglePace();
+    const char* paceLabel() const { return pace_ == Pace::Kind::guided ? "Guided" : "Steady"; }
+    // The speed that suits the topic, which is 1× at the Guided pace. A new one resets speed().
+    void setTopicSpeed(double speed);
+    void copySettings(const Playback& other);
+    // Simulated seconds per second at the Steady pace.
     double speed() const { return speed_; }
     void setSpeed(double speed);  // clamped to slowest..fastest
     // To the next of the standard speeds: 1/1000, 1/500, 1/200, 1/100 … 10.
     void faster();
     void slower();
+    std::string speedLabel() const;  // "1" for Guided, or "1/50" for Steady
+    std::string speedHint() const;
 
-    Notifier<Playback> changed;  // started, stopped or changed speed
+    // Both require a run, and take the view of the lesson's page, if there is one.
+    figures::Spotlight spotlight(const lesson::View& view) const;
+    // A lesson's caption cites no sources. At rest, it narrates the step that the page is about.
+    Narration narration(const lesson::View& view, bool isInLesson) const;
+
+    Notifier<Playback> changed;           // started, stopped or changed speed
+    Notifier<Playback> spotlightChanged;  // without a step
 
 private:
-    double paceTowards(std::optional<Time> next);
-    void resetPace();
+    Pace paceSetting() const;
+    Pacer& pacer() const;
+    const Beat& currentBeat() const;
+    void playBeats(std::vector<Beat> beats, Step target);
+    void beginPlaying();
+    void noticeJump();
+    void showCurrentStep();
+    bool spend(double& seconds);
+    void arrive();
 
     Run& run_;
     bool playing_ = false;
     bool suspended_ = false;
+    Pace::Kind pace_ = Pace::Kind::guided;
     double speed_ = usual;
-    double rest_ = 0;  // a fraction of a microsecond, so that even the slowest speed moves
-    bool gliding_ = false;
+    double topicSpeed_ = usual;
+    mutable std::optional<Pacer> pacer_;
     std::optional<Step> target_;
-    double targetSpeed_ = 0;
+    std::vector<Beat> beats_;  // that lead to the target, instead of the pacer's
+    std::optional<CausalChain> explanation_;
+
+    // The position within the beat of `step_`.
+    Step step_ = 0;
+    double held_ = 0;      // in seconds
+    double traveled_ = 0;  // from 0 to 1
+    bool isReleased_ = true;
+    bool isUserMove_ = false;
+    bool hasJumped_ = false;  // since the last frame
+    mutable CaptionLines lines_;
 };
 
 std::string speedText(double speed);     // "1/50", "1", "2.5"

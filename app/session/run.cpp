@@ -345,11 +345,16 @@ bool Run::back() {
 }
 
 void Run::advance(Time until, int maxSteps, bool consultAsker) {
+    advanceWhile([&](std::optional<Time> next) { return next <= until && maxSteps-- > 0; },
+                 consultAsker);
+}
+
+void Run::advanceWhile(FunctionRef<bool(std::optional<Time>)> isDue, bool consultAsker) {
     const Step count = timeline_->stepCount();
     const Step from = timeline_->step();
-    for (int played = 0; played < maxSteps; ++played) {
+    for (;;) {
         const auto next = nextTime();
-        if (!next || *next > until || (consultAsker && asker_ && asker_())) break;
+        if (!isDue(next) || !next || (consultAsker && asker_ && asker_())) break;
         timeline_->atTip() ? timeline_->stepClock() : timeline_->forward();
     }
     if (timeline_->step() == from) return;

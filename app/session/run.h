@@ -116,6 +116,8 @@ public:
     void goToTip() { goTo(timeline_->stepCount()); }
     // Plays at most `maxSteps` steps up to a time, and notifies once for all of them.
     void advance(Time until, int maxSteps, bool consultAsker = true);
+    // The same for as long as `isDue` accepts the time of the next step, or its absence.
+    void advanceWhile(FunctionRef<bool(std::optional<Time>)> isDue, bool consultAsker);
 
     // The simulated time on screen. It moves on between steps, so that messages fly.
     Time shownTime() const { return shownTime_; }

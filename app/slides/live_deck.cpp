@@ -65,6 +65,11 @@ Slide LiveDeck::currentSlide() const {
     if (!simulation_.run.hasTimeline()) return slide;
     // A "what if" keeps the slide's heading, and narrates each step in place of its text.
     Slide step = slideOf(simulation_.run.sharedTimeline(), simulation_.flow.view());
+    if (const lesson::View& view = simulation_.flow.view();
+        simulation_.playback.isPlaying() && !view.isAsking) {
+        const session::Narration caption = simulation_.playback.narration(view, true);
+        step.blocks = slideOnTheWay(step, caption.what, caption.why).blocks;
+    }
     for (const Block& heading : blocksOfKind(slide.blocks, Block::Kind::heading))
         step.blocks.insert(step.blocks.begin(), heading);
     step.footer = slide.footer;

@@ -112,7 +112,7 @@ Slide slideOf(const std::shared_ptr<Timeline>& run, const lesson::View& view) {
         slide.notes = session::narrate(*run).why;
         addPlain(slide.blocks, Block::Kind::text, narration.why);
     }
-    slide.blocksOnTheWay = slide.blocks;
+    slide.isNarration = true;
     return slide;
 }
 
@@ -128,6 +128,19 @@ std::vector<Slide> slidesOf(const std::vector<Stop>& stops) {
             slides.back().blocksOnTheWay = headingAndQuestion(*question, nullptr);
     }
     return slides;
+}
+
+Slide slideOnTheWay(const Slide& next, const std::string& headline, const std::string& detail) {
+    Slide slide = next;
+    slide.blocks = next.blocksOnTheWay;
+    if (blocksOfKind(slide.blocks, Block::Kind::question).empty()) {
+        addPlain(slide.blocks, next.isNarration ? Block::Kind::lead : Block::Kind::text, headline);
+        if (next.isNarration) addPlain(slide.blocks, Block::Kind::text, detail);
+    }
+    slide.caption = headline;
+    slide.view.emphasis = {};
+    if (slide.view.work && slide.view.work->showsAnswers) slide.view.work = nullptr;
+    return slide;
 }
 
 Slide titleSlide(const std::string& title, const std::string& subtitle) {

@@ -44,6 +44,7 @@ struct Slide {
     std::string caption;  // for a diagram without the blocks; if empty, the step's narration
     std::string notes;    // for the speaker, one paragraph per line
 
+    bool isNarration = false;  // its text is what its step did, not a lesson's or a note's
     // Renderer::arrange() sets these.
     std::optional<Placement> placement = {};
     std::string footer = {};
@@ -59,6 +60,8 @@ Slide slideOf(const lesson::Stop& stop);
 // The run's current step with its narration.
 Slide slideOf(const std::shared_ptr<Timeline>& run, const lesson::View& view = {});
 std::vector<Slide> slidesOf(const std::vector<lesson::Stop>& stops);
+// The picture on the way to `next`, under a caption of one or two lines.
+Slide slideOnTheWay(const Slide& next, const std::string& headline, const std::string& detail);
 Slide titleSlide(const std::string& title, const std::string& subtitle);
 
 void addVotes(Slide& slide, const session::Votes& votes);

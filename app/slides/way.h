@@ -2,22 +2,26 @@
 // What happens between two slides, for files that move.
 #pragma once
 
-#include <optional>
 #include <vector>
 
+#include "session/pacing.h"
 #include "slides/slide.h"
 
 namespace lockstep::slides {
 
-// From this position the picture moves on to the next, in so many seconds.
+// One picture, whose messages move on to `until` in so many seconds.
 struct Passage {
     lesson::RunPosition at;
     Time until{};
     double seconds = 0;
+    bool isSpotlit = false;
+    // Its caption. Until something happens after the first slide, the headline is empty.
+    std::string headline = {};
+    std::string detail = {};
 };
 
-// From one slide to the next, the first passage at the slide itself. Only that, without any time,
-// if the next is of another run or lies before it. Without a speed it takes as long as on a wall.
-std::vector<Passage> wayBetween(const Slide& from, const Slide& to, std::optional<double> speed);
+// From one slide to the next, starting at the first slide's position. The way is empty if the next
+// slide shows another run or an earlier step.
+std::vector<Passage> wayBetween(const Slide& from, const Slide& to, session::Pace pace);
 
 }  // namespace lockstep::slides

@@ -118,7 +118,8 @@ Shown* Earlier::take(const std::string& id) {
 
 Shown* Earlier::takeForTween(const Mark& mark, const Seen& now) {
     Shown* was = take(mark.id.key());
-    if (!was || !changesSides(*was->mark, seen_, mark, now)) return was;
+    if (!was || !(isNewIn(mark, was->mark) || changesSides(*was->mark, seen_, mark, now)))
+        return was;
     taken_[static_cast<std::size_t>(was - shown_.data())] = false;
     return nullptr;
 }

@@ -22,6 +22,7 @@ Session::Session(const Catalog& catalog, QObject* parent)
         Q_EMIT playbackChanged();
     });
 
+    playback().spotlightChanged.subscribe([this] { Q_EMIT spotlightChanged(); });
     run().message.subscribe(
         [this](const std::string& text) { tell(QString::fromStdString(text)); });
     run().replaced.subscribe([this] {

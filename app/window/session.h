@@ -84,6 +84,7 @@ Q_SIGNALS:
     void moved(lockstep::session::Move move);
     void historyChanged();
     void playbackChanged();
+    void spotlightChanged();
     void timeShown(lockstep::Time time);
     void lessonChanged();
     void askingChanged();

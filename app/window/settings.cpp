@@ -47,6 +47,14 @@ double Settings::speed(const QString& topic, double usual) const {
 }
 void Settings::setSpeed(const QString& topic, double speed) { set(u"speed/"_s + topic, speed); }
 
+session::Pace::Kind Settings::pace() const {
+    using enum session::Pace::Kind;
+    return store_.value("play/steady").toBool() ? steady : guided;
+}
+void Settings::setPace(session::Pace::Kind kind) {
+    if (kind != pace()) set(u"play/steady"_s, kind == session::Pace::Kind::steady);
+}
+
 QByteArray Settings::geometry() const { return store_.value("window/geometry").toByteArray(); }
 void Settings::setGeometry(const QByteArray& geometry) { set(u"window/geometry"_s, geometry); }
 

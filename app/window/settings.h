@@ -9,6 +9,7 @@
 #include <QVariant>
 #include <optional>
 
+#include "session/pacing.h"
 #include "theme/theme.h"
 
 namespace lockstep::window {
@@ -28,6 +29,8 @@ public:
     // How fast a topic is played.
     double speed(const QString& topic, double usual) const;
     void setSpeed(const QString& topic, double speed);
+    session::Pace::Kind pace() const;
+    void setPace(session::Pace::Kind pace);
 
     QByteArray geometry() const;
     void setGeometry(const QByteArray& geometry);

@@ -48,8 +48,10 @@ StageView::StageView(Session& session, const Look& look, const figures::FigureCa
     columnIn(this)->addWidget(stage_);
     stage_->viewport()->installEventFilter(this);
     connect(&session_, &Session::moved, this, &StageView::moved);
-    connect(&session_, &Session::timeShown, this,
-            [this](Time time) { stage_->setTime(time.count()); });
+    connect(&session_, &Session::timeShown, this, [this](Time time) {
+        if (!look_.reducedMotion()) stage_->setTime(time.count());
+    });
+    connect(&session_, &Session::spotlightChanged, this, [this] { moved(session::Move::step); });
     connect(&session_, &Session::pointed, this, &StageView::pointAt);
     connect(&session_, &Session::askingChanged, this, [this] {
         if (session_.lesson().isOnPage()) panelChoices_[lessonMode].reset();
@@ -59,6 +61,7 @@ StageView::StageView(Session& session, const Look& look, const figures::FigureCa
     connect(&transition_, &QTimer::timeout, this, [this] { rebuild(true); });
     connect(&session_, &Session::focusChanged, this, [this] { rebuild(false); });
     connect(&session_, &Session::runChanged, this, [this] {
+        if (const auto* topic = topicFigures()) session_.playback().setTopicSpeed(topic->pace);
         tableFirst_ = 0;
         pointed_ = {};
         const bool isSameTopic = std::exchange(topic_, &session_.topic()) == &session_.topic();
@@ -314,7 +317,11 @@ void StageView::openMenu(const QString& markId, std::optional<drawing::Point> at
 }
 
 figures::ViewState StageView::viewState() const {
-    return {roomOfPage(), tableFirst_, pointed_, session_.focusServer().toStdString()};
+    figures::ViewState state{roomOfPage(), tableFirst_, pointed_,
+                             session_.focusServer().toStdString()};
+    state.isOpenEnded = state.reserved.empty() && !presentationRoom_;
+    if (!editorView_) state.spotlight = session_.playback().spotlight(session_.lesson().view());
+    return state;
 }
 
 slides::Slide StageView::slide() const {

@@ -216,6 +216,7 @@ void StartPage::beginDemo() {
     if (!demo_->run().start(scenario).empty()) return;
     narration_->setText(
         tr("%1, running at 1/25 speed.").arg(QString::fromStdString(topic->info().title)));
+    demo_->playback().setPace(session::Pace::Kind::steady);
     demo_->playback().setSpeed(demoSpeed);
     // Standing still, it shows more than how it begins.
     demoTimer_.isActive() ? demo_->playback().play() : void(demo_->run().nextMilestone());

@@ -77,6 +77,10 @@ void WindowCommands::addRunCommands() {
     add(u"end"_s, tr("Go to end"), {u"End"_s}, [&s] { s.run().goToTip(); });
     add(u"faster"_s, tr("Faster"), {u"+"_s, u"="_s}, [&s] { s.playback().faster(); });
     add(u"slower"_s, tr("Slower"), {u"-"_s}, [&s] { s.playback().slower(); });
+    add(u"pace"_s, tr("Switch between Guided and Steady"), {u"Shift+G"_s},
+        [&s] { s.playback().togglePace(); });
+    add(u"why"_s, tr("Why did this happen?"), {u"Y"_s},
+        [&s] { s.playback().explain(s.lesson().view()); });
     add(u"branches"_s, tr("Branches"), {u"B"_s}, [this] { workspace_.status().openBranches(); });
     NextAsker& asker = parts_.asker;
     QAction* ask = add(u"askNext"_s, tr("Quiz me as I go"), {u"Q"_s}, [&asker] { asker.toggle(); });

@@ -228,6 +228,9 @@ function fade(element, appears) {
     };
 }
 
+/** @param {ShownMark} mark */
+const jumps = ({ template, flight }) => template.hasAttribute('data-f') && flight.sent === flight.due;
+
 class Transition {
     /** @type {Change[]} */
     changes = [];
@@ -265,7 +268,7 @@ class Transition {
 
     /** @param {ShownMark} mark */
     appear(mark) {
-        if (mark.element.getAttribute('data-f') && mark.flight.sent === mark.flight.due) {
+        if (jumps(mark)) {
             mark.slidesFrom = mark.flight.from;
             this.duration = JUMP_MS;
         } else {
@@ -328,7 +331,7 @@ export class FigurePlayer {
             if (was === mark) continue;
             const kept = new Set(mark.parts);
             const removed = was?.parts.filter((part) => !kept.has(part)) ?? [];
-            if (!was) {
+            if (!was || (jumps(mark) && !(jumps(was) && was.flight.due === mark.flight.due))) {
                 transition?.appear(mark);
             } else if (transition && !changesSides(id, before, this.#marks)) {
                 if (was.place.join() !== mark.place.join()) mark.slidesFrom = was.place;

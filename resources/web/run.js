@@ -14,7 +14,7 @@
     const still = matchMedia('(prefers-reduced-motion: reduce)');
 
     const player = new FigurePlayer(picture);
-    const longestWay = 4000; // from one stop to the next
+    const longestWay = 32000; // from one stop to the next
 
     let current = -1; // the moment
     let target = -1; // where it is going

@@ -58,6 +58,7 @@ public:
 
     void draw(GraphTraffic traffic) {
         for (GraphMessage& message : traffic.messages) {
+            if (!message.briefLabel.empty()) message.label = message.briefLabel;
             if (!message.ink) message.ink = inkOfPacket(message.look);
             if (message.state != GraphMessage::State::delivered && !include({message}))
                 ++traffic.omitted;

@@ -17,6 +17,7 @@ using MessageState = GraphMessage::State;
 constexpr double messageRadius = 9;
 constexpr std::size_t maxMessageLabels = 16;  // more would hide the graph
 constexpr std::size_t maxTrails = 60;
+constexpr double trailLength = 28;
 constexpr std::size_t closeSpots = 12;
 
 // Three rounds of positions around an item. Those behind a moving item come first.
@@ -100,6 +101,8 @@ void customizeShape(Mark& mark, const GraphMessage& message) {
         one.reveals = message.reveals;
         // An outline keeps overlapping messages from merging into one shape.
         if (one.key == "head" && !one.style.stroke) one.style.stroke = Ink::ground;
+        if (message.isHollow && one.key == "head")
+            one.style = outlined(Ink::panel, one.style.fill, 1.8);
         if (message.head && one.key == "head") one.shape = *message.head;
     }
     if (message.reveals.empty()) return;
@@ -122,7 +125,8 @@ public:
             ++queues_[queueKey(message)].length;
             // The label goes with the message that travels longest.
             const GraphMessage*& carrier = labelCarriers_[labelKey(message)];
-            if (!carrier || message.due > carrier->due) carrier = &message;
+            if (!carrier || (message.due > carrier->due && !message.sharesLabelAtReceiver))
+                carrier = &message;
         }
         for (const GraphMessage& message : traffic_.messages)
             message.state == MessageState::lost ? addLoss(message) : addMessage(message);
@@ -143,6 +147,8 @@ private:
         return {message.from, message.to, message.sent};
     }
     static LabelKey labelKey(const GraphMessage& message) {
+        if (message.sharesLabelAtReceiver)
+            return {message.to, -1, message.state, message.label.text};
         return {message.from, message.sent, message.state, message.label.text};
     }
 
@@ -183,7 +189,7 @@ private:
         const Ink ink = message.ink ? message.ink : inkOfPacket(message.look);
         Mark mark = markAt(message.id, Role::decoration, Layer::packets, route.to);
         PacketSize size;
-        size.trail = std::min(size.trail, distance(origin, route.from));
+        size.trail = std::min(trailLength, distance(origin, route.from));
         addPacketShape(mark, message.look, ink, along, size);
         customizeShape(mark, message);
         if (message.state == MessageState::inFlight) {
@@ -194,6 +200,7 @@ private:
             mark.description = message.description;
             mark.tip = message.tip;
             tintRoute(message, ink);
+            addCargo(message, mark, along);
             addLabel(message, mark, message.label, along);
         } else {
             std::erase_if(mark.parts, [](const Part& one) { return one.key == "trail"; });
@@ -203,6 +210,35 @@ private:
         }
         figure_.marks.push_back(std::move(mark));
     }
+
+    // The chip follows the head, and labels keep off both it and the trail.
+    void addCargo(const GraphMessage& message, Mark& mark, Point along) {
+        constexpr double maxChipWidth = 56;
+        if (traffic_.messages.size() > maxMessageLabels) return;
+        Point behind = along * (-0.6 * trailLength);
+        if (ValueChip chip = message.chip; chip.ink) {
+            const auto centerOf = [&](Size size) {
+                const double reach =
+                    std::abs(along.x) * size.width + std::abs(along.y) * size.height;
+                return along * -(messageRadius - 2 + reach / 2);
+            };
+            const Rect now =
+                around(placeAt(mark, figure_.time) + centerOf(chip.size()), chip.size());
+            const auto isCovered = [&](const Rect& other) { return overlap(now, other); };
+            // In a crowd, only its color says what it is.
+            if (now.width > maxChipWidth || !contains(clear_.bounds, now) ||
+                std::any_of(clear_.rects.begin(), clear_.rects.end(), isCovered))
+                chip.text.clear();
+            if (!chip.text.empty()) clear_.rects.push_back(now);
+            behind = centerOf(chip.size());
+            addValueChip(mark, "value", chip, behind);
+        }
+        std::vector<Point>& anchors = traffic_.labels.emplace_back().wish.anchors;
+        for (const Point place : placesBetween(mark, figure_.time, traffic_.until, labelSamples()))
+            anchors.push_back(place + behind);
+    }
+
+    int labelSamples() const { return traffic_.messages.size() > 3 * maxMessageLabels ? 3 : 9; }
 
     // Shows where a message is going if no plain link does.
     void tintRoute(const GraphMessage& message, Ink ink) {
@@ -240,8 +276,7 @@ private:
         const bool hasText = !text.empty() && labelCarriers_[labelKey(message)] == &message;
         Label& label =
             traffic_.labels.emplace_back(hasText ? labelFor(mark.id, text.text) : Label());
-        const int samples = traffic_.messages.size() > 3 * maxMessageLabels ? 3 : 9;
-        label.wish.anchors = placesBetween(mark, figure_.time, traffic_.until, samples);
+        label.wish.anchors = placesBetween(mark, figure_.time, traffic_.until, labelSamples());
         if (!hasText) return;
         label.mark.reveals = message.reveals;
         label.mark.parts.back().spoilers = text.spoilers;
@@ -349,6 +384,7 @@ GraphMessage asLost(MessageId id, GraphMessage message) {
 
 GraphTraffic trafficOf(const Moment& moment, const MessageStyle& style) {
     GraphTraffic traffic;
+    traffic.latencies = moment.after->overrides();
     const auto next = moment.after->next();
     traffic.until = std::max(moment.time, next ? next->time : moment.time).count();
     if (moment.before && moment.events) addEndedMessages(traffic, moment, style);

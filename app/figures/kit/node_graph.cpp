@@ -57,6 +57,7 @@ public:
             addDivider(i);
         for (std::size_t i = 0; i < graph_.groups.size(); ++i)
             addGroupTitle(figure_.marks[firstBox + i], graph_.groups[i]);
+        if (!graph_.isFrame) addLatencies(traffic.latencies);
         if (!graph_.isFrame) return addGraphTraffic(figure_, graph_, std::move(traffic), clear_);
         // Still labels have no plate, so a partition's line would strike them through.
         KeepClear withDividers = clear_;
@@ -94,6 +95,32 @@ private:
         if (!spot) return std::nullopt;
         clear_.rects.push_back(around(spot->first, size));
         return spot->first;
+    }
+
+    // A link that has a latency of its own says so.
+    void addLatencies(const Overrides& latencies) {
+        for (std::size_t a = 0; a < std::min(graph_.nodes.size(), maxLinkedNodes); ++a) {
+            for (std::size_t b = a + 1; b < std::min(graph_.nodes.size(), maxLinkedNodes); ++b) {
+                const auto* latency = latencies.find(
+                    DialTarget::link(graph_.nodes[a].server, graph_.nodes[b].server));
+                const ItemId link = ItemId::link(graph_.nodes[a].name, graph_.nodes[b].name);
+                const bool isLinked = !graph_.linkKind || graph_.linkKind(a, b) != LinkKind::none;
+                if (!latency || !isLinked || !linkIds_.erase(link.key())) continue;
+                const std::string text = toText(*latency);
+                const Size size{textWidth(text, size::small) + 6, 14};
+                const Flight ends = graph_.link(a, b);
+                std::vector<Point> spots;
+                for (const double share : {0.5, 0.38, 0.62, 0.26, 0.74})
+                    spots.push_back(between(ends.from, ends.to, share));
+                const auto spot = reserve(size, std::move(spots));
+                if (!spot) continue;
+                Mark& mark =
+                    addMark(figure_, link.child("latency"), Role::decoration, Layer::nodes, *spot);
+                mark.of = link;
+                mark.add("plate", Box{around({}, size), 4}, filled(Ink::ground));
+                addMuted(mark, "latency", text, {});
+            }
+        }
     }
 
     void addGroupBox(std::size_t index) {
@@ -203,6 +230,18 @@ private:
 };
 
 }  // namespace
+
+Size ValueChip::size() const {
+    return {std::max(15.0, textWidth(text, size::small, Weight::bold) + 8), 15};
+}
+
+void addValueChip(Mark& mark, const std::string& key, const ValueChip& chip, Point center) {
+    mark.add(key + "-chip", Box{around(center, chip.size()), 4}, filled(chip.ink)).reveals =
+        chip.reveals;
+    if (chip.text.empty()) return;
+    mark.label(key, chip.text, center, size::small, Weight::bold, chip.ink.on()).reveals =
+        chip.reveals;
+}
 
 bool NodeGraph::isCut(std::size_t from, std::size_t to) const {
     const unsigned bit = nodes[to].server.index;

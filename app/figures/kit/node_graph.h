@@ -8,6 +8,7 @@
 
 #include "figures/kit/packets.h"
 #include "kernel/cluster.h"
+#include "kernel/overrides.h"
 
 namespace lockstep::figures {
 
@@ -103,6 +104,17 @@ void separateGroups(NodeGraph& graph);
 std::vector<NodeGraph::Group> divideArea(NodeGraph& graph,
                                          FunctionRef<double(const NodeGraph::Group&)> minWidth);
 
+// A value that keeps its color wherever it goes: in a message, a node or a card.
+struct ValueChip {
+    std::string text = {};
+    Ink ink = {};
+    std::string_view reveals = {};
+
+    Size size() const;
+};
+// Its parts are `key`-chip and `key`.
+void addValueChip(Mark& mark, const std::string& key, const ValueChip& chip, Point center);
+
 struct GraphMessage {
     enum class State : std::uint8_t {
         inFlight,
@@ -126,6 +138,11 @@ struct GraphMessage {
     std::string_view reveals = {};  // while this fact is hidden, it is a dot without a label
     std::optional<drawing::Shape> head = {};  // replaces the shape of its look
     bool hasTrail = true;
+    bool isHollow = false;   // its head
+    ValueChip chip = {};     // what it carries
+    Phrase briefLabel = {};  // for frames, which draw no chips
+    // Replies that converge on one node have one label, like a broadcast.
+    bool sharesLabelAtReceiver = false;
 };
 
 // The sender and receiver of a message that was lost as it was sent, which only its event records.
@@ -137,7 +154,8 @@ struct GraphTraffic {
     drawing::Time until = 0;         // the time of the next step
     std::vector<Label> labels = {};  // other text to place beside nodes
     std::size_t maxDrawn = 400;
-    std::size_t omitted = 0;  // in flight, but not among the messages
+    std::size_t omitted = 0;   // in flight, but not among the messages
+    Overrides latencies = {};  // of the links that have their own
 };
 
 // The messages in flight, and those that this step lost or delivered early. `style` is given the

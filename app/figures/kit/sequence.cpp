@@ -42,6 +42,18 @@ void Sequence::focusOn(EventNumber number) {
     spread(std::make_reverse_iterator(found + 1), events.rend(), Causality::past);
 }
 
+void Sequence::focusOnChain(const std::vector<EventNumber>& chain) {
+    const auto isCause = [&](EventNumber number) {
+        return std::binary_search(chain.begin(), chain.end(), number);
+    };
+    focus = chain.back();
+    isChain = true;
+    for (SequenceEvent& event : events)
+        if (isCause(event.number)) event.causality = Causality::past;
+    for (SequenceMessage& message : messages)
+        if (isCause(message.endedAt)) message.causality = Causality::past;
+}
+
 void Sequence::cutThroughEvents(EventNumber first) {
     cut.assign(lanes.size(), 0);
     std::size_t count = 0;

@@ -128,6 +128,7 @@ struct Sequence {
     double minPitch = 18;     // the diagram shrinks to keep its lanes this far apart
 
     EventNumber focus = 0;          // see focusOn()
+    bool isChain = false;           // see focusOnChain()
     std::vector<EventNumber> cut;   // for each lane, the last event inside; empty without a cut
     std::size_t cutViolations = 0;  // messages received inside the cut but sent outside it
     std::string_view cutFact;       // what the verdict reveals
@@ -154,6 +155,8 @@ struct Sequence {
     }
     // Highlights what happened before an event and what it led to.
     void focusOn(EventNumber number);
+    // Highlights only these events, which are in order, and the messages that they received.
+    void focusOnChain(const std::vector<EventNumber>& chain);
     // Draws the cut through the events from `first` on that are `isOnCut`, if each lane has one.
     // Their own messages count as outside the cut.
     void cutThroughEvents(EventNumber first);

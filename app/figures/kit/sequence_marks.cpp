@@ -55,7 +55,7 @@ public:
         for (const std::size_t lane : sequence_.rows) {
             addLine(lane);
             addHead(sequence_.lanes[lane], layout_.laneY[lane], names);
-            if (sequence_.focus > 0) addBands(lane);
+            if (sequence_.focus > 0 && !sequence_.isChain) addBands(lane);
         }
         for (const SequenceLayout::Arrow& arrow : layout_.arrows)
             addArrow(arrow);

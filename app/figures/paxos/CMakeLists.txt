@@ -14,7 +14,8 @@ add_library(lockstep_figures_paxos STATIC
     phases.cpp
     shapes.cpp
     slot_table.cpp
-    words.cpp)
+    words.cpp
+    cluster_quorums.cpp)
 target_link_libraries(lockstep_figures_paxos PUBLIC lockstep_figures_tables)
 if(TARGET lockstep_paxos)
   target_link_libraries(lockstep_figures_paxos PUBLIC lockstep_paxos)

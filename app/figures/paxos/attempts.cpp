@@ -5,6 +5,7 @@
 
 #include "figures/kit/packets.h"
 #include "figures/paxos/scene.h"
+#include "paxos/events.h"
 #include "paxos/text.h"
 
 namespace lockstep::figures::paxos {
@@ -42,12 +43,17 @@ class Reader {
 public:
     explicit Reader(const World& now) : now_(now) {}
 
-    void step(const World& before, const World& after, const Events& events, bool isLast) {
+    void step(const World& before, const World& after, const Events& stepEvents, bool isLast) {
         for (const auto& packet : before.cluster.packets) {
-            if (!after.cluster.find(packet.id)) end(packet, isLost(events, packet.id), isLast);
+            if (!after.cluster.find(packet.id)) end(packet, isLost(stepEvents, packet.id), isLast);
         }
         for (const auto& packet : after.cluster.packets) {
             if (packet.id >= before.cluster.nextMessage) send(packet);
+        }
+        for (const Event& event : stepEvents) {
+            if (event.kind != &protocol::events.valueChosen || now_.dials.multi) continue;
+            const Vote chosen = after.ghosts.observer.tallies[1].chosen;
+            at(Accept{{1, chosen.ballot, chosen.value}}).chosenBy = event.deciders;
         }
         for (const Proposer& proposer : after.proposers)
             count(before, proposer);
@@ -71,8 +77,8 @@ public:
     }
 
 private:
-    static bool isLost(const Events& events, MessageId id) {
-        return std::any_of(events.begin(), events.end(),
+    static bool isLost(const Events& stepEvents, MessageId id) {
+        return std::any_of(stepEvents.begin(), stepEvents.end(),
                            [&](const Event& event) { return lostIn(event) == id; });
     }
 
@@ -152,11 +158,12 @@ std::vector<Attempt> attemptsOf(const Moment& moment) {
     Reader reader(now);
     if (moment.history && moment.step > 0) {
         const Step first = moment.step > mostSteps ? moment.step - mostSteps + 1 : 1;
-        moment.history->visitSteps(
-            first, moment.step,
-            [&](Step step, const AnyWorld& before, const AnyWorld& after, const Events& events) {
-                reader.step(before.as<World>(), after.as<World>(), events, step == moment.step);
-            });
+        moment.history->visitSteps(first, moment.step,
+                                   [&](Step step, const AnyWorld& before, const AnyWorld& after,
+                                       const Events& stepEvents) {
+                                       reader.step(before.as<World>(), after.as<World>(),
+                                                   stepEvents, step == moment.step);
+                                   });
     } else {
         for (const auto& packet : now.cluster.packets)
             reader.send(packet);

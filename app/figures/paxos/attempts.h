@@ -36,6 +36,7 @@ struct Attempt {
     int promises = 0;                      // counted by the proposer
     int accepts = 0;
     bool abandoned = false;
+    ServerSet chosenBy;  // the quorum, if this ballot was the first to get its value chosen
 
     std::vector<Leg>& of(Rung rung) { return legs[static_cast<std::size_t>(rung)]; }
     const std::vector<Leg>& of(Rung rung) const { return legs[static_cast<std::size_t>(rung)]; }

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "figures/kit/graph.h"
-#include "figures/kit/node_graph.h"
+#include "figures/kit/tally.h"
 #include "figures/paxos/scene.h"
 
 namespace lockstep::figures::paxos {
@@ -57,6 +57,8 @@ struct ClusterScene : StepOf<protocol::World> {
 void styleGraphMessage(const protocol::World& world, const FlyingPacket& packet, bool isBrief,
                        GraphMessage& message);
 
+// Their members are numbers of acceptors.
+std::vector<Quorum> quorumsOf(const ClusterScene& scene);
 void addClusterNodes(Figure& figure, const ClusterScene& scene);
 void drawCluster(Figure& figure, const Moment& moment, ClusterScene scene);
 

@@ -50,6 +50,13 @@ public:
     std::size_t sideRows() const {
         return rows(std::max(world_.proposers.size(), world_.learners.size()));
     }
+    // Many acceptors shrink, so that they leave room for the phase strip.
+    double minRadius() const {
+        const bool areMany =
+            world_.acceptors.size() > 6 && !world_.dials.together && nameWidth_ < 20;
+        return areMany ? 15 : minNodeRadius;
+    }
+
     bool isStacked() const { return sideRows() <= maxStackedRows; }
     double nameHeight() const { return nameWidth_ > 2 * minNodeRadius - 7 ? 16 : 0; }
 
@@ -67,7 +74,7 @@ public:
             std::map<int, double> columns;
             for (const auto& role : roles) {
                 const int group = world_.cluster.machine(role.server).group;
-                columns[group] += 2 * minNodeRadius + margin + 2;
+                columns[group] += 2 * minRadius() + margin + 2;
                 groups[group] = std::max(groups[group], columns[group]);
             }
         };
@@ -83,7 +90,7 @@ public:
         if (world_.cluster.partitioned) return roleHeadingHeight + partitionedHeight();
         const auto acceptors = static_cast<double>(rows(world_.acceptors.size()));
         return roleHeadingHeight +
-               std::max(acceptors * (2 * minNodeRadius + acceptorMargin()),
+               std::max(acceptors * (2 * minRadius() + acceptorMargin()),
                         static_cast<double>(sideRows()) * (2 * minNodeRadius + sideMargin()));
     }
 
@@ -126,11 +133,11 @@ void chooseClusterSizes(ClusterLayout& layout, const protocol::World& world,
     // Between one node's note and the next node's dots.
     const double rowGap = metrics.isStacked() && metrics.sideRows() > 1 ? 7 : 0;
     const auto radiusFor = [&](double height) {
-        if (world.cluster.partitioned) return minNodeRadius;
+        if (world.cluster.partitioned) return metrics.minRadius();
         const double side = height / static_cast<double>(metrics.sideRows()) - metrics.sideMargin();
         const double acceptor = height / acceptorRows - metrics.acceptorMargin() - 6;
         return std::clamp(
-            std::min(side - rowGap, acceptor) / 2, minNodeRadius,
+            std::min(side - rowGap, acceptor) / 2, metrics.minRadius(),
             layout.isWide ? maxNodeRadius : minNodeRadius + (world.learners.empty() ? 6 : 2));
     };
     layout.isWide =
@@ -155,7 +162,7 @@ void chooseClusterSizes(ClusterLayout& layout, const protocol::World& world,
         layout.area.width < metrics.fixedWidth(false, false, layout.radius) + wideLanesWidth;
     layout.hasTallCards = !layout.isWide && isCramped && layout.rowPitch >= tallCardHeight + 4;
     layout.card = {metrics.cardWidth(layout.isWide, layout.hasTallCards),
-                   layout.hasTallCards ? tallCardHeight : 1.6 * layout.radius + 2};
+                   layout.hasTallCards ? tallCardHeight : std::max(30.0, 1.6 * layout.radius + 2)};
 }
 
 }  // namespace

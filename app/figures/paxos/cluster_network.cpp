@@ -34,6 +34,12 @@ public:
             return graph_.nodes[a].tier + 1 == graph_.nodes[b].tier ? LinkKind::plain
                                                                     : LinkKind::none;
         };
+        // The links of an idle proposer are faint. They stay, so that they can be cut.
+        graph_.decorateLink = [this](std::size_t a, std::size_t, Mark& link) {
+            if (a < firstAcceptor() && !world_.proposers[a].isTrying(world_.dials.multi) &&
+                link.parts.size() == 1)
+                link.parts.front().style.opacity = 0.25;
+        };
         graph_.linkEnds = [this](std::size_t a, std::size_t b) {
             return a < firstAcceptor()
                        ? layout_.proposerEdge(a, b - firstAcceptor())
@@ -59,12 +65,37 @@ public:
             traffic_.labels.push_back(
                 labelBeside(node, fmt::format("{}: slow ×{}", node.name, node.machine.slow)));
         }
-        drawGraph(figure, graph_, std::move(traffic_), [&] { addClusterNodes(figure, scene_); });
+        const Figure outlines = outlineQuorums();
+        drawGraph(figure, graph_, std::move(traffic_), [&] {
+            figure.marks.insert(figure.marks.end(), outlines.marks.begin(), outlines.marks.end());
+            addClusterNodes(figure, scene_);
+        });
     }
 
 private:
     std::size_t firstAcceptor() const { return world_.proposers.size(); }
     std::size_t firstLearner() const { return firstAcceptor() + world_.acceptors.size(); }
+
+    // Dashed outlines are padded more, so that their edges never coincide with a solid one.
+    Figure outlineQuorums() {
+        std::vector<Footprint> acceptors;
+        for (std::size_t i = 0; i < layout_.acceptors.size(); ++i) {
+            const Rect node =
+                around(layout_.acceptors[i], {2 * layout_.radius, 2 * layout_.radius});
+            acceptors.push_back({united(node, layout_.cardOf(i)), 0.6 * layout_.radius});
+        }
+        const double padding =
+            std::clamp((layout_.rowPitch - acceptors.front().rect.height) / 4, 2.0, 7.0);
+        Figure outlines;
+        for (const Quorum& quorum : quorumsOf(scene_)) {
+            const Rect outline = addQuorumOutline(outlines, quorum, acceptors,
+                                                  quorum.isDashed ? 2 * padding + 1 : padding,
+                                                  grown(graph_.area, 3.5));
+            if (!outline.isEmpty() && !quorum.title.empty())
+                traffic_.labels.push_back(titleOf(quorum, outline));
+        }
+        return outlines;
+    }
 
     Rect extentOf(int tier) const {
         const double radius = layout_.radius;
@@ -220,6 +251,13 @@ void styleGraphMessage(const protocol::World& world, const FlyingPacket& packet,
     message.tip = words.tip(packet.sent, packet.due, packet.id);
     message.ink = messageInk(world, packet.body);
     message.label = messageLabel(world, packet.body, isBrief);
+    message.sharesLabelAtReceiver = !protocol::isRequest(packet.body);
+    message.isHollow = std::holds_alternative<protocol::Prepare>(packet.body);
+    if (const auto* accept = std::get_if<protocol::Accept>(&packet.body))
+        message.chip = chipOf(world, accept->proposal.value, valueFact);
+    const auto* promise = std::get_if<protocol::Promise>(&packet.body);
+    if (promise && promise->accepted.size() == 1)
+        message.chip = chipOf(world, promise->accepted[0].value, acceptedFact);
 }
 
 void drawCluster(Figure& figure, const Moment& moment, ClusterScene scene) {

@@ -11,7 +11,7 @@ namespace {
 
 constexpr double quorumDotRadius = 4.5;
 constexpr double smallQuorumDotRadius = 3;
-constexpr double quorumDotPitch = 13;
+constexpr double quorumDotPitch = 15;
 
 enum class CardRow { promised, accepted, acceptedOnly };
 
@@ -20,6 +20,7 @@ struct NodeStatus {
     Phrase pill;
     Ink ink = Ink::muted;
     Phrase note = {};
+    ValueChip chip = {};  // at the end of the pill
 };
 
 class ClusterNodes {
@@ -72,7 +73,7 @@ private:
             if (layout_.nameHeight == 0 &&
                 textWidth(node.state.text, size::small) > 2 * layout_.radius - 12)
                 node.state = "on " + scene_.name(role.server);
-        } else if (node.isDown || !layout_.hasHeadings) {
+        } else if ((node.isDown && layout_.radius >= 22) || !layout_.hasHeadings) {
             node.state = node.isDown ? "down" : roleWord;
         }
         // Of the roles that share a server, the first has the server's id.
@@ -126,24 +127,24 @@ private:
         addCard(card, {-tuck, 0, rect.width + tuck, rect.height}, {}, isLit);
         const protocol::Slot slot = acceptor.accepted.last();
         const protocol::Vote vote = slot == 0 ? protocol::Vote{} : acceptor.accepted[slot];
-        const std::string accepted =
-            world_.dials.multi && slot > 0
-                ? "slot " + std::to_string(slot) + ": " + valueWords(world_, vote.value)
-                : voteWords(world_, vote);
+        const ValueChip chip = vote.none() ? ValueChip() : chipOf(world_, vote.value, acceptedFact);
         const char* caption = acceptedCaption(world_, layout_.isWide);
         if (isSinglePhase()) {
-            addCardRow(card, CardRow::acceptedOnly, caption,
-                       vote.none() ? "none" : valueWords(world_, vote.value), vote.ballot);
+            addCardRow(card, CardRow::acceptedOnly, caption, vote.none() ? "none" : "", vote.ballot,
+                       chip);
         } else {
             addCardRow(card, CardRow::promised, "promised", ballotLabel(world_, acceptor.promised),
-                       acceptor.promised);
-            addCardRow(card, CardRow::accepted, caption, accepted, vote.ballot);
+                       acceptor.promised, {});
+            addCardRow(card, CardRow::accepted, caption,
+                       world_.dials.multi && slot > 0 ? "slot " + std::to_string(slot)
+                                                      : ballotLabel(world_, vote.ballot),
+                       vote.ballot, chip);
         }
         addRoleNode(acceptor, "acceptor", layout_.acceptors[acceptor.number], Ink::follower, isLit);
     }
 
     void addCardRow(Mark& card, CardRow which, const char* caption, const std::string& value,
-                    const protocol::Ballot& ballot) const {
+                    const protocol::Ballot& ballot, const ValueChip& chip) const {
         const bool isPromise = which == CardRow::promised;
         const std::string key = isPromise ? "promised" : "accepted";
         const std::string_view fact = isPromise ? promisedFact : acceptedFact;
@@ -156,8 +157,14 @@ private:
         const Point at =
             isTall ? Point{cardPadding, y + 6.5} : Point{layout_.card.width - cardPadding, y};
         const Anchor anchor = isTall ? Anchor::start : Anchor::end;
-        card.label(key, value, at, size::label, ballot.none() ? Weight::regular : Weight::semibold,
-                   inkOf(world_, ballot), anchor)
+        // The value comes before its ballot.
+        const double chipWidth = chip.ink ? chip.size().width + 4 : 0;
+        const double left =
+            isTall ? at.x : at.x - textWidth(value, size::label, Weight::semibold) - chipWidth;
+        if (chip.ink) addValueChip(card, "value", chip, {left + chipWidth / 2 - 2, at.y});
+        card.label(key, value, at + Point{isTall ? chipWidth : 0, 0}, size::label,
+                   ballot.none() ? Weight::regular : Weight::semibold, inkOf(world_, ballot),
+                   anchor)
             .reveals = fact;
         // A separate part, because the color would give the ballot away.
         card.label(key + "-hidden", "?", at, size::label, Weight::semibold, Ink::muted, anchor)
@@ -201,15 +208,14 @@ private:
                     : executedText(proposer.known);
             return status;
         }
-        if (proposer.value != Symbol::none) {
-            const char* verb = !isWide ? " · " : isPreparing ? " · input " : " · value ";
-            status.pill += revealing(valueFact, verb + valueWords(world_, proposer.value));
-        }
+        if (proposer.value != Symbol::none) status.chip = chipOf(world_, proposer.value, valueFact);
         // The input to the rule that picks the value.
         if (const protocol::Vote& highest = proposer.reported[1]; !highest.none()) {
             status.note = revealing(
                 valueFact, (isWide ? "highest report: " : "saw ") + voteWords(world_, highest));
         }
+        if (!isPreparing && proposer.wish != Symbol::none && proposer.wish != proposer.value)
+            status.note = revealing(valueFact, "instead of " + valueWords(world_, proposer.wish));
         return status;
     }
 
@@ -240,7 +246,8 @@ private:
                          {proposer.retry.started.count(), proposer.retry.due.count()}, ink);
         }
         addHalo(node);
-        addStatus(proposer, "proposal", center, status);
+        const Point chip = addStatus(proposer, "proposal", center, status);
+        if (status.chip.ink) addProposedValue(proposer, status.chip, chip);
 
         if (proposer.phase == protocol::Phase::preparing) {
             addQuorum(proposer, center, Reply::promise, countedPromises(world_, proposer), ink);
@@ -251,6 +258,32 @@ private:
             addQuorum(proposer, center, Reply::acceptance,
                       protocol::votersFor(tally, proposer.ballot).size(), ink);
         }
+    }
+
+    // A reported value that replaces the proposer's own comes from the acceptor that reported it.
+    void addProposedValue(const protocol::Proposer& proposer, const ValueChip& chip, Point place) {
+        const protocol::Proposer& was = scene_.before.proposers[proposer.number];
+        const bool isReplaced =
+            was.isIn(protocol::Phase::preparing, proposer.ballot) && was.value != proposer.value;
+        const ItemId id{"proposal", protocol::textOf(world_, proposer), "value"};
+        Mark mark = markAt(id, Role::decoration, Layer::packets, place);
+        mark.of = {"server", scene_.name(proposer.server)};
+        addValueChip(mark, "value", chip, {});
+        for (const protocol::Acceptor& acceptor : world_.acceptors) {
+            if (!isReplaced || !proposer.promises.contains(acceptor.server) ||
+                acceptor.accepted[1] != proposer.reported[1])
+                continue;
+            mark.flight =
+                Flight{layout_.cardOf(acceptor.number).center(), place, figure_.time, figure_.time};
+            const Flight edge = layout_.proposerEdge(proposer.number, acceptor.number);
+            const Point tip = edge.from + unit(edge.to - edge.from) * 6;
+            Mark& report =
+                addEdge(figure_, id.child("report"), {edge.to, tip}, stroked(chip.ink, 2.4));
+            report.add("head", arrowHead(tip, edge.from - edge.to, 12, 10), filled(chip.ink));
+            report.reveals = valueFact;
+            break;
+        }
+        figure_.marks.push_back(std::move(mark));
     }
 
     NodeStatus statusOf(const protocol::Learner& learner) const {
@@ -294,10 +327,11 @@ private:
         return center + Point{center.x < layout_.acceptors.front().x ? -offset : offset, 0};
     }
 
+    // Returns the place of the chip.
     template <class One>
-    void addStatus(const One& role, const char* kind, Point center, const NodeStatus& status) {
+    Point addStatus(const One& role, const char* kind, Point center, const NodeStatus& status) {
         // The node itself says that it is down, unless it names its server instead.
-        if (!world_.up(role.server) && !world_.dials.together) return;
+        if (!world_.up(role.server) && !world_.dials.together) return {};
         const Point place = layout_.isStacked ? center + Point{0, layout_.radius + 10}
                                               : besideNode(center) + Point{0, 1};
         Mark& mark = addMark(figure_, {kind, protocol::textOf(world_, role)}, Role::note,
@@ -306,22 +340,22 @@ private:
         // With a log, a learner's pill says nothing but how far it has executed.
         const bool isResult = One::letter == 'L' && world_.dials.multi && world_.up(role.server);
         addPill(mark, "pill", status.pill, {}, status.ink, isResult ? executedFact : "");
+        const double chip = status.chip.ink ? status.chip.size().width : 0;
+        Rect& pill = std::get<Box>(mark.parts.front().shape).rect;
+        pill = around({}, {pill.width + chip, pill.height});
+        std::get<Text>(mark.parts.back().shape).at.x -= chip / 2;
+        const Point chipPlace = place + Point{pill.right() - chip / 2 - 4, 0};
         if (!status.note.empty()) addPlatedText(mark, "note", status.note, {0, 17}, Ink::text);
+        return chipPlace;
     }
 
-    // One dot for each reply that a quorum needs, filled once this node has received it.
+    // A dot for each acceptor, filled as this node hears from them, and a line after a quorum.
     template <class One>
     void addQuorum(const One& role, Point center, Reply reply, int count, Ink ink) {
         const std::string name = roleLabel(world_, role);
         const Phrase full = name + " has " + repliesText(world_, reply, count);
-        // A narrow column fits "acceptances" only while the quorum size is hidden.
-        const Phrase brief =
-            reply == Reply::promise || layout_.isWide
-                ? repliesText(world_, reply, count)
-                : outOf(world_, reply, count) +
-                      revealing(quorumFact(reply),
-                                ' ' + text::noun(quorumSize(world_, reply), "accept"),
-                                ' ' + text::noun(count, "acceptance"));
+        const Phrase brief = heardText(world_, {}, reply, count);
+        const Phrase wide = (reply == Reply::promise ? "promises: " : "accepted: ") + brief;
         const Point place =
             layout_.isStacked
                 ? center - Point{0, layout_.radius + layout_.countGap + layout_.nameHeight}
@@ -330,19 +364,23 @@ private:
                              Layer::table, place, full + '.');
         mark.of = {"server", scene_.name(role.server)};
         mark.reveals = One::letter == 'L' ? learnedFact : countFact(reply);
-        addPlatedText(mark, "count", layout_.isWide && One::letter == 'P' ? full : brief, {},
-                      Ink::muted);
-        const int needed = quorumSize(world_, reply);
-        const double pitch = std::min(quorumDotPitch, layout_.sideWidth / needed);
-        for (int i = 0; layout_.isStacked && i < needed; ++i) {
-            const Circle dot{
-                {pitch * (i - (needed - 1) / 2.0), layout_.hasSmallDots ? -10.0 : -13.0},
-                layout_.hasSmallDots ? smallQuorumDotRadius : quorumDotRadius};
-            const bool isFilled = i < count;
-            mark.add("dot" + std::to_string(i), dot,
-                     outlined(isFilled ? ink : Ink::ground, isFilled ? ink : Ink::muted, 1.3))
-                .reveals = isFilled ? "" : quorumFact(reply);
+        addPlatedText(mark, "count", layout_.isWide ? wide : brief, {}, Ink::muted);
+        if (!layout_.isStacked) return;
+        const int total = world_.memberCount();
+        const double pitch = std::min(quorumDotPitch, layout_.sideWidth / total);
+        const double radius = std::min(
+            pitch / 2 - 1.8, layout_.hasSmallDots ? smallQuorumDotRadius : quorumDotRadius);
+        const auto placeOf = [&](double slot) {
+            return Point{pitch * (slot - (total - 1) / 2.0), layout_.hasSmallDots ? -10.0 : -13.0};
+        };
+        for (int i = 0; i < total; ++i) {
+            mark.add("dot" + std::to_string(i), Circle{placeOf(i), radius},
+                     outlined(i < count ? ink : Ink::ground, i < count ? ink : Ink::muted, 1.3));
         }
+        const Point line = placeOf(quorumSize(world_, reply) - 0.5);
+        const Point half{0, layout_.hasSmallDots ? radius : radius + 1.5};
+        mark.add("threshold", segment(line - half, line + half), stroked(Ink::text, 1.3)).reveals =
+            quorumFact(reply);
     }
 
     Figure& figure_;

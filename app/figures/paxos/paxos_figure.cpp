@@ -148,6 +148,16 @@ namespace {
 
 Icon packet(PacketLook look) { return packetIcon(look, Ink::series(0)); }
 
+void addPrepareIcon(Mark& mark) {
+    packet(PacketLook::request)(mark);
+    mark.parts.back().style = outlined(Ink::panel, Ink::series(0), 1.8);
+}
+
+void addAcceptIcon(Mark& mark) {
+    packet(PacketLook::request)(mark);
+    addValueChip(mark, "value", {"x", Ink::series(0)}, {-15, 0});
+}
+
 void addArrow(Mark& mark, Dash dash, double way) {
     const Ink ink = Ink::series(0);
     mark.add("way", segment({-34 * way, -6}, {28 * way, 5}), stroked(ink, 1.8, dash));
@@ -182,6 +192,7 @@ void addFoot(Mark& mark) {
 void addQuorumIcon(Mark& mark) {
     mark.add("received", Circle{{-8, 0}, 5}, filled(Ink::series(0)));
     mark.add("missing", Circle{{8, 0}, 5}, stroked(Ink::muted, 1.3));
+    mark.add("threshold", segment({17, -7}, {17, 7}), stroked(Ink::text, 1.3));
 }
 
 void addExecuted(Mark& mark) {
@@ -204,10 +215,11 @@ Figure legend(Size room) {
               {"Learner", "finds out which value is chosen", serverIcon("L1", true)},
               {"Down", "an acceptor keeps its state on disk", serverIcon("A2", false)},
               {"Acceptor state", "promised ballot and accepted value", addFoot},
-              {"Quorum", "replies received and still needed", addQuorumIcon}}},
+              {"Quorum", "replies heard; a quorum reaches the line", addQuorumIcon}}},
             {"MESSAGES",
              {{"Ballots", "a round and a proposer, such as 1.P2", addBallots},
-              {"Request", "Prepare or Accept", packet(PacketLook::request)},
+              {"Prepare", "carries no value", addPrepareIcon},
+              {"Accept", "carries the proposed value", addAcceptIcon},
               {"Reply", "Promise or Accepted", packet(PacketLook::yes)},
               {"Reject", "a higher ballot was promised", messageIcon(PacketLook::no)},
               {"Lost", "the message never arrived", addLostIcon},

@@ -89,10 +89,7 @@ private:
         const int count = isPromise ? attempt.promises : attempt.accepts;
         const std::string proposer =
             world_.setup->label(protocol::roleName('P', attempt.ballot.proposer));
-        const Phrase tally = isWide_ ? outOf(world_, reply, count) + " received by " + proposer
-                                     : revealing(quorumFact(reply), proposer + " has ") +
-                                           outOf(world_, reply, count) +
-                                           revealing(quorumFact(reply), "", " received");
+        const Phrase tally = heardText(world_, isWide_ ? proposer : "", reply, count);
         if (count >= quorumSize(world_, reply)) return {Progress::done, tally};
         if (attempt.abandoned) {
             const std::vector<Leg>& legs = attempt.of(rung);

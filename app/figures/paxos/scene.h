@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "figures/catalog.h"
-#include "figures/kit/packets.h"
+#include "figures/kit/node_graph.h"
 #include "figures/paxos/attempts.h"
 #include "paxos/reconfiguration.h"
 #include "paxos/text.h"
@@ -34,6 +34,9 @@ using SharedAttempts = std::shared_ptr<const std::vector<Attempt>>;
 
 // Ballots differ in ink, and are always written as well.
 Ink inkOf(const protocol::World& world, const protocol::Ballot& ballot);
+
+// Values differ in ink by the order in which they were proposed.
+ValueChip chipOf(const protocol::World& world, Symbol value, std::string_view fact);
 
 // The parts of the picture.
 void addObserver(Figure& figure, const StepOf<protocol::World>& step, const Rect& area);
@@ -74,6 +77,8 @@ enum class Reply : std::uint8_t { promise, acceptance };
 int quorumSize(const protocol::World& world, Reply reply);
 std::string_view countFact(Reply reply);
 std::string_view quorumFact(Reply reply);
+// "P1 heard 1 of 3", out of all acceptors.
+Phrase heardText(const protocol::World& world, const std::string& who, Reply reply, int count);
 // "1 of 2", and "1 of 2 promises".
 Phrase outOf(const protocol::World& world, Reply reply, int count);
 Phrase repliesText(const protocol::World& world, Reply reply, int count);

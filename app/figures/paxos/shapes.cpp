@@ -6,12 +6,29 @@
 
 namespace lockstep::figures::paxos {
 
+namespace {
+
+// Every series but the red one, which would look like a rejection.
+Ink seriesInk(std::size_t index) {
+    static constexpr unsigned series[] = {0, 1, 3, 5, 2, 6, 7, 8, 9, 10, 11};
+    return Ink::series(series[index % std::size(series)]);
+}
+
+}  // namespace
+
 Ink inkOf(const protocol::World& world, const protocol::Ballot& ballot) {
     if (ballot.round == 0) return Ink::muted;
-    // Every series but the red one, which would look like a rejection.
-    static constexpr unsigned series[] = {0, 1, 3, 5, 2, 6, 7, 8, 9, 10, 11};
-    const std::size_t index = (ballot.round - 1) * world.proposers.size() + ballot.proposer;
-    return Ink::series(series[index % std::size(series)]);
+    return seriesInk((ballot.round - 1) * world.proposers.size() + ballot.proposer);
+}
+
+ValueChip chipOf(const protocol::World& world, Symbol value, std::string_view fact) {
+    // A log has too many values for a color each, so its oldest ones share the last.
+    constexpr std::size_t maxSearched = 64;
+    const protocol::ProposedValues& proposed = world.ghosts.proposed;
+    std::size_t index = proposed.size();
+    while (index > 0 && proposed.size() - index < maxSearched && proposed[--index] != value) {
+    }
+    return {valueWords(world, value), seriesInk(index), fact};
 }
 
 Ink messageInk(const protocol::World& world, const protocol::Message& message) {

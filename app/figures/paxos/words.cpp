@@ -124,6 +124,12 @@ std::string_view quorumFact(Reply reply) {
     return reply == Reply::promise ? "dial.quorum1" : "dial.quorum2";
 }
 
+Phrase heardText(const World& world, const std::string& who, Reply reply, int count) {
+    return (who.empty() ? "heard " : who + " heard ") +
+           revealing(countFact(reply), std::to_string(count), "?") +
+           revealing(quorumFact(reply), fmt::format(" of {}", world.memberCount()));
+}
+
 Phrase outOf(const World& world, Reply reply, int count) {
     return revealing(countFact(reply), std::to_string(count), "?") +
            revealing(quorumFact(reply), fmt::format(" of {}", quorumSize(world, reply)));

@@ -5,18 +5,17 @@ add_library(lockstep_figures_raft STATIC
     draft_logs.cpp
     draft_problems.cpp
     election_quorums.cpp
-    frame_cluster.cpp
     frame_tables.cpp
     log_grid.cpp
     log_table.cpp
     raft_figure.cpp
-    servers.cpp
     states.cpp
     term_inks.cpp
-    traffic.cpp
     words.cpp
-  story.cpp
-  draft_warnings.cpp)
+    story.cpp
+    draft_warnings.cpp
+    cluster.cpp
+    quorums.cpp)
 target_link_libraries(lockstep_figures_raft PUBLIC lockstep_figures_tables)
 if(TARGET lockstep_raft)
   target_link_libraries(lockstep_figures_raft PUBLIC lockstep_raft)

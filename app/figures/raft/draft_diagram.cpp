@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "base/message.h"
-#include "drawing/layout.h"
 #include "figures/header_edits.h"
 #include "figures/raft/draft_logs.h"
 #include "figures/raft/log_grid.h"
@@ -58,8 +57,9 @@ Form rowMenu(const Draft& draft, ServerId id) {
 
 class DraftPainter {
 public:
-    DraftPainter(Figure& figure, const Draft& draft, const ViewState& view)
+    DraftPainter(Figure& figure, const Moment& moment, const Draft& draft, const ViewState& view)
         : figure_(figure),
+          moment_(moment),
           controls_(*view.controls),
           widgets_(figure, view.controls),
           draft_(draft),
@@ -107,49 +107,21 @@ private:
 
     void addRing(const Rect& area) {
         constexpr double buttonRow = 40;
-        const double size = std::min(area.width, area.height - buttonRow);
-        const double radius = world_.servers.size() <= 6 && size >= 350 ? 42 : 37;
-        const Point center = area.center() - Point{0, buttonRow / 2 + 6};
-        const double height = std::min(area.height - buttonRow, 1.1 * size) - 2 * radius - 22;
-        const std::vector<Point> places =
-            ringPlaces(world_.servers.size(), around(center, {size - 92, height}));
-        Path links;
-        for (std::size_t i = 0; i < places.size(); ++i)
-            for (std::size_t j = 0; j < i; ++j)
-                links.moveTo(places[i]).lineTo(places[j]);
-        if (places.size() > 1)
-            addMark(figure_, {"links"}, Role::decoration, Layer::links)
-                .add("lines", links, stroked(Ink::line, 1.2));
-        for (const protocol::Server& server : world_.servers)
-            addRingNode(server, places[server.id.index], radius);
-        addServerButton(
-            around({center.x, center.y + height / 2 + radius + buttonRow + 1}, {126, 30}));
-    }
-
-    void addRingNode(const protocol::Server& server, Point center, double radius) {
-        const ServerId id = server.id;
-        const Look look = lookOf(world_, id);
-        Mark& mark = addMark(figure_, {"server", draft_.name(id)}, Role::node, Layer::nodes, center,
-                             sentenceOf(world_, id));
-        addServerShape(mark, look, radius, {}, {});
-        // Widgets replace the text, and they need the space of the leader's inner ring.
-        std::erase_if(mark.parts, [](const Part& one) {
-            return std::holds_alternative<Text>(one.shape) || one.key == "inner";
-        });
-        controls_[mark.id].extendMenu = [draft = draft_, id](Form& menu) {
-            addLogButtons(menu, draft, id);
-        };
-        widgets_.editableName(
-            widgetFor("name", id, around(center - Point{0, 13}, {2 * radius - 18, 22}),
-                      "{server}'s name"),
-            draft_.label(id), renaming(draft_, id));
-        addRole(id, around(center + Point{0, 10}, {68, 20}), Widget::Frame::none);
-        const std::string term = text::message("term {term}", {{"term", server.currentTerm}});
-        const Size size{Widgets::stepperWidth(term) + 6, Widgets::stepperHeight};
-        Widget stepper =
-            widgetFor("term", id, around(center + Point{0, radius}, size), "{server}'s term");
-        stepper.ink = TermInks(draft_.world()).of(server.currentTerm);
-        widgets_.stepper(stepper, term, inputFor(id, "term", server.currentTerm));
+        std::vector<ServerEdits> edits;
+        for (const protocol::Server& server : world_.servers) {
+            const ServerId id = server.id;
+            edits.push_back({widgetFor("name", id, {}, "{server}'s name"), renaming(draft_, id),
+                             widgetFor("role", id, {}, "{server}'s role"), draft_.role(id),
+                             roleChoices(), roleEdit(id),
+                             widgetFor("term", id, {}, "{server}'s term"),
+                             inputFor(id, "term", server.currentTerm),
+                             [draft = draft_, id](Form& menu) { addLogButtons(menu, draft, id); }});
+        }
+        const Rect ring{area.x, area.y, area.width, area.height - buttonRow};
+        addServerGraphEditor(figure_, controls_, describeCluster(moment_, {moment_}),
+                             std::move(edits), ring);
+        const double height = std::min(ring.height, 1.1 * ring.width);
+        addServerButton(around(ring.center() + Point{0, height / 2 + 24}, {126, 30}));
     }
 
     EditGrid gridFor(std::vector<EditGrid::Column> columns, const ServerFields& fields,
@@ -216,9 +188,7 @@ private:
             return other && other != id ? draft.copyLog(id, *other) : Edit{};
         };
         if (!leads) return;
-        const Point badge{rect.width / 2 + 9, 0};
-        figure_.marks.back().add("badge", Circle{badge, 7}, filled(Ink::leader));
-        figure_.marks.back().add("star", star(badge, 4.6), filled(Ink::leader.on()));
+        addLeaderStar(figure_.marks.back(), {rect.width / 2 + 9, 0}, 6.5);
     }
 
     void addFields(const EditGrid& grid, const ServerFields& fields) {
@@ -243,7 +213,7 @@ private:
             if (!isGiven(world_, owner, option)) widget.ink = Ink::muted;
             widgets_.numberCell(widget, inputFor(owner, option, value));
         };
-        if (field == ServerField::role) addRole(id, rect, Widget::Frame::solid);
+        if (field == ServerField::role) addRole(id, rect);
         if (field == ServerField::vote) addVoteChoice(server, rect);
         if (field == ServerField::term)
             addNumber("term", "{server}'s term", id, server.currentTerm);
@@ -258,16 +228,21 @@ private:
                       peer.matchIndex);
     }
 
-    void addRole(ServerId id, const Rect& rect, Widget::Frame frame) {
-        Widget widget = widgetFor("role", id, rect, "{server}'s role");
-        widget.ink = inkOf(lookOf(world_, id));
-        widget.frame = frame;
+    static std::vector<FormField::Choice> roleChoices() {
         std::vector<FormField::Choice> roles;
         for (const char* role : {"follower", "candidate", "leader", "down"})
             roles.push_back({role, role});
-        widgets_.dropDown(
-            widget, draft_.role(id), std::move(roles),
-            [draft = draft_, id](const std::string& role) { return draft.setRole(id, role); });
+        return roles;
+    }
+
+    TextEdit roleEdit(ServerId id) const {
+        return [draft = draft_, id](const std::string& role) { return draft.setRole(id, role); };
+    }
+
+    void addRole(ServerId id, const Rect& rect) {
+        Widget widget = widgetFor("role", id, rect, "{server}'s role");
+        widget.ink = roleLook(lookOf(world_, id)).ink;
+        widgets_.dropDown(widget, draft_.role(id), roleChoices(), roleEdit(id));
     }
 
     void addVoteChoice(const protocol::Server& server, const Rect& rect) {
@@ -300,6 +275,7 @@ private:
     }
 
     Figure& figure_;
+    const Moment& moment_;
     Controls& controls_;
     Widgets widgets_;
     const Draft& draft_;
@@ -317,8 +293,8 @@ Diagram setUpDiagram(const Moment& moment, const ViewState& view) {
     const bool isValid = stateProblems(*moment.after).empty();
     const Placement placement{
         Dock::center, {340, table + (isValid ? 0 : Widgets::problemHeight)}, {1080, 450}};
-    const auto draw = [draft, view](Figure& figure, const Rect& area) {
-        DraftPainter(figure, draft, view).paint(area);
+    const auto draw = [moment, draft, view](Figure& figure, const Rect& area) {
+        DraftPainter(figure, moment, draft, view).paint(area);
     };
     return {"The starting state.", describe(world), {{"logs", {placement}, draw}}};
 }

@@ -36,9 +36,7 @@ Panel electionQuorumsPanel(const Scene& scene, const ViewState& view) {
     if (rival) quorums.firstTitle = votersTitle(*rival);
     if (latest) quorums.secondTitle = votersTitle(*latest);
     for (const protocol::Server& server : world.servers) {
-        const bool stores = server.log.stores(index)
-                                ? isCommitted(world, server, index)
-                                : index > 0 && index <= server.log.snapshotIndex();
+        const bool stores = storesCommitted(world, server, index);
         quorums.members.push_back({scene.name(server.id), scene.label(server.id),
                                    rival ? rival->votesGranted.contains(server.id) : stores,
                                    latest && latest->votesGranted.contains(server.id)});

@@ -18,6 +18,13 @@ double digitsWidth(std::uint32_t number) {
     return cellTextWidth(std::string(std::to_string(number).size(), '0'));
 }
 
+LegendItem leaderBadge() {
+    return {"leader", [](Mark& mark) {
+                mark.reveals = roleFact;
+                addLeaderStar(mark, {}, 6.2);
+            }};
+}
+
 FrameTable serverRows(const Scene& scene, const char* kind) {
     FrameTable table{.reservedRows = scene.room.servers, .hasBadges = true};
     for (const protocol::Server& server : scene.after.servers) {
@@ -39,7 +46,7 @@ FrameTable::Cell entryCell(const Scene& scene, const protocol::Server& server,
         cell.text = std::to_string(entry.term);
         cell.ink = scene.inks.of(entry.term);
         if (showsCommands) cell.detail = cellWords(scene.after, entry);
-        if (!isCommitted(scene.after, server, index)) cell.dash = Dash::dashed;
+        if (index > server.commitIndex) cell.dash = Dash::dashed;
         cell.description += revealing(termsFact, ": " + termWords(entry.term));
     }
     cell.description += '.';
@@ -98,19 +105,12 @@ std::vector<LegendItem> logLegend(const FrameTable& table, bool showsCommands) {
     std::vector<LegendItem> legend{
         {showsCommands ? "Entries show term and command." : "Each entry shows its term."}};
     if (hasShortSnapshot) legend.push_back({"S is a snapshot."});
-    if (hasCommitted) legend.push_back(cellLegend("committed", Dash::solid));
-    if (hasUncommitted) legend.push_back(cellLegend("not committed", Dash::dashed));
+    if (hasCommitted) legend.push_back(cellLegend("known committed", Dash::solid));
+    if (hasUncommitted) legend.push_back(cellLegend("not known", Dash::dashed));
     return legend;
 }
 
 }  // namespace
-
-bool isCommitted(const protocol::World& world, const protocol::Server& server,
-                 protocol::Index index) {
-    const auto& committed = world.ghosts.committed;
-    return index <= server.commitIndex ||
-           (index <= committed.size() && committed[index - 1].entry == server.log[index]);
-}
 
 FrameTable logTable(const Scene& scene, bool showsCommands) {
     LogGrid shown;

@@ -7,23 +7,19 @@
 
 namespace lockstep::figures::raft {
 
-// An entry is drawn as committed as soon as any server has committed it.
 FrameTable logTable(const Scene& scene, bool showsCommands);
-bool isCommitted(const protocol::World& world, const protocol::Server& server,
-                 protocol::Index index);
+// Whether the server has the entry that was committed at this index.
+bool storesCommitted(const protocol::World& world, const protocol::Server& server,
+                     protocol::Index index);
 std::string describeLogs(const Scene& scene);
 // currentTerm, votedFor and commitIndex.
 FrameTable variablesTable(const Scene& scene);
 // The newest leader's nextIndex and matchIndex.
 FrameTable progressTable(const Scene& scene);
 
-Panel plainClusterPanel(const Moment& moment, const Scene& scene, const ViewState& view);
 Panel statesPanel(const Scene& scene, const ViewState& view);
 // Compares the voters in the latest election with the holders of the last committed entry, or, if
 // nothing is committed, with the voters of a rival.
 Panel electionQuorumsPanel(const Scene& scene, const ViewState& view);
-
-void addLeaderStar(Mark& mark, Point center);
-LegendItem leaderBadge();
 
 }  // namespace lockstep::figures::raft

@@ -16,6 +16,7 @@ using protocol::Server;
 // Beside the cluster, the table shows fewer columns rather than grow wider than this.
 constexpr double maxWidthBeside = 440;
 constexpr double minWidth = 240;
+constexpr double openEndedWidth = 340;
 
 class Table {
 public:
@@ -27,7 +28,12 @@ public:
           corner_(
               around(area.center(), {grid_.width(), fullTableSize(scene, grid_.rowPitch).height})
                   .corner()),
-          right_(area.right()) {}
+          right_(area.right()) {
+        // Columns are added at the right, so a table that may grow starts at the left.
+        if (scene.isOpenEnded)
+            corner_.x = area.center().x - std::min(area.width, maxWidthBeside) / 2;
+        if (corner_.x + grid_.width() > right_) corner_.x = area.x;
+    }
 
     void add() {
         place(grid_.header({"log", "header"}, "LOGS", 15));
@@ -66,6 +72,7 @@ private:
         const Index from = std::max(grid_.first, server.log.firstIndex());
         for (Index index = from; index < grid_.first + grid_.columns; ++index)
             addCellAt(server, row, index);
+        addDiscarded(server, row);
     }
 
     // What a snapshot replaced is folded into one block, as wide as its entries were.
@@ -131,16 +138,56 @@ private:
             '.';
         addCell(mark, look, {0, 0, rect.width, rect.height});
         addCovers(mark, {0, 0, rect.width, rect.height});
+        // A new entry comes from the server that has just received it.
+        const Mark* node = findMark(figure_, ItemId("server", name).key());
+        if (node && isWritten(server.id, index))
+            mark.flight = jumpTo(rect, node->place - Point{rect.width, rect.height} * 0.5);
         place(std::move(mark), rect.corner());
+    }
+
+    Flight jumpTo(const Rect& cell, Point from) const {
+        return {from, corner_ + cell.corner(), figure_.time, figure_.time};
+    }
+
+    // The entries that this step deleted are pushed out past the end of the log, and crossed out.
+    void addDiscarded(const Server& server, std::size_t row) {
+        const protocol::Log& was = scene_.was(server.id).log;
+        Index column = server.log.lastIndex() + 1;
+        for (Index index = std::max(grid_.first, was.firstIndex());
+             index <= was.lastIndex() && grid_.shows(column); ++index) {
+            if (!grid_.shows(index) ||
+                (index <= server.log.lastIndex() && !isWritten(server.id, index)))
+                continue;
+            const Rect rect = grid_.cell(column++, row);
+            const Rect box{0, 0, rect.width, rect.height};
+            Mark mark =
+                markAt({"discarded", scene_.name(server.id), index}, Role::note, Layer::packets);
+            mark.description =
+                scene_.label(server.id) + " has discarded its entry " + std::to_string(index) + '.';
+            mark.reveals = logFact;
+            mark.lit = true;
+            mark.flight = jumpTo(rect, corner_ + grid_.cell(index, row).corner());
+            addCell(mark,
+                    {was[index].term, Ink::no,
+                     rect.width < scene_.room.cell ? "" : cellWords(world_, was[index])},
+                    box);
+            mark.add("strike", segment({-2, rect.height + 1}, {rect.width + 2, -1}),
+                     stroked(Ink::no, 2));
+            place(std::move(mark), rect.corner());
+        }
+    }
+
+    bool isWritten(ServerId id, Index index) const {
+        const protocol::Log& was = scene_.was(id).log;
+        const protocol::Log& is = world_.server(id).log;
+        return index > was.lastIndex() ||
+               (was.stores(index) && is.stores(index) && !(was[index] == is[index]));
     }
 
     // Whether this step wrote the entry, or made it committed.
     bool isNew(ServerId id, Index index) const {
-        const Server& was = scene_.was(id);
-        const Server& is = world_.server(id);
-        if (index > was.log.lastIndex()) return true;
-        if (was.log.stores(index) && !(was.log[index] == is.log[index])) return true;
-        return index > was.commitIndex && index <= is.commitIndex;
+        return isWritten(id, index) ||
+               (index > scene_.was(id).commitIndex && index <= world_.server(id).commitIndex);
     }
 
     // Down a row a piece of the line; where the next row knows more or less, a step aside.
@@ -334,11 +381,12 @@ void addCell(Mark& mark, const CellLook& look, const Rect& rect) {
 }
 
 Panel logsPanel(const Scene& scene) {
-    if (scene.room.last == 0)
+    if (scene.room.last == 0 && !scene.isOpenEnded)
         return {"logs", {{Dock::bottom, {120, 20}}}, addEmptyNote, PanelKind::table};
     const Size minimum{minWidth, fullTableSize(scene, minRowPitch).height};
     Size preferred = fullTableSize(scene, maxRowPitch);
-    preferred.width = std::min(preferred.width, maxWidthBeside);
+    preferred.width =
+        scene.isOpenEnded ? openEndedWidth : std::min(preferred.width, maxWidthBeside);
     return {"logs",
             {{Dock::right, minimum, preferred}, {Dock::bottom, minimum, preferred}},
             [scene](Figure& figure, const Rect& area) { Table(figure, scene, area).add(); },

@@ -9,65 +9,18 @@
 namespace lockstep::figures::raft {
 namespace {
 
-constexpr double minRadius = 20;
-constexpr double roleRadius = 31;  // enough for the role below the name
-constexpr double maxRadius = 44;
-
-// Makes the servers as large as the panel allows, with their timers and chips around them.
-void placeServers(Scene& scene, const Rect& area, bool reservesChips) {
-    NodeGraph& graph = scene.graph;
-    graph = graphOf(scene.after, area, 0);
-    // Servers that join later in a lesson have their places already.
-    if (!scene.after.cluster.partitioned) graph.nodes.resize(scene.room.servers);
-    const auto fits = [&](double radius) {
-        scene.radius = radius;
-        const double rim = scene.timerRadius();
-        for (NodeGraph::Node& node : graph.nodes) {
-            const double width =
-                std::max(2 * rim + 6, reservesChips ? scene.chip(node.server).width : 0);
-            node.radius = rim;
-            node.extent = {-width / 2, -rim - 3, width, 2 * rim + 16};
-        }
-        // Neighbors leave room for a message between them, and large servers also for its label.
-        graph.spacing = radius > 32 ? 3 * radius : 44;
-        // The roles matter more than the spacing within partition groups.
-        if (radius == roleRadius && scene.after.cluster.partitioned) graph.spacing = 22;
-        return tryLayOut(graph);
-    };
-    const double largest = std::min(area.height / 6, std::max(roleRadius, area.width / 10 - 10));
-    auto radius = static_cast<int>(std::clamp(largest, minRadius, maxRadius));
-    while (radius >= minRadius && !fits(radius))
-        --radius;
-    if (radius < minRadius) layOut(graph);
-    graph.nodes.resize(scene.size());
-    for (NodeGraph::Node& node : graph.nodes)
-        node.plate = moved(scene.chip(node.server), node.center * -1);
-}
-
-bool doChipsFit(const NodeGraph& graph) {
-    for (const NodeGraph::Node& node : graph.nodes) {
-        const Rect chip = moved(node.plate, node.center);
-        if (chip.width > graph.boxOf(node.server.index).width) return false;
-        for (const NodeGraph::Node& other : graph.nodes) {
-            if (&other != &node && (overlap(chip, moved(other.plate, other.center)) ||
-                                    distanceToRect(other.center, chip) < other.radius - 4))
-                return false;
-        }
-    }
-    return true;
-}
-
 bool isBeforeFirstElection(const protocol::World& world) {
     return std::all_of(world.servers.begin(), world.servers.end(),
                        [](const protocol::Server& server) { return server.currentTerm == 0; });
 }
 
 // The ring is either wide, to go above the logs, or tall, to go beside them. Up to seven servers
-// fit on a slide together with their logs. While the logs are empty, the ring has the figure to
+// fit on a slide together with their logs. While the logs stay empty, the ring has the figure to
 // itself and asks for enough space to label every server and message.
-std::vector<Placement> clusterPlacements(const Room& room) {
+std::vector<Placement> clusterPlacements(const Scene& scene) {
+    const Room& room = scene.room;
     const auto servers = static_cast<double>(std::max<std::size_t>(room.servers, 3));
-    if (room.last == 0)
+    if (room.last == 0 && !scene.isOpenEnded)
         return {{Dock::center, servers > 3 ? Size{415, 335} : Size{360, 280}, {700, 470}}};
     const Size wide{400, servers > 5 ? 260 : 280 - 20 * servers};
     const Size tall{servers == 6 || servers == 7 ? 172.0 : 280.0, 350};
@@ -80,20 +33,12 @@ std::string quietWords(const protocol::World& world) {
                : "Nothing has happened yet.";
 }
 
-void drawCluster(Figure& figure, const Moment& moment, Scene scene, const Rect& area) {
-    // Chips change from step to step, so they move the servers only if they have to.
-    placeServers(scene, area, false);
-    if (!doChipsFit(scene.graph)) placeServers(scene, area, true);
-    drawGraph(figure, scene.graph, clusterTraffic(moment, scene),
-              [&] { addServers(figure, scene); });
-}
-
-Diagram raftFrame(const Moment& moment, const Scene& scene, const ViewState& view) {
+Diagram raftFrame(Panel cluster, const Scene& scene, const ViewState& view) {
     Diagram diagram{quietWords(scene.after),
                     describe(scene.after) + describeLogs(scene),
                     {},
                     termWords(highestTerm(scene.after))};
-    diagram.panels = {plainClusterPanel(moment, scene, view),
+    diagram.panels = {std::move(cluster),
                       tablePanel("logs", logTable(scene, false), view, PanelKind::table),
                       tablePanel("commands", logTable(scene, true), view),
                       tablePanel("variables", variablesTable(scene), view),
@@ -112,15 +57,15 @@ Diagram raftFrame(const Moment& moment, const Scene& scene, const ViewState& vie
 }
 
 Diagram raftDiagram(const Moment& moment, const ViewState& view) {
-    const Scene scene{moment, view.firstColumn, roomFor(*moment.after, view.reserved)};
-    if (view.isFrame) return raftFrame(moment, scene, view);
-    const Panel cluster{"cluster", clusterPlacements(scene.room),
-                        [moment, scene](Figure& figure, const Rect& area) {
-                            drawCluster(figure, moment, scene, area);
-                        }};
+    Scene scene{moment, view.firstColumn, roomFor(*moment.after, view.reserved)};
+    scene.isOpenEnded = view.isOpenEnded;
+    const auto servers = std::make_shared<const ServerGraph>(describeCluster(moment, scene));
+    const Panel cluster =
+        serverGraphPanel("cluster", servers, clusterPlacements(scene), moment, view);
+    if (view.isFrame) return raftFrame(cluster, scene, view);
     return {quietWords(scene.after),
             describe(scene.after),
-            {cluster, logsPanel(scene), plainClusterPanel(moment, scene, view),
+            {cluster, logsPanel(scene), stillServerGraphPanel("roles", servers, moment, view),
              tablePanel("terms", logTable(scene, false), view), statesPanel(scene, view),
              electionQuorumsPanel(scene, view)}};
 }
@@ -130,48 +75,6 @@ Diagram raftDiagram(const Moment& moment, const ViewState& view) {
 const protocol::Server& Scene::was(ServerId id) const {
     static const protocol::Server fresh;
     return joined(id) ? fresh : before.server(id);
-}
-
-bool Scene::changed(ServerId id) const {
-    if (joined(id)) return true;
-    const protocol::Server& was = before.server(id);
-    const protocol::Server& is = after.server(id);
-    return was.role != is.role || was.currentTerm != is.currentTerm ||
-           was.votedFor != is.votedFor || was.votesGranted != is.votesGranted ||
-           was.votesDenied != is.votesDenied || was.commitIndex != is.commitIndex ||
-           before.up(id) != after.up(id) || !(was.log == is.log) ||
-           !(was.configuration == is.configuration) ||
-           before.cluster.machine(id).slow != after.cluster.machine(id).slow;
-}
-
-bool Scene::fitsLabel(ServerId id) const {
-    return label(id) == name(id) ||
-           textWidth(label(id), size::small, Weight::bold) <= nameWidthIn(radius);
-}
-
-// In a large cluster the vote dots may not fit, so the count is shown here too.
-Phrase Scene::chipWords(ServerId id) const {
-    const protocol::Server& server = after.server(id);
-    Phrase words;
-    if (crowded() && after.up(id) && server.role == protocol::Role::candidate)
-        words += revealing(votesFact, " · " + voteWords(after, id));
-    const auto slow = after.cluster.machine(id).slow;
-    if (slow > 1) words += " · slow ×" + std::to_string(slow);
-    if (std::string standing = standingWords(after, id); !standing.empty())
-        words += revealing(configFact, std::move(standing));
-    words += questionWords(after, id);
-    // Term 0 only means that no election has started, and the chip would cover part of the timer.
-    if (words.empty() && fitsLabel(id) && isBeforeFirstElection(after)) return {};
-    return (fitsLabel(id) ? "term " : label(id) + " · term ") +
-           revealing(termFact, std::to_string(server.currentTerm), "?") + words;
-}
-
-Rect Scene::chip(ServerId id) const {
-    const double width = textWidth(chipWords(id).text, size::small, Weight::semibold) + 18;
-    Rect rect = around(place(id) + Point{0, timerRadius() + 4}, {width, 18});
-    const Rect& box = graph.boxOf(id.index);
-    rect.x = std::max(box.x, std::min(rect.x, box.right() - width));
-    return rect;
 }
 
 namespace {
@@ -211,8 +114,12 @@ void addTo(FigureCatalog& catalog) {
 
 namespace {
 
-std::function<void(Mark&)> server(Look look, const char* name) {
-    return [=](Mark& mark) { addServerShape(mark, look, 19, name, "a word too long to fit"); };
+Icon server(Look look, const char* name) {
+    return [role = roleLook(look), name](Mark& mark) {
+        addRoleShape(mark, role, 19);
+        mark.label("name", name, {}, size::body, Weight::bold,
+                   role.isLeader ? role.ink.on() : Ink::text);
+    };
 }
 
 std::function<void(Mark&)> cell(bool committed, bool lit) {
@@ -221,10 +128,12 @@ std::function<void(Mark&)> cell(bool committed, bool lit) {
     };
 }
 
-void addVotes(Mark& mark) {
-    const Vote votes[] = {Vote::granted, Vote::coming, Vote::denied, Vote::open};
-    for (int i = 0; i < 4; ++i)
-        addVote(mark, std::to_string(i), votes[i], {votePitch * (i - 1.5), 0});
+void addTallyIcon(Mark& mark) {
+    for (const double x : {-22, -4})
+        mark.add("vote" + std::to_string(mark.parts.size()), Circle{{x, 0}, 7},
+                 filled(Ink::candidate));
+    mark.add("threshold", segment({8, -11}, {8, 11}), stroked(Ink::text, 1.8));
+    mark.add("slot", Circle{{20, 0}, 6.5}, stroked(Ink::muted, 1, Dash::dashed));
 }
 
 void addProgressMarks(Mark& mark) {
@@ -255,7 +164,7 @@ Figure legend(Size room) {
               {"Leader", "accepts and replicates commands", server(Look::leader, "S3")},
               {"Down", "its term, vote, and log stay on disk", server(Look::down, "S4")},
               {"Timer", "time until an election or heartbeat", timerIcon(Ink::follower)},
-              {"Votes", "granted, in flight, denied, no reply", addVotes}}},
+              {"Tally", "a majority fills it up to the line", addTallyIcon}}},
             {"MESSAGES",
              {{"Request", "RequestVote or AppendEntries", messageIcon(PacketLook::request)},
               {"Accepted", "vote granted or entries stored", messageIcon(PacketLook::yes)},

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "figures/catalog.h"
-#include "figures/kit/node_graph.h"
+#include "figures/kit/server_graph.h"
 #include "figures/raft/term_inks.h"
 #include "raft/world.h"
 
@@ -35,34 +35,16 @@ struct Scene : StepOf<protocol::World> {
     Room room = {};
     TermInks inks = TermInks(after);
 
-    // The cluster panel sets these when it is drawn.
-    NodeGraph graph = {};
-    double radius = 32;  // of a server's circle; the timer runs around it
+    bool isOpenEnded = false;  // see ViewState
 
     std::size_t size() const { return after.servers.size(); }
-    Point place(ServerId id) const { return graph.nodes[id.index].center; }
     // The server before this step; a fresh one if it joined in it.
     const protocol::Server& was(ServerId id) const;
     bool joined(ServerId id) const { return id.index >= before.servers.size(); }
-    // Whether anything of the server itself changed in this step.
-    bool changed(ServerId id) const;
-
-    double timerRadius() const { return radius + std::clamp(radius / 4, 7.0, 10.0); }
-    // The space on each side of the ring that is kept for vote tallies.
-    double voteMargin() const { return std::clamp(graph.area.width / 2 - 220, 0.0, 70.0); }
-    Rect chip(ServerId id) const;         // the term below it
-    Phrase chipWords(ServerId id) const;  // empty if there is nothing to say
-    // A lesson's name for a server goes in the chip if it is too long for the circle.
-    bool fitsLabel(ServerId id) const;
-    // So many servers that the dots of votes may find no room.
-    bool crowded() const { return size() > 6; }
 };
 
-// The parts of the picture.
-void addServers(Figure& figure, const Scene& scene);
-// Votes, packets and their labels: what must find room between the servers.
-GraphTraffic clusterTraffic(const Moment& moment, const Scene& scene);
-GraphTraffic stillTraffic(const Moment& moment, const Scene& scene);
+ServerGraph describeCluster(const Moment& moment, const Scene& scene);
+std::vector<Quorum> quorumsAt(const Moment& moment);
 Panel logsPanel(const Scene& scene);
 
 Figure legend(Size room);
@@ -84,8 +66,8 @@ std::string memberWords(const protocol::World& world, const protocol::Configurat
 // "x=7 y=1": what the entries that it applied have come to; empty if nothing.
 std::string storeWords(const protocol::World& world, ServerId id);
 
-// "vote?", "append 2:x=7", "ack up to 3".
-std::string labelOf(const protocol::World& world, const protocol::Message& message);
+// "RequestVote", "Append #2", "Ack 3".
+std::string labelOf(const protocol::Message& message);
 // "RequestVote from S3 to S1: term 2, last log index 1, last log term 1."
 MessageWords wordsOf(const protocol::World& world, const FlyingPacket& packet);
 
@@ -109,15 +91,6 @@ inline constexpr std::string_view configFact = "SERVER.config";
 inline constexpr std::string_view matchFact = "SERVER.match.SERVER";
 inline constexpr std::string_view nextFact = "SERVER.next.SERVER";
 
-// Whose votes a candidate counts together, and how they stand: "1 of 2", or while two sets of
-// servers vote "3 of 5 new" and "1 of 3 old".
-struct VoteCount {
-    ServerSet voters;
-    std::string words;
-};
-std::vector<VoteCount> votesOf(const protocol::World& world, ServerId candidate);
-std::string voteWords(const protocol::World& world, ServerId candidate);
-
 // Whether it follows without a vote, as far as it knows.
 bool isLearner(const protocol::World& world, ServerId id);
 
@@ -128,18 +101,7 @@ Phrase describe(const protocol::World& world);
 enum class Look { follower, learner, precandidate, candidate, leader, down };
 
 Look lookOf(const protocol::World& world, ServerId id);
-Ink inkOf(Look look);
-
-// The shape with the name and, if it fits, the role in words.
-void addServerShape(Mark& mark, Look look, double radius, const std::string& name,
-                    const std::string& role, const Names& names = Names({}));
-// The space for a name inside a server.
-inline double nameWidthIn(double radius) { return 2 * radius - 14; }
-
-enum class Vote { granted, denied, coming, open };
-void addVote(Mark& mark, const std::string& key, Vote vote, Point at);
-inline constexpr double votePitch = 15;
-inline constexpr double voteRadius = 5.5;
+RoleLook roleLook(Look look);
 
 // One cell of the log table.
 struct CellLook {

@@ -22,7 +22,8 @@ Panel statesPanel(const Scene& scene, const ViewState& view) {
     const protocol::World& world = scene.after;
     StateMachine machine;
     const auto addState = [&](const char* id, const char* name, Look look) {
-        machine.states.push_back({{"state", id}, name, serversInRole(scene, look), inkOf(look)});
+        machine.states.push_back(
+            {{"state", id}, name, serversInRole(scene, look), roleLook(look).ink});
         return machine.states.size() - 1;
     };
     const auto connect = [&](const char* id, std::size_t from, std::size_t to, std::string label) {

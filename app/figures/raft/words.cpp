@@ -43,6 +43,18 @@ const char* callName(const Message& message) {
         message);
 }
 
+// "1 of 2", or while two sets of servers vote, "3 of 5 new, 1 of 3 old".
+std::string voteWords(const World& world, ServerId candidate) {
+    const Server& server = world.server(candidate);
+    const auto counted = [&](ServerSet voters, int of) {
+        return std::to_string((server.votesGranted & voters).size()) + " of " + std::to_string(of);
+    };
+    const ServerSet members = server.configuration.members();
+    if (!server.configuration.joint()) return counted(members, world.quorum(members));
+    const ServerSet old = server.configuration.old();
+    return counted(members, members.size()) + " new, " + counted(old, old.size()) + " old";
+}
+
 // Only a failed consistency check names a conflict.
 std::string rejectionReason(const AppendReply& reply) {
     return reply.conflictIndex == 0 ? "stale term" : "no match at " + std::to_string(reply.index);
@@ -146,60 +158,34 @@ std::string storeWords(const World& world, ServerId id) {
     return text;
 }
 
-std::string labelOf(const World& world, const Message& message) {
+std::string labelOf(const Message& message) {
     return std::visit(
-        Overloaded{
-            [](const RequestVote& m) { return std::string(m.preVote ? "pre-vote?" : "vote?"); },
-            [](const VoteReply& m) {
-                return std::string(m.preVote ? "pre-vote: " : "vote: ") +
-                       (m.granted ? "yes" : "no");
-            },
-            [&](const AppendEntries& m) -> std::string {
-                if (m.entries.empty()) return "heartbeat";
-                const Index first = m.prevLogIndex + 1;
-                if (m.entries.size() == 1) {
-                    const std::string command = commandWords(world, m.entries.front());
-                    return "append #" + std::to_string(first) +
-                           (command.empty() ? "" : " " + command);
-                }
-                return "append #" + std::to_string(first) + "–" +
-                       std::to_string(m.prevLogIndex + static_cast<Index>(m.entries.size()));
-            },
-            [](const AppendReply& m) -> std::string {
-                if (!m.success) return rejectionReason(m);
-                return m.index == 0 ? "ack" : "ack up to " + std::to_string(m.index);
-            },
-            [](const InstallSnapshot& m) {
-                return "snapshot to " + std::to_string(m.snapshot->lastIncludedIndex);
-            },
-            [](const SnapshotReply& m) { return "ack up to " + std::to_string(m.index); },
-            [](const TimeoutNow&) { return std::string("TimeoutNow"); }},
+        Overloaded{[](const RequestVote& m) -> std::string {
+                       return m.preVote ? "PreVote" : "RequestVote";
+                   },
+                   [](const VoteReply& m) -> std::string {
+                       return !m.granted ? "Denied" : m.preVote ? "Pre-vote" : "Vote";
+                   },
+                   [](const AppendEntries& m) -> std::string {
+                       if (m.entries.empty()) return "Heartbeat";
+                       return "Append #" + std::to_string(m.prevLogIndex + 1) +
+                              (m.entries.size() == 1 ? "" : "–" + std::to_string(m.lastIndex()));
+                   },
+                   [](const AppendReply& m) -> std::string {
+                       if (!m.success) return "Rejected: " + rejectionReason(m);
+                       return m.index == 0 ? "Ack" : "Ack #" + std::to_string(m.index);
+                   },
+                   [](const InstallSnapshot& m) {
+                       return "Snapshot to #" + std::to_string(m.snapshot->lastIncludedIndex);
+                   },
+                   [](const SnapshotReply& m) { return "Ack #" + std::to_string(m.index); },
+                   [](const TimeoutNow&) { return std::string("TimeoutNow"); }},
         message);
 }
 
 MessageWords wordsOf(const World& world, const FlyingPacket& packet) {
     return {callName(packet.body), world.setup->label(packet.from), world.setup->label(packet.to),
             fieldsOf(world, packet.body)};
-}
-
-std::vector<VoteCount> votesOf(const World& world, ServerId candidate) {
-    const Server& server = world.server(candidate);
-    const protocol::Configuration& configuration = server.configuration;
-    const auto counted = [&](ServerSet voters, int of, const char* set) {
-        const int votes = (server.votesGranted & voters).size();
-        return VoteCount{voters, std::to_string(votes) + " of " + std::to_string(of) + set};
-    };
-    const ServerSet members = configuration.members();
-    if (!configuration.joint()) return {counted(members, world.quorum(members), "")};
-    const ServerSet old = configuration.old();
-    return {counted(members, members.size(), " new"), counted(old, old.size(), " old")};
-}
-
-std::string voteWords(const World& world, ServerId candidate) {
-    std::string words;
-    for (const VoteCount& count : votesOf(world, candidate))
-        words += (words.empty() ? "" : ", ") + count.words;
-    return words;
 }
 
 Phrase sentenceOf(const World& world, ServerId id) {

@@ -81,13 +81,15 @@ Stage::Stage(Context& context, std::size_t slot)
         slides_ = move == session::Move::step || flow.isOpen();
     });
     flow.viewChanged.subscribe([this] { isStale_ = slides_ = true; });
+    playback.spotlightChanged.subscribe([this] { isStale_ = slides_ = true; });
     diagram.figureChanged.subscribe([this] { invalidate(); });
     run.replaced.subscribe([this] {
         highlights_.clear();
         pointedItem_ = {};
         if (flow.isOpen() || pacedTopic_ != &topic()) preferredPanel_.clear();
-        if (std::exchange(pacedTopic_, &topic()) != &topic())
-            playback.setSpeed(topicFigures().pace);
+        if (std::exchange(pacedTopic_, &topic()) == &topic()) return;
+        playback.setTopicSpeed(topicFigures().pace);
+        playback.setSpeed(topicFigures().pace);
     });
 }
 
@@ -99,19 +101,19 @@ void Stage::addCommands(Commands& commands) {
     commands["seek"] = [this](const Json& request) { run.goTo(request.at("step").get<Step>()); };
     commands["faster"] = [this](const Json&) { playback.faster(); };
     commands["slower"] = [this](const Json&) { playback.slower(); };
+    commands["pace"] = [this](const Json&) { playback.togglePace(); };
+    commands["explain"] = [this](const Json&) { playback.explain(flow.view()); };
 }
 
 bool Stage::tick(double seconds) {
     if (!playback.isPlaying()) return false;
     const Step before = timeline().step();
     playback.advance(seconds);
-    return timeline().step() != before || !playback.isPlaying();
+    return timeline().step() != before || !playback.isPlaying() || isStale_;
 }
 
 Json Stage::view() const {
-    const session::Narration narration = flow.isOpen()
-                                             ? session::narrateInLesson(timeline(), flow.view())
-                                             : session::narrate(timeline());
+    const session::Narration narration = playback.narration(flow.view(), flow.isOpen());
     return {{"what", narration.what},
             {"why", narration.why},
             {"ink", drawing::nameOf(session::inkOf(narration))},
@@ -124,8 +126,10 @@ Json Stage::view() const {
             {"canStep", run.canStep()},
             {"canUndo", diagram.canUndo()},
             {"isPlaying", playback.isPlaying()},
-            {"speed", session::speedText(playback.speed())},
-            {"speedMeaning", session::speedMeaning(playback.speed())}};
+            {"canExplain", !flow.isOpen() && playback.canExplain({})},
+            {"pace", playback.paceLabel()},
+            {"speed", playback.speedLabel()},
+            {"speedMeaning", playback.speedHint()}};
 }
 
 void Stage::highlight(std::vector<std::string> items) {
@@ -212,7 +216,9 @@ figures::View Stage::figureView(drawing::Size pixels) const {
         reserved_ = page ? figures::spaceNeeded(topicFigures(), *page) : std::vector<double>();
     }
     view.state.reserved = reserved_;
+    view.state.isOpenEnded = reserved_.empty() && !slideArea_;
     view.state.hovered = pointedItem_;
+    if (!setUp.isOpen()) view.state.spotlight = playback.spotlight(flow.view());
     slides::applyLessonView(view, flow.view(), topic());
     view.highlights.insert(view.highlights.end(), highlights_.begin(), highlights_.end());
     if (preferredPanel_.empty()) return view;

@@ -81,6 +81,9 @@ export interface Stage {
     canStep: boolean;
     canUndo: boolean;
     isPlaying: boolean;
+    /** The headline is a milestone or a violation, whose causes can be replayed. */
+    canExplain: boolean;
+    pace: 'Guided' | 'Steady';
     speed: string;
     speedMeaning: string;
 }
@@ -552,6 +555,7 @@ export type Command = Commands[keyof Commands];
 
 type StudentCommand =
     | { call: 'close' | 'play' | 'step' | 'stepBack' | 'faster' | 'slower' | 'restoreRules' }
+    | { call: 'pace' | 'explain' }
     | { call: 'previousRun' }
     | { call: 'primary' | 'secondary' | 'skip' | 'back' | 'return' | 'replay' | 'rewind' }
     | { call: 'hint' | 'reveal' | 'tryAgain' | 'showReport' | 'lastPage' | 'practice' }

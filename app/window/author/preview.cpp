@@ -45,7 +45,7 @@ Preview::Preview(const Author::Parts& parts, std::shared_ptr<const session::Shel
     connect(new QShortcut(Qt::Key_Escape, this), &QShortcut::activated, this, &QWidget::close);
     workspace->stage().setClickTaker(
         [this](const QString& markId) { return panel_->takeClick(markId); });
-    session_.playback().setSpeed(parts.session.playback().speed());
+    session_.playback().copySettings(parts.session.playback());
     panel_->page().setGradedShelf(nullptr);
     panel_->showScenes();
     panel_->open(std::move(lesson));

@@ -66,6 +66,7 @@ ExportDialog::ExportDialog(const Look& look, const figures::FigureCatalog& figur
       transparent_(new QCheckBox(tr("Transparent background"), this)),
       notes_(new QCheckBox(tr("Speaker notes"), this)),
       notesPages_(new QCheckBox(notes_->text(), this)),
+      subtitles_(new QCheckBox(tr("Captions file (.vtt)"), this)),
       path_(new QLineEdit(this)),
       fault_(new QLabel(this)),
       size_(new QLabel(this)),
@@ -146,6 +147,7 @@ void ExportDialog::build() {
     checks->addWidget(transparent_, 1, 1);
     checks->addWidget(notes_, 2, 0);
     checks->addWidget(notesPages_, 2, 0);
+    checks->addWidget(subtitles_, 2, 0);
     form->addRow(QString(), checks);
     auto* pathRow = rowIn(nullptr, {}, 8);
     addToBox(pathRow, {{path_, 1}, choosePath});
@@ -235,6 +237,7 @@ publish::Order ExportDialog::order() const {
         order.file.path += u'.' + exporting::endingOf(order.file.format);
     order.file.theme = plan.theme;
     order.file.transparent = transparent_->isChecked();
+    order.writesCaptions = isVideo(plan.format) && subtitles_->isChecked();
     return order;
 }
 
@@ -243,7 +246,8 @@ void ExportDialog::enableChoices() {
     const publish::ExportFields fields = fieldsFor(source_, chosen);
     use_->setEnabled(fields.size);
     notes_->setEnabled(fields.notes);
-    notes_->setVisible(chosen.format != Format::pdf);
+    notes_->setVisible(chosen.format != Format::pdf && !isVideo(chosen.format));
+    subtitles_->setVisible(isVideo(chosen.format));
     notesPages_->setVisible(chosen.format == Format::pdf);
     notesPages_->setEnabled(fields.notesPages);
     tables_->setEnabled(fields.tables);
@@ -332,6 +336,7 @@ void ExportDialog::save() {
     const QFileInfo file(path);
     const bool isThere =
         file.isFile() ||
+        (order().writesCaptions && QFileInfo::exists(publish::captionsPath(path))) ||
         (publish::isNumbered(path) && file.dir().exists(publish::numberedName(file.fileName(), 1)));
     if (path != replaces_ && isThere) {
         replaces_ = path;

@@ -93,6 +93,7 @@ private:
     QCheckBox* transparent_;
     QCheckBox* notes_;
     QCheckBox* notesPages_;  // replaces `notes_` for a PDF, where it is off by default
+    QCheckBox* subtitles_;   // replaces it for a video
     QLineEdit* path_;
     QLabel* fault_;
     QLabel* size_;

@@ -3,8 +3,10 @@
 
 #include <QPainter>
 #include <algorithm>
+#include <utility>
 
 #include "window/widgets/announce.h"
+#include "window/widgets/roles.h"
 
 namespace lockstep::window {
 
@@ -12,7 +14,16 @@ using drawing::Ink;
 using namespace Qt::StringLiterals;
 
 NarrationBar::NarrationBar(Session& session, const Look& look, double enlargement, QWidget* parent)
-    : QWidget(parent), session_(session), look_(look), enlargement_(enlargement) {
+    : QWidget(parent),
+      session_(session),
+      look_(look),
+      enlargement_(enlargement),
+      why_(makeButton(tr("Why?"), "link", this)) {
+    why_->setToolTip(tr("Replay the events that led to this (Y)"));
+    why_->hide();
+    connect(why_, &QPushButton::clicked, this,
+            [this] { session_.playback().explain(session_.lesson().view()); });
+    connect(&session_, &Session::playbackChanged, this, &NarrationBar::refresh);
     setAccessibleName(tr("Narration"));
     setFocusPolicy(Qt::NoFocus);
     connect(&session_, &Session::moved, this, &NarrationBar::refresh);
@@ -51,9 +62,9 @@ QSize NarrationBar::sizeHint() const { return {200, std::max(leastHeight(), mini
 void NarrationBar::refresh() {
     if (!session_.hasRun()) return;
     const lesson::View view = session_.lesson().view();
-    narration_ = plain_ || view.isAsking || session::hidesFlaws(view)
-                     ? session::narrateInLesson(session_.timeline(), view)
-                     : session::narrate(session_.timeline());
+    const session::Playback& playback = session_.playback();
+    narration_ = playback.narration(view, plain_ || view.isAsking || session::hidesFlaws(view));
+    why_->setVisible(isCompact() && playback.canExplain(view));
     ink_ = session::inkOf(narration_);
     setAccessibleDescription(what() + u' ' + why());
     grow();
@@ -63,12 +74,16 @@ void NarrationBar::refresh() {
 void NarrationBar::readAloud() {
     const bool isMilestone =
         narration_.event && narration_.event->kind->weight == Weight::milestone;
-    if (session_.playback().isPlaying() && !isMilestone && !narration_.breaksPromise) return;
+    const bool isNew = std::exchange(announced_, narration_.what) != narration_.what;
+    const bool matters = isNew && (isMilestone || narration_.breaksPromise);
+    if (session_.playback().isPlaying() && !matters) return;
     announce(*this, what() + u' ' + why());
 }
 
 void NarrationBar::grow() {
     if (shownWidth_ == 0) return;  // not laid out yet
+    why_->adjustSize();
+    why_->move(width() - why_->width() - look_.pixels(16), look_.pixels(2));
     lines_ = linesFor(shownWidth_);
     if (isFixed()) return;
     if (const int needed = heightOf(lines_); needed > minimumHeight()) setFixedHeight(needed);
@@ -107,6 +122,7 @@ NarrationBar::Lines NarrationBar::linesFor(int width) const {
         isCompact() ? look_.pixels(28) : look_.pixels(24) + look_.pixels(18 * enlargement_);
     QRect words(indent, isCompact() ? look_.pixels(6) : look_.pixels(4) + look_.air(6),
                 std::max(40, width - indent - look_.pixels(24)), high);
+    if (isCompact()) words.setWidth(std::max(40, words.width() - why_->width()));
     Lines lines;
     if (const QString more = moreText(); !more.isEmpty()) {
         const QFontMetrics metrics(smallFont());

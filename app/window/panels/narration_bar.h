@@ -4,6 +4,7 @@
 // stepping.
 #pragma once
 
+#include <QPushButton>
 #include <QWidget>
 
 #include "session/narration.h"
@@ -65,6 +66,8 @@ private:
     Session& session_;
     const Look& look_;
     double enlargement_;
+    QPushButton* why_;
+    std::string announced_;  // the last headline
     bool plain_ = false;
     session::Narration narration_;
     drawing::Ink ink_ = drawing::Ink::accent;

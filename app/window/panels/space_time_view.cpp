@@ -68,6 +68,9 @@ SpaceTimeView::SpaceTimeView(Session& session, const Look& look, FormView& forms
         rebuild();
     });
     connect(&session_, &Session::askingChanged, this, [this] { rebuild(); });
+    connect(&session_, &Session::spotlightChanged, this, [this] {
+        if (session_.playback().explanation() || !options_.causes.empty()) rebuild();
+    });
     connect(&look_, &Look::changed, this, [this] { rebuild(); });
     connect(stage_, &stage::Stage::hovered, this, &SpaceTimeView::lightUp);
     connect(stage_, &stage::Stage::focusedMarkChanged, this, &SpaceTimeView::lightUp);
@@ -145,6 +148,8 @@ void SpaceTimeView::rebuild(bool animate) {
     options_.size = {stage_->viewport()->width() / scale, stage_->viewport()->height() / scale};
     const lesson::View view = session_.lesson().view();
     options_.isNarrated = !view.isAsking && !session::hidesFlaws(view);
+    const auto& explanation = session_.playback().explanation();
+    options_.causes = explanation ? explanation->steps : std::vector<Step>();
     const Timeline& timeline = session_.timeline();
     stage_->show(
         std::make_shared<const drawing::Figure>(figures::spaceTime(timeline.moment(), options_)),

@@ -26,6 +26,7 @@ TransportBar::TransportBar(Session& session, const Look& look, QWidget* timeline
       play_(new QPushButton(this)),
       step_(new QPushButton(this)),
       next_(new QToolButton(this)),
+      pace_(new QToolButton(this)),
       speed_(new QSlider(Qt::Horizontal, this)),
       speedText_(new QLabel(this)),
       place_(new QLabel(this)) {
@@ -35,6 +36,7 @@ TransportBar::TransportBar(Session& session, const Look& look, QWidget* timeline
     connect(play_, &QPushButton::clicked, this, [this] { session_.playback().toggle(); });
     connect(step_, &QPushButton::clicked, this, [this] { session_.run().step(); });
     connect(next_, &QToolButton::clicked, this, [this] { session_.run().nextMilestone(); });
+    connect(pace_, &QToolButton::clicked, this, [this] { session_.playback().togglePace(); });
     connect(speed_, &QSlider::valueChanged, this, [this](int value) {
         session_.playback().setSpeed(
             session::placeToSpeed(static_cast<double>(value) / sliderSteps));
@@ -59,13 +61,14 @@ void TransportBar::build(QWidget* timeline) {
     back_->setAccessibleName(tr("Step back"));
     step_->setAccessibleName(tr("Step"));
     setRole(step_, "primary");
-    for (QToolButton* button : {previous_, next_})
+    pace_->setToolTip(tr("Guided pauses at milestones. Steady runs the clock evenly. (Shift+G)"));
+    for (QToolButton* button : {previous_, next_, pace_})
         setRole(button, "tool");
     speed_->setRange(0, sliderSteps);
     speed_->setSingleStep(4);
     speed_->setPageStep(20);
     speed_->setAccessibleName(tr("Speed"));
-    speed_->setToolTip(tr("Playback speed, from 1/1000× to 10× (− and +)"));
+    speed_->setToolTip(tr("Playback speed (− and +)"));
     setRole(speedText_, "muted");
     setRole(place_, "muted");
     place_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
@@ -77,6 +80,7 @@ void TransportBar::build(QWidget* timeline) {
     layout->addWidget(timeline, 1);
     layout->addWidget(place_);
     layout->addSpacing(6);
+    layout->addWidget(pace_);
     layout->addWidget(speed_);
     layout->addWidget(speedText_);
     setTabOrder(next_, timeline);
@@ -140,6 +144,8 @@ void TransportBar::layOut() {
     if (switch_) switch_->setText(compact_ || snug_ ? u"?"_s : switchWords_);
     showPlayback();
     // The keys + and - also change the speed.
+    pace_->setVisible(!tight_);
+    pace_->setFixedWidth(look_.pixels(62));
     speed_->setVisible(!tight_);
     speedText_->setVisible(!tight_);
     speed_->setFixedWidth(look_.pixels(compact_ || snug_ ? 46 : 60));
@@ -162,10 +168,10 @@ void TransportBar::showPlayback() {
     const QSignalBlocker quiet(speed_);
     speed_->setValue(
         static_cast<int>(std::lround(session::speedToPlace(playback.speed()) * sliderSteps)));
-    speedText_->setText(QString::fromStdString(session::speedText(playback.speed())) + u'×');
-    speedText_->setToolTip(
-        tr("%1. Long idle periods play faster.")
-            .arg(QString::fromStdString(session::speedMeaning(playback.speed()))));
+    pace_->setText(QString::fromUtf8(playback.paceLabel()));
+    pace_->setAccessibleName(tr("Pace: %1").arg(pace_->text()));
+    speedText_->setText(QString::fromStdString(playback.speedLabel()) + u'×');
+    speedText_->setToolTip(QString::fromStdString(playback.speedHint()));
 }
 
 void TransportBar::showPlace() {

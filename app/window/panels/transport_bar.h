@@ -47,6 +47,7 @@ private:
     QToolButton* next_;
     QToolButton* switch_ = nullptr;
     QString switchWords_;
+    QToolButton* pace_;
     QSlider* speed_;
     QLabel* speedText_;
     QLabel* place_;

@@ -20,11 +20,16 @@ inline void rememberSpeeds(Session& session, Settings& settings,
         const QString id = QString::fromStdString(session.topic().id);
         if (std::exchange(*current, id) == id) return;
         const figures::TopicFigures* drawn = figures.find(session.topic().id);
-        session.playback().setSpeed(
-            settings.speed(id, drawn ? drawn->pace : session::Playback::usual));
+        const double usual = drawn ? drawn->pace : session::Playback::usual;
+        const double chosen = settings.speed(id, usual);
+        session.playback().setTopicSpeed(usual);
+        session.playback().setSpeed(chosen);
     });
+    session.playback().setPace(settings.pace());
     QObject::connect(&session, &Session::playbackChanged, &session, [&, current] {
-        if (!current->isEmpty()) settings.setSpeed(*current, session.playback().speed());
+        settings.setPace(session.playback().pace());
+        if (session.hasRun() && current->toStdString() == session.topic().id)
+            settings.setSpeed(*current, session.playback().speed());
     });
 }
 

@@ -32,6 +32,24 @@ export function Narration({ stage }: { stage: Stage }) {
     );
 }
 
+/** Keeps its place while there is nothing to explain, so that the narration does not move. */
+export function WhyButton({ stage }: { stage: Stage }) {
+    const { send } = useStore();
+    return (
+        <button
+            type="button"
+            class="why"
+            title="Replay the events that led to this"
+            disabled={!stage.canExplain}
+            onClick={() => {
+                send({ call: 'explain' });
+            }}
+        >
+            Why?
+        </button>
+    );
+}
+
 const shortcuts: Partial<Record<string, Command>> = {
     ArrowRight: { call: 'step' },
     ArrowLeft: { call: 'stepBack' },
@@ -112,14 +130,23 @@ export function Transport({ stage }: { stage: Stage }) {
                 </div>
                 <span class="position">{position}</span>
             </Contained>
-            <Cached by={stage.speed}>
+            <Cached by={[stage.speed, stage.pace]}>
                 <div class="speed" role="group" aria-label="Speed" title={stage.speedMeaning}>
                     {control('minus', 'Slower', { call: 'slower' })}
-                    <span aria-live="polite">
-                        Speed
-                        <br />
-                        {stage.speed}×
-                    </span>
+                    <button
+                        type="button"
+                        class="pace"
+                        title="Guided pauses at milestones. Steady runs the clock evenly."
+                        onClick={() => {
+                            send({ call: 'pace' });
+                        }}
+                    >
+                        <span aria-live="polite">
+                            {stage.pace}
+                            <br />
+                            {stage.speed}×
+                        </span>
+                    </button>
                     {control('plus', 'Faster', { call: 'faster' })}
                 </div>
             </Cached>

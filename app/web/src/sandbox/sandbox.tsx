@@ -7,7 +7,7 @@ import { Icon, IconButton } from '../components/icon';
 import { CopyField, LocalLinkWarning } from '../components/share';
 import { Header } from '../components/shell';
 import { TeachRunButton } from '../components/teaching_entries';
-import { Narration, Transport } from '../components/transport';
+import { Narration, Transport, WhyButton } from '../components/transport';
 import type { SandboxView } from '../protocol';
 import { absolute, links, navigate, runLink, SET_UP, showInAddressBar } from '../routes';
 import { type Store, useStore } from '../store';
@@ -346,6 +346,7 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
                             <p class="muted small grow">{view.setUp.hint}</p>
                         ) : (
                             <Narration stage={view.stage} />
+                            <WhyButton stage={view.stage} />
                         )}
                     </Diagram>
                     {view.setUp ? (

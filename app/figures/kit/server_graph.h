@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A ring of peers with roles, timers and quorums. A topic describes it once, and the kit draws that
+// description live, as a still figure, as a worksheet and as an editor.
+#pragma once
+
+#include <memory>
+
+#include "figures/kit/tally.h"
+#include "figures/kit/widgets.h"
+#include "figures/panel.h"
+
+namespace lockstep::figures {
+
+struct RoleLook {
+    const char* name = "";    // in legends
+    const char* word = name;  // inside the node
+    Ink ink = Ink::follower;
+    Dash dash = Dash::solid;
+    bool isHexagon = false;
+    bool isLeader = false;  // solid, with a star
+};
+
+struct ServerGraph {
+    struct Server {
+        RoleLook role;
+        Phrase value = {};  // "term 2"
+        Ink valueInk = Ink::text;
+        bool isValueNew = false;
+        Phrase remarks = {};  // follow the value where there is space: " · joining"
+        Phrase badge = {};    // above the node: "voted S3"
+        // Replaces the badge in a still figure, which has no role words, remarks or tallies.
+        Phrase summary = {};
+        Ink summaryInk = Ink::muted;
+        std::optional<Countdown> timer = {};
+        bool isLit = false;
+        Phrase description = {};
+        Phrase tip = {};
+    };
+
+    NodeGraph graph;  // from graphOf(), with any area and radius
+    std::vector<Server> servers = {};
+    std::string_view roleFact = {};
+    MessageStyle style = {};
+    // Called only when the graph is drawn, because it may replay the run.
+    std::function<std::vector<Quorum>()> quorums = {};
+    // Space for other steps and frames, so that nothing moves.
+    std::size_t reservedServers = 0;
+    double valueWidth = 0;  // at size::small
+    double nameWidth = 0;   // at size::label
+    std::string blankLegend = {};
+};
+using SharedServerGraph = std::shared_ptr<const ServerGraph>;
+
+// Live, unless the view is a frame.
+Panel serverGraphPanel(const char* name, SharedServerGraph servers,
+                       std::vector<Placement> livePlacements, const Moment& moment,
+                       const ViewState& view);
+Panel stillServerGraphPanel(const char* name, SharedServerGraph servers, const Moment& moment,
+                            const ViewState& view);
+
+// What changes a server in Set up. Each widget's rectangle is set by the graph.
+struct ServerEdits {
+    Widget name;
+    std::function<Response()> rename;
+    Widget role;
+    std::string currentRole;
+    std::vector<FormField::Choice> roles;
+    TextEdit setRole;
+    Widget value;
+    NumberInput setValue;
+    std::function<void(Form&)> extendMenu;
+};
+void addServerGraphEditor(Figure& figure, Controls& controls, const ServerGraph& servers,
+                          std::vector<ServerEdits> edits, const Rect& area);
+
+// The role's shape, which is neutral while the fact is hidden.
+void addRoleShape(Mark& mark, const RoleLook& role, double radius, std::string_view fact = {});
+void addLeaderStar(Mark& mark, Point center, double radius, std::string_view fact = {});
+// Outlines the quorums around a graph's round nodes. Returns their titles.
+std::vector<Label> addQuorumOutlines(Figure& figure, const NodeGraph& graph,
+                                     const std::vector<Quorum>& quorums, double padding);
+
+}  // namespace lockstep::figures

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Describes the cluster for every rendering: its servers and the messages between them.
+#include "base/text.h"
+#include "figures/raft/frames.h"
+
+namespace lockstep::figures::raft {
+namespace {
+
+bool hasChanged(const Scene& scene, ServerId id) {
+    if (scene.joined(id)) return true;
+    const protocol::Server& was = scene.before.server(id);
+    const protocol::Server& is = scene.after.server(id);
+    return was.role != is.role || was.currentTerm != is.currentTerm ||
+           was.votedFor != is.votedFor || was.votesGranted != is.votesGranted ||
+           was.votesDenied != is.votesDenied || was.commitIndex != is.commitIndex ||
+           scene.before.up(id) != scene.after.up(id) || !(was.log == is.log) ||
+           !(was.configuration == is.configuration) ||
+           scene.before.cluster.machine(id).slow != scene.after.cluster.machine(id).slow;
+}
+
+Phrase summaryOf(const protocol::World& world, const protocol::Server& server) {
+    const Look look = lookOf(world, server.id);
+    if (look == Look::down) return revealing(roleFact, "crashed");
+    if (look == Look::candidate || look == Look::precandidate)
+        return revealing(votesFact, text::count(server.votesGranted.size(),
+                                                look == Look::candidate ? "vote" : "pre-vote"));
+    if (look == Look::leader) {
+        constexpr double maxWidth = 96;
+        const protocol::Index last = server.log.lastIndex();
+        if (!server.log.stores(last) || server.log[last].command == Symbol::none) return {};
+        const std::string state = last <= server.commitIndex ? "committed" : "pending";
+        const std::string full = commandWords(world, server.log[last]) + ' ' + state;
+        return revealing(commitFact,
+                         textWidth(full, size::small, Weight::medium) <= maxWidth ? full : state);
+    }
+    if (server.configuration.empty()) return revealing(configFact, "joining");
+    if (server.configuration.all().contains(server.id)) return {};
+    return revealing(configFact, "not a member");
+}
+
+ServerGraph::Server describeServer(const Scene& scene, const protocol::Server& server) {
+    const protocol::World& world = scene.after;
+    const ServerId id = server.id;
+    const Look look = lookOf(world, id);
+    ServerGraph::Server node{roleLook(look)};
+    node.value = "term " + revealing(termFact, std::to_string(server.currentTerm), "?");
+    node.valueInk = world.up(id) ? scene.inks.of(server.currentTerm) : Ink::down;
+    node.isValueNew = scene.was(id).currentTerm != server.currentTerm;
+    if (const auto slow = world.cluster.machine(id).slow; slow > 1)
+        node.remarks += " · slow ×" + std::to_string(slow);
+    if (std::string standing = standingWords(world, id); !standing.empty())
+        node.remarks += revealing(configFact, std::move(standing));
+    node.remarks += questionWords(world, id);
+    if (look == Look::follower && server.votedFor && !server.knownLeader)
+        node.badge = revealing(
+            votedFact,
+            "voted " + scene.names.shortened(scene.label(*server.votedFor), 64, size::small));
+    node.summary = summaryOf(world, server);
+    const bool isPending = look == Look::leader && server.commitIndex < server.log.lastIndex();
+    node.summaryInk = isPending ? Ink::muted : node.role.ink;
+    const Timer& timer = look == Look::leader ? server.heartbeatTimer : server.electionTimer;
+    if (world.up(id) && timer.running) node.timer = countdownOf(timer);
+    node.isLit = hasChanged(scene, id);
+    node.description = sentenceOf(world, id);
+    node.tip = tipOf(world, id);
+    return node;
+}
+
+void describeAppend(const protocol::World& world, const TermInks& inks,
+                    const protocol::AppendEntries& append, GraphMessage& message) {
+    message.ink = inks.of(append.term);
+    // Heartbeats are many and say little, so they get their labels last.
+    message.rank = append.entries.empty() ? 3 : 1;
+    if (append.entries.empty()) return;
+    const protocol::Entry& first = append.entries.front();
+    const bool isCommand = append.entries.size() == 1 && first.command != Symbol::none;
+    std::string text = isCommand ? commandWords(world, first) : std::to_string(first.term);
+    if (isCommand) message.briefLabel = text;
+    if (append.entries.size() > 1) text += " +" + std::to_string(append.entries.size() - 1);
+    message.chip = {std::move(text), inks.of(first.term), isCommand ? logFact : termsFact};
+}
+
+void describeMessage(const protocol::World& world, const TermInks& inks, const FlyingPacket& packet,
+                     GraphMessage& message) {
+    const MessageWords words = wordsOf(world, packet);
+    message.label = labelOf(packet.body);
+    message.description = words.sentence();
+    message.tip = words.tip(packet.sent, packet.due, packet.id);
+    const auto reply = [&](bool isYes) {
+        message.look = isYes ? PacketLook::yes : PacketLook::no;
+        message.sharesLabelAtReceiver = true;
+    };
+    std::visit(Overloaded{[&](const protocol::RequestVote&) { message.ink = Ink::candidate; },
+                          [&](const protocol::VoteReply& vote) { reply(vote.granted); },
+                          [&](const protocol::AppendEntries& append) {
+                              describeAppend(world, inks, append, message);
+                          },
+                          [&](const protocol::AppendReply& ack) {
+                              reply(ack.success);
+                              if (!ack.success) return;
+                              message.rank = 2;
+                              message.briefLabel = "Ack";
+                          },
+                          [&](const protocol::SnapshotReply&) { reply(true); }, [](const auto&) {}},
+               packet.body);
+}
+
+}  // namespace
+
+RoleLook roleLook(Look look) {
+    switch (look) {
+        case Look::follower: return {"follower"};
+        case Look::learner: return {.name = "learner", .dash = Dash::dotted};
+        case Look::precandidate:
+            return {"pre-candidate", "pre-vote", Ink::candidate, Dash::dashed, true};
+        case Look::candidate:
+            return {.name = "candidate", .ink = Ink::candidate, .isHexagon = true};
+        case Look::leader: return {.name = "leader", .ink = Ink::leader, .isLeader = true};
+        case Look::down: break;
+    }
+    return {.name = "down", .ink = Ink::down, .dash = Dash::dashed};
+}
+
+Look lookOf(const protocol::World& world, ServerId id) {
+    if (!world.up(id)) return Look::down;
+    if (isLearner(world, id)) return Look::learner;
+    switch (world.server(id).role) {
+        case protocol::Role::follower: break;
+        case protocol::Role::precandidate: return Look::precandidate;
+        case protocol::Role::candidate: return Look::candidate;
+        case protocol::Role::leader: return Look::leader;
+    }
+    return Look::follower;
+}
+
+ServerGraph describeCluster(const Moment& moment, const Scene& scene) {
+    ServerGraph cluster{graphOf(scene.after, {}, 0)};
+    for (const protocol::Server& server : scene.after.servers)
+        cluster.servers.push_back(describeServer(scene, server));
+    cluster.roleFact = roleFact;
+    cluster.style = [&now = scene.after, inks = scene.inks](
+                        const AnyWorld& world, const MessageView& view, GraphMessage& message) {
+        describeMessage(now, inks, *world.as<protocol::World>().cluster.find(view.id), message);
+    };
+    cluster.quorums = [moment] { return quorumsAt(moment); };
+    cluster.reservedServers = scene.room.servers;
+    cluster.valueWidth =
+        textWidth("term " + std::string(std::to_string(scene.room.term).size(), '0'), size::small);
+    cluster.nameWidth = scene.room.name;
+    cluster.blankLegend = "Fill in each term (small box) and role (large box).";
+    return cluster;
+}
+
+}  // namespace lockstep::figures::raft

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/spotlight.h"
+
+#include <algorithm>
+
+#include "drawing/tween.h"
+#include "kernel/causes.h"
+
+namespace lockstep::figures {
+namespace {
+
+constexpr double dimmedOpacity = 0.35;
+
+void addServersIn(const Event& event, std::set<ServerId>& servers) {
+    if (event.atServer) servers.insert(event.where);
+    for (const ServerId decider : event.deciders)
+        servers.insert(decider);
+    for (const Field& field : event.fields)
+        if (field.kind == Field::Kind::server)
+            servers.insert({static_cast<std::uint16_t>(field.value)});
+}
+
+// Nothing if the mark belongs to no server or message.
+std::optional<bool> isInSpotlight(const drawing::Mark& mark, const Spotlight& spotlight,
+                                  const Setup& setup) {
+    const drawing::ItemId& id = mark.of.empty() ? mark.id : mark.of;
+    if (id.kind() == "route") return false;
+    if (id.kind() == "packet" || id.kind() == "lost") {
+        return std::count(spotlight.messages.begin(), spotlight.messages.end(), id.number()) > 0;
+    }
+    std::optional<bool> isInside;
+    for (const std::string_view name : {id.name(0), id.name(1)}) {
+        if (const auto server = name.empty() ? std::nullopt : setup.find(name))
+            isInside = isInside.value_or(true) && spotlight.servers.contains(*server);
+    }
+    return isInside;
+}
+
+}  // namespace
+
+Spotlight spotlightOn(const Moment& moment) {
+    Spotlight spotlight;
+    for (const Event& event : *moment.events)
+        if (event.kind->weight == lockstep::Weight::milestone)
+            addServersIn(event, spotlight.servers);
+    const Events violations = violationsBetween(*moment.before, *moment.after);
+    for (const Event& event : violations.empty() ? violations : *moment.events)
+        addServersIn(event, spotlight.servers);
+    for (const Event& violation : violations)
+        addServersIn(violation, spotlight.servers);
+    return spotlight;
+}
+
+void dimOutside(drawing::Figure& figure, const Spotlight& spotlight, const Setup& setup) {
+    if (spotlight.servers.empty()) return;
+    std::vector<drawing::Mark*> outside;
+    bool isAnyInside = false;
+    for (drawing::Mark& mark : figure.marks) {
+        const std::optional<bool> isInside = isInSpotlight(mark, spotlight, setup);
+        isAnyInside = isAnyInside || isInside.value_or(false);
+        const bool hasChanged = mark.lit && mark.role != drawing::Role::packet;
+        if (!isInside.value_or(true) && !hasChanged) outside.push_back(&mark);
+    }
+    if (!isAnyInside) return;
+    for (drawing::Mark* mark : outside)
+        *mark = faded(*mark, dimmedOpacity);
+}
+
+}  // namespace lockstep::figures
