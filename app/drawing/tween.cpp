@@ -21,6 +21,9 @@ Paint slide(const Paint& from, const Paint& to, double share) {
     // Two shades of the same inks; another shade is there at once.
     if (from.ink == to.ink && from.was == to.was)
         return {to.was, to.ink, slide(from.mix, to.mix, share)};
+    // The same ink, on its way into a shade or out of one.
+    if (from.ink == to.ink && (from.mix == 1 || to.mix == 1))
+        return {from.mix == 1 ? to.was : from.was, to.ink, slide(from.mix, to.mix, share)};
     if (to.mix < 1) return to;
     const Ink start = from.mix < 0.5 ? from.was : from.ink;
     return start == to.ink ? to : Paint(start, to.ink, share);

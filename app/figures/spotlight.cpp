@@ -3,13 +3,22 @@
 
 #include <algorithm>
 
-#include "drawing/tween.h"
 #include "kernel/causes.h"
 
 namespace lockstep::figures {
 namespace {
 
-constexpr double dimmedOpacity = 0.35;
+constexpr double dimmedShare = 0.35;
+
+// Blends into the background, because a transparent part would show the parts below it.
+void dim(drawing::Style& style) {
+    if (style.fill.mix < 1 || style.stroke.mix < 1) {
+        style.opacity *= dimmedShare;
+        return;
+    }
+    for (drawing::Paint* paint : {&style.fill, &style.stroke})
+        if (*paint) *paint = {drawing::Ink::ground, paint->ink, dimmedShare};
+}
 
 void addServersIn(const Event& event, std::set<ServerId>& servers) {
     if (event.atServer) servers.insert(event.where);
@@ -63,7 +72,8 @@ void dimOutside(drawing::Figure& figure, const Spotlight& spotlight, const Setup
     }
     if (!isAnyInside) return;
     for (drawing::Mark* mark : outside)
-        *mark = faded(*mark, dimmedOpacity);
+        for (drawing::Part& part : mark->parts)
+            dim(part.style);
 }
 
 }  // namespace lockstep::figures

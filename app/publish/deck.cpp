@@ -8,6 +8,7 @@
 #include "figures/picture.h"
 #include "figures/spotlight.h"
 #include "lesson/link.h"
+#include "session/caption_lines.h"
 #include "slides/way.h"
 
 namespace lockstep::publish {
@@ -75,6 +76,18 @@ session::Pace paceOf(const Plan& plan, const Slide& slide, const figures::Figure
 Slide withSpotlight(Slide slide) {
     lesson::moveTo(*slide.run, slide.at);
     slide.state.spotlight = figures::spotlightOn(slide.run->moment());
+    return slide;
+}
+
+// In a video, a routine step keeps the headline of the last milestone.
+Slide withHeadline(Slide slide, session::Pace pace) {
+    lesson::moveTo(*slide.run, slide.at);
+    session::CaptionLines lines;
+    lines.show(session::Pacer(*slide.run, pace).untimedAt(slide.at.step));
+    if (lines.headline() == lines.detail()) return slide;
+    const session::Narration caption = lines.narrate(*slide.run, slide.view, Citations::omit, true);
+    slide = slideOnTheWay(slide, caption.what, caption.why);
+    slide.title = caption.what;
     return slide;
 }
 
@@ -191,8 +204,10 @@ bool Deck::drawNext(const Sink& add, bool hasMotion) {
     const bool moves = hasMotion && next_ + 1 < slides_.size();
     while (arranged_ <= next_ + (moves ? 1 : 0))
         arranged_ = renderer_.arrangeGroup(slides_, arranged_, plan_.title);
-    const Slide& slide = slides_[next_];
+    Slide slide = slides_[next_];
     const session::Pace pace = paceOf(plan_, slides_[next_ + (moves ? 1 : 0)], figures_);
+    if (slide.isNarration && isVideo(plan_.format) && next_ + 1 == slides_.size())
+        slide = withHeadline(std::move(slide), pace);
     const bool isSpotlit = hasMotion && slide.isNarration && !plan_.speed && slide.at.step > 0 &&
                            slide.at.time == slide.run->timeAt(slide.at.step);
     for (const drawing::Figure& page : renderer_.draw(isSpotlit ? withSpotlight(slide) : slide)) {

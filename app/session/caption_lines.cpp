@@ -53,7 +53,7 @@ Narration CaptionLines::narrate(const Timeline& timeline, const lesson::View& vi
         lines.why = isBrief || detail.why.empty() ? detail.what : detail.what + ' ' + detail.why;
         lines.others = detail.others;
     }
-    if (detail_ != timeline.step()) lines.others = 0;
+    if (isBrief) lines.others = 0;
     return lines;
 }
 

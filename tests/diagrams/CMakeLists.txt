@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 lockstep_test(test_diagrams
   figure_checks.cpp
+  motion_test.cpp
   node_graph_test.cpp
   random_states_test.cpp
   sandbox_walk.cpp

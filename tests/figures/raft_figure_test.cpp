@@ -44,7 +44,7 @@ TEST(RaftFigure, SaysEachRoleByShapeInkAndWord) {
     const Mark& leader = mark(figure, "server/S2");
     EXPECT_EQ(words(leader, "role"), "leader");
     EXPECT_NE(part(leader, "star"), nullptr);
-    EXPECT_NE(part(leader, "inner"), nullptr);
+    EXPECT_EQ(part(leader, "body")->style.fill, drawing::Ink::leader);
     const Mark& candidate = mark(figure, "server/S3");
     EXPECT_EQ(words(candidate, "role"), "candidate");
     EXPECT_TRUE(std::holds_alternative<drawing::Path>(part(candidate, "body")->shape));
@@ -56,19 +56,37 @@ TEST(RaftFigure, SaysEachRoleByShapeInkAndWord) {
     EXPECT_EQ(words(candidate, "term"), "term 2");
 }
 
-TEST(RaftFigure, CountsVotesHaveComingAndDenied) {
+TEST(RaftFigure, ATallyFillsInTheOrderOfTheVotesAndOutlastsTheElection) {
     testing::RaftRun run(5);
     run.play({"timeout S3", "timeout S4"});
     const Figure first = run.figure(window);
-    EXPECT_EQ(words(mark(first, "votes/S3"), "count"), "1 vote, 3 needed");
-    EXPECT_EQ(words(mark(first, "votes/S4"), "count"), "1 vote, 3 needed");
-    run.play({"deliver request-vote S3->S1"});
+    EXPECT_EQ(words(mark(first, "votes/S3"), "count"), "S3: 1 of 5 votes");
+    EXPECT_EQ(words(mark(first, "votes/S4"), "count"), "S4: 1 of 5 votes");
+    run.play({"deliver request-vote S3->S5"});
+    EXPECT_EQ(words(mark(run.figure(window), "server/S5"), "badge-text"), "voted S3");
+    run.play({"deliver vote S5->S3", "deliver request-vote S4->S5", "deliver vote S5->S4"});
     const Figure second = run.figure(window);
-    EXPECT_EQ(part(mark(second, "votes/S3"), "S1")->style.dash, drawing::Dash::dashed);
-    run.play({"deliver vote S1->S3", "deliver request-vote S4->S1", "deliver vote S1->S4"});
+    EXPECT_EQ(words(mark(second, "votes/S3"), "count"), "S3: 2 of 5 votes");
+    EXPECT_NE(part(mark(second, "votes/S4"), "S5-no"), nullptr);
+    run.play({"deliver request-vote S3->S1", "deliver vote S1->S3"});
+    EXPECT_TRUE(mark(run.figure(window), "votes/S3/S1").flight) << "it drops into its slot";
+    run.play({"deliver request-vote S3->S2", "deliver vote S2->S3"});
     const Figure third = run.figure(window);
-    EXPECT_EQ(words(mark(third, "votes/S3"), "count"), "2 votes, 3 needed");
-    EXPECT_NE(part(mark(third, "votes/S4"), "S1-no"), nullptr);
+    EXPECT_EQ(words(mark(third, "votes/S3"), "count"), "3 of 5 votes: elected");
+    EXPECT_LT(mark(third, "votes/S3/S5").place.x, mark(third, "votes/S3/S1").place.x);
+    EXPECT_EQ(drawing::findMark(third, "votes/S3/S2"), nullptr) << "a late vote fills no slot";
+}
+
+TEST(RaftFigure, AConflictingEntryIsThrownOutAsTheLeadersArrives) {
+    testing::RaftRun run(3, 7,
+                         {testing::given("S1", "3", "1,3"), testing::given("S2", "3", "1,2")});
+    run.play({"timeout S1", "until raft.entries_deleted"});
+    const Figure figure = run.figure(window);
+    EXPECT_EQ(words(mark(figure, "cell/S2/2"), "term"), "3");
+    EXPECT_TRUE(mark(figure, "cell/S2/2").flight);
+    EXPECT_EQ(words(mark(figure, "discarded/S2/2"), "term"), "2");
+    EXPECT_GT(mark(figure, "discarded/S2/2").place.x, mark(figure, "cell/S2/2").place.x);
+    EXPECT_EQ(run.timeline().marks().back().step, run.timeline().step());
 }
 
 TEST(RaftFigure, ATimersArcIsWholeWhenItStarts) {
@@ -92,7 +110,7 @@ TEST(RaftFigure, MessagesFlyWhereTheyGoAndSayWhatTheyCarry) {
         EXPECT_LT(shown.flight->sent, shown.flight->due);
         EXPECT_NE(shown.description.text.find("AppendEntries"), std::string::npos);
         if (const Mark* label = drawing::findMark(figure, shown.id.key() + "/label"))
-            labels += words(*label, "words") == "append #1 x=7" ? 1 : 0;
+            labels += words(*label, "words") == "Append #1" ? 1 : 0;
     }
     EXPECT_EQ(labels, 1) << "a broadcast has one label";
 }
@@ -103,7 +121,7 @@ TEST(RaftFigure, ALostMessageEndsInACross) {
     const Figure figure = run.figure(window);
     const Mark& lost = mark(figure, "lost/1");
     EXPECT_NE(part(lost, "cross"), nullptr);
-    EXPECT_EQ(words(mark(figure, "lost/1/label"), "words"), "lost: vote for me? term 1");
+    EXPECT_EQ(words(mark(figure, "lost/1/label"), "words"), "lost: RequestVote");
     EXPECT_EQ(drawing::findMark(figure, "packet/1"), nullptr);
 }
 
@@ -237,11 +255,11 @@ TEST(RaftFigure, WhatIsAppliedStandsBesideTheLog) {
     EXPECT_EQ(drawing::findMark(run.figure(window), "log/applied/S2"), nullptr);
 }
 
-TEST(RaftFigure, InALargeClusterTheVotesStandBelowTheCandidateToo) {
+TEST(RaftFigure, ATallyWithoutRoomBecomesTheCandidatesBadge) {
     testing::RaftRun run(9);
     run.play({"timeout S4"});
-    EXPECT_EQ(words(mark(run.figure({460, 420}), "server/S4"), "term"), "term 1 · 1 of 5");
-    EXPECT_EQ(words(mark(run.figure({460, 420}), "server/S5"), "term"), "term 0");
+    EXPECT_EQ(words(mark(run.figure({430, 370}), "server/S4"), "badge-text"), "1 of 9");
+    EXPECT_EQ(words(mark(run.figure({900, 520}), "votes/S4"), "count"), "S4: 1 of 9 votes");
 }
 
 TEST(RaftFigure, WordsAreNeverTooSmallToRead) {

@@ -130,11 +130,12 @@ TEST(PaxosFigure, EachAcceptorHasACardAndEachCountSaysWhatItCounts) {
     Lab lab = adopting();
     const auto figure = pictureOf(lab);
     EXPECT_EQ(written(figure, "registers/A1", "promised"), "1.P2");
-    EXPECT_EQ(written(figure, "registers/A1", "accepted"), "x (1.P1)");
+    EXPECT_EQ(written(figure, "registers/A1", "accepted"), "1.P1");
+    EXPECT_EQ(written(figure, "registers/A1", "value"), "x");
     EXPECT_EQ(written(figure, "registers/A3", "accepted"), "none");
-    EXPECT_EQ(written(figure, "quorum/P1", "count"), "P1 has 0 of 2 acceptances");
-    EXPECT_EQ(written(figure, "quorum/P2", "count"), "P2 has 1 of 2 promises");
-    EXPECT_EQ(written(figure, "quorum/L1", "count"), "0 of 2 acceptances");
+    EXPECT_EQ(written(figure, "quorum/P1", "count"), "accepted: heard 0 of 3");
+    EXPECT_EQ(written(figure, "quorum/P2", "count"), "promises: heard 1 of 3");
+    EXPECT_EQ(written(figure, "quorum/L1", "count"), "accepted: heard 0 of 3");
     EXPECT_EQ(written(figure, "proposal/P2", "note"), "highest report: x (1.P1)");
 }
 
@@ -144,16 +145,16 @@ TEST(PaxosFigure, ThePhaseStripAndTheRejectMessageSayWhyABallotFailed) {
     EXPECT_THAT(messageLabels(pictureOf(lab)), Contains("Reject 1.P1 < 1.P2"));
     lab.plays("deliver accept P1->A3\ndeliver nack A3->P1");
     const auto figure = pictureOf(lab);
-    EXPECT_EQ(written(figure, "phases/1.P1/1b", "1b-text"), "2 of 2 received by P1");
+    EXPECT_EQ(written(figure, "phases/1.P1/1b", "1b-text"), "P1 heard 2 of 3");
     EXPECT_EQ(written(figure, "phases/1.P1/2a", "2a-text"), "Sent with value x");
     EXPECT_EQ(written(figure, "phases/1.P1/2b", "2b-text"), "Rejected");
 }
 
-TEST(PaxosFigure, ACountKeepsItsNounInANarrowDiagram) {
+TEST(PaxosFigure, ACountIsShorterInANarrowDiagram) {
     Lab lab = adopting();
     const auto figure = pictureOf(lab, {460, 700});
-    EXPECT_EQ(written(figure, "quorum/P1", "count"), "0 of 2 accepts");
-    EXPECT_EQ(written(figure, "quorum/L1", "count"), "0 of 2 accepts");
+    EXPECT_EQ(written(figure, "quorum/P1", "count"), "heard 0 of 3");
+    EXPECT_EQ(written(figure, "quorum/L1", "count"), "heard 0 of 3");
 }
 
 TEST(PaxosFigure, ThePhaseStripHighlightsARequestUntilAnAcceptorAnswers) {
@@ -191,7 +192,7 @@ TEST(PaxosFigure, TheCaptionExplainsHowTheValueWasSelected) {
     };
     EXPECT_THAT(captionOf(Lab()), HasSubstr("may propose its own"));
     EXPECT_THAT(captionOf(Lab({.givens = {"A1 accepted=1.P1=pizza"}})),
-                HasSubstr("must adopt pizza, which has the highest ballot"));
+                HasSubstr("the highest ballot reported"));
     EXPECT_THAT(captionOf(Lab({.dials = {{"multi", "on"}}, .givens = {"A1 accepted.1=1.P1=a"}})),
                 HasSubstr("adopts the highest-ballot value"));
 }
@@ -207,10 +208,13 @@ TEST(PaxosFigure, ALostMessageStaysUntilItsEdgeIsUsedAgain) {
 TEST(PaxosFigure, AQuestionHidesTheQuorumSizeAndAnyStateThatItNames) {
     Lab lab = adopting();
     const auto asking = pictureOf(lab, {900, 600}, graphPanels, {drawing::everyFact});
-    EXPECT_EQ(written(asking, "quorum/P2", "count"), "P2 has 1 promise");
-    EXPECT_EQ(written(asking, "registers/A1", "accepted"), "x (1.P1)");
+    EXPECT_EQ(written(asking, "quorum/P2", "count"), "promises: heard 1");
+    EXPECT_EQ(written(asking, "registers/A1", "value"), "x");
     const auto hiding = pictureOf(lab, {900, 600}, graphPanels, {"ACCEPTOR.accepted"});
     EXPECT_EQ(written(hiding, "registers/A1", "accepted"), "");
+    EXPECT_EQ(written(hiding, "registers/A1", "value"), "");
+    EXPECT_FALSE(drawing::findMark(hiding, "chosen/first/title") &&
+                 !written(hiding, "chosen/first/title", "title-text").empty());
     EXPECT_EQ(written(hiding, "registers/A1", "accepted-hidden"), "?");
     EXPECT_THAT(messageLabels(hiding), Not(Contains(HasSubstr("Accepted x"))));
 }

@@ -160,19 +160,48 @@ TEST_F(Save, AUseDecidesHowLargeAPictureAndItsWordsAre) {
 }
 
 TEST_F(Save, TheWayBetweenTwoStopsHasItsStepsAndTakesTheirTime) {
-    const auto way = wayBetween(stops_[1], stops_[2], std::nullopt);
+    const auto way = wayBetween(stops_[1], stops_[2], {});
     ASSERT_GT(way.size(), 2U);
     EXPECT_EQ(way.front().at, stops_[1].at);
     double seconds = 0;
     for (std::size_t i = 0; i < way.size(); ++i) {
         seconds += way[i].seconds;
-        if (i > 0) {
-            EXPECT_GT(way[i].at, way[i - 1].at);
-        }
+        if (i == 0) continue;
+        // A held step has a second passage, for its release.
+        EXPECT_TRUE(way[i].at > way[i - 1].at || way[i - 1].until == way[i - 1].at.time);
+        EXPECT_GE(way[i].at, way[i - 1].at);
     }
     EXPECT_GE(seconds, 1.6);
     EXPECT_LE(seconds, 10);
-    EXPECT_EQ(wayBetween(stops_[2], stops_[1], std::nullopt).size(), 1U) << "no way leads back";
+    const auto held = std::find_if(way.begin(), way.end(), [](auto& one) { return one.isSpotlit; });
+    ASSERT_NE(held, way.end());
+    EXPECT_EQ(held->headline, "S1 becomes the leader of term 1.");
+    EXPECT_EQ(held->seconds, 2);
+    EXPECT_TRUE(wayBetween(stops_[2], stops_[1], {}).empty()) << "no way leads back";
+}
+
+TEST_F(Save, CaptionsHaveTheHeadlinesAndEndWithTheVideo) {
+    stops_[2].title = "a --> <b>\n\n& c";
+    Order order = orderFor(u"a.gif"_s);
+    order.size = drawing::Size{160, 90};
+    order.writesCaptions = true;
+    ASSERT_TRUE(save(order, stops_, figures_));
+    const QByteArray captions = read(u"a.vtt"_s);
+    EXPECT_THAT(
+        captions.toStdString(),
+        ::testing::StartsWith("WEBVTT\n\n00:00:00.000 --> 00:00:02.000\nThree servers wait.\n"));
+    EXPECT_THAT(captions.toStdString(), HasSubstr("\nS1 becomes the leader of term 1.\n"));
+    EXPECT_THAT(captions.toStdString(), ::testing::EndsWith("\na --&gt; &lt;b&gt; &amp; c\n"));
+
+    // Each GIF frame starts with a graphic control extension, which has its delay in 1/100 s.
+    const QByteArray gif = read(u"a.gif"_s);
+    const QByteArray control("\x21\xF9\x04");
+    double seconds = 0;
+    for (qsizetype at = gif.indexOf(control); at >= 0; at = gif.indexOf(control, at + 1))
+        seconds +=
+            (static_cast<uchar>(gif[at + 4]) + 256 * static_cast<uchar>(gif[at + 5])) / 100.0;
+    const qsizetype end = captions.lastIndexOf("--> 00:00:") + 10;
+    EXPECT_NEAR(captions.mid(end, 6).toDouble(), seconds, 0.1);
 }
 
 }  // namespace

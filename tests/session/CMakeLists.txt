@@ -16,7 +16,8 @@ lockstep_test(test_session
   target_picker_test.cpp
   task_text_test.cpp
   timed_replay_test.cpp
-  LIBS lockstep_session)
+  pacing_test.cpp
+  LIBS lockstep_session lockstep_lab)
 lockstep_test(test_goals goals_test.cpp LIBS lockstep_session)
 lockstep_test(test_controllers controllers_test.cpp LIBS lockstep_session)
 lockstep_test(test_sheet_diagram sheet_diagram_test.cpp

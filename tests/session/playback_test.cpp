@@ -6,7 +6,11 @@
 namespace lockstep::testing {
 namespace {
 
-using PlaybackTest = Running;
+// pacing_test.cpp covers the Guided pace.
+class PlaybackTest : public Running {
+protected:
+    PlaybackTest() { playback.setPace(session::Pace::Kind::steady); }
+};
 
 TEST_F(PlaybackTest, ASecondHereIsSoMuchThere) {
     elect();

@@ -38,6 +38,16 @@ public:
         if (!doValuesFit()) placeServers(ring, true);
     }
 
+    // Keeps buttons, which look for a free spot, out of the tallies' place.
+    void reserveTallies(Figure& figure) const {
+        if (tallies_.isEmpty()) return;
+        const Rect place =
+            around(tallies_.center(), {tallies_.width, std::min(tallies_.height, 170.0)});
+        addMark(figure, "tallies", Role::decoration, Layer::table)
+            .add("space", Box{place}, filled(Ink::ground))
+            .style.opacity = 0;
+    }
+
     void draw(Figure& figure, const Moment& moment) {
         const std::vector<Quorum> quorums = servers_.quorums();
         std::vector<Phrase> badges;
@@ -275,8 +285,11 @@ Panel serverGraphPanel(const char* name, SharedServerGraph servers,
                        const ViewState& view) {
     if (view.isFrame) return stillServerGraphPanel(name, std::move(servers), moment, view);
     return {name, std::move(livePlacements),
-            [graph = std::move(servers), moment](Figure& figure, const Rect& area) {
-                LiveServerGraph(*graph, moment.after->setup(), area).draw(figure, moment);
+            [graph = std::move(servers), moment, reserves = view.isOpenEnded](Figure& figure,
+                                                                              const Rect& area) {
+                LiveServerGraph live(*graph, moment.after->setup(), area);
+                if (reserves) live.reserveTallies(figure);
+                live.draw(figure, moment);
             }};
 }
 

@@ -144,7 +144,7 @@ NodeSet nodeSetOf(const Quorum& quorum, const std::vector<Footprint>& nodes) {
         mergeNeighbors(set);
         return set;
     }
-    set.bandWidth = 0.8 * first.corner;
+    set.bandWidth = (nodes.size() > 6 ? 0.45 : 0.8) * first.corner;
     for (std::size_t i = 0; i < set.inside.size(); ++i)
         if (i != hub.value_or(0)) set.bands.emplace_back(hub.value_or(i - 1), i);
     return set;
@@ -158,7 +158,7 @@ Rect addQuorumOutline(Figure& figure, const Quorum& quorum, const std::vector<Fo
     NodeSet set = nodeSetOf(quorum, nodes);
     set.padding = padding;
     set.bounds = bounds;
-    Mark& mark = addMark(figure, quorum.id.child("outline"), Role::decoration, Layer::backdrop);
+    Mark& mark = addMark(figure, quorum.id.child("outline"), Role::decoration, Layer::links);
     mark.reveals = quorum.reveals;
     // Another set of members is another part, so that the old outline fades instead of warping.
     std::string key;

@@ -249,7 +249,10 @@ private:
         const Point chip = addStatus(proposer, "proposal", center, status);
         if (status.chip.ink) addProposedValue(proposer, status.chip, chip);
 
-        if (proposer.phase == protocol::Phase::preparing) {
+        // The step that completes the promises still shows them.
+        if (proposer.phase == protocol::Phase::preparing ||
+            (proposer.phase != protocol::Phase::idle &&
+             was.isIn(protocol::Phase::preparing, proposer.ballot))) {
             addQuorum(proposer, center, Reply::promise, countedPromises(world_, proposer), ink);
         } else if (!world_.dials.multi && proposer.phase != protocol::Phase::idle) {
             addQuorum(proposer, center, Reply::acceptance, proposer.accepts.size(), ink);
@@ -367,7 +370,7 @@ private:
         addPlatedText(mark, "count", layout_.isWide ? wide : brief, {}, Ink::muted);
         if (!layout_.isStacked) return;
         const int total = world_.memberCount();
-        const double pitch = std::min(quorumDotPitch, layout_.sideWidth / total);
+        const double pitch = std::min(quorumDotPitch, 0.8 * layout_.sideWidth / total);
         const double radius = std::min(
             pitch / 2 - 1.8, layout_.hasSmallDots ? smallQuorumDotRadius : quorumDotRadius);
         const auto placeOf = [&](double slot) {

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the topics with quorums show between two steps of a random walk.
+#include <gmock/gmock.h>
+
+#include <set>
+
+#include "diagrams/sandbox_walk.h"
+#include "drawing/shapes.h"
+#include "drawing/spoilers.h"
+#include "drawing/tween.h"
+#include "figures/view.h"
+#include "kernel/step_trace.h"
+
+namespace lockstep::testing {
+namespace {
+
+using drawing::Figure;
+
+Figure openEndedFigure(const Timeline& timeline, std::vector<std::string> hiddenFacts = {}) {
+    static const figures::FigureCatalog topics = figures::allFigures();
+    figures::View view{.size = {850, 480}, .caption = false, .minScale = 1};
+    view.state.isOpenEnded = true;
+    view.hiddenFacts = std::move(hiddenFacts);
+    return buildFigure(*topics.find(timeline.topic().info().id), timeline.moment(), view);
+}
+
+bool encloses(const drawing::Mark& outline, drawing::Point point) {
+    bool isInside = false;
+    for (const drawing::Outline& loop : outlinesOf(outline.parts.back().shape)) {
+        drawing::Point from = loop.points.back() + outline.place;
+        for (const drawing::Point corner : loop.points) {
+            const drawing::Point to = corner + outline.place;
+            if ((from.y > point.y) != (to.y > point.y) &&
+                point.x < from.x + (to.x - from.x) * (point.y - from.y) / (to.y - from.y))
+                isInside = !isInside;
+            from = to;
+        }
+    }
+    return isInside;
+}
+
+// The servers inside each outline.
+std::vector<ServerSet> outlinedServers(const Figure& figure, const Setup& setup) {
+    std::vector<ServerSet> sets;
+    for (const drawing::Mark& outline : figure.marks) {
+        if (!outline.id.key().ends_with("/outline") || outline.parts.empty()) continue;
+        ServerSet& inside = sets.emplace_back();
+        for (const drawing::Mark& node : figure.marks) {
+            const auto server = setup.find(node.id.name());
+            if (node.role == drawing::Role::node && server && encloses(outline, node.place))
+                inside.insert(*server);
+        }
+    }
+    return sets;
+}
+
+// The events whose quorum must be outlined in their step.
+bool isOutlined(const Event& event) {
+    static const std::set<std::string_view> ids{"raft.leader_elected",   "raft.committed",
+                                                "raft.pre_vote_counted", "paxos.chosen",
+                                                "paxos.issued",          "paxos.leading"};
+    return !event.deciders.empty() && ids.contains(event.kind->id);
+}
+
+// Nodes move only for a partition, another cluster size or a setting.
+bool keepsLayout(const Timeline& timeline) {
+    const Verb verb = timeline.actionAt(timeline.step()).verb;
+    return verb != Verb::partition && verb != Verb::healAll && verb != Verb::setDial &&
+           timeline.before().serverCount() == timeline.world().serverCount();
+}
+
+void expectEachObjectOnce(const Figure& figure) {
+    std::set<std::string> ids;
+    for (const drawing::Mark& mark : figure.marks) {
+        if (mark.layer == drawing::Layer::labels && mark.parts.empty()) continue;
+        EXPECT_TRUE(ids.insert(mark.id.key()).second) << mark.id.key() << " is drawn twice";
+    }
+}
+
+void expectNodesStill(const Figure& before, const Figure& figure) {
+    for (const drawing::Mark& mark : figure.marks) {
+        const drawing::Mark* was = findMark(before, mark.id.key());
+        if (mark.role != drawing::Role::node || !was) continue;
+        EXPECT_LT(distance(was->place, mark.place), 0.5) << mark.id.key() << " moves";
+    }
+}
+
+void expectNoQuorumSize(const Figure& figure) {
+    for (const drawing::Mark& mark : figure.marks) {
+        for (const drawing::Part& part : mark.parts) {
+            EXPECT_THAT(part.key, ::testing::Not(::testing::EndsWith("threshold")));
+            const auto* text = std::get_if<drawing::Text>(&part.shape);
+            if (!text || mark.id.kind() == "side") continue;  // a side's size is given
+            EXPECT_THAT(text->words, ::testing::Not(::testing::ContainsRegex("[0-9] of [0-9]")));
+        }
+    }
+}
+
+class BetweenSteps : public ::testing::TestWithParam<const char*> {};
+
+TEST_P(BetweenSteps, ObjectsAreDrawnOnceNodesHoldStillAndOutlinesAreExact) {
+    constexpr Step maxSteps = 70;
+    int quorums = 0;
+    for (std::uint64_t seed = 0; seed < 15 && !HasFailure(); ++seed) {
+        SandboxWalk walk(GetParam(), seed);
+        for (int move = 0; move < 20; ++move)
+            walk.advance();
+        const Lab lab(walk.script());
+        Timeline& timeline = lab.timeline();
+        timeline.seek(0);
+        Figure before = openEndedFigure(timeline);
+        Figure hiddenBefore = openEndedFigure(timeline, {drawing::everyFact});
+        while (timeline.step() < maxSteps && timeline.forward() && !HasFailure()) {
+            SCOPED_TRACE(walk.script() + "step " + std::to_string(timeline.step()));
+            const Figure after = openEndedFigure(timeline);
+            const Figure hidden = openEndedFigure(timeline, {drawing::everyFact});
+            before.time = hiddenBefore.time = after.time;
+            for (const double share : {0.3, 0.7, 1.0}) {
+                const Figure instant = tween(before, after, share);
+                expectEachObjectOnce(instant);
+                if (keepsLayout(timeline)) expectNodesStill(before, instant);
+                expectNoQuorumSize(tween(hiddenBefore, hidden, share));
+            }
+            const Events& events = timeline.events();
+            const auto last = std::find_if(events.rbegin(), events.rend(), isOutlined);
+            if (last != events.rend()) {
+                ++quorums;
+                EXPECT_THAT(outlinedServers(after, timeline.setup()),
+                            ::testing::Contains(last->deciders));
+            }
+            before = after;
+            hiddenBefore = hidden;
+        }
+    }
+    EXPECT_GE(quorums, 8);
+}
+
+INSTANTIATE_TEST_SUITE_P(QuorumTopics, BetweenSteps, ::testing::Values("raft", "paxos"),
+                         [](const auto& test) { return std::string(test.param); });
+
+}  // namespace
+}  // namespace lockstep::testing
