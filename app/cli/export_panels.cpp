@@ -76,6 +76,8 @@ bool choosePanels(const Arguments& arguments, std::vector<slides::Slide>& slides
     const auto list = arguments.value("--panels");
     if (!list) return true;
     Words names = splitAtCommas(*list);
+    for (std::string& name : names)
+        name = std::string(figures::currentPanelName(name));
     PanelKinds kinds;
     const auto isKnown = [&](const std::string& name) { return kinds.contains(name); };
     for (slides::Slide& slide : slides) {

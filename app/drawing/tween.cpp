@@ -210,6 +210,7 @@ Figure tween(const Figure& before, const Figure& after, double share) {
             changesSides(*found->second, {&before, before.time}, mark, {&after, after.time});
         if (isNew) {
             result.marks.push_back(appearing(mark, after.time, share));
+            if (found != old.end() && jumps(mark)) old.erase(found);  // it is in one place only
         } else {
             result.marks.push_back(tween(at(*found->second, before.time), now, share));
             old.erase(found);

@@ -7,7 +7,7 @@ lockstep_folders_with(LOCKSTEP_FIGURE_TOPICS "${CMAKE_CURRENT_SOURCE_DIR}" CMake
 
 add_library(lockstep_figures_catalog STATIC caption.cpp catalog.cpp chart.cpp kit/legend.cpp
   emphasis.cpp kit/graph.cpp header_edits.cpp panel_layout.cpp
-  kit/marks.cpp kit/names.cpp kit/packets.cpp plain.cpp kit/widgets.cpp
+  kit/marks.cpp kit/names.cpp kit/packets.cpp plain.cpp kit/table_layout.cpp kit/widgets.cpp
   kit/sequence.cpp kit/sequence_layout.cpp kit/sequence_marks.cpp kit/sequence_reader.cpp
   kit/sequence_cut.cpp
   kit/sequence_header.cpp kit/sequence_panel.cpp kit/sequence_story.cpp kit/state_graph.cpp)
@@ -25,16 +25,18 @@ add_library(lockstep_figures_sheets STATIC sheet.cpp sheet_grid.cpp sheet_lanes.
   sheet_parts.cpp sheet_ring.cpp)
 target_link_libraries(lockstep_figures_sheets PUBLIC lockstep_figures_overlays lockstep_sheets)
 
-add_library(lockstep_figures_tables STATIC kit/axis.cpp kit/card.cpp kit/count.cpp kit/frame_table.cpp
-  kit/quorums.cpp kit/table.cpp kit/tokens.cpp)
+add_library(lockstep_figures_tables STATIC kit/axis.cpp kit/card.cpp kit/count.cpp kit/quorums.cpp
+  kit/state_value.cpp kit/table.cpp kit/table_cells.cpp kit/table_log.cpp kit/table_log_editor.cpp
+  kit/table_metrics.cpp kit/tokens.cpp kit/value_table.cpp)
 target_sources(lockstep_figures_tables PRIVATE kit/chart_panel.cpp kit/state_machine.cpp kit/still_panel.cpp)
 target_sources(lockstep_figures_tables PRIVATE kit/outline.cpp kit/server_graph.cpp
-  kit/server_graph_editor.cpp kit/server_graph_still.cpp kit/tally.cpp)
+  kit/server_graph_editor.cpp kit/server_graph_still.cpp kit/tally.cpp kit/tier_graph.cpp
+  kit/tier_graph_editor.cpp kit/tier_graph_layout.cpp kit/tier_graph_nodes.cpp kit/tier_graph_still.cpp)
 target_link_libraries(lockstep_figures_tables PUBLIC lockstep_figures_catalog)
 
 add_library(lockstep_figures_cards STATIC kit/card_graph.cpp kit/channel_traffic.cpp kit/given_editor.cpp
-  kit/queue_table.cpp kit/ring_edits.cpp kit/ring_graph.cpp kit/ring_scale.cpp kit/state_table.cpp kit/verdict_list.cpp)
-target_link_libraries(lockstep_figures_cards PUBLIC lockstep_figures_catalog)
+  kit/ring_edits.cpp kit/ring_graph.cpp kit/ring_scale.cpp kit/verdict_list.cpp)
+target_link_libraries(lockstep_figures_cards PUBLIC lockstep_figures_tables)
 
 # A topic without a folder here has the plain picture.
 lockstep_folders_with(plainTopics "${PROJECT_SOURCE_DIR}/core/topics" topic.cpp)

@@ -47,6 +47,9 @@ struct FrameParts {
     DrawPanel drawGutter = {};
 };
 
+// A live diagram offers the still rendering of the panel NAME as NAME:still.
+inline constexpr const char* stillSuffix = ":still";
+
 struct Panel {
     std::string name;  // "cluster", "logs"
     // Alternatives. The layout takes the one that gives the largest figure, or else the first.

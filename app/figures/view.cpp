@@ -229,6 +229,10 @@ drawing::Figure buildFigure(const TopicFigures& topic, const Moment& moment, con
 
 Diagram diagramFor(const TopicFigures& topic, const Moment& moment, const View& view) {
     Diagram diagram = emphasizedDiagram(topic, moment, view);
+    for (const std::string& name : view.panels) {
+        for (Panel& panel : diagram.panels)
+            if (panel.name == currentPanelName(name)) panel.name = name;
+    }
     const auto isSpaceTime = [](const Panel& panel) { return panel.name == "space-time"; };
     if (std::count(view.panels.begin(), view.panels.end(), "space-time") > 0 &&
         std::none_of(diagram.panels.begin(), diagram.panels.end(), isSpaceTime))
@@ -242,7 +246,13 @@ PanelFigure buildPanelAt(const TopicFigures& topic, const Moment& moment, const 
     return FigureBuilder(topic, moment, view).buildPanelAt(point);
 }
 
+std::string_view currentPanelName(std::string_view name) {
+    return name == "roles" ? "cluster:still" : name == "terms" ? "logs:still" : name;
+}
+
 std::string panelTitle(std::string_view name) {
+    name = currentPanelName(name);
+    if (name.ends_with(stillSuffix)) return panelTitle(name.substr(0, name.find(':'))) + " (still)";
     constexpr std::pair<std::string_view, const char*> titles[] = {
         {"space-time", "Space-time diagram"}, {"states", "State machine"},
         {"lamport", "Lamport clocks"},        {"vector", "Vector clocks"},

@@ -115,7 +115,10 @@ void MarksLayer::sortOut(const Seen& seen) {
     if (!earlier.keepsOrder()) still_.invalidate();
     earlier.visitGone([&](Shown& gone) {
         if (gone.isStill) still_.invalidate(gone.bounds);
-        if (tweening_) fadeOut(gone);
+        if (!tweening_) return;
+        // A mark that jumps is in one place only, so its earlier picture does not fade out.
+        const Mark* next = gone.mark && figure_ ? findMark(*figure_, gone.mark->id.key()) : nullptr;
+        if (!next || !jumps(*next)) fadeOut(gone);
     });
 }
 

@@ -55,7 +55,7 @@ lockstep_combine(lockstep_figures cap clocks detector eventual maelstrom
   observe)
 # In this unit, GCC 12 warns about the inactive alternatives of a std::variant.
 target_compile_options(lockstep_figures_cap PRIVATE -Wno-maybe-uninitialized)
-lockstep_combine(lockstep_figures ring shard)
+lockstep_combine(lockstep_figures paxos raft ring shard)
 lockstep_combine(lockstep_figures broadcast byzantine chord snapshot)
 lockstep_combine(lockstep_figures tables cards overlays sheets)
 lockstep_combine(lockstep_window author grade hand_in program quiz teach)

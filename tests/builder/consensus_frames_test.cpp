@@ -71,7 +71,8 @@ std::vector<std::string> textsOf(const Figure& figure, std::string_view prefix =
 drawing::Style styleOf(const Figure& figure, const std::string& id) {
     const drawing::Mark* mark = findMark(figure, id);
     EXPECT_TRUE(mark) << id;
-    return mark ? mark->parts.front().style : drawing::Style();
+    if (!mark) return {};
+    return mark->parts[mark->parts.front().key == "lit" ? 1 : 0].style;
 }
 
 void expectSameBlanks(const std::string& header, const std::string& first,
@@ -146,19 +147,26 @@ TEST(ConsensusFrames, TermsThatAppearTogetherHaveDifferentColors) {
     }
 }
 
-TEST(ConsensusFrames, AnEntryStaysCommittedAfterItsLeaderCrashes) {
-    const Figure figure =
-        frame("topic raft\ntimeout S1\nsettle\nrequest S1 x=1\nsettle\nrequest S1 x=2\ncrash S1\n",
-              "logs");
-    EXPECT_EQ(styleOf(figure, "cell/S1/1").dash, drawing::Dash::solid);
-    EXPECT_EQ(styleOf(figure, "cell/S2/1").dash, drawing::Dash::solid);
-    EXPECT_EQ(styleOf(figure, "cell/S1/2").dash, drawing::Dash::dashed);
+TEST(ConsensusFrames, AnEntryIsDashedUntilItsOwnServerKnowsOfTheCommitInEveryRendering) {
+    const std::string script = "topic raft\ntimeout S1\nsettle\nrequest S1 x=1\nsettle\n";
+    const Document document = play(script);
+    const auto live = [&](const char* panel) {
+        return buildFigure(topicOf(document), document.run->moment(), {.panels = {panel}});
+    };
+    for (const Figure& figure :
+         {frame(script, "logs"), live("logs"), live("logs:still"), live("terms")}) {
+        EXPECT_EQ(styleOf(figure, "cell/S1/1").dash, drawing::Dash::solid);
+        EXPECT_EQ(styleOf(figure, "cell/S2/1").dash, drawing::Dash::dashed);
+    }
+    EXPECT_TRUE(live("terms") == live("logs:still"));
+    EXPECT_TRUE(live("roles") == live("cluster:still"));
+    EXPECT_FALSE(live("roles") == live("cluster"));
 }
 
 TEST(ConsensusFrames, ALongLogSaysWhatItLeavesOut) {
     const auto texts = textsOf(
         frame("topic raft\nservers 2\ngiven S1 snapshot=98:1 log=1,2\ngiven S2 log=1,1\n", "logs"));
-    for (const char* text : {"‹ 1 to 80 not shown", "‹ ends at 2", "snapshot", "100"})
+    for (const char* text : {"‹ 1 to 80 not shown", "‹ ends at 2", "snapshot to 98", "100"})
         EXPECT_THAT(texts, Contains(text));
 }
 

@@ -7,7 +7,7 @@
 #include "drawing/tween.h"
 #include "figures/kit/axis.h"
 #include "figures/kit/card.h"
-#include "figures/kit/table.h"
+#include "figures/kit/value_table.h"
 #include "figures/scripted_picture.h"
 
 namespace lockstep::figures {

@@ -82,9 +82,9 @@ TEST(RaftFigure, AConflictingEntryIsThrownOutAsTheLeadersArrives) {
                          {testing::given("S1", "3", "1,3"), testing::given("S2", "3", "1,2")});
     run.play({"timeout S1", "until raft.entries_deleted"});
     const Figure figure = run.figure(window);
-    EXPECT_EQ(words(mark(figure, "cell/S2/2"), "term"), "3");
+    EXPECT_EQ(words(mark(figure, "cell/S2/2"), "text"), "3");
     EXPECT_TRUE(mark(figure, "cell/S2/2").flight);
-    EXPECT_EQ(words(mark(figure, "discarded/S2/2"), "term"), "2");
+    EXPECT_EQ(words(mark(figure, "discarded/S2/2"), "text"), "2");
     EXPECT_GT(mark(figure, "discarded/S2/2").place.x, mark(figure, "cell/S2/2").place.x);
     EXPECT_EQ(run.timeline().marks().back().step, run.timeline().step());
 }
@@ -184,14 +184,14 @@ TEST(RaftFigure, ALongLogShowsItsEndAndSaysWhatIsLeftOut) {
     const Figure figure = run.figure(window);
     EXPECT_NE(drawing::findMark(figure, "cell/S1/60"), nullptr);
     EXPECT_EQ(drawing::findMark(figure, "cell/S1/2"), nullptr);
-    EXPECT_NE(words(mark(figure, "log/keys"), "hidden").find("not shown"), std::string::npos);
-    EXPECT_EQ(words(mark(figure, "log/S2"), "ends"), "‹ ends at 2");
+    EXPECT_NE(words(mark(figure, "log/keys"), "omitted").find("not shown"), std::string::npos);
+    EXPECT_EQ(words(mark(figure, "cell/S2/2"), "text"), "‹ ends at 2");
     // Scrolled back, it shows where one looks, and what lies on either side.
     const Figure scrolled = run.figure(window, false, 20);
     EXPECT_EQ(drawing::findMark(scrolled, "cell/S1/19"), nullptr);
     EXPECT_NE(drawing::findMark(scrolled, "cell/S1/20"), nullptr);
     EXPECT_EQ(drawing::findMark(scrolled, "cell/S1/60"), nullptr);
-    const std::string hidden = words(mark(scrolled, "log/keys"), "hidden");
+    const std::string hidden = words(mark(scrolled, "log/keys"), "omitted");
     EXPECT_EQ(hidden.rfind("‹ 1 to 19 and ", 0), 0u) << hidden;
     EXPECT_NE(hidden.find(" to 60 › not shown"), std::string::npos) << hidden;
     // Further than its end there is nothing to see.
@@ -202,7 +202,7 @@ TEST(RaftFigure, AConfigurationIsSaidByItsServers) {
     testing::RaftRun run(5);
     run.play({"timeout S1", "settle", "remove S4", "settle"});
     const std::string cell = "cell/S1/2";
-    EXPECT_EQ(words(mark(run.figure(window), cell), "command"), "S1–S3,S5");
+    EXPECT_EQ(words(mark(run.figure(window), cell), "detail"), "S1–S3,S5");
     EXPECT_EQ(mark(run.figure(window), cell).description.text,
               "Entry 2 on S1: config S1–S3,S5 from term 1, committed.");
 }
@@ -230,8 +230,8 @@ TEST(RaftFigure, Figure7IsWholeInASmallWindow) {
          given("S5", "7", "1,1,1,4,4,5,5,6,6,6,7,7"), given("S6", "7", "1,1,1,4,4,4,4"),
          given("S7", "7", "1,1,1,2,2,2,3,3,3,3,3")});
     const Figure figure = run.figure({624, 528});
-    EXPECT_EQ(words(mark(figure, "cell/S3/1"), "term"), "1");
-    EXPECT_EQ(words(mark(figure, "cell/S5/12"), "term"), "7");
+    EXPECT_EQ(words(mark(figure, "cell/S3/1"), "text"), "1");
+    EXPECT_EQ(words(mark(figure, "cell/S5/12"), "text"), "7");
     EXPECT_GT(drawing::boundsOf(mark(figure, "cell/S5/12")).width, 12);
 }
 
@@ -246,10 +246,10 @@ TEST(RaftFigure, ALeaderSaysWhatItWasAskedFor) {
 TEST(RaftFigure, WhatIsAppliedStandsBesideTheLog) {
     testing::RaftRun run(3);
     run.play({"timeout S2", "settle", "request S2 x=7"});
-    EXPECT_EQ(words(mark(run.figure(window), "log/applied/S2"), "store"), "–");
+    EXPECT_EQ(words(mark(run.figure(window), "log/applied/S2"), "value-text"), "–");
     run.play({"settle"});
     const Figure figure = run.figure(window);
-    EXPECT_EQ(words(mark(figure, "log/applied/S2"), "store"), "x=7");
+    EXPECT_EQ(words(mark(figure, "log/applied/S2"), "value-text"), "x=7");
     EXPECT_EQ(mark(figure, "log/applied/S2").description.text, "S2 has applied 1 entry: x=7.");
     run.play({"crash S2"});
     EXPECT_EQ(drawing::findMark(run.figure(window), "log/applied/S2"), nullptr);
@@ -286,12 +286,12 @@ TEST(RaftFigure, StateStaysVisibleUnlessAQuestionHidesItByName) {
     const char* const script = "topic raft\nservers 3\ntimeout S1\nsettle\nrequest S1 x=7";
     const testing::ScriptedPicture plain(script);
     EXPECT_EQ(words(mark(plain.hushed, "server/S1"), "term"), "term 1");
-    EXPECT_EQ(words(mark(plain.hushed, "cell/S1/1"), "command"), "x=7");
+    EXPECT_EQ(words(mark(plain.hushed, "cell/S1/1"), "detail"), "x=7");
     const testing::ScriptedPicture hiding(script, {.hiddenFacts = {"SERVER.term", "SERVER.log"}});
     EXPECT_EQ(words(hiding.mark("server/S1"), "term"), "term ?");
-    EXPECT_EQ(words(hiding.mark("cell/S1/1"), "command"), "");
-    EXPECT_EQ(words(hiding.mark("cell/S1/1"), "log-hidden"), "?");
-    EXPECT_EQ(words(hiding.mark("cell/S2/1"), "log-hidden"), "?") << "an empty cell looks the same";
+    EXPECT_EQ(words(hiding.mark("cell/S1/1"), "detail"), "");
+    EXPECT_EQ(words(hiding.mark("cell/S1/1"), "hidden0"), "?");
+    EXPECT_EQ(words(hiding.mark("cell/S2/1"), "hidden0"), "?") << "an empty cell looks the same";
 }
 
 TEST(RaftFigure, TheSameMomentGivesTheSameFigure) {

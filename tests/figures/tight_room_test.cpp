@@ -54,10 +54,10 @@ TEST(TightRoom, RaftLogsAndPaxosSlotsFitOnASlide) {
         const auto figure = endOf(
             "raft", "servers " + std::to_string(servers) + "\ntimeout S1\nsettle\nrequest S1 x=1",
             figures::slideDiagramSize);
-        EXPECT_EQ(countWith(figure, "cell/S1/1", "command"), 1) << servers << " servers";
+        EXPECT_EQ(countWith(figure, "cell/S1/1", "detail"), 1) << servers << " servers";
     }
     const auto figure = endOf("paxos", "multi on\npropose P1 a\nsettle", figures::slideDiagramSize);
-    EXPECT_EQ(countWith(figure, "cell/observer/1", "value"), 1);
+    EXPECT_EQ(countWith(figure, "cell/observer/1", "text"), 1);
 }
 
 TEST(TightRoom, HiddenLogColumnsAreNamedBeforeTheKeysAre) {
@@ -65,7 +65,7 @@ TEST(TightRoom, HiddenLogColumnsAreNamedBeforeTheKeysAre) {
     for (int i = 0; i < 14; ++i)
         script += "request S1 x=1\n";
     for (const drawing::Size room : {figures::slideDiagramSize, {560, 360}, {754, 360}})
-        EXPECT_EQ(countWith(endOf("raft", script, room), "log/keys", "hidden"), 1) << room.width;
+        EXPECT_EQ(countWith(endOf("raft", script, room), "log/keys", "omitted"), 1) << room.width;
 }
 
 TEST(TightRoom, TheKeyNamesBothBallots) {

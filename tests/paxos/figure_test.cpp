@@ -145,9 +145,9 @@ TEST(PaxosFigure, ThePhaseStripAndTheRejectMessageSayWhyABallotFailed) {
     EXPECT_THAT(messageLabels(pictureOf(lab)), Contains("Reject 1.P1 < 1.P2"));
     lab.plays("deliver accept P1->A3\ndeliver nack A3->P1");
     const auto figure = pictureOf(lab);
-    EXPECT_EQ(written(figure, "phases/1.P1/1b", "1b-text"), "P1 heard 2 of 3");
-    EXPECT_EQ(written(figure, "phases/1.P1/2a", "2a-text"), "Sent with value x");
-    EXPECT_EQ(written(figure, "phases/1.P1/2b", "2b-text"), "Rejected");
+    EXPECT_EQ(written(figure, "phases/1.P1/1b", "text"), "P1 heard 2 of 3");
+    EXPECT_EQ(written(figure, "phases/1.P1/2a", "text"), "Sent with value x");
+    EXPECT_EQ(written(figure, "phases/1.P1/2b", "text"), "Rejected");
 }
 
 TEST(PaxosFigure, ACountIsShorterInANarrowDiagram) {

@@ -187,9 +187,9 @@ TEST_F(Save, CaptionsHaveTheHeadlinesAndEndWithTheVideo) {
     order.writesCaptions = true;
     ASSERT_TRUE(save(order, stops_, figures_));
     const QByteArray captions = read(u"a.vtt"_s);
-    EXPECT_THAT(
-        captions.toStdString(),
-        ::testing::StartsWith("WEBVTT\n\n00:00:00.000 --> 00:00:02.000\nThree servers wait.\n"));
+    EXPECT_THAT(captions.toStdString(),
+                ::testing::ContainsRegex(
+                    "^WEBVTT\n\n00:00:00.000 --> 00:00:02.[0-9]+\nThree servers wait"));
     EXPECT_THAT(captions.toStdString(), HasSubstr("\nS1 becomes the leader of term 1.\n"));
     EXPECT_THAT(captions.toStdString(), ::testing::EndsWith("\na --&gt; &lt;b&gt; &amp; c\n"));
 

@@ -8,7 +8,7 @@
 #include "balance/hashing.h"
 #include "balance/pool.h"
 #include "figures/balance/scene.h"
-#include "figures/kit/table.h"
+#include "figures/kit/value_table.h"
 
 namespace lockstep::figures::balance {
 namespace {

@@ -5,7 +5,7 @@
 
 #include "balance/serve.h"
 #include "figures/balance/scene.h"
-#include "figures/kit/frame_table.h"
+#include "figures/kit/table.h"
 
 namespace lockstep::figures::balance {
 namespace {
@@ -56,11 +56,10 @@ const char* comparedValue(core::Policy policy) {
                                      : nullptr;
 }
 
-FrameTable::Cell scoreCell(const Scene& scene, std::uint64_t pick, ServerId id, bool isPicked,
-                           const std::vector<core::Score>& scores) {
-    FrameTable::Cell cell{{"score", scene.name(id), pick},
-                          isPicked ? "✓" : "",
-                          isPicked ? Scene::ink(id) : Ink::muted};
+Table::Cell scoreCell(const Scene& scene, std::uint64_t pick, ServerId id, bool isPicked,
+                      const std::vector<core::Score>& scores) {
+    Table::Cell cell = boxedCell({"score", scene.name(id), pick}, isPicked ? "✓" : "",
+                                 isPicked ? Scene::ink(id) : Ink::muted);
     for (const core::Score& score : scores)
         if (score.server == id.index && score.value) cell.text = signedText(*score.value);
     return cell;
@@ -76,7 +75,7 @@ Panel pickTablePanel(const Moment& moment, const ViewState& view) {
     const char* meaning = rows > 0 ? comparedValue(world.settings.policy) : nullptr;
     ScoresByPick scores = meaning ? recentScores(moment, first) : ScoresByPick();
 
-    FrameTable table{.corner = world.picked == world.asked ? "request" : "pick"};
+    Table table{.corner = world.picked == world.asked ? "request" : "pick"};
     double nameWidth = 0;
     std::int64_t weights = 0;
     for (std::size_t i = 0; i < scene.size(); ++i) {
@@ -98,15 +97,15 @@ Panel pickTablePanel(const Moment& moment, const ViewState& view) {
          meaning ? cellTextWidth(signedText(-weights)) + 2 : cellTextWidth("✓")});
     for (std::uint64_t pick = first; pick <= world.picked; ++pick) {
         const ServerId winner{world.picks[static_cast<std::size_t>((pick - 1) % core::picksKept)]};
-        table.columns.push_back({std::to_string(pick), width});
+        table.columns.push_back({std::to_string(pick), width, "picks"});
         for (std::size_t i = 0; i < rows; ++i)
             table.rows[i].cells.push_back(
                 scoreCell(scene, pick, serverAt(i), winner.index == i, scores[pick]));
         if (namesPicks)
             table.rows.back().cells.push_back(
-                {{"pick", pick}, scene.label(winner), Scene::ink(winner)});
+                boxedCell({"pick", pick}, scene.label(winner), Scene::ink(winner)));
     }
-    if (table.columns.empty()) table.columns.push_back({"1", width});
+    if (table.columns.empty()) table.columns.push_back({"1", width, "picks"});
     if (first > 1) table.footer = text::count(first - 1, "earlier pick") + " not shown";
     Panel panel = tablePanel("picks", std::move(table), view, PanelKind::optional);
     if (meaning) panel.frame.legend.push_back({meaning});

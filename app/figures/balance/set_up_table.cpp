@@ -192,7 +192,7 @@ void addSetUpTable(Figure& figure, const core::World& world, const ViewState& vi
     // The names take the place of the headings, beside the paging arrows.
     inside.y += 6;
     inside.height -= setUpFooterHeight + 6;
-    EditGrid grid{{}, rows.size() - 1, setUpLabelWidth};
+    TableLayout grid{{}, rows.size() - 1, setUpLabelWidth};
     grid.columns.assign(world.servers.size(), {{}, 80, 88});
     widgets.grid("servers-table", grid, inside, view.firstColumn);
     for (std::size_t row = 0; row < rows.size(); ++row) {
@@ -205,7 +205,7 @@ void addSetUpTable(Figure& figure, const core::World& world, const ViewState& vi
             if (!grid.shows(i)) continue;
             const ServerId id = serverAt(i);
             Rect rect = grid.cell(row > 0 ? row - 1 : 0, i);
-            if (row == 0) rect = {rect.x, inside.y - 2, rect.width, EditGrid::headingHeight - 2};
+            if (row == 0) rect = {rect.x, inside.y - 2, rect.width, editorRows.headingHeight - 2};
             const Widget widget{{"given", world.setup->name(id), spec.option},
                                 rect,
                                 world.setup->label(id) + ": " + spec.label};
@@ -231,7 +231,7 @@ Panel setUpPanel(const Scene& scene, const ViewState& view) {
     const auto rows = static_cast<double>(setUpRows(*world).size());
     const auto columns = static_cast<double>(std::clamp<std::size_t>(scene.size(), 3, 6));
     const double frame = Widgets::cardPadding.height + setUpFooterHeight + 6;
-    const Size minimum{360, frame + rows * EditGrid::minRowPitch};
+    const Size minimum{360, frame + rows * editorRows.minPitch};
     const Size preferred{setUpLabelWidth + 16 + 96 * columns, frame + rows * 36};
     return {"set-up",
             {{Dock::right, minimum, preferred}, {Dock::bottom, minimum, preferred}},

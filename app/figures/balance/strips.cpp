@@ -10,7 +10,7 @@
 #include "balance/hashing.h"
 #include "figures/balance/scene.h"
 #include "figures/kit/card.h"
-#include "figures/kit/table.h"
+#include "figures/kit/value_table.h"
 
 namespace lockstep::figures::balance {
 namespace {

@@ -13,10 +13,10 @@
 #include "breaker/events.h"
 #include "drawing/text_width.h"
 #include "figures/breaker/scene.h"
-#include "figures/kit/frame_table.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/recent.h"
 #include "figures/kit/table.h"
+#include "figures/kit/value_table.h"
 
 namespace lockstep::figures::breaker {
 namespace {
@@ -414,9 +414,11 @@ Panel callsFramePanel(const Scene& scene, bool isBlank) {
 }
 
 Panel tracePanel(const Scene& scene, const ViewState& view) {
-    FrameTable table{.corner = "call (response)"};
-    for (const char* title : {"decision", "failure count", "state after"})
-        table.columns.push_back({title, cellTextWidth("forced open") + 6});
+    Table table{.corner = "call (response)"};
+    const double width = cellTextWidth("forced open") + 6;
+    table.columns = {{"decision", width, "last"},
+                     {"failure count", width, "failures"},
+                     {"state after", width, "state"}};
     const Calls calls = frameCalls(scene);
     for (const auto& [number, seen] : calls) {
         const bool isSent = seen.sign != Sign::refused && seen.sign != Sign::starved;
@@ -426,20 +428,18 @@ Panel tracePanel(const Scene& scene, const ViewState& view) {
                                                             : "no thread";
         std::string name = '#' + std::to_string(number) + " at " + callTime(seen);
         if (*seen.given) name += std::string(" (") + seen.given + ')';
-        table.rows.push_back(
-            {{"trace", number},
-             name,
-             {{{"decision", number}, decision, Ink::text, "", isSent ? Dash::solid : Dash::dashed},
-              {{"failures", number}, std::to_string(seen.failuresAfter)},
-              {{"state-after", number},
-               core::stateText(seen.stateAfter),
-               inkOf(seen.stateAfter)}}});
+        table.rows.push_back({{"trace", number},
+                              name,
+                              {boxedCell({"decision", number}, decision, Ink::text, !isSent),
+                               boxedCell({"failures", number}, std::to_string(seen.failuresAfter)),
+                               boxedCell({"state-after", number}, core::stateText(seen.stateAfter),
+                                         inkOf(seen.stateAfter))}});
     }
     if (calls.empty())
         table.footer = "No calls yet";
     else if (calls.begin()->first > 1)
         table.footer = text::count(calls.begin()->first - 1, "earlier call") + " not shown";
-    table.reservedRows = 1;
+    table.minRows = 1;
     return tablePanel("trace", std::move(table), view);
 }
 

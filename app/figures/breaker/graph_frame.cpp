@@ -7,7 +7,7 @@
 
 #include "figures/breaker/scene.h"
 #include "figures/kit/graph.h"
-#include "figures/kit/table.h"
+#include "figures/kit/value_table.h"
 
 namespace lockstep::figures::breaker {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "figures/breaker/scene.h"
-#include "figures/kit/table.h"
+#include "figures/kit/value_table.h"
 
 namespace lockstep::figures::breaker {
 namespace {

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "broadcast/observer.h"
-#include "figures/kit/queue_table.h"
 #include "figures/kit/sequence.h"
+#include "figures/kit/table.h"
 
 namespace lockstep::figures::broadcast {
 

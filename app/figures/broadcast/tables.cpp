@@ -80,42 +80,60 @@ Phrase priorityText(const group::World& world, group::Priority priority, bool is
 
 Panel queuesPanel(const group::World& world, const ViewState& view) {
     using Look = QueueChip::Look;
-    QueueTable table{{"delivered", "DELIVERED", deliveredFact},
-                     {"queue", "HOLD-BACK QUEUE", queueFact},
-                     world.broadcasts.size()};
-    if (view.reserved.size() == 2) {
-        table.slotCount = std::max(table.slotCount, static_cast<std::size_t>(view.reserved[0]));
-        table.log.chipWidth = std::clamp(view.reserved[1], table.log.chipWidth, 90.0);
-    }
-    const auto chip = [&](group::BroadcastId id, Look look, const Phrase& detail) {
-        table.log.chipWidth =
-            std::clamp(StateValue{messageName(world, id)}.width(), table.log.chipWidth, 90.0);
-        return QueueChip{messageName(world, id), sequenceInk(id), look, detail};
-    };
+    const bool isReserved = view.reserved.size() == 2;
+    ChipList log{{}, isReserved ? view.reserved[1] : 0, 1};
     double numberWidth = 0;
     for (const ServerId id : world.cluster.servers()) {
         const group::Node& node = world.at(id);
-        const std::size_t count = node.delivered.size();
-        QueueTable::Row row{
-            world.setup->name(id),
-            Names(*world.setup).shortened(world.setup->label(id), 88, size::body, Weight::bold),
-            !world.cluster.up(id), count};
-        for (std::size_t i = count - std::min(count, QueueTable::maxLogChips); i < count; ++i)
-            row.log.push_back(chip(node.delivered[i], Look::done, {}));
-        for (const group::Held& held : node.queue) {
-            const Look look =
-                held.isFinal || !world.ordersTotally() ? Look::settled : Look::tentative;
-            row.queue.push_back(
-                chip(held.id, look,
-                     priorityText(world, held.priority, held.isFinal, held.isFinal ? "" : "?")));
-        }
-        row.notes = node.queue.empty() ? proposalNotes(world, id) : waitNotes(world, id);
-        table.rows.push_back(std::move(row));
+        log.longestHistory = std::max(log.longestHistory, node.delivered.size());
         numberWidth = std::max(
             numberWidth, StateValue{labelOf(world, {std::max(8U, node.clock), id})}.width() + 3);
     }
-    table.queue.chipWidth = table.log.chipWidth + (world.ordersTotally() ? numberWidth : 0);
-    return queueTablePanel("queues", std::move(table), view);
+    const auto chip = [&](group::BroadcastId id, Look look, const Phrase& detail) {
+        log.chipWidth = std::max(log.chipWidth, StateValue{messageName(world, id)}.width());
+        return QueueChip{messageName(world, id), sequenceInk(id), look, detail};
+    };
+    Table table{.isCard = true, .minWidth = view.isFrame ? 252.0 : 332.0, .hasNotes = true};
+    for (const ServerId id : world.cluster.servers()) {
+        const group::Node& node = world.at(id);
+        const std::string& name = world.setup->name(id);
+        Table::Row row{
+            .id = {"queues", name},
+            .name = Names(*world.setup)
+                        .shortened(world.setup->label(id), 88, size::label, Weight::bold),
+            .cells = {{StateValue(), {"delivered", name}}, {StateValue(), {"queue", name}}},
+            .isDown = !world.cluster.up(id),
+            .notes = node.queue.empty() ? proposalNotes(world, id) : waitNotes(world, id)};
+        ChipList& delivered = row.cells[0].chips.emplace(log);
+        delivered.length = node.delivered.size();
+        for (std::size_t i = delivered.length - std::min(delivered.length, ChipList::maxChips);
+             i < delivered.length; ++i)
+            delivered.chips.push_back(chip(node.delivered[i], Look::done, {}));
+        ChipList& queue = row.cells[1].chips.emplace(ChipList());
+        for (const group::Held& held : node.queue) {
+            queue.chips.push_back(chip(
+                held.id, held.isFinal || !world.ordersTotally() ? Look::settled : Look::tentative,
+                priorityText(world, held.priority, held.isFinal, held.isFinal ? "" : "?")));
+        }
+        table.rows.push_back(std::move(row));
+    }
+    const double logChip = std::clamp(log.chipWidth, 30.0, 90.0);
+    const double queueChip = logChip + (world.ordersTotally() ? numberWidth : 0);
+    for (Table::Row& row : table.rows) {
+        row.cells[0].chips->chipWidth = logChip;
+        row.cells[1].chips->chipWidth = queueChip;
+    }
+    const std::size_t slots = std::max<std::size_t>(
+        {2, world.broadcasts.size(), isReserved ? static_cast<std::size_t>(view.reserved[0]) : 0});
+    const auto widthFor = [&](std::size_t most, double chipWidth) {
+        return ChipList::widthFor(std::min(slots, most), chipWidth);
+    };
+    const double queueWidth = std::max(130.0, widthFor(view.isFrame ? 4 : 3, queueChip)) + 10;
+    table.columns = {
+        {"DELIVERED", 0, deliveredFact, std::max(68.0, widthFor(view.isFrame ? 8 : 3, logChip)),
+         widthFor(6, logChip)},
+        {"HOLD-BACK QUEUE", 0, queueFact, queueWidth}};
+    return tablePanel("queues", std::move(table), view, PanelKind::essential);
 }
 
 Panel ordersPanel(const group::World& world, const ViewState& view) {

@@ -46,16 +46,16 @@ ItemId tellId(const bft::World& world, ServerId from, ServerId to) {
     return {"tell", world.setup->name(from) + '-' + world.setup->name(to)};
 }
 
-StateTable::Row storyRow(const bft::World& world, ServerId from) {
-    StateTable::Row row{{"lies", world.setup->name(from)}, nodeText(world, from)};
+Table::Row storyRow(const bft::World& world, ServerId from) {
+    Table::Row row{{"lies", world.setup->name(from)}, nodeText(world, from)};
     for (const ServerId to : world.cluster.servers()) {
         if (!world.isPbft() && to == bft::commander) continue;
         const Symbol story = world.stories.at(from.index).at(to.index);
-        row.cellIds.push_back(tellId(world, from, to));
-        row.cells.push_back(from == to ? StateValue{"–"}
-                            : story == Symbol::none
-                                ? StateValue{"truth", {}, Ink::follower}
-                                : StateValue{valueText(world, story), {}, Ink::no});
+        row.cells.emplace_back(from == to ? StateValue{"–"}
+                               : story == Symbol::none
+                                   ? StateValue{"truth", {}, Ink::follower}
+                                   : StateValue{valueText(world, story), {}, Ink::no},
+                               tellId(world, from, to));
     }
     return row;
 }
@@ -83,13 +83,13 @@ void addStoryControls(const bft::World& world, Controls& controls) {
     }
 }
 
-StateTable loyaltyTable(const bft::World& world, bool isLive) {
-    StateTable table{
+Table loyaltyTable(const bft::World& world, bool isLive) {
+    Table table{
         isLive ? "CLICK TO CHOOSE A TRAITOR" : "NO TRAITORS", {}, {{{"lies", "none"}, "Status"}}};
     for (const ServerId id : world.nodes()) {
-        table.columns.push_back(nodeText(world, id));
-        table.rows[0].cells.push_back({world.isPbft() ? "honest" : "loyal", {}, Ink::follower});
-        table.rows[0].cellIds.emplace_back("turn", world.setup->name(id));
+        table.columns.push_back({nodeText(world, id)});
+        table.rows[0].cells.push_back(boxedCell(
+            {"turn", world.setup->name(id)}, world.isPbft() ? "honest" : "loyal", Ink::follower));
     }
     table.minCellWidth = 0;
     return table;
@@ -118,12 +118,12 @@ void addLieMenus(const bft::World& world, Controls& controls) {
 }
 
 Panel liesPanel(const bft::World& world, const Extent& extent, const ViewState& view) {
-    StateTable table{world.traitors.size() > 1 ? "THE TRAITORS' PLAN" : "THE TRAITOR'S PLAN"};
+    Table table{world.traitors.size() > 1 ? "THE TRAITORS' PLAN" : "THE TRAITOR'S PLAN"};
     if (view.controls) table.title += " (CLICK TO EDIT)";
     table.minCellWidth = std::max(extent.valueWidth, StateValue{"nothing"}.width());
     for (const ServerId to : world.cluster.servers())
         if (world.isPbft() || to != bft::commander)
-            table.columns.push_back("to " + nodeText(world, to));
+            table.columns.push_back({"to " + nodeText(world, to)});
     for (const ServerId id : world.traitors)
         table.rows.push_back(storyRow(world, id));
     // The panel keeps its width when the first traitor appears.
@@ -131,7 +131,7 @@ Panel liesPanel(const bft::World& world, const Extent& extent, const ViewState& 
     if (world.traitors.empty()) table = loyaltyTable(world, view.controls != nullptr);
     table.minWidth = std::max(270.0, width);
     table.minRows = extent.traitors;
-    Panel panel = stateTablePanel("lies", std::move(table), view, PanelKind::optional);
+    Panel panel = tablePanel("lies", std::move(table), view, PanelKind::optional);
     panel.draw = [&world, draw = panel.draw, controls = view.controls](Figure& figure,
                                                                        const Rect& area) {
         const std::size_t first = figure.marks.size();

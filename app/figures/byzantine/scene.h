@@ -4,7 +4,7 @@
 #include "byzantine/oral.h"
 #include "byzantine/pbft.h"
 #include "figures/kit/sequence.h"
-#include "figures/kit/state_table.h"
+#include "figures/kit/table.h"
 
 namespace lockstep::figures::byzantine {
 

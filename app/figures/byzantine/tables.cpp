@@ -26,25 +26,23 @@ StateValue valueCell(const bft::World& world, ServerId i, ServerId j) {
     return cell;
 }
 
-StateTable valuesTable(const bft::World& world, const Extent& extent) {
-    StateTable table{"EACH LIEUTENANT'S VALUES IN OM(" + std::to_string(world.faults()) + ')'};
+Table valuesTable(const bft::World& world, const Extent& extent) {
+    Table table{"EACH LIEUTENANT'S VALUES IN OM(" + std::to_string(world.faults()) + ')'};
     table.minCellWidth =
         std::max(extent.valueWidth, StateValue{world.nodeCount() > 5 ? "any" : "anything"}.width());
     ServerSet lieutenants = world.nodes();
     lieutenants.erase(bft::commander);
     for (const ServerId i : lieutenants) {
         const std::string& name = world.setup->name(i);
-        table.columns.push_back("via " + nodeText(world, i));
-        StateTable::Row row{{"values", name}, nodeText(world, i)};
-        for (const ServerId j : lieutenants) {
-            row.cells.push_back(valueCell(world, i, j));
-            row.cellIds.emplace_back("value", name + '-' + world.setup->name(j));
-        }
-        row.cells.push_back(decisionBox(world, i));
-        row.cellIds.emplace_back("decision", name);
+        table.columns.push_back({"via " + nodeText(world, i)});
+        Table::Row row{{"values", name}, nodeText(world, i)};
+        for (const ServerId j : lieutenants)
+            row.cells.emplace_back(valueCell(world, i, j),
+                                   ItemId("value", name + '-' + world.setup->name(j)));
+        row.cells.emplace_back(decisionBox(world, i), ItemId("decision", name));
         table.rows.push_back(std::move(row));
     }
-    table.columns.emplace_back("decision");
+    table.columns.push_back({"decision"});
     table.rows.push_back({"diagonal", "The diagonal is for the commander's order."});
     if (world.faults() > 1)
         table.rows.push_back({"majorities", "Each other value is a majority from OM(1)."});
@@ -56,7 +54,7 @@ StateValue countCell(int count, int needed, std::string_view fact, Ink ink) {
             count >= needed ? ink : Ink::none};
 }
 
-StateTable::Row entryRow(const bft::World& world, ServerId id, std::size_t number) {
+Table::Row entryRow(const bft::World& world, ServerId id, std::size_t number) {
     const bft::Replica& replica = world.replicas[id.index];
     const bft::Entry entry = number <= replica.log.size() ? replica.log[number - 1] : bft::Entry();
     const auto votes = [&](MessageKind kind, int needed, const char* fact) {
@@ -86,11 +84,10 @@ StateTable::Row entryRow(const bft::World& world, ServerId id, std::size_t numbe
     const std::string key = world.setup->name(id) + '-' + std::to_string(number);
     return {{"entry", key},
             '#' + std::to_string(number) + ' ' + nodeText(world, id),
-            {{valueText(world, entry.request), requestFact},
-             votes(MessageKind::prepare, quorum(world) - 1, preparesFact),
-             votes(MessageKind::commit, quorum(world), commitsFact),
-             phase},
-            {{"request", key}, {"prepares", key}, {"commits", key}, {"phase", key}}};
+            {{StateValue{valueText(world, entry.request), requestFact}, {"request", key}},
+             {votes(MessageKind::prepare, quorum(world) - 1, preparesFact), {"prepares", key}},
+             {votes(MessageKind::commit, quorum(world), commitsFact), {"commits", key}},
+             {phase, {"phase", key}}}};
 }
 
 // The number whose entry this step changed, or else the latest one to be executed.
@@ -106,40 +103,40 @@ std::size_t activeNumber(const StepOf<bft::World>& step) {
     return number;
 }
 
-StateTable logTable(const StepOf<bft::World>& step, const Extent& extent) {
+Table logTable(const StepOf<bft::World>& step, const Extent& extent) {
     const std::size_t shown = step.after.nodeCount() <= 4 && extent.numbers > 1 ? 2 : 1;
     const std::size_t last = std::max(shown, activeNumber(step));
-    StateTable table{"LOGS BY SEQUENCE NUMBER", {"request", "prepares", "commits", "phase"}};
+    Table table{"LOGS BY SEQUENCE NUMBER", {{"request"}, {"prepares"}, {"commits"}, {"phase"}}};
     if (extent.numbers > shown)
         table.title += " (" + std::to_string(shown) + " OF " + std::to_string(extent.numbers) + ')';
     table.minCellWidth = 44;
-    table.columnWidths = {extent.valueWidth - 6, 0, 0, StateValue{"pre-prepared"}.width()};
+    table.columns.front().minWidth = extent.valueWidth - 6;
+    table.columns.back().minWidth = StateValue{"pre-prepared"}.width();
     for (std::size_t number = last - shown + 1; number <= last; ++number)
         for (const ServerId id : step.after.nodes())
             table.rows.push_back(entryRow(step.after, id, number));
     return table;
 }
 
-StateTable repliesTable(const bft::World& world, const Extent& extent) {
+Table repliesTable(const bft::World& world, const Extent& extent) {
     constexpr std::size_t maxRows = 2;
     const auto& all = world.client.requests;
-    StateTable table{all.size() > maxRows ? "REPLIES TO THE LATEST REQUESTS"
-                                          : "REPLIES TO THE CLIENT"};
+    Table table{all.size() > maxRows ? "REPLIES TO THE LATEST REQUESTS" : "REPLIES TO THE CLIENT"};
     table.minRows = std::min(maxRows, extent.requests);
     table.minCellWidth = 26;
     for (const ServerId id : world.nodes())
-        table.columns.push_back(nodeText(world, id));
-    table.columns.emplace_back("accepted");
+        table.columns.push_back({nodeText(world, id)});
+    table.columns.push_back({"accepted"});
     for (std::size_t i = all.size() - std::min(all.size(), maxRows); i < all.size(); ++i) {
-        StateTable::Row row{{"replies", world.spell(all[i].name)}, valueText(world, all[i].name)};
+        Table::Row row{{"replies", world.spell(all[i].name)}, valueText(world, all[i].name)};
         for (const ServerId id : world.nodes()) {
             const Symbol reply = all[i].replies.at(id.index);
-            row.cells.push_back(valueBox(world, reply, resultsFact));
+            row.cells.emplace_back(valueBox(world, reply, resultsFact));
             if (reply != Symbol::none &&
                 reply != resultAt(world, world.replicas[id.index], all[i].name))
                 row.cells.back().alert = traitorsFact;
         }
-        row.cells.push_back(valueBox(world, all[i].result, resultsFact));
+        row.cells.emplace_back(valueBox(world, all[i].result, resultsFact));
         table.rows.push_back(std::move(row));
     }
     if (all.empty()) table.rows = {{{"replies", "none"}, "No requests yet"}};
@@ -175,11 +172,12 @@ StateValue viewVotesCell(const bft::World& world, const bft::Replica& replica) {
     return cell;
 }
 
-StateTable viewsTable(const bft::World& world) {
-    StateTable table{"VIEW CHANGES", {"view", "votes", "certificates", "proposals"}};
+Table viewsTable(const bft::World& world) {
+    Table table{"VIEW CHANGES", {{"view"}, {"votes"}, {"certificates"}, {"proposals"}}};
     table.minCellWidth = 32;
     constexpr double listWidth = 92;
-    table.columnWidths = {StateValue{"down"}.width(), 0, listWidth, listWidth};
+    table.columns[0].minWidth = StateValue{"down"}.width();
+    table.columns[2].minWidth = table.columns[3].minWidth = listWidth;
     for (const ServerId id : world.nodes()) {
         const bft::Replica& replica = world.replicas[id.index];
         std::vector<bft::Certificate> prepared;
@@ -198,8 +196,9 @@ StateTable viewsTable(const bft::World& world) {
              {world.cluster.up(id) ? StateValue{std::to_string(replica.view), viewFact}
                                    : StateValue{"down"},
               viewVotesCell(world, replica),
-              {held, phaseFact, prepared.empty() ? Ink::none : Ink::candidate},
-              {accepted.empty() ? "–" : entriesText(world, accepted, listWidth), requestFact}}});
+              StateValue{held, phaseFact, prepared.empty() ? Ink::none : Ink::candidate},
+              StateValue{accepted.empty() ? "–" : entriesText(world, accepted, listWidth),
+                         requestFact}}});
     }
     return table;
 }
@@ -209,14 +208,14 @@ StateTable viewsTable(const bft::World& world) {
 std::vector<Panel> tablePanels(const Moment& moment, const Extent& extent, const ViewState& view) {
     const auto& world = moment.after->as<bft::World>();
     if (!world.isPbft())
-        return {stateTablePanel("values", valuesTable(world, extent), view, PanelKind::table)};
+        return {tablePanel("values", valuesTable(world, extent), view, PanelKind::table)};
     // The view changes take the place of the replies, whose results are also on the client's card.
     const bool hasViews = extent.view > 0;
-    return {stateTablePanel("log", logTable(moment, extent), view, PanelKind::table),
-            stateTablePanel("views", viewsTable(world), view,
-                            hasViews ? PanelKind::table : PanelKind::extra),
-            stateTablePanel("replies", repliesTable(world, extent), view,
-                            hasViews ? PanelKind::extra : PanelKind::table),
+    return {tablePanel("log", logTable(moment, extent), view, PanelKind::table),
+            tablePanel("views", viewsTable(world), view,
+                       hasViews ? PanelKind::table : PanelKind::extra),
+            tablePanel("replies", repliesTable(world, extent), view,
+                       hasViews ? PanelKind::extra : PanelKind::table),
             phasesPanel(world, activeNumber(moment), view)};
 }
 

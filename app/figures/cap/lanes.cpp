@@ -11,7 +11,7 @@
 #include "figures/kit/axis.h"
 #include "figures/kit/card.h"
 #include "figures/kit/graph.h"
-#include "figures/kit/table.h"
+#include "figures/kit/value_table.h"
 
 namespace lockstep::figures::cap {
 namespace {

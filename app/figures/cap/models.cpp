@@ -6,7 +6,7 @@
 
 #include "cap/store.h"
 #include "figures/cap/scene.h"
-#include "figures/kit/table.h"
+#include "figures/kit/value_table.h"
 
 namespace lockstep::figures::cap {
 namespace {

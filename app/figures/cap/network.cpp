@@ -40,7 +40,7 @@ double columnWidth(const core::World& world, const Rect& area) {
 
 class Network {
 public:
-    Network(Figure& figure, const Moment& moment, const Rect& area, std::size_t reservedRows)
+    Network(Figure& figure, const Moment& moment, const Rect& area, std::size_t minRows)
         : figure_(figure),
           moment_(moment),
           step_(moment),
@@ -50,7 +50,7 @@ public:
           radius_(std::min(std::clamp(area.height / 9, 26.0, 46.0), column_ / 2 - 5)),
           valueSize_(area.height >= 270 && column_ >= 150 ? size::heading : size::label),
           clientHeight_(area.height >= 270 ? 50 : 38) {
-        rows_ = std::clamp<std::size_t>(std::max(reservedRows, storedRows(world_)), 1,
+        rows_ = std::clamp<std::size_t>(std::max(minRows, storedRows(world_)), 1,
                                         area.height < 260 ? 2 : maxStoredRows);
         showsHints_ = world_.settings.handoff || world_.hasStandIns();
         for (const ServerId id : world_.allServers()) {
@@ -383,8 +383,8 @@ private:
 
 }  // namespace
 
-void addNetwork(Figure& figure, const Moment& moment, const Rect& area, std::size_t reservedRows) {
-    Network(figure, moment, area, reservedRows).draw();
+void addNetwork(Figure& figure, const Moment& moment, const Rect& area, std::size_t minRows) {
+    Network(figure, moment, area, minRows).draw();
 }
 
 }  // namespace lockstep::figures::cap

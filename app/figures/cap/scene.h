@@ -16,7 +16,7 @@ using Step = StepOf<core::World>;
 
 // The most keys that any server stores.
 std::size_t storedRows(const core::World& world);
-void addNetwork(Figure& figure, const Moment& moment, const Rect& area, std::size_t reservedRows);
+void addNetwork(Figure& figure, const Moment& moment, const Rect& area, std::size_t minRows);
 
 // A key or a value, by its label.
 std::string symbolText(const core::World& world, Symbol symbol);

@@ -2,6 +2,7 @@
 #include <map>
 
 #include "figures/chord/scene.h"
+#include "figures/kit/table.h"
 
 namespace lockstep::figures::chord {
 namespace {
@@ -27,7 +28,7 @@ Panel fingersPanel(const RingPanel& ring, const dht::World& world, ServerId id,
     const std::string& name = world.setup->name(id);
     const auto label = [&](std::optional<ServerId> other) { return nodeLabel(world, other); };
     const dht::Id size = world.settings.ringSize;
-    StateTable table{"FINGER TABLE OF " + label(id), {"Start (mod " + idText(size) + ')', "Node"}};
+    Table table{"FINGER TABLE OF " + label(id), {{"Start (mod " + idText(size) + ')'}, {"Node"}}};
     const auto hop = nextHop(world, id);
     constexpr auto shortcut = RingArrow::Kind::shortcut;
     std::vector<RingArrow> chords;
@@ -41,10 +42,10 @@ Panel fingersPanel(const RingPanel& ring, const dht::World& world, ServerId id,
         const auto finger = node.fingers[i];
         const std::string sum =
             idText(node.id) + " + " + idText(1U << i) + (start < node.id ? " → " : " = ");
-        StateTable::Row row{{"finger-row", key},
-                            idText(i + 1),
-                            {{sum + idText(start), "SERVER.start.N"}, {label(finger), fingerFact}},
-                            {{"start", key}, {"finger", key}}};
+        Table::Row row{{"finger-row", key},
+                       idText(i + 1),
+                       {{StateValue{sum + idText(start), "SERVER.start.N"}, {"start", key}},
+                        {StateValue{label(finger), fingerFact}, {"finger", key}}}};
         const bool isLast = std::count(node.fingers.begin() + i, node.fingers.end(), finger) == 1;
         if (node.fingers[first] != finger) first = i;
         const auto offsets =
@@ -68,7 +69,7 @@ Panel fingersPanel(const RingPanel& ring, const dht::World& world, ServerId id,
         {"Predecessor", {label(node.predecessor), predecessorFact}},
         {"Successors",
          {node.hasJoined() ? listOf(node.successors, " ", label) : "none", "SERVER.successors"}}};
-    Panel panel = stateTablePanel("fingers", table, view, PanelKind::optional);
+    Panel panel = tablePanel("fingers", table, view, PanelKind::optional);
     if (view.isFrame && world.idBits() <= 7) panel.kind = PanelKind::essential;
     panel.draw = [=, draw = panel.draw, annotate = ring.annotate, item = table.id](
                      Figure& figure, const Rect& area) {
@@ -81,24 +82,25 @@ Panel fingersPanel(const RingPanel& ring, const dht::World& world, ServerId id,
 }
 
 Panel allFingersPanel(const dht::World& world, const ViewState& view) {
-    StateTable table{view.isBlank ? "FINGER TABLES" : "FINGERS (STALE ONES MARKED)"};
+    Table table{view.isBlank ? "FINGER TABLES" : "FINGERS (STALE ONES MARKED)"};
     table.minCellWidth = 36;
     for (std::uint32_t i = 0; i < world.idBits(); ++i)
-        table.columns.push_back('+' + idText(1U << i));
+        table.columns.push_back({'+' + idText(1U << i)});
     std::map<dht::Id, ServerId> clockwise;
     for (const ServerId id : world.cluster.servers())
         clockwise[world.at(id).id] = id;
     for (const auto& [position, id] : clockwise) {
-        StateTable::Row row{{"all-fingers", world.setup->name(id)},
-                            nodeLabel(world, id) + (world.cluster.up(id) ? "" : " (down)")};
+        Table::Row row{{"all-fingers", world.setup->name(id)},
+                       nodeLabel(world, id) + (world.cluster.up(id) ? "" : " (down)")};
         for (std::uint32_t i = 0; i < world.idBits(); ++i) {
-            row.cells.push_back({nodeLabel(world, world.at(id).fingers[i]), fingerFact});
+            row.cells.emplace_back(
+                StateValue{nodeLabel(world, world.at(id).fingers[i]), fingerFact});
             if (world.isMember(id) && !isFingerCorrect(world, id, i))
                 row.cells.back().alert = "stale-fingers";
         }
         table.rows.push_back(std::move(row));
     }
-    return stateTablePanel("all-fingers", std::move(table), view, PanelKind::extra);
+    return tablePanel("all-fingers", std::move(table), view, PanelKind::extra);
 }
 
 }  // namespace
@@ -106,7 +108,7 @@ Panel allFingersPanel(const dht::World& world, const ViewState& view) {
 std::vector<Panel> withTables(const RingPanel& ring, const dht::World& world, ServerId focus,
                               const ViewState& view) {
     std::vector panels{ring.panel, fingersPanel(ring, world, focus, view)};
-    StateTable all{"POINTERS", {"Predecessor", "Successor", "Keys"}};
+    Table all{"POINTERS", {{"Predecessor"}, {"Successor"}, {"Keys"}}};
     all.minWidth = all.minCellWidth = 40;
     for (const ServerId id : world.cluster.servers()) {
         const dht::Node& node = world.at(id);
@@ -114,16 +116,16 @@ std::vector<Panel> withTables(const RingPanel& ring, const dht::World& world, Se
                                                       : listOf(node.keys, ", ", idText);
         all.rows.push_back({{"pointers", world.setup->name(id)},
                             nodeLabel(world, id) + (world.cluster.up(id) ? "" : " (down)"),
-                            {{nodeLabel(world, node.predecessor), predecessorFact},
-                             {nodeLabel(world, node.fingers[0]), successorFact},
-                             {keys.empty() ? "none" : keys, keysFact}}});
+                            {StateValue{nodeLabel(world, node.predecessor), predecessorFact},
+                             StateValue{nodeLabel(world, node.fingers[0]), successorFact},
+                             StateValue{keys.empty() ? "none" : keys, keysFact}}});
         if (world.nodes.size() > 16) continue;  // the menu of panels would be too long
         Panel& own = panels.emplace_back(fingersPanel(ring, world, id, view));
         own.name += '-' + world.setup->name(id);
         own.placements.resize(1);
         own.kind = PanelKind::extra;
     }
-    panels.insert(panels.begin() + 2, stateTablePanel("pointers", all, view, PanelKind::extra));
+    panels.insert(panels.begin() + 2, tablePanel("pointers", all, view, PanelKind::extra));
     panels.insert(panels.begin() + 3, allFingersPanel(world, view));
     return panels;
 }

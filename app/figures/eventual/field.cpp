@@ -10,7 +10,7 @@
 #include "eventual/links.h"
 #include "figures/eventual/scene.h"
 #include "figures/kit/packet_traffic.h"
-#include "figures/kit/table.h"
+#include "figures/kit/value_table.h"
 
 namespace lockstep::figures::eventual {
 namespace {

@@ -288,9 +288,9 @@ private:
         Mark& mark = addMark(figure, {"server", node.name}, Role::node, Layer::nodes, node.center,
                              node.label + (isUp ? "" : " (down)"));
         mark.lit = card.isLit && !view_.isFrame;
-        mark.add("body", Box{card_, 9},
-                 isUp ? outlined(Ink::panel, Ink::follower, 1.5)
-                      : outlined(Ink::ground, Ink::muted, 2, Dash::dashed));
+        Part& body =
+            addNodeBody(mark, {card_.width, card_.height}, {.isDown = !isUp, .width = 1.5});
+        if (isUp) body.style.fill = Ink::panel;
         if (isUp && card.status.ink && !view_.isBlank)
             mark.add("status", Box{card_, 9}, stroked(card.status.ink, 2.6)).reveals =
                 card.status.reveals;
@@ -322,7 +322,7 @@ private:
             describe(label + ": " + row.value.phrase());
         }
         if (!view_.isBlank) mark.description += details + '.';
-        if (!isUp) addVerdictDisc(mark, {card_.right() - 3, card_.y + 3}, 7, Ink::down);
+        if (!isUp) addCrashBadge(mark, {card_.right() - 3, card_.y + 3}, 7);
     }
 
     CardGraph cluster_;

@@ -5,7 +5,7 @@
 
 #include "figures/form.h"
 #include "figures/kit/channel_traffic.h"
-#include "figures/kit/state_table.h"
+#include "figures/kit/state_value.h"
 
 namespace lockstep::figures {
 

@@ -187,7 +187,7 @@ Rect addHeaderChoices(Figure& figure, Widgets& widgets, const std::vector<Header
 
 Panel givenTablePanel(const GivenOptions& options, const std::vector<HeaderChoice>& settings,
                       const AnyWorld& world, const ViewState& view) {
-    EditGrid table{{}, world.setup().serverCount(), 60};
+    TableLayout table{{}, world.setup().serverCount(), 60};
     for (const GivenOption& option : options) {
         const double width = textWidth(option.heading, size::small, Weight::medium) + 8;
         table.columns.push_back({option.heading, width, 2 * width});
@@ -199,7 +199,7 @@ Panel givenTablePanel(const GivenOptions& options, const std::vector<HeaderChoic
     const auto draw = [=, &world](Figure& figure, const Rect& area) {
         const Setup& setup = world.setup();
         Widgets widgets(figure, view.controls);
-        EditGrid grid = table;
+        TableLayout grid = table;
         const Rect card = around(area.center(), {std::min(area.width, 1.8 * least.width),
                                                  std::min(area.height, preferred.height)});
         const Rect inside = widgets.card("givens", card, "STARTING STATE");

@@ -8,14 +8,27 @@
 
 namespace lockstep::figures {
 
+Part& addNodeBody(Mark& mark, Size size, const NodeLook& look) {
+    const double radius = size.height / 2;
+    Shape shape = Box{around({}, size), radius > 15 ? 9 : radius};
+    if (size.width == size.height) shape = Circle{{}, radius};
+    if (look.isHexagon) shape = hexagon({}, radius * 1.07);
+    return mark.add("body", std::move(shape),
+                    look.isDown ? outlined(Ink::ground, Ink::muted, look.width, Dash::dashed)
+                                : outlined(look.ink.soft(), look.ink, look.width, look.dash));
+}
+
+void addCrashBadge(Mark& mark, Point center, double radius, std::string_view reveals) {
+    mark.add("crash", Circle{center, radius}, filled(Ink::down)).reveals = reveals;
+    mark.add("cross", crossGlyph(center, radius), stroked(Ink::down.on(), 1.8)).reveals = reveals;
+}
+
 Mark& addNode(Figure& figure, ItemId id, const GraphNode& node, Phrase description) {
     Mark& mark = addMark(figure, std::move(id), Role::node, Layer::nodes, node.center,
                          std::move(description));
     const double radius = node.radius;
     const Ink ink = node.isDown ? Ink::muted : node.ink;
-    mark.add("body", Circle{{}, radius},
-             outlined(node.isDown ? Ink::ground : ink.soft(), ink, 2,
-                      node.isDown ? Dash::dashed : Dash::solid));
+    addNodeBody(mark, {2 * radius, 2 * radius}, {ink, Dash::solid, node.isHexagon, node.isDown});
 
     const double maxWidth = 2 * radius - 7;
     const double fitting = maxWidth / std::max(1.0, textWidth(node.name, 1, Weight::bold));
@@ -28,16 +41,13 @@ Mark& addNode(Figure& figure, ItemId id, const GraphNode& node, Phrase descripti
     mark.label("name", node.name, {0, nameY}, nameSize, Weight::bold, Ink::text);
     if (isStateInside) {
         mark.label("state-text", node.state, {0, isNameInside ? 10.0 : 0.0}, size::small,
-                   Weight::regular, node.isDown ? Ink::down : ink);
+                   Weight::regular, node.isDown ? Ink::down : ink)
+            .reveals = node.stateReveals;
     } else if (!node.state.empty()) {
-        addPill(mark, "state", node.state, {0, radius + 11}, node.isDown ? Ink::down : ink);
+        addPill(mark, "state", node.state, {0, radius + 11}, node.isDown ? Ink::down : ink,
+                node.stateReveals);
     }
-    if (node.isDown) {
-        const Point corner = onCircle({}, radius, 45);
-        const double badge = std::min(8.0, 0.42 * radius);
-        mark.add("badge", Circle{corner, badge}, filled(Ink::down));
-        mark.add("cross", crossGlyph(corner, badge), stroked(Ink::down.on(), 1.8));
-    }
+    if (node.isDown) addCrashBadge(mark, onCircle({}, radius, 45), std::min(8.0, 0.42 * radius));
     return mark;
 }
 
@@ -88,6 +98,24 @@ void addTimerRing(Mark& mark, const std::string& key, Point center, double radiu
                   const Countdown& countdown, Ink ink) {
     mark.add(key + "-track", Circle{center, radius}, stroked(Ink::line, 3));
     mark.add(key, Arc{center, radius}, stroked(ink, 3)).countdown = countdown;
+}
+
+void removeMotion(Mark& mark) {
+    std::vector<std::string> timers;
+    for (const Part& part : mark.parts)
+        if (part.countdown) timers.push_back(part.key);
+    std::erase_if(mark.parts, [&](const Part& part) {
+        const auto belongsTo = [&](const std::string& timer) {
+            return part.key == timer || part.key.starts_with(timer + '-');
+        };
+        return part.key == "halo" || std::any_of(timers.begin(), timers.end(), belongsTo);
+    });
+    for (Part& part : mark.parts) {
+        if (part.style.fill.ink != Ink::lit) continue;
+        part.style.fill = Ink::panel;
+        if (part.style.stroke.ink == Ink::candidate) part.style.stroke = Ink::line;
+    }
+    mark.lit = false;
 }
 
 void concealState(Mark& mark, std::string_view fact) {

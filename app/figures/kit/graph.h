@@ -7,13 +7,27 @@
 
 namespace lockstep::figures {
 
+// The body of a node in any graph. Its part is "body".
+struct NodeLook {
+    Ink ink = Ink::follower;
+    Dash dash = Dash::solid;
+    bool isHexagon = false;
+    bool isDown = false;  // a dashed outline and a cross
+    double width = 2;     // of the outline
+};
+// A square size gives a circle or a hexagon, and any other a rounded box.
+Part& addNodeBody(Mark& mark, Size size, const NodeLook& look);
+void addCrashBadge(Mark& mark, Point center, double radius, std::string_view reveals = {});
+
 struct GraphNode {
     Point center;
     double radius = 30;
     std::string name;   // from Setup::label; it goes above the node if it does not fit inside
     Phrase state = {};  // "idle"; it goes in a pill below the node if it does not fit inside
     Ink ink = Ink::follower;
-    bool isDown = false;  // a dashed outline and a cross
+    bool isDown = false;
+    bool isHexagon = false;
+    std::string_view stateReveals = {};
 };
 Mark& addNode(Figure& figure, ItemId id, const GraphNode& node, Phrase description);
 
@@ -40,6 +54,9 @@ ItemId unusedId(const Figure& figure, const ItemId& id, std::string_view child);
 
 // An empty box on a worksheet.
 void addBlank(Mark& mark, const std::string& key, const Rect& rect);
+
+// For still figures: removes the timers and the glow of the last step.
+void removeMotion(Mark& mark);
 
 // A ring that runs out as the timer does.
 void addTimerRing(Mark& mark, const std::string& key, Point center, double radius,

@@ -6,7 +6,7 @@
 #include <set>
 
 #include "figures/kit/given_editor.h"
-#include "figures/kit/state_table.h"
+#include "figures/kit/state_value.h"
 #include "figures/kit/widgets.h"
 #include "kernel/network_dials.h"
 #include "kernel/number.h"

@@ -5,7 +5,7 @@
 #include "figures/controls.h"
 #include "figures/kit/legend.h"
 #include "figures/kit/node_graph.h"
-#include "figures/kit/state_table.h"
+#include "figures/kit/state_value.h"
 
 namespace lockstep::figures {
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The live rendering, and the shapes that all renderings share.
 #include "figures/kit/server_graph.h"
+#include "figures/kit/graph.h"
 
 #include <algorithm>
 
@@ -34,8 +35,14 @@ public:
             tallies_ = {};
             placeServers(ring, false);
         }
-        // Values change from step to step, so they move the servers only if they have to.
-        if (!doValuesFit()) placeServers(ring, true);
+        if (!doPlatesFit()) placeServers(ring, true);
+        // Remarks come and go, so they never move a server. One that has no room is left out.
+        for (std::size_t i = 0; i < graph_.nodes.size(); ++i) {
+            values_.push_back(valueText(i) + servers.servers[i].remarks);
+            setPlate(i, plateWidth(values_[i].text));
+            if (!doesPlateFit(graph_.nodes[i])) values_[i] = valueText(i);
+            setPlate(i, plateWidth(values_[i].text));
+        }
     }
 
     // Keeps buttons, which look for a free spot, out of the tallies' place.
@@ -83,15 +90,27 @@ private:
     }
 
     // A label that is too long for the node goes before its value.
-    Phrase valueText(std::size_t index) const {
-        if (index >= servers_.servers.size()) return {};
+    std::string labelPrefix(std::size_t index) const {
         const NodeGraph::Node& node = graph_.nodes[index];
-        const ServerGraph::Server& server = servers_.servers[index];
-        return (fitsLabel(node) ? "" : node.label + " · ") + server.value + server.remarks;
+        return fitsLabel(node) ? "" : node.label + " · ";
+    }
+    Phrase valueText(std::size_t index) const {
+        return labelPrefix(index) + servers_.servers[index].value;
     }
 
+    static double plateWidth(const std::string& text) {
+        return textWidth(text, size::small, Weight::semibold) + 18;
+    }
+    // The space that is kept for a value.
     double valueWidth(std::size_t index) const {
-        return textWidth(valueText(index).text, size::small, Weight::semibold) + 18;
+        return plateWidth(labelPrefix(index)) + std::max(42.0, servers_.valueWidth);
+    }
+
+    void setPlate(std::size_t index, double width) {
+        NodeGraph::Node& node = graph_.nodes[index];
+        const Rect box = moved(graph_.boxOf(index), node.center * -1);
+        node.plate = around({0, rim() + 4}, {width, 18});
+        node.plate.x = std::max(box.x, std::min(node.plate.x, box.right() - node.plate.width));
     }
 
     bool tryRadius(bool reservesValues) {
@@ -129,28 +148,26 @@ private:
             --radius_;
         if (!fits) layOut(graph_);
         graph_.nodes.resize(servers_.servers.size());
-        for (std::size_t i = 0; i < graph_.nodes.size(); ++i) {
-            NodeGraph::Node& node = graph_.nodes[i];
-            const Rect box = moved(graph_.boxOf(i), node.center * -1);
-            node.plate = around({0, rim() + 4}, {valueWidth(i), 18});
-            node.plate.x = std::max(box.x, std::min(node.plate.x, box.right() - node.plate.width));
-        }
+        for (std::size_t i = 0; i < graph_.nodes.size(); ++i)
+            setPlate(i, valueWidth(i));
         return fits;
     }
 
-    bool doValuesFit() const {
-        for (const NodeGraph::Node& node : graph_.nodes) {
-            const Rect plate = moved(node.plate, node.center);
-            if (plate.width > graph_.boxOf(node.server.index).width) return false;
-            for (const NodeGraph::Node& other : graph_.nodes) {
-                const Rect badge = around(other.center - Point{0, rim() - 4}, {2 * rim(), 14});
-                if (&other != &node &&
-                    (overlap(plate, moved(other.plate, other.center)) || overlap(plate, badge) ||
-                     distanceToRect(other.center, plate) < other.radius - 4))
-                    return false;
-            }
-        }
-        return true;
+    bool doesPlateFit(const NodeGraph::Node& node) const {
+        const Rect plate = moved(node.plate, node.center);
+        const auto isHit = [&](const NodeGraph::Node& other) {
+            const Rect badge = around(other.center - Point{0, rim() - 4}, {2 * rim(), 14});
+            return &other != &node &&
+                   (overlap(plate, moved(other.plate, other.center)) || overlap(plate, badge) ||
+                    distanceToRect(other.center, plate) < other.radius - 4);
+        };
+        return plate.width <= graph_.boxOf(node.server.index).width &&
+               std::none_of(graph_.nodes.begin(), graph_.nodes.end(), isHit);
+    }
+
+    bool doPlatesFit() const {
+        return std::all_of(graph_.nodes.begin(), graph_.nodes.end(),
+                           [&](const NodeGraph::Node& node) { return doesPlateFit(node); });
     }
 
     // A tally that finds no room becomes its counter's badge.
@@ -200,7 +217,7 @@ private:
         addNameAndRole(mark, node, server.role);
         mark.add("chip", Box{node.plate, 9},
                  outlined(server.isValueNew ? Ink::lit : Ink::panel, Ink::line, 1));
-        mark.label("term", valueText(index), node.plate.center(), size::small, Weight::semibold,
+        mark.label("term", values_[index], node.plate.center(), size::small, Weight::semibold,
                    server.valueInk);
 
         const double width = textWidth(badge.text, size::small, Weight::semibold) + 10;
@@ -239,6 +256,7 @@ private:
     const ServerGraph& servers_;
     Names names_;
     NodeGraph graph_;
+    std::vector<Phrase> values_;
     int radius_ = 0;
     Rect tallies_;
 };
@@ -247,10 +265,12 @@ private:
 
 void addRoleShape(Mark& mark, const RoleLook& role, double radius, std::string_view fact) {
     const double width = radius < 28 ? 1.4 : 2;
-    const Ink fill = role.isLeader ? role.ink : role.ink.soft();
-    Part& body = mark.add("body", Circle{{}, radius}, outlined(fill, role.ink, width, role.dash));
-    if (role.isHexagon) body.shape = hexagon({}, radius * 1.09);
+    Part& body = addNodeBody(mark, {2 * radius, 2 * radius},
+                             {role.ink, role.dash, role.isHexagon, role.isDown, width});
+    if (role.isLeader) body.style.fill = role.ink;
     body.reveals = fact;
+    if (role.isDown)
+        addCrashBadge(mark, onCircle({}, radius + 2, 58), std::min(8.0, radius / 3.6), fact);
     if (role.isLeader)
         addLeaderStar(mark, onCircle({}, radius + 2, 62), std::min(9.0, radius / 3.2), fact);
     if (fact.empty()) return;

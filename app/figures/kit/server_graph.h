@@ -18,6 +18,7 @@ struct RoleLook {
     Dash dash = Dash::solid;
     bool isHexagon = false;
     bool isLeader = false;  // solid, with a star
+    bool isDown = false;
 };
 
 struct ServerGraph {
@@ -55,6 +56,7 @@ using SharedServerGraph = std::shared_ptr<const ServerGraph>;
 Panel serverGraphPanel(const char* name, SharedServerGraph servers,
                        std::vector<Placement> livePlacements, const Moment& moment,
                        const ViewState& view);
+// Outside a frame, this is the extra panel NAME:still.
 Panel stillServerGraphPanel(const char* name, SharedServerGraph servers, const Moment& moment,
                             const ViewState& view);
 

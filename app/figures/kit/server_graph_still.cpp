@@ -143,7 +143,7 @@ private:
         } else {
             // A tint, because a printed figure has dark text on every node.
             addRoleShape(mark, server.role, radius_, servers_->roleFact);
-            mark.parts.front().style.fill = server.role.ink.soft();
+            if (server.role.isLeader) mark.parts.front().style.fill = server.role.ink.soft();
             addMuted(mark, "term", server.value, {0, 6.5});
         }
         const double space = 2 * radius_ - 9;
@@ -167,7 +167,9 @@ Panel stillServerGraphPanel(const char* name, SharedServerGraph servers, const M
                             const ViewState& view) {
     const Size minimum = servers->reservedServers > 5 ? Size{400, 290} : Size{290, 230};
     const StillServerGraph still(std::move(servers), moment, view.isBlank);
-    if (!view.isFrame) return {name, {{Dock::center, minimum}}, still, PanelKind::extra};
+    if (!view.isFrame)
+        return {
+            std::string(name) + stillSuffix, {{Dock::center, minimum}}, still, PanelKind::extra};
     return {name, still.framePlacements(), still, PanelKind::essential, {still.legend()}};
 }
 

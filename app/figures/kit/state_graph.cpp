@@ -72,10 +72,6 @@ public:
         });
     }
 
-    static void addCrashBadge(Mark& mark, Point center) {
-        addVerdictDisc(mark, center, 6, Ink::down);
-    }
-
 private:
     static constexpr double nodeHeight = 26;
     static constexpr double linePitch = 14;
@@ -192,11 +188,9 @@ private:
         const Rect rect = around({}, nodeSize(node));
         Mark& mark = addMark(figure, {"server", node.name}, Role::node, Layer::nodes, node.center,
                              node.label + (isUp ? "." : " is down."));
-        mark.add("body", Box{rect, nodeHeight / 2},
-                 isUp ? outlined(Ink::follower.soft(), Ink::follower, 1.6)
-                      : outlined(Ink::ground, Ink::muted, 1.6, Dash::dashed));
+        addNodeBody(mark, nodeSize(node), {.isDown = !isUp, .width = 1.6});
         mark.label("name", node.label, {}, size::label, Weight::bold, Ink::text);
-        if (!isUp) addCrashBadge(mark, {rect.right(), rect.y + 4});
+        if (!isUp) addCrashBadge(mark, {rect.right(), rect.y + 4}, 6);
     }
 
     void addBox(Figure& figure, const NodeGraph::Node& node, const StateGraph::Node& state) const {
@@ -220,20 +214,6 @@ private:
     std::array<Size, 2> cells_{};                  // what a node of each row needs for its box
     std::map<int, std::array<double, 2>> groups_;  // the number of nodes in each row
 };
-
-void removeMotion(Mark& mark) {
-    std::vector<std::string> keys{"halo"};
-    for (Part& part : mark.parts) {
-        if (part.countdown)
-            keys.insert(keys.end(),
-                        {part.key, part.key + "-track", part.key + "-face", part.key + "-text"});
-        if (part.style.fill.ink == Ink::lit) part.style = outlined(Ink::panel, Ink::line, 1.2);
-    }
-    std::erase_if(mark.parts, [&](const Part& part) {
-        return std::find(keys.begin(), keys.end(), part.key) != keys.end();
-    });
-    mark.lit = false;
-}
 
 void addPanelOutline(Figure& figure, const Panel& panel, const Rect& area) {
     Figure solution;
@@ -271,8 +251,7 @@ Panel stateGraphPanel(StateGraph graph, const Moment& moment, const ViewState& v
     std::vector<LegendItem> legend{{graph.key}};
     if (std::any_of(graph.nodes.begin(), graph.nodes.end(),
                     [](const auto& one) { return !one.node.machine.up; }))
-        legend.push_back(
-            {"crashed", [](Mark& mark) { StateGraphPainter::addCrashBadge(mark, {}); }});
+        legend.push_back({"crashed", [](Mark& mark) { addCrashBadge(mark, {}, 6); }});
     const StateGraphPainter painter(std::move(graph), moment, view.isBlank);
     return {"cluster",
             {painter.placement()},

@@ -12,18 +12,8 @@ Panel stillPanel(Panel panel) {
     panel.draw = [draw = std::move(panel.draw)](Figure& figure, const Rect& area) {
         const std::size_t first = figure.marks.size();
         draw(figure, area);
-        for (Mark& mark : std::span(figure.marks).subspan(first)) {
-            mark.lit = false;
-            std::vector<std::string> timers;
-            for (Part& one : mark.parts) {
-                if (one.style.fill.ink == Ink::lit) one.style.fill = Ink::panel;
-                if (one.countdown) timers.push_back(one.key);
-            }
-            for (const std::string& key : timers)
-                std::erase_if(mark.parts, [&](const Part& one) {
-                    return one.key == key || one.key == key + "-track";
-                });
-        }
+        for (Mark& mark : std::span(figure.marks).subspan(first))
+            removeMotion(mark);
     };
     return panel;
 }
@@ -34,13 +24,7 @@ DrawPanel withoutFacts(DrawPanel draw) {
         own.size = figure.size;
         draw(own, area);
         hideFacts(own, {everyFact});
-        for (Mark& mark : own.marks) {
-            // A node's state, such as "idle", would be a wrong answer.
-            std::erase_if(mark.parts, [](const Part& one) {
-                return one.key.starts_with("state") || one.key == "idle";
-            });
-            figure.marks.push_back(std::move(mark));
-        }
+        figure.marks.insert(figure.marks.end(), own.marks.begin(), own.marks.end());
     };
 }
 

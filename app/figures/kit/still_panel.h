@@ -2,7 +2,7 @@
 // Adapts a topic's ordinary drawing code to frames and worksheets.
 #pragma once
 
-#include "figures/kit/table.h"
+#include "figures/kit/value_table.h"
 #include "figures/panel.h"
 
 namespace lockstep::figures {

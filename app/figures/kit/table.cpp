@@ -2,169 +2,408 @@
 #include "figures/kit/table.h"
 
 #include <algorithm>
+#include <memory>
 
 #include "figures/kit/graph.h"
+#include "figures/kit/table_metrics.h"
 
 namespace lockstep::figures {
 namespace {
 
-constexpr double tablePadding = 6;
-constexpr double tableGap = 8;
-constexpr double minGraphicWidth = 44;
-constexpr double twoLineRow = 27;
+LegendItem crashedBadge() {
+    return {"crashed",
+            [](Mark& mark) { mark.add("cross", crossGlyph({}, 10), stroked(Ink::down, 1.5)); }};
+}
 
-// All rows share their columns, so that their meters and dots can be compared.
+// A table in one rendering.
+struct RenderedTable {
+    std::string name;
+    Table table;
+    TableStyle style;
+    bool isBlank;
+    TableMetrics metrics;
+};
+
 class TablePainter {
 public:
-    TablePainter(const ValueTable& table, Size row) : table_(table), row_(row) {
-        std::vector<std::string> names;
-        double valueWidth = textWidth("444/s", 1, Weight::bold);
-        for (const ValueTable::Row& one : table.rows) {
-            names.push_back(one.name);
-            nameWidth_ = std::max(nameWidth_, textWidth(one.name, 1, Weight::semibold));
-            if (one.meter || one.dots > 0)
-                valueWidth = std::max(valueWidth, textWidth(one.value.text, 1, Weight::bold));
-            maxDots_ = std::max(maxDots_, one.dots);
+    TablePainter(Figure& figure, const RenderedTable& rendered, const Rect& area)
+        : figure_(figure),
+          name_(rendered.name),
+          table_(rendered.table),
+          isCard_(rendered.style == TableStyle::card),
+          isLiveLog_(rendered.style == TableStyle::liveLog),
+          isBlank_(rendered.isBlank),
+          placed_(rendered.metrics.place(area)),
+          layout_(placed_.layout),
+          id_(table_.id.empty() ? ItemId(name_.c_str()) : table_.id),
+          right_(area.right()) {}
+
+    double left() const { return layout_.bounds.x; }
+
+    // A card's names are parts of its rows.
+    void addNames(double x) {
+        if (isCard_) return;
+        if (!table_.corner.empty() && !isLiveLog_) {
+            addMuted(addMark(figure_, {"table", name_, "corner"}, Role::decoration, Layer::table),
+                     "title", table_.corner, {x, headingY()}, Anchor::start);
         }
-        names_ = Names(std::move(names));
-        if (row.height >= 22 && row.width > 192 && nameWidth_ * size::body < 0.36 * row.width)
-            textSize_ = size::body;
-        nameWidth_ = std::min(nameWidth_ * textSize_ + 0.1, 0.75 * row.width);
-        verdictWidth_ = textWidth(table.verdict, size::small, Weight::bold);
-        const double left = tablePadding + nameWidth_ + tableGap;
-        const double right =
-            row.width - tablePadding - valueWidth * textSize_ - tableGap - verdictWidth_ - 2;
-        graphic_ = {left, 2 - row.height / 2, right - left, row.height - 4};
+        std::vector<std::string> all;
+        all.reserve(table_.rows.size());
+        for (const Table::Row& row : table_.rows)
+            all.push_back(row.name);
+        const Names names(std::move(all));
+        for (std::size_t i = 0; i < table_.rows.size(); ++i) {
+            const Table::Row& row = table_.rows[i];
+            Mark& mark = addRowMark(row, {x, cellsOf(layout_.nameCell(i)).center().y});
+            mark.label(
+                "name",
+                names.shortened(row.name, TableMetrics::maxNameWidth, size::label, Weight::bold),
+                {}, size::label, Weight::bold, row.isDown && isLiveLog_ ? Ink::down : nameInk(row),
+                Anchor::start);
+        }
     }
 
-    void draw(Mark& mark, const ValueTable::Row& row) const {
-        const Size ground{row_.width, row_.height - (row_.height >= 22 ? 3 : 1)};
-        mark.add("ground", Box{around({row_.width / 2, 0}, ground), 6},
-                 row.highlighted ? outlined(Ink::lit, Ink::yes, 1.8) : filled(Ink::follower.soft()))
-            .style.opacity = row.highlighted ? 1 : 0.5;
-        addText(mark, row);
-        if (graphic_.width < minGraphicWidth) return;
-        if (row.meter)
-            addMeter(mark, *row.meter, around(graphic_.center(), {graphic_.width, 11}),
-                     row.reveals);
-        const CountGrid grid({graphic_, row.dots, {6, 6}, {16, 16}, CountAlign::left, 0, maxDots_});
-        for (std::size_t i = 0; i < grid.shown(); ++i) {
-            mark.add("dot" + std::to_string(i), Circle{grid.center(i), 0.38 * grid.cell().width},
-                     filled(Ink::request))
-                .reveals = row.reveals;
+    void addBody() {
+        addHeadings();
+        for (std::size_t i = 0; i < table_.rows.size(); ++i) {
+            if (table_.log) addEntries(i);
+            if (isCard_) addCardRow(i);
+            addCells(i);
+            if (table_.hasBadges && !isCard_ && !isLiveLog_) addBadge(i);
         }
-        grid.addRest(mark, row.reveals);
-    }
-
-    void drawBlank(Mark& mark, const ValueTable::Row& row) const {
-        mark.label("name", names_.shortened(row.name, nameWidth_, textSize_, Weight::semibold),
-                   {tablePadding, 0}, textSize_, Weight::semibold, Ink::text, Anchor::start);
-        addBlank(mark, "blank",
-                 {graphic_.x, 1 - row_.height / 2, row_.width - graphic_.x, row_.height - 2});
+        if (isLiveLog_) addLogMarkers(figure_, *table_.log, placed_.logView());
+        addDetails();
+        addSummary();
+        if (!isCard_) addFooter();
     }
 
 private:
-    // A long value shrinks, and then moves below the name. Failing that, only the tooltip has it.
-    void addText(Mark& mark, const ValueTable::Row& row) const {
-        const std::string name =
-            names_.shortened(row.name, nameWidth_, textSize_, Weight::semibold);
-        const double right = row_.width - tablePadding;
-        const double room = right - tablePadding - textWidth(name, textSize_, Weight::semibold) - 4;
-        const Weight weight = row.highlighted ? Weight::bold : Weight::medium;
-        const double valueSize =
-            textWidth(row.value.text, textSize_, weight) <= room ? textSize_ : size::small;
-        const double width = textWidth(row.value.text, valueSize, weight);
-        const bool isStacked = width > room && width <= right && row_.height >= twoLineRow;
-        const double y = isStacked ? 6 : 0;
-        mark.label("name", name, {tablePadding, -y}, textSize_, Weight::semibold, Ink::text,
-                   Anchor::start);
-        if (width <= room || isStacked)
-            mark.label("value", row.value, {right, y}, valueSize, weight, row.ink, Anchor::end);
-        if (row.highlighted && !table_.verdict.empty() && width + tableGap + verdictWidth_ <= room)
-            mark.label("verdict", table_.verdict, {right - width - tableGap, 0}, size::small,
-                       Weight::bold, Ink::yes, Anchor::end);
+    double headingY() const {
+        return layout_.bounds.y + layout_.metrics.headingHeight - (isLiveLog_ ? 11 : 10);
+    }
+    Ink nameInk(const Table::Row& row) const { return isBlank_ ? Ink::text : row.ink; }
+    // Without the line of notes.
+    Rect cellsOf(Rect rect) const {
+        if (table_.hasNotes)
+            rect.height = std::max(19.0, rect.height - TableMetrics::noteHeight + 3);
+        return rect;
+    }
+    Rect lineOf(std::size_t row) const {
+        Rect line = cellsOf(layout_.nameCell(row));
+        line.width = placed_.frame.width - 2 * TableMetrics::cardPadding;
+        return line;
+    }
+    // How many of the table's own columns are shown.
+    std::size_t columnCount() const { return layout_.columns.size() - placed_.logColumns; }
+
+    Mark& addRowMark(const Table::Row& row, Point place) {
+        Mark& mark = addMark(figure_, isCard_ ? row.id : unusedId(figure_, row.id, name_),
+                             Role::note, Layer::table, place, isCard_ ? row.name : row.name + '.');
+        if (!row.description.empty() && !isBlank_) mark.description = row.description;
+        mark.of = row.of;
+        return mark;
     }
 
-    const ValueTable& table_;
-    Size row_;
-    Names names_ = Names({});
-    Rect graphic_;
-    double textSize_ = size::small;
-    double nameWidth_ = 0;
-    double verdictWidth_ = 0;
-    std::size_t maxDots_ = 0;
+    void addHeadings() {
+        if (layout_.metrics.headingHeight == 0) return;
+        const ItemId id = isCard_      ? id_
+                          : isLiveLog_ ? id_.child("header")
+                                       : ItemId("table", name_, "header");
+        Mark& mark =
+            addMark(figure_, id, Role::decoration, isCard_ ? Layer::backdrop : Layer::table);
+        if (isCard_) addCard(mark, placed_.frame);
+        if (isCard_ && !table_.title.empty())
+            mark.add(heading("title", table_.title, {left(), placed_.frame.y + 18}));
+        if (isCard_ && !table_.corner.empty())
+            addMuted(mark, "corner", table_.corner, {left(), headingY()}, Anchor::start);
+        for (std::size_t i = 0; i < layout_.columns.size(); ++i) {
+            if (layout_.shows(i) && (!isLiveLog_ || i < placed_.logColumns))
+                addMuted(mark, "column" + std::to_string(i), layout_.columns[i].heading,
+                         {layout_.firstRow[i].center().x, headingY()});
+        }
+        if (!isLiveLog_) return;
+        mark.add(
+            heading("title", table_.log->title, {left(), baselineAt(headingY(), size::small)}));
+        const LogView view = placed_.logView();
+        const auto addArrow = [&](const char* key, const char* sign, double x) {
+            mark.label(key, sign, {x, headingY()}, size::heading, Weight::bold, Ink::muted);
+        };
+        if (view.first > 1) addArrow("earlier", "‹", view.cell(0, view.first).x - 7);
+        if (table_.log->last > view.last)
+            addArrow("later", "›", view.cell(0, view.last).right() + 3);
+        for (std::size_t i = 0; i < columnCount(); ++i) {
+            const std::string& title = table_.columns[i].title;
+            const Point at{layout_.firstRow[placed_.logColumns + i].center().x, headingY()};
+            addMuted(addMark(figure_, id_.child(table_.columns[i].key), Role::decoration, at),
+                     "title", title, {});
+        }
+    }
+
+    void addBlankCell(std::size_t row, std::size_t column) {
+        addBlank(addMark(figure_, {"blank", name_, row, column}, Role::decoration, Layer::table),
+                 "box", layout_.cell(row, column));
+    }
+
+    void addEntries(std::size_t row) {
+        if (!isBlank_)
+            return addLogRow(figure_, *table_.log, placed_.logView(), row, placed_.textSize,
+                             isLiveLog_, table_.rows[row].isDown);
+        for (std::size_t i = 0; i < placed_.logColumns; ++i)
+            addBlankCell(row, i);
+    }
+
+    // The row's name, tag and notes, and the cells that are not items of their own.
+    void addCardRow(std::size_t index) {
+        const Table::Row& row = table_.rows[index];
+        const Rect line = lineOf(index);
+        Mark& mark = addRowMark(row, {});
+        if (row.cells.empty()) {
+            addMuted(mark, "note", row.name, line.center());
+            return;
+        }
+        if (row.tag.ink && !isBlank_) {
+            mark.add("tint", Box{{line.x - 4, line.y, line.width + 8, line.height}, 4},
+                     filled(row.tag.ink.soft()))
+                .reveals = row.tag.reveals;
+            mark.label("tag", row.tag.text, {line.right(), line.center().y}, size::small,
+                       Weight::semibold, row.tag.ink, Anchor::end)
+                .reveals = row.tag.reveals;
+        }
+        mark.label("name", row.name, {line.x, line.center().y}, size::label, Weight::bold,
+                   row.isDown ? Ink::down : nameInk(row), Anchor::start);
+        if (table_.hasNotes) addNotes(mark, row, line);
+        for (std::size_t i = 0; i < row.cells.size(); ++i) {
+            const Table::Cell& cell = row.cells[i];
+            if (!cell.id.empty()) continue;
+            addStateValue(mark, "cell" + std::to_string(i), cell, layout_.cell(index, i), isBlank_);
+            if (!isBlank_ && !cell.text.empty())
+                mark.description += "; " + table_.columns[i].title + ": " + cell.phrase();
+        }
+    }
+
+    void addNotes(Mark& mark, const Table::Row& row, const Rect& line) const {
+        const double y = line.bottom() + 8;
+        if (row.isDown) addMuted(mark, "down", "down", {line.x, y}, Anchor::start);
+        for (const Phrase& note : row.notes) {
+            const double width = textWidth(note.text, size::small);
+            if (row.isDown || isBlank_ || width > line.width) continue;
+            const double x = std::min(layout_.firstRow.back().x, line.right() - width);
+            addMuted(mark, "note", note, {x, y}, Anchor::start).reveals =
+                table_.columns.back().reveals;
+            return;
+        }
+    }
+
+    void addCells(std::size_t index) {
+        const Table::Row& row = table_.rows[index];
+        std::size_t column = 0;
+        for (const Table::Cell& cell : row.cells) {
+            if (column + cell.span > columnCount()) break;
+            const bool isAnswer = isBlank_ && !table_.columns[column].reveals.empty();
+            if (!cell.id.empty() && !isAnswer) addCell(index, column, cell);
+            column += cell.span;
+        }
+        for (std::size_t i = 0; isBlank_ && i < columnCount(); ++i)
+            if (!table_.columns[i].reveals.empty()) addBlankCell(index, i);
+    }
+
+    void addCell(std::size_t row, std::size_t column, const Table::Cell& cell) {
+        const Table::Column& heading = table_.columns[column];
+        const std::string& name = table_.rows[row].name;
+        const Rect rect = cellsOf(layout_.cell(row, placed_.logColumns + column, cell.span));
+        StateValue value = static_cast<const StateValue&>(cell);
+        if (value.reveals.empty()) value.reveals = heading.reveals;
+        if (cell.chips)
+            return addChipList(figure_, cell.id, name + ", " + std::string(cell.id.kind()),
+                               *cell.chips, rect, value.reveals);
+        Mark& mark = addMark(
+            figure_, isCard_ ? cell.id : unusedId(figure_, cell.id, name_),
+            isCard_ || isLiveLog_ ? Role::note : Role::entry, rect.corner(),
+            isCard_ ? heading.title : name + (heading.title.empty() ? "" : ", ") + heading.title);
+        const Rect box{0, 0, rect.width, rect.height};
+        mark.reveals = cell.itemReveals;
+        mark.of = table_.rows[row].of;
+        if (!isBlank_) {
+            mark.tip = cell.tip;
+            mark.description += ": " + (value.text.empty() ? "empty" : value.phrase());
+            if (!cell.description.empty()) mark.description = cell.description;
+        }
+        if (cell.step) return addPhaseStep(mark, *cell.step, cell.ink, box, column == 0);
+        mark.lit = cell.isLit;
+        if (cell.isLit) mark.add("lit", Box{box, 5}, filled(Ink::lit));
+        if (isCard_) {
+            mark.add("slot", Box{box, 4}, {});
+        } else if (value.text.empty()) {
+            mark.add("empty", Box{box, 4}, filled(Ink::line)).style.opacity = 0.22;
+        } else {
+            value.text = elided(value.text, box.width - 3, placed_.textSize, Weight::semibold);
+        }
+        addStateValue(mark, "value", value, box, isBlank_, placed_.textSize);
+    }
+
+    void addBadge(std::size_t index) {
+        const Table::Row& row = table_.rows[index];
+        // A crash is part of the question, but any other badge is an answer.
+        const LegendItem badge = row.isDown ? crashedBadge() : isBlank_ ? LegendItem() : row.badge;
+        if (!badge.icon) return;
+        const Point at{layout_.bounds.right() + 3 + TableMetrics::badgeWidth / 2,
+                       layout_.nameCell(index).center().y};
+        badge.icon(addMark(figure_, unusedId(figure_, row.id.child("badge"), name_), Role::note, at,
+                           row.name + ": " + badge.text + '.'));
+    }
+
+    void addDetails() {
+        std::size_t row = table_.rows.size();
+        for (const auto& [label, value] : table_.details) {
+            const Rect line = lineOf(row++);
+            Mark& mark = addMark(figure_, id_.child(label), Role::note, Layer::table, {}, label);
+            if (!isBlank_) mark.description += ": " + value.phrase();
+            mark.add("rule", segment({line.x, line.y - 1}, {line.right(), line.y - 1}),
+                     stroked(Ink::line, 1));
+            addMuted(mark, "label", label, {line.x, line.center().y + 1}, Anchor::start);
+            const double left =
+                textWidth(table_.details.front().first, size::small) + (isBlank_ ? 7 : 2);
+            addStateValue(mark, "value", value,
+                          {line.x + left, line.y + 1, line.width - left, line.height}, isBlank_);
+        }
+    }
+
+    void addSummary() {
+        if (table_.summary.empty()) return;
+        Mark& mark =
+            addMark(figure_, {name_.c_str(), "summary"}, Role::note, Layer::table, {}, "Summary:");
+        for (std::size_t i = 0; i < table_.summary.size(); ++i) {
+            const StateValue& value = table_.summary[i];
+            const Rect line = moved(lineOf(layout_.rows - table_.summary.size() + i), {0, 4});
+            addStateValue(mark, "line" + std::to_string(i), value, line, isBlank_);
+            if (!isBlank_) mark.description += " " + value.phrase() + '.';
+            if (value.reveals.empty() || i >= table_.prompts.size()) continue;
+            addMuted(mark, "prompt" + std::to_string(i), table_.prompts[i],
+                     {line.x + 4, line.center().y}, Anchor::start)
+                .standsInFor = isBlank_ ? "" : value.reveals;
+        }
+    }
+
+    void addFooter() {
+        const std::string omitted = table_.log ? placed_.logView().omittedText(*table_.log) : "";
+        Mark mark = markAt(isLiveLog_ ? table_.log->footerId : ItemId("table", name_, "footer"),
+                           Role::note, Layer::table, {}, omitted);
+        Point at{std::max(layout_.bounds.x, placed_.frame.x), placed_.frame.bottom() - 9};
+        const auto fits = [&](const std::string& text) {
+            return at.x + textWidth(text, size::small) < right_;
+        };
+        const auto write = [&](const char* key, const Phrase& text) {
+            addMuted(mark, key, text, at, Anchor::start);
+            at.x += textWidth(text.text, size::small) + 14;
+        };
+        // What is not shown matters most, and the legend also explains the markers.
+        if (!omitted.empty()) write("omitted", elided(omitted, right_ - at.x, size::small));
+        if (!table_.footer.empty() && (!table_.log || (isLiveLog_ && fits(table_.footer.text)))) {
+            write("text", table_.footer);
+            mark.description += (omitted.empty() ? "" : ". ") + table_.footer;
+        }
+        const auto names = isLiveLog_ ? table_.log->markerNames : std::array<std::string, 2>();
+        if (!names[0].empty() && fits(names[0] + names[1] + "MMMM")) {
+            for (const auto kind : {LogMarker::Kind::dot, LogMarker::Kind::arrow}) {
+                const bool isDot = kind == LogMarker::Kind::dot;
+                addMarkerShape(mark, isDot ? "dot" : "tip", kind, at + Point{4, 0});
+                at.x += 13;
+                write(isDot ? "dots" : "arrows", names[isDot ? 0 : 1]);
+            }
+            mark.description += (omitted.empty() ? "" : ". ") + table_.log->markerDescription;
+        }
+        if (!mark.parts.empty()) figure_.marks.push_back(std::move(mark));
+    }
+
+    Figure& figure_;
+    const std::string& name_;
+    const Table& table_;
+    bool isCard_;
+    bool isLiveLog_;
+    bool isBlank_;
+    PlacedTable placed_;
+    const TableLayout& layout_;
+    ItemId id_;
+    double right_;  // of the panel
 };
+
+std::vector<LegendItem> tableLegend(const Table& table, bool isBlank) {
+    std::vector<LegendItem> legend;
+    if (!isBlank) legend = table.legend;
+    for (const Table::Row& row : table.rows) {
+        const LegendItem badge = row.isDown ? crashedBadge() : isBlank ? LegendItem() : row.badge;
+        const auto isSame = [&](const LegendItem& item) { return item.text == badge.text; };
+        if (table.hasBadges && badge.icon && std::none_of(legend.begin(), legend.end(), isSame))
+            legend.push_back(badge);
+    }
+    return legend;
+}
+
+Panel panelIn(TableStyle style, std::string name, Table table, const ViewState& view,
+              PanelKind kind) {
+    const bool hasGutter = view.isFrame && style == TableStyle::plain;
+    Panel panel{name, {}, {}, kind, {tableLegend(table, view.isBlank)}};
+    TableMetrics metrics(table, style, view, hasGutter);
+    const auto rendered = std::make_shared<const RenderedTable>(
+        RenderedTable{std::move(name), std::move(table), style, view.isBlank, std::move(metrics)});
+    const auto dock = [&](Dock where) {
+        panel.placements.push_back(
+            {where, rendered->metrics.minimum(), rendered->metrics.preferred()});
+    };
+    dock(style == TableStyle::plain ? Dock::center : Dock::right);
+    if (!hasGutter) dock(style == TableStyle::plain ? Dock::right : Dock::bottom);
+    panel.draw = [rendered, hasGutter](Figure& figure, const Rect& area) {
+        TablePainter painter(figure, *rendered, area);
+        if (!hasGutter) painter.addNames(painter.left());
+        painter.addBody();
+    };
+    if (!hasGutter) return panel;
+    panel.frame.gutterWidth = rendered->metrics.nameWidth();
+    panel.frame.drawGutter = [rendered](Figure& figure, const Rect& area) {
+        const Rect rows{area.x, area.y, rendered->metrics.minimum().width, area.height};
+        TablePainter(figure, *rendered, rows).addNames(area.x);
+    };
+    return panel;
+}
 
 }  // namespace
 
-void addTable(Figure& figure, const ValueTable& table, const Rect& area) {
-    const std::size_t total = table.rows.size() + table.omitted;
-    if (total == 0) return;
-    const auto fitting = static_cast<std::size_t>(std::max(1.0, area.height / minTableRow + 1e-6));
-    const std::size_t shown = std::min(table.rows.size(), total > fitting ? fitting - 1 : fitting);
-    const double pitch =
-        std::min(maxTableRow, area.height / static_cast<double>(std::min(total, shown + 1)));
-    const TablePainter painter(table, {area.width, pitch});
-    Point at{area.x, area.y + pitch / 2};
-    for (std::size_t i = 0; i < shown; ++i, at.y += pitch) {
-        const ValueTable::Row& row = table.rows[i];
-        if (table.isBlank) {
-            painter.drawBlank(addMark(figure, row.id, Role::note, at, row.name + '.'), row);
-            continue;
-        }
-        Mark& mark = addMark(figure, row.id, Role::note, at,
-                             row.name + (row.value.empty() ? "" : ": ") + row.value +
-                                 (row.highlighted ? ", picked." : "."));
-        if (!row.description.empty()) mark.description = row.description;
-        mark.of = row.of;
-        mark.lit = row.highlighted;
-        painter.draw(mark, row);
-    }
-    addOmitted(figure, total - shown, "more " + table.noun, at + Point{tablePadding, 0},
-               Anchor::start);
+void Table::foldRepeats(std::size_t maxRows) {
+    if (rows.size() <= maxRows) return;
+    const auto first = rows.begin() + 1;
+    const auto end = std::find_if(first, rows.end() - static_cast<std::ptrdiff_t>(maxRows - 2),
+                                  [&](const Row& row) {
+                                      const StateValue& last = row.cells.back();
+                                      return last != rows[0].cells.back() || row.tag != rows[0].tag;
+                                  });
+    if (end - first < 2) return;
+    *first = {first->id,
+              "Rows " + first->name + " to " + (end - 1)->name + " match row " + rows[0].name};
+    rows.erase(first + 1, end);
 }
 
-void LogGrid::showEnd(std::uint32_t reserved, std::uint32_t used) {
-    last = used;
-    first = std::max(reserved, columns) - columns + 1;
-    while (first > 1 && first > last)
-        first -= std::min(columns, first - 1);
+Table::Cell boxedCell(ItemId id, std::string text, Ink ink, bool isPending) {
+    return {StateValue{std::move(text), {}, ink, isPending}, std::move(id)};
 }
 
-Mark LogGrid::header(ItemId id, const std::string& title, double baseline) const {
-    Mark mark = markAt(std::move(id), Role::decoration, Layer::table);
-    mark.add(heading("title", title, {0, baseline}));
-    for (std::uint32_t index = first; index <= end(); ++index)
-        mark.write("index-" + std::to_string(index), std::to_string(index),
-                   {middle(index), baseline}, size::small, Weight::regular, Ink::muted,
-                   Anchor::middle);
-    const auto addArrow = [&](const char* key, const char* sign, double x) {
-        mark.write(key, sign, {x, baseline}, size::heading, Weight::bold, Ink::muted,
-                   Anchor::middle);
-    };
-    if (first > 1) addArrow("earlier", "‹", lefts.front() - 7);
-    if (last > end()) addArrow("later", "›", lefts.back() + 1);
-    return mark;
+double cellTextWidth(std::string_view text) { return textWidth(text, size::small, Weight::bold); }
+
+Panel tablePanel(std::string name, Table table, const ViewState& view, PanelKind kind) {
+    const TableStyle style = table.isCard                 ? TableStyle::card
+                             : table.log && !view.isFrame ? TableStyle::liveLog
+                                                          : TableStyle::plain;
+    return panelIn(style, std::move(name), std::move(table), view, kind);
 }
 
-std::string LogGrid::omittedText() const {
-    const auto range = [](std::uint32_t from, std::uint32_t to) {
-        return std::to_string(from) + (from == to ? "" : " to " + std::to_string(to));
-    };
-    std::vector<std::string> ranges;
-    if (first > 1) ranges.push_back("‹ " + range(1, first - 1));
-    if (last > end()) ranges.push_back(range(end() + 1, last) + " ›");
-    return ranges.empty() ? "" : text::join(ranges, " and ") + " not shown";
+Panel stillTablePanel(const std::string& name, Table table, const ViewState& view) {
+    return panelIn(TableStyle::plain, name + stillSuffix, std::move(table), view, PanelKind::extra);
 }
 
-void addOmitted(Figure& figure, std::uint64_t count, const std::string& noun, Point at,
-                Anchor anchor, std::string_view reveals) {
-    if (count == 0) return;
-    const std::string label = text::grouped(count) + ' ' + text::noun(count, noun);
-    Mark& mark = addMark(figure, {"omitted", noun, count}, Role::note, Layer::labels, at,
-                         label + " not shown.");
-    mark.reveals = reveals;
-    addMuted(mark, "count", label, {}, anchor);
+LegendItem cellLegend(std::string text, Dash dash) {
+    return {std::move(text), [dash](Mark& mark) {
+                mark.add("cell", Box{around({}, {16, 12}), 3},
+                         outlined(Ink::follower.soft(), Ink::follower, 1.3, dash));
+            }};
 }
 
 }  // namespace lockstep::figures

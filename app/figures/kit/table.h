@@ -1,82 +1,95 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tables whose columns fit their contents, and which count the rows that they leave out.
+// Rows and columns of values. A topic describes a table once, and the kit draws that description
+// live, as a still figure and as a worksheet. table_log.h adds the columns of a replicated log.
 #pragma once
 
 #include <optional>
-#include <string>
-#include <vector>
 
-#include "figures/kit/count.h"
+#include "figures/kit/state_value.h"
+#include "figures/kit/table_cells.h"
+#include "figures/kit/table_log.h"
 
 namespace lockstep::figures {
 
-// From left to right, a row has a name, a meter or dots, and a value.
-struct ValueTable {
+struct Table {
+    struct Column {
+        std::string title;
+        // Of its widest text in any frame, from cellTextWidth(). Longer text is elided, except in a
+        // card, whose columns grow.
+        double textWidth = 0;
+        // The fact that all of its cells reveal. On a worksheet, every row has a blank here.
+        std::string_view reveals = {};
+        double minWidth = 0;
+        double maxWidth = 0;
+        const char* key = "";  // after a log, the heading is the item TABLE/KEY
+    };
+    struct Cell : StateValue {
+        Cell(StateValue value = {}, ItemId item = {})  // NOLINT(google-explicit-constructor)
+            : StateValue(std::move(value)), id(std::move(item)) {}
+
+        ItemId id;             // with one, the cell is an item that a question's blank can replace
+        std::size_t span = 1;  // in columns
+        Phrase description;    // by default, the row, the column and the text
+        bool isLit = false;
+        std::string_view itemReveals;  // the whole item disappears while this fact is hidden
+        // These replace the text.
+        std::optional<ChipList> chips;
+        std::optional<PhaseStep> step;
+    };
     struct Row {
         ItemId id;
         std::string name;
-        Phrase value;
-        Ink ink = Ink::text;  // of the value
-        std::optional<Meter> meter = {};
-        std::string_view reveals = {};  // by the meter or dots
-        std::size_t dots = 0;
-        bool highlighted = false;
+        std::vector<Cell> cells = {};  // in a card, a row without any is a note: "3 more states"
         ItemId of = {};
-        Phrase description = {};  // by default, the name and the value
+        bool isDown = false;
+        LegendItem badge = {};  // after the last column of a still table; an answer
+        StateValue tag = {};    // tints the row and follows it; a hidden tag leaves no trace
+        Ink ink = Ink::text;    // of the name
+        Phrase description = {};
+        // A line below the cells, hidden with the last column. The first wording that fits is
+        // shown.
+        std::vector<Phrase> notes = {};
     };
 
+    std::string title = {};  // in capitals
+    std::vector<Column> columns = {};
     std::vector<Row> rows = {};
-    std::size_t omitted = 0;  // rows that the topic has already left out
-    std::string noun = "row";
-    std::string verdict = {};  // beside a highlighted value: "fewest"
-    bool isBlank = false;      // each row has only its name and a box to write in
+    std::optional<ReplicatedLog> log = {};  // its columns come first
+    bool isCard = !title.empty();
+    ItemId id = {};                                                // by default, the panel's name
+    std::string corner = {};                                       // the heading of the names
+    std::vector<std::pair<std::string, StateValue>> details = {};  // labeled lines below the rows
+    std::vector<StateValue> summary = {};   // lines below those, in the item PANEL/summary
+    std::vector<std::string> prompts = {};  // shown while those lines are blank or hidden
+    Phrase footer = {};                     // "3 earlier calls not shown"
+    std::vector<LegendItem> legend = {};
+
+    // These reserve space for other steps and frames.
+    std::size_t minRows = 0;
+    double minCellWidth = isCard ? 53 : 0;
+    double minWidth = isCard ? 260 : 0;
+    double maxWidth = 0;  // by default, a card grows by half
+    double nameWidth = 0;
+    double tagWidth = 0;
+    bool hasBadges = false;
+    bool hasNotes = false;
+
+    // To get down to `maxRows`, replaces the rows that repeat the first one's last cell by a note.
+    void foldRepeats(std::size_t maxRows);
 };
 
-inline constexpr double minTableRow = 16;
-inline constexpr double maxTableRow = 40;
-void addTable(Figure& figure, const ValueTable& table, const Rect& area);
+// A value in a box, which is neutral by default.
+Table::Cell boxedCell(ItemId id, std::string text, Ink ink = Ink::text, bool isPending = false);
+// The space for a column's text.
+double cellTextWidth(std::string_view text);
 
-// A replicated log: a column for each index in view, and a row for each server. Positions are
-// relative to the table's corner.
-struct LogGrid {
-    static constexpr double gap = 4;  // between columns
+// A card or a live log docks beside or below the center panels. In a frame, the row names of any
+// other table are in the gutter.
+Panel tablePanel(std::string name, Table table, const ViewState& view,
+                 PanelKind kind = PanelKind::extra);
+// The still rendering in any view, as the extra panel NAME:still.
+Panel stillTablePanel(const std::string& name, Table table, const ViewState& view);
 
-    std::uint32_t first = 1;  // the leftmost index shown
-    std::uint32_t columns = 0;
-    std::uint32_t last = 0;     // the highest index in use
-    std::vector<double> lefts;  // of the columns, and where they end
-    double firstTop = 0;
-    double rowPitch = 0;
-    double cellHeight = 0;
-
-    std::uint32_t end() const { return first + columns - 1; }
-    bool shows(std::uint32_t index) const { return index >= first && index <= end(); }
-    double left(std::uint32_t index) const { return lefts[index - first]; }
-    double middle(std::uint32_t index) const { return (left(index) + left(index + 1) - gap) / 2; }
-    double top(std::size_t row) const { return firstTop + rowPitch * static_cast<double>(row); }
-    Rect cell(std::uint32_t index, std::size_t row) const {
-        return {left(index), top(row), left(index + 1) - gap - left(index), cellHeight};
-    }
-    // Shows the columns up to `reserved`, which frames share, or earlier ones if none is in use.
-    void showEnd(std::uint32_t reserved, std::uint32_t used);
-    // The title and the indexes, with an arrow on each side that has more columns.
-    Mark header(ItemId id, const std::string& title, double baseline) const;
-    // "‹ 1 to 19 and 31 to 60 › not shown", or empty if every column is shown.
-    std::string omittedText() const;
-};
-
-// Writes "6 earlier calls" for the noun "earlier call", or nothing if the count is 0. The mark's
-// id is {"omitted", noun, count}.
-void addOmitted(Figure& figure, std::uint64_t count, const std::string& noun, Point at,
-                Anchor anchor = Anchor::end, std::string_view reveals = {});
-
-// Keeps the newest items that fit in a length, and at least one. Returns the number removed.
-template <class Items>
-std::size_t keepNewest(Items& items, double length, double pitch) {
-    const auto fitting = static_cast<std::size_t>(std::max(1.0, length / pitch));
-    const std::size_t excess = items.size() - std::min(items.size(), fitting);
-    items.erase(items.begin(), std::next(items.begin(), static_cast<std::ptrdiff_t>(excess)));
-    return excess;
-}
+LegendItem cellLegend(std::string text, Dash dash);
 
 }  // namespace lockstep::figures

@@ -2,7 +2,7 @@
 // Properties of a run, each with a verdict and the reason for it.
 #pragma once
 
-#include "figures/kit/state_table.h"
+#include "figures/kit/state_value.h"
 
 namespace lockstep::figures {
 

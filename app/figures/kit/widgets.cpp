@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <charconv>
-#include <cmath>
 
 #include "base/message.h"
 
@@ -12,7 +11,6 @@ namespace {
 
 constexpr double stepButtonWidth = 21;
 constexpr double chevronWidth = 12;
-constexpr double maxGridGap = 8;
 constexpr std::int64_t offeredNumbers = 10;
 
 Ink widgetTextInk(const Widget& widget) { return widget.ink ? widget.ink : Ink::text; }
@@ -55,61 +53,6 @@ Edit typedNumber(const NumberInput& input, const std::string& typed) {
     return number == input.value && !input.isDefault ? Edit{} : input.set(number);
 }
 
-// The unpinned columns from `begin` up to `end` are shown.
-struct GridPage {
-    std::size_t begin = 0;
-    std::size_t end = 0;
-    std::size_t previous = 0;  // where the page before it begins
-};
-
-GridPage gridPageAt(const EditGrid& grid, double width, std::size_t first) {
-    const std::size_t count = grid.columns.size();
-    std::vector<double> lefts{0};
-    width -= grid.nameWidth - 0.01;
-    for (const EditGrid::Column& column : grid.columns) {
-        const double pitch = column.minWidth + EditGrid::minGap;
-        if (column.isPinned) width -= pitch;
-        lefts.push_back(lefts.back() + (column.isPinned ? 0 : pitch));
-    }
-    const auto beginFor = [&](std::size_t end) {
-        std::size_t begin = end - std::min<std::size_t>(end, 1);
-        while (begin > 0 && lefts[end] - lefts[begin - 1] <= width)
-            --begin;
-        return begin;
-    };
-    const std::size_t begin = std::min(first, beginFor(count));
-    std::size_t end = std::min(begin + 1, count);
-    while (end < count && lefts[end + 1] - lefts[begin] <= width)
-        ++end;
-    return {begin, end, beginFor(begin)};
-}
-
-void placeGridColumns(EditGrid& grid, const GridPage& page, const Rect& area) {
-    std::vector<std::size_t> shown;
-    double least = grid.nameWidth;
-    double most = least;
-    for (std::size_t i = 0; i < grid.columns.size(); ++i) {
-        if (!grid.columns[i].isPinned && (i < page.begin || i >= page.end)) continue;
-        shown.push_back(i);
-        least += grid.columns[i].minWidth + EditGrid::minGap;
-        most += grid.columns[i].maxWidth + maxGridGap;
-    }
-    const double slack = std::clamp((area.width - least) / std::max(1.0, most - least), 0.0, 1.0);
-    const double rows = std::max(1.0, static_cast<double>(grid.rows));
-    grid.gap = std::lerp(EditGrid::minGap, maxGridGap, slack);
-    grid.rowPitch = std::min((area.height - EditGrid::headingHeight) / rows,
-                             std::lerp(38.0, EditGrid::maxRowPitch, slack));
-    grid.firstRow.assign(grid.columns.size(), {});
-    grid.bounds = {area.x, area.y, grid.nameWidth, EditGrid::headingHeight + rows * grid.rowPitch};
-    for (const std::size_t i : shown) {
-        const double width = std::lerp(grid.columns[i].minWidth, grid.columns[i].maxWidth, slack);
-        grid.firstRow[i] = grid.nameCell(0);
-        grid.firstRow[i].x = grid.bounds.right() + grid.gap;
-        grid.firstRow[i].width = width;
-        grid.bounds.width += grid.gap + width;
-    }
-}
-
 }  // namespace
 
 Form::Button editButton(Edit edit, bool startsGroup) {
@@ -141,23 +84,6 @@ Form numberForm(const std::string& name, const NumberInput& input) {
         field.suggestions.push_back(std::to_string(n));
     field.clear = input.clear;
     return textForm(name, field);
-}
-
-Size EditGrid::minimumSize() const {
-    double width = nameWidth;
-    for (const Column& column : columns)
-        width += column.minWidth + minGap;
-    return {width, headingHeight + minRowPitch * static_cast<double>(rows)};
-}
-
-Rect EditGrid::cell(std::size_t row, std::size_t column) const {
-    return moved(firstRow[column], {0, rowPitch * static_cast<double>(row)});
-}
-
-Rect EditGrid::nameCell(std::size_t row) const {
-    const double rowGap = std::max(minGap, 0.38 * rowPitch - 6.5);
-    return {bounds.x, bounds.y + headingHeight + rowPitch * static_cast<double>(row), nameWidth,
-            rowPitch - rowGap};
 }
 
 Mark& Widgets::addFrame(const Widget& widget, const std::string& value, double corner) {
@@ -341,10 +267,12 @@ void Widgets::addPageArrow(const ItemId& id, const Rect& rect, int direction, st
     }).isButton = true;
 }
 
-void Widgets::grid(const ItemId& id, EditGrid& table, const Rect& area, std::uint32_t firstColumn) {
-    const GridPage page = gridPageAt(table, area.width, firstColumn > 0 ? firstColumn - 1 : 0);
-    placeGridColumns(table, page, area);
-    const double y = area.y + EditGrid::headingHeight / 2 - 1;
+void Widgets::grid(const ItemId& id, TableLayout& table, const Rect& area,
+                   std::uint32_t firstColumn) {
+    const TableLayout::Page page =
+        table.pageAt(area.width, firstColumn > 0 ? firstColumn - 1 : 0, table.columns.size());
+    table.place(page, area);
+    const double y = area.y + editorRows.headingHeight / 2 - 1;
     Mark& mark = addMark(figure_, id, Role::decoration, Layer::table);
     for (std::size_t i = 0; i < table.columns.size(); ++i) {
         if (!table.shows(i) || table.columns[i].heading.empty()) continue;
@@ -360,7 +288,7 @@ void Widgets::grid(const ItemId& id, EditGrid& table, const Rect& area, std::uin
     if (hasLater) addPageArrow(id, moved(arrow, {24, 0}), 1, page.end);
 }
 
-void Widgets::gridWithProblem(const ItemId& id, EditGrid& table, const Rect& area,
+void Widgets::gridWithProblem(const ItemId& id, TableLayout& table, const Rect& area,
                               std::uint32_t firstColumn) {
     const double height = std::max(table.minimumSize().height, area.height - problemHeight);
     grid(id, table, {area.x, area.y, area.width, height}, firstColumn);
@@ -371,7 +299,7 @@ void Widgets::gridWithProblem(const ItemId& id, EditGrid& table, const Rect& are
 }
 
 double Widgets::cardHeight(std::size_t rows) {
-    return cardPadding.height + EditGrid{{}, rows}.minimumSize().height;
+    return cardPadding.height + TableLayout{{}, rows}.minimumSize().height;
 }
 
 }  // namespace lockstep::figures

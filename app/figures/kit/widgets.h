@@ -10,6 +10,7 @@
 
 #include "figures/controls.h"
 #include "figures/kit/marks.h"
+#include "figures/kit/table_layout.h"
 
 namespace lockstep::figures {
 
@@ -47,37 +48,6 @@ struct TextInput {
     std::string summary = {};  // shown instead of a value that does not fit: "5 points"
 };
 
-// A table with a column of row names. Its cells shrink to fit, and then its columns are paged.
-struct EditGrid {
-    struct Column {
-        std::string heading;
-        double minWidth = 22;
-        double maxWidth = 44;
-        bool isPinned = false;  // on every page
-    };
-    static constexpr double headingHeight = 24;
-    static constexpr double minRowPitch = 25;
-    static constexpr double maxRowPitch = 46;
-    static constexpr double minGap = 3;
-
-    std::vector<Column> columns = {};
-    std::size_t rows = 0;
-    double nameWidth = 48;    // the paging arrows above the names need 44
-    std::string corner = {};  // the heading of the names
-
-    // Set by Widgets::grid().
-    Rect bounds = {};
-    double gap = 0;
-    double rowPitch = 0;
-    std::vector<Rect> firstRow = {};  // empty rectangles for columns on other pages
-
-    // Without paging.
-    Size minimumSize() const;
-    bool shows(std::size_t column) const { return !firstRow[column].isEmpty(); }
-    Rect cell(std::size_t row, std::size_t column) const;
-    Rect nameCell(std::size_t row) const;
-};
-
 // Each function appends its marks to the figure and returns the control, to be extended. A widget
 // with an empty rectangle, such as a cell on another page, is not drawn.
 class Widgets {
@@ -104,9 +74,9 @@ public:
               const std::string& hint = {});
     // Lays out the grid at the top of the area, and draws its headings and paging arrows, whose ids
     // are the children "earlier" and "later". Pass ViewState::firstColumn.
-    void grid(const ItemId& id, EditGrid& table, const Rect& area, std::uint32_t firstColumn);
+    void grid(const ItemId& id, TableLayout& table, const Rect& area, std::uint32_t firstColumn);
     // The same, with the rest of the area for the problem card.
-    void gridWithProblem(const ItemId& id, EditGrid& table, const Rect& area,
+    void gridWithProblem(const ItemId& id, TableLayout& table, const Rect& area,
                          std::uint32_t firstColumn);
 
     // The least height of a card with a grid, and what a problem adds to it.

@@ -6,7 +6,7 @@
 #include <functional>
 #include <set>
 
-#include "figures/kit/table.h"
+#include "figures/kit/value_table.h"
 #include "figures/maelstrom/scene.h"
 
 namespace lockstep::figures::maelstrom {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The latency histogram, with the true 95th percentile and the estimate from its buckets.
-#include "figures/kit/table.h"
+#include "figures/kit/value_table.h"
 #include "figures/observe/scene.h"
 
 namespace lockstep::figures::observe {

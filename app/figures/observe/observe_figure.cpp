@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "figures/kit/legend.h"
 #include "figures/kit/state_graph.h"
-#include "figures/kit/table.h"
+#include "figures/kit/value_table.h"
 #include "figures/observe/scene.h"
 #include "observe/skew.h"
 

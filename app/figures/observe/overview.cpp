@@ -4,7 +4,7 @@
 #include <map>
 #include <tuple>
 
-#include "figures/kit/table.h"
+#include "figures/kit/value_table.h"
 #include "figures/observe/scene.h"
 
 namespace lockstep::figures::observe {

@@ -4,7 +4,6 @@
 
 #include "base/message.h"
 #include "figures/header_edits.h"
-#include "figures/kit/graph.h"
 #include "figures/kit/widgets.h"
 #include "figures/paxos/draft.h"
 #include "paxos/problems.h"
@@ -21,8 +20,9 @@ std::size_t draftRows(const protocol::World& world) {
 
 class DraftPainter {
 public:
-    DraftPainter(Figure& figure, const Draft& draft, const ViewState& view)
+    DraftPainter(Figure& figure, const Moment& moment, const Draft& draft, const ViewState& view)
         : figure_(figure),
+          moment_(moment),
           view_(view),
           widgets_(figure, view.controls),
           draft_(draft),
@@ -39,7 +39,8 @@ public:
         }
         const double width = std::max(380.0, 0.42 * area.width);
         addCounts({area.x, area.y + 4, width - 16, 0});
-        addGraph(
+        addTierGraphEditor(
+            figure_, *view_.controls, describeCluster(moment_, {}, {}), renaming(),
             {area.x, area.y + countRowHeight + 8, width - 16, area.height - countRowHeight - 8});
         addTable({area.x + width, area.y, area.width - width, area.height});
     }
@@ -70,54 +71,13 @@ private:
         }
     }
 
-    std::function<Response()> renaming(Participant who) const {
-        return [draft = draft_, who] {
-            return showForm(renameForm(draft.world().setup->scenario, who.name()));
+    std::function<Response(const std::string&)> renaming() const {
+        return [draft = draft_](const std::string& name) {
+            return showForm(renameForm(draft.world().setup->scenario, name));
         };
     }
 
-    GraphNode nodeFor(Participant who, Point center, double radius) const {
-        GraphNode node{center, radius, draft_.label(who)};
-        if (who.letter == protocol::Proposer::letter || world_.dials.multi) return node;
-        const bool isLearner = who.letter == protocol::Learner::letter;
-        const protocol::Vote vote = isLearner ? protocol::Vote{{}, draft_.learned(who, 1)}
-                                              : world_.acceptors[who.number].accepted[1];
-        if (vote.value == Symbol::none) return node;
-        node.ink = isLearner ? Ink::leader : inkOf(world_, vote.ballot);
-        if (radius >= 22)
-            node.state = elided(valueWords(world_, vote.value), 2 * radius - 14, size::small);
-        return node;
-    }
-
-    void addGraph(const Rect& area) {
-        Path links;
-        std::vector<Point> previous;
-        double x = area.x + area.width / 6;
-        for (const Tier& tier : tiers_) {
-            const double pitch = std::min(120.0, area.height / std::max<int>(1, tier.count));
-            std::vector<Point> places;
-            for (std::uint16_t i = 0; i < tier.count; ++i) {
-                const Participant who{tier.letter, i};
-                places.push_back({x, area.center().y + (i - (tier.count - 1) / 2.0) * pitch});
-                for (const Point from : previous)
-                    links.moveTo(from).lineTo(places.back());
-                const ItemId id{"node", who.name()};
-                const double radius = std::min(34.0, pitch / 2 - 4);
-                Mark& mark =
-                    addNode(figure_, id, nodeFor(who, places.back(), radius), draft_.label(who));
-                if (who.letter == protocol::Proposer::letter)
-                    mark.parts.front().shape = hexagon({}, 1.09 * radius);
-                (*view_.controls)[id] = {"Click to rename.", Cursor::hand,
-                                         [rename = renaming(who)](Point) { return rename(); }};
-            }
-            previous = std::move(places);
-            x += area.width / 3;
-        }
-        addMark(figure_, {"links"}, Role::decoration, Layer::links)
-            .add("lines", links, stroked(Ink::line, 1.2));
-    }
-
-    EditGrid::Column slotColumn(protocol::Slot slot) const {
+    TableLayout::Column slotColumn(protocol::Slot slot) const {
         double half = 42;
         for (const protocol::Acceptor& acceptor : world_.acceptors) {
             const std::string value = draft_.cellText(acceptor.accepted[slot].value);
@@ -172,8 +132,9 @@ private:
     void addName(Participant who, std::size_t row) {
         // Without the text cursor, Tab skips the name on its way to the next row's values.
         widgets_
-            .editableName({{"name", who.name()}, grid_.nameCell(row), "Name"}, draft_.label(who),
-                          renaming(who), Anchor::start)
+            .editableName(
+                {{"name", who.name()}, grid_.nameCell(row), "Name"}, draft_.label(who),
+                [rename = renaming(), who] { return rename(who.name()); }, Anchor::start)
             .cursor = Cursor::hand;
     }
 
@@ -302,12 +263,13 @@ private:
     }
 
     Figure& figure_;
+    const Moment& moment_;
     const ViewState& view_;
     Widgets widgets_;
     const Draft& draft_;
     const protocol::World& world_;
     Tier tiers_[3];
-    EditGrid grid_;  // after the promises, its column n is slot n
+    TableLayout grid_;  // after the promises, its column n is slot n
 };
 
 }  // namespace
@@ -320,8 +282,8 @@ Diagram setUpDiagram(const Moment& moment, const ViewState& view) {
     const Placement placement{Dock::center,
                               {340, table + (isValid ? 0 : Widgets::problemHeight)},
                               {1000, std::max(450.0, table + Widgets::problemHeight)}};
-    const auto draw = [draft, view](Figure& figure, const Rect& area) {
-        DraftPainter(figure, draft, view).paint(area);
+    const auto draw = [moment, draft, view](Figure& figure, const Rect& area) {
+        DraftPainter(figure, moment, draft, view).paint(area);
     };
     return {"The starting state.", describe(world), {{"state", {placement}, draw}}};
 }

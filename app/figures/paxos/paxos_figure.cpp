@@ -7,75 +7,91 @@
 #include "figures/kit/sequence_panel.h"
 #include "figures/kit/sequence_story.h"
 #include "figures/paxos/ballots.h"
-#include "figures/paxos/cluster.h"
 #include "figures/paxos/draft.h"
-#include "figures/paxos/frames.h"
 
 namespace lockstep::figures::paxos {
 namespace {
 
-Extent extentOf(const AnyWorld& world, const std::vector<double>& reserved) {
+Extent extentOf(const AnyWorld& world, const ViewState& view) {
     std::vector<double> sizes = measure(world);
-    for (std::size_t i = 0; i < std::min(sizes.size(), reserved.size()); ++i)
-        sizes[i] = std::max(sizes[i], reserved[i]);
-    return {sizes[0], sizes[1], sizes[2], sizes[3], sizes[4]};
-}
-
-Panel clusterPanel(const Moment& moment, const Extent& extent, const SharedAttempts& attempts) {
-    const auto& world = moment.after->as<protocol::World>();
-    const auto draw = [&world, moment, extent, attempts](Figure& figure, const Rect& area) {
-        drawCluster(figure, moment, {moment, *attempts, layOutCluster(world, extent, area)});
+    for (std::size_t i = 0; i < std::min(sizes.size(), view.reserved.size()); ++i)
+        sizes[i] = std::max(sizes[i], view.reserved[i]);
+    Extent extent{sizes[0], sizes[1], sizes[2], sizes[3], sizes[4]};
+    if (!view.isOpenEnded) return extent;
+    // Nodes hold still for short values and for up to 99 rounds and slots.
+    const auto& paxos = world.as<protocol::World>();
+    const auto widthOf = [](const char* text) {
+        return textWidth(text, size::label, Weight::semibold);
     };
-    return {"cluster", {clusterPlacement(world, extent)}, draw};
+    extent.slots = std::max(extent.slots, 10.0);
+    extent.cellWidth = std::max(extent.cellWidth, entryWidth("no-op"));
+    extent.valueWidth = std::max(extent.valueWidth, widthOf("no-op"));
+    // A new configuration can name every acceptor.
+    if (paxos.dials.alpha != 0)
+        extent.valueWidth =
+            std::max(extent.valueWidth,
+                     std::min(122.0, widthOf("+A4") * static_cast<double>(paxos.acceptors.size())));
+    extent.ballotWidth = std::max(extent.ballotWidth, widthOf("00.P0") + extraBallotWidth(paxos));
+    extent.ballots = 2;
+    return extent;
 }
 
-std::vector<Panel> livePanels(const Moment& moment, const Extent& extent,
-                              const SharedAttempts& attempts) {
-    const bool isLog = moment.after->as<protocol::World>().dials.multi;
-    std::vector<Panel> panels{clusterPanel(moment, extent, attempts)};
-    if (isLog) panels.push_back(slotsPanel(moment, extent));
-    panels.push_back(phasesPanel(moment, extent, attempts));
-    // The first row of the slot table also shows what is chosen.
-    panels.push_back({"observer",
-                      {{Dock::bottom, {360, 26}, {360, 30}}},
-                      drawWith(addObserver, moment),
-                      isLog ? PanelKind::optional : PanelKind::essential});
-    panels.push_back(ballotsPanel(moment, attempts));
-    return panels;
+Panel phasesPanel(const protocol::World& world, const Extent& extent,
+                  const std::vector<Attempt>& attempts, const ViewState& view) {
+    // A worksheet cannot name the ballots, so frames have a row for each proposer instead.
+    Panel panel = tablePanel(
+        "phases",
+        view.isFrame ? phasesByProposer(world, attempts) : recentPhases(world, extent, attempts),
+        view, view.isFrame ? PanelKind::extra : PanelKind::optional);
+    panel.placements.erase(panel.placements.begin());  // always below the cluster
+    if (view.isFrame) panel.placements[0].dock = Dock::center;
+    return panel;
 }
 
-std::vector<Panel> stillPanels(const Moment& moment, const Extent& extent,
-                               const SharedAttempts& attempts, const ViewState& view) {
+Panel observerPanel(const Moment& moment, const Extent& extent, const ViewState& view) {
     const auto& world = moment.after->as<protocol::World>();
-    std::vector<Panel> panels{frameClusterPanel(moment, extent, view)};
-    if (world.dials.multi) {
-        panels.front().kind = PanelKind::optional;
-        panels.push_back(tablePanel("slots", slotTable(world, extent), view, PanelKind::essential));
+    if (!view.isFrame) {
+        // The first row of the slot table also shows what is chosen.
+        return {"observer",
+                {{Dock::bottom, {360, 26}, {360, 30}}},
+                drawWith(addObserver, moment),
+                world.dials.multi ? PanelKind::optional : PanelKind::essential};
     }
-    panels.push_back(tablePanel("phases", phaseTable(world, extent, *attempts), view));
-    panels.push_back(tablePanel("observer", chosenTable(world, extent), view));
-    panels.push_back(sequencePanel("ballots", readStory(moment, 0, sequenceStyle()), view));
-    panels.back().kind = PanelKind::extra;
-    return panels;
+    Table table = world.dials.multi ? slotTable(moment, extent) : chosenTable(world, extent);
+    table.rows = {{"observer", "Chosen", table.rows[0].cells}};
+    table.legend.clear();
+    return tablePanel("observer", std::move(table), view);
 }
 
 Diagram paxosDiagram(const Moment& moment, const ViewState& view) {
     const auto& world = moment.after->as<protocol::World>();
-    const Extent extent = extentOf(*moment.after, view.reserved);
+    const Extent extent = extentOf(*moment.after, view);
     const SharedAttempts attempts = std::make_shared<std::vector<Attempt>>(attemptsOf(moment));
+    const auto cluster =
+        std::make_shared<const TierGraph>(describeCluster(moment, extent, *attempts));
     Diagram diagram{isFresh(world) ? "No value has been proposed yet."
                                    : "At least one acceptor has already promised a ballot.",
                     describe(world),
-                    view.isFrame ? stillPanels(moment, extent, attempts, view)
-                                 : livePanels(moment, extent, attempts)};
-    diagram.panels.push_back(tablePanel("acceptors", acceptorTable(world, extent), view));
-    diagram.panels.push_back(ballotQuorumsPanel(world, *attempts, view));
-    if (view.isFrame) {
-        const ObserverWords observer = observerWords(world);
-        diagram.heading = observer.chosen == 0 ? "nothing chosen"
-                          : world.dials.multi  ? text::count(observer.chosen, "slot") + " chosen"
-                                               : observer.text;
+                    {tierGraphPanel("cluster", cluster, moment, view)}};
+    std::vector<Panel>& panels = diagram.panels;
+    if (world.dials.multi) {
+        // A new figure shows only the slots.
+        if (view.isFrame) panels[0].kind = PanelKind::optional;
+        panels.push_back(tablePanel("slots", slotTable(moment, extent), view,
+                                    view.isFrame ? PanelKind::essential : PanelKind::table));
     }
+    panels.push_back(phasesPanel(world, extent, *attempts, view));
+    panels.push_back(observerPanel(moment, extent, view));
+    panels.push_back(view.isFrame
+                         ? sequencePanel("ballots", readStory(moment, 0, sequenceStyle()), view)
+                         : ballotsPanel(moment, attempts));
+    if (view.isFrame) panels.back().kind = PanelKind::extra;
+    panels.push_back(tablePanel("acceptors", acceptorTable(world, extent, *cluster), view));
+    panels.push_back(ballotQuorumsPanel(world, *attempts, view));
+    const ObserverWords observer = observerWords(world);
+    diagram.heading = observer.chosen == 0 ? "nothing chosen"
+                      : world.dials.multi  ? text::count(observer.chosen, "slot") + " chosen"
+                                           : observer.text;
     return diagram;
 }
 

@@ -7,7 +7,8 @@
 #include <vector>
 
 #include "figures/catalog.h"
-#include "figures/kit/node_graph.h"
+#include "figures/kit/table.h"
+#include "figures/kit/tier_graph.h"
 #include "figures/paxos/attempts.h"
 #include "paxos/reconfiguration.h"
 #include "paxos/text.h"
@@ -38,10 +39,36 @@ Ink inkOf(const protocol::World& world, const protocol::Ballot& ballot);
 // Values differ in ink by the order in which they were proposed.
 ValueChip chipOf(const protocol::World& world, Symbol value, std::string_view fact);
 
-// The parts of the picture.
+// The cluster.
+TierGraph describeCluster(const Moment& moment, const Extent& extent,
+                          const std::vector<Attempt>& attempts);
+MessageStyle messageStyle(const protocol::World& world);
+std::vector<GraphMessage> lossesOf(const protocol::World& world,
+                                   const std::vector<Attempt>& attempts);
+// Their members are numbers of acceptors.
+std::vector<Quorum> quorumsOf(const StepOf<protocol::World>& step,
+                              const std::vector<Attempt>& attempts);
+
+// The tables. An Extent measures text at size::label, and inCell() converts that for a column.
+double inCell(double width);
+Table::Row roleRow(const protocol::World& world, const char* kind, const std::string& name,
+                   ServerId server);
+// "x (1.P1)" or "x in slot 3", and the space for it.
+std::string acceptedWords(const protocol::World& world, const protocol::Acceptor& acceptor);
+double acceptedWidth(const protocol::World& world, const Extent& extent);
+Table acceptorTable(const protocol::World& world, const Extent& extent, const TierGraph& cluster);
+Table chosenTable(const protocol::World& world, const Extent& extent);
+Table slotTable(const StepOf<protocol::World>& step, const Extent& extent);
+// The same rows, for the latest ballots or for each proposer's latest.
+Table recentPhases(const protocol::World& world, const Extent& extent,
+                   const std::vector<Attempt>& attempts);
+Table phasesByProposer(const protocol::World& world, const std::vector<Attempt>& attempts);
+
 void addObserver(Figure& figure, const StepOf<protocol::World>& step, const Rect& area);
-Panel slotsPanel(const Moment& moment, const Extent& reserved);
-Panel phasesPanel(const Moment& moment, const Extent& extent, const SharedAttempts& attempts);
+// Compares the acceptors of the latest value with those that promised the latest ballot. Once two
+// values are chosen, it shows the quorums that chose them.
+Panel ballotQuorumsPanel(const protocol::World& world, const std::vector<Attempt>& attempts,
+                         const ViewState& view);
 Panel ballotsPanel(const Moment& moment, const SharedAttempts& attempts);
 
 Figure legend(Size room);
@@ -79,8 +106,7 @@ std::string_view countFact(Reply reply);
 std::string_view quorumFact(Reply reply);
 // "P1 heard 1 of 3", out of all acceptors.
 Phrase heardText(const protocol::World& world, const std::string& who, Reply reply, int count);
-// "1 of 2", and "1 of 2 promises".
-Phrase outOf(const protocol::World& world, Reply reply, int count);
+// "1 of 2 promises".
 Phrase repliesText(const protocol::World& world, Reply reply, int count);
 
 // "P1", or the lesson's name for it.

@@ -130,11 +130,6 @@ Phrase heardText(const World& world, const std::string& who, Reply reply, int co
            revealing(quorumFact(reply), fmt::format(" of {}", world.memberCount()));
 }
 
-Phrase outOf(const World& world, Reply reply, int count) {
-    return revealing(countFact(reply), std::to_string(count), "?") +
-           revealing(quorumFact(reply), fmt::format(" of {}", quorumSize(world, reply)));
-}
-
 Phrase repliesText(const World& world, Reply reply, int count) {
     const char* noun = reply == Reply::promise ? "promise" : "acceptance";
     return revealing(countFact(reply), std::to_string(count), "?") +

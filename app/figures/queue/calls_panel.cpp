@@ -125,6 +125,7 @@ private:
                      : isWorking    ? "working"
                      : now.busy > 0 ? "blocked"
                                     : "idle";
+        node.stateReveals = "SERVER.threads";
         node.ink = isWorking ? Ink::request : now.busy > 0 ? Ink::candidate : Ink::follower;
         addNode(figure_, {"server", step_.name(id)}, node,
                 fmt::format("{} is {}.", node.name, node.state.text))

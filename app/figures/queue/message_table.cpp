@@ -2,7 +2,7 @@
 // Where each message is, as a table that is narrow enough for several frames side by side.
 #include <algorithm>
 
-#include "figures/kit/frame_table.h"
+#include "figures/kit/table.h"
 #include "figures/queue/scene.h"
 
 namespace lockstep::figures::queue {
@@ -10,17 +10,16 @@ namespace {
 
 constexpr std::size_t messageColumns = 4;
 
-FrameTable::Row messageRow(const core::World& world, ItemId id, std::string name,
-                           const std::vector<core::Number>& numbers, Ink ink,
-                           Dash dash = Dash::solid) {
-    FrameTable::Row row{std::move(id), std::move(name)};
+Table::Row messageRow(const core::World& world, ItemId id, std::string name,
+                      const std::vector<core::Number>& numbers, Ink ink, Dash dash = Dash::solid) {
+    Table::Row row{std::move(id), std::move(name)};
     for (std::size_t i = 0; i < messageColumns; ++i) {
-        FrameTable::Cell cell{row.id.child(std::to_string(i + 1))};
+        Table::Cell cell = boxedCell(row.id.child(std::to_string(i + 1)), "");
         if (i + 1 == messageColumns && numbers.size() > messageColumns) {
             cell.text = '+' + std::to_string(numbers.size() - i);
         } else if (i < numbers.size()) {
-            cell = {cell.id, std::to_string(numbers[i]),
-                    world.isPoisoned(numbers[i]) ? Ink::no : ink, "", dash};
+            cell = boxedCell(cell.id, std::to_string(numbers[i]),
+                             world.isPoisoned(numbers[i]) ? Ink::no : ink, dash == Dash::dashed);
             if (world.isPoisoned(numbers[i])) cell.text += '!';
         }
         row.cells.push_back(std::move(cell));
@@ -40,10 +39,10 @@ std::vector<core::Number> waitingNumbers(const core::World& world, const core::L
 
 Panel messagesPanel(const core::World& world, const ViewState& view) {
     const core::Queue& queue = world.queue;
-    FrameTable table;
+    Table table;
     const std::string widest =
         (world.asked > messageColumns ? "+" : "") + std::to_string(world.asked);
-    table.columns.assign(messageColumns, {"", cellTextWidth(widest)});
+    table.columns.assign(messageColumns, {"", cellTextWidth(widest), "message-state.NUMBER"});
     for (std::size_t i = 0; i < queue.lines.size(); ++i)
         table.rows.push_back(
             messageRow(world, {"waiting", i},
@@ -59,13 +58,14 @@ Panel messagesPanel(const core::World& world, const ViewState& view) {
     for (std::size_t i = 0; i < world.settings.consumers; ++i) {
         const ServerId id = serverAt(i);
         const core::Number held = queue.consumers[i].message;
-        FrameTable::Row row =
+        Table::Row row =
             messageRow(world, {"consumer", world.setup->name(id)}, world.setup->label(id),
                        std::vector<core::Number>(held == 0 ? 0 : 1, held), Ink::leader);
         row.cells.resize(1);
-        if (!world.cluster.up(id))
-            row.cells[0] = {row.cells[0].id, "crashed",     Ink::muted, "",
-                            Dash::solid,     messageColumns};
+        if (!world.cluster.up(id)) {
+            row.cells[0] = boxedCell(row.cells[0].id, "crashed");
+            row.cells[0].span = messageColumns;
+        }
         table.rows.push_back(std::move(row));
     }
     if (world.settings.receives) {

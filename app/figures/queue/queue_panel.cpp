@@ -323,6 +323,7 @@ private:
                                   : world_.cluster.machine(id).slow > 1 ? "slow"
                                                                         : "busy";
         if (stateFits(state, node.radius)) node.state = state;
+        node.stateReveals = "SERVER.message";
         // With both styles, the stage in the call chain stands for the server.
         const ItemId server("server", step_.name(id));
         const bool isAlsoStage = findMark(figure_, server.key()) != nullptr;

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "figures/kit/recent.h"
-#include "figures/kit/table.h"
+#include "figures/kit/value_table.h"
 #include "figures/queue/scene.h"
 #include "queue/events.h"
 

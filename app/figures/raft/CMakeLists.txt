@@ -5,9 +5,8 @@ add_library(lockstep_figures_raft STATIC
     draft_logs.cpp
     draft_problems.cpp
     election_quorums.cpp
-    frame_tables.cpp
-    log_grid.cpp
-    log_table.cpp
+    logs.cpp
+    tables.cpp
     raft_figure.cpp
     states.cpp
     term_inks.cpp

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Describes the cluster for every rendering: its servers and the messages between them.
 #include "base/text.h"
-#include "figures/raft/frames.h"
+#include "figures/raft/scene.h"
 
 namespace lockstep::figures::raft {
 namespace {
@@ -118,7 +118,7 @@ RoleLook roleLook(Look look) {
         case Look::leader: return {.name = "leader", .ink = Ink::leader, .isLeader = true};
         case Look::down: break;
     }
-    return {.name = "down", .ink = Ink::down, .dash = Dash::dashed};
+    return {.name = "down", .ink = Ink::down, .dash = Dash::dashed, .isDown = true};
 }
 
 Look lookOf(const protocol::World& world, ServerId id) {

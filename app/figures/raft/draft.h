@@ -49,6 +49,8 @@ private:
     std::shared_ptr<const AnyWorld> world_;
 };
 
+LogEdits logEdits(const Draft& draft, ServerId id);
+
 TopicEditor editor();
 Diagram setUpDiagram(const Moment& moment, const ViewState& view);
 std::vector<StateProblem> stateProblems(const AnyWorld& world);

@@ -4,8 +4,7 @@
 
 #include "base/message.h"
 #include "figures/header_edits.h"
-#include "figures/raft/draft_logs.h"
-#include "figures/raft/log_grid.h"
+#include "figures/raft/draft.h"
 #include "raft/problems.h"
 #include "raft/raft.h"
 
@@ -15,7 +14,7 @@ namespace {
 enum class ServerField : std::uint8_t { role, term, commit, vote, next, match };
 using ServerFields = std::vector<ServerField>;
 
-EditGrid::Column columnFor(ServerField field) {
+TableLayout::Column columnFor(ServerField field) {
     switch (field) {
         case ServerField::role: return {"ROLE", 77, 96};
         case ServerField::term: return {"TERM", 32, 44};
@@ -60,6 +59,7 @@ public:
     DraftPainter(Figure& figure, const Moment& moment, const Draft& draft, const ViewState& view)
         : figure_(figure),
           moment_(moment),
+          scene_{StepOf<protocol::World>(draft.world())},
           controls_(*view.controls),
           widgets_(figure, view.controls),
           draft_(draft),
@@ -118,15 +118,15 @@ private:
                              [draft = draft_, id](Form& menu) { addLogButtons(menu, draft, id); }});
         }
         const Rect ring{area.x, area.y, area.width, area.height - buttonRow};
-        addServerGraphEditor(figure_, controls_, describeCluster(moment_, {moment_}),
-                             std::move(edits), ring);
+        addServerGraphEditor(figure_, controls_, describeCluster(moment_, scene_), std::move(edits),
+                             ring);
         const double height = std::min(ring.height, 1.1 * ring.width);
         addServerButton(around(ring.center() + Point{0, height / 2 + 24}, {126, 30}));
     }
 
-    EditGrid gridFor(std::vector<EditGrid::Column> columns, const ServerFields& fields,
-                     double width) const {
-        EditGrid grid{std::move(columns), world_.servers.size(), 44};
+    TableLayout gridFor(std::vector<TableLayout::Column> columns, const ServerFields& fields,
+                        double width) const {
+        TableLayout grid{std::move(columns), world_.servers.size(), 44};
         for (const protocol::Server& server : world_.servers) {
             const double name = textWidth(draft_.label(server.id), size::body, Weight::bold);
             const double needed = name + (server.role == protocol::Role::leader ? 22 : 6);
@@ -141,7 +141,7 @@ private:
 
     void addServerTable(const Rect& area, const ServerFields& fields) {
         const Rect inside = widgets_.card({"servers-card"}, area, "SERVERS");
-        EditGrid grid = gridFor({}, fields, inside.width);
+        TableLayout grid = gridFor({}, fields, inside.width);
         widgets_.grid({"servers"}, grid, inside, firstColumn_);
         for (const protocol::Server& server : world_.servers) {
             widgets_.editableName(
@@ -152,6 +152,7 @@ private:
     }
 
     void addLogTable(const Rect& area, const ServerFields& fields) {
+        constexpr protocol::Index maxColumns = 10'000;
         const bool hasButton = !fields.empty() && fields.front() == ServerField::role;
         const char* hint = area.width < (hasButton ? 700 : 570)
                                ? "Click + to add an entry."
@@ -161,14 +162,29 @@ private:
         // Empty columns fill the width that the other fields leave.
         const double spare = inside.width - gridFor({}, fields, inside.width).minimumSize().width;
         const auto fewest = static_cast<protocol::Index>(std::max(3.0, spare / 48));
-        EditGrid grid = gridFor(logColumns(draft_, fewest), fields, inside.width);
+        // What every server has replaced with a snapshot needs only one column.
+        protocol::Index first = world_.servers[0].log.snapshotIndex();
+        for (const protocol::Server& server : world_.servers)
+            first = std::min(first, server.log.snapshotIndex());
+        first = std::max<protocol::Index>(first, 1);
+        const ReplicatedLog log = *logTable(scene_, true).log;
+        const protocol::Index last =
+            std::min(first + maxColumns, std::max(first + fewest - 1, log.last + 1));
+        TableLayout grid = gridFor(logEditorColumns(log, world_.servers.size(), first, last),
+                                   fields, inside.width);
         grid.corner = "index";
         widgets_.gridWithProblem({"logs"}, grid, inside, firstColumn_);
+        LogView view{grid, first, last + 1, 0};
+        for (protocol::Index index = first; index <= last; ++index) {
+            if (!grid.shows(index - first)) continue;
+            view.first = std::min(view.first, index);
+            view.last = index;
+        }
         // Tab runs through all logs first, and then down each of the other columns.
         for (const protocol::Server& server : world_.servers) {
             addRowName(server, grid.nameCell(server.id.index));
-            addEditableLog(figure_, controls_, draft_, server.id, grid,
-                           grid.columns.size() - fields.size());
+            addLogEditor(figure_, controls_, log, view, server.id.index,
+                         logEdits(draft_, server.id));
         }
         addFields(grid, fields);
     }
@@ -191,7 +207,7 @@ private:
         addLeaderStar(figure_.marks.back(), {rect.width / 2 + 9, 0}, 6.5);
     }
 
-    void addFields(const EditGrid& grid, const ServerFields& fields) {
+    void addFields(const TableLayout& grid, const ServerFields& fields) {
         std::size_t column = grid.columns.size() - fields.size();
         for (const ServerField field : fields) {
             for (const protocol::Server& server : world_.servers) {
@@ -276,6 +292,7 @@ private:
 
     Figure& figure_;
     const Moment& moment_;
+    Scene scene_;
     Controls& controls_;
     Widgets widgets_;
     const Draft& draft_;

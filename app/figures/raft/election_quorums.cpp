@@ -2,7 +2,7 @@
 #include <fmt/format.h>
 
 #include "figures/kit/quorums.h"
-#include "figures/raft/frames.h"
+#include "figures/raft/scene.h"
 
 namespace lockstep::figures::raft {
 namespace {

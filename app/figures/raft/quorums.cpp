@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "figures/raft/frames.h"
+#include "figures/raft/scene.h"
 #include "raft/events.h"
 
 namespace lockstep::figures::raft {

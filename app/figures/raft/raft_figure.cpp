@@ -4,7 +4,6 @@
 
 #include "figures/kit/legend.h"
 #include "figures/raft/draft.h"
-#include "figures/raft/frames.h"
 
 namespace lockstep::figures::raft {
 namespace {
@@ -17,10 +16,9 @@ bool isBeforeFirstElection(const protocol::World& world) {
 // The ring is either wide, to go above the logs, or tall, to go beside them. Up to seven servers
 // fit on a slide together with their logs. While the logs stay empty, the ring has the figure to
 // itself and asks for enough space to label every server and message.
-std::vector<Placement> clusterPlacements(const Scene& scene) {
-    const Room& room = scene.room;
+std::vector<Placement> clusterPlacements(const Room& room, bool hasLogs) {
     const auto servers = static_cast<double>(std::max<std::size_t>(room.servers, 3));
-    if (room.last == 0 && !scene.isOpenEnded)
+    if (!hasLogs)
         return {{Dock::center, servers > 3 ? Size{415, 335} : Size{360, 280}, {700, 470}}};
     const Size wide{400, servers > 5 ? 260 : 280 - 20 * servers};
     const Size tall{servers == 6 || servers == 7 ? 172.0 : 280.0, 350};
@@ -31,6 +29,28 @@ std::string quietWords(const protocol::World& world) {
     return isBeforeFirstElection(world)
                ? "Every server starts as a follower and waits to hear from a leader."
                : "Nothing has happened yet.";
+}
+
+std::string describeLogs(const Scene& scene) {
+    constexpr protocol::Index maxTerms = 20;
+    std::string all;
+    for (const protocol::Server& server : scene.after.servers) {
+        const protocol::Index last = server.log.lastIndex();
+        const auto first = std::max(server.log.firstIndex(), last + 1 - std::min(last, maxTerms));
+        std::vector<std::string> terms;
+        for (protocol::Index index = first; index <= last; ++index)
+            terms.push_back(std::to_string(server.log.termAt(index)));
+        if (terms.empty()) continue;
+        all += " The log of " + scene.label(server.id) + (first > 1 ? " ends with " : " has ") +
+               text::noun(terms.size(), "term") + ' ' + text::join(terms, ", ") + '.';
+    }
+    return all;
+}
+
+void addEmptyNote(Figure& figure, const Rect& area) {
+    const std::string note = "All logs are empty.";
+    addMark(figure, {"log", "empty"}, Role::note, area.center(), note)
+        .label("words", note, {}, size::label, Weight::regular, Ink::muted);
 }
 
 Diagram raftFrame(Panel cluster, const Scene& scene, const ViewState& view) {
@@ -57,20 +77,53 @@ Diagram raftFrame(Panel cluster, const Scene& scene, const ViewState& view) {
 }
 
 Diagram raftDiagram(const Moment& moment, const ViewState& view) {
-    Scene scene{moment, view.firstColumn, roomFor(*moment.after, view.reserved)};
-    scene.isOpenEnded = view.isOpenEnded;
+    const Scene scene{moment, view.firstColumn, roomFor(*moment.after, view.reserved)};
+    const bool hasLogs = scene.room.last > 0 || view.isOpenEnded;
     const auto servers = std::make_shared<const ServerGraph>(describeCluster(moment, scene));
     const Panel cluster =
-        serverGraphPanel("cluster", servers, clusterPlacements(scene), moment, view);
+        serverGraphPanel("cluster", servers, clusterPlacements(scene.room, hasLogs), moment, view);
     if (view.isFrame) return raftFrame(cluster, scene, view);
     return {quietWords(scene.after),
             describe(scene.after),
-            {cluster, logsPanel(scene), stillServerGraphPanel("roles", servers, moment, view),
-             tablePanel("terms", logTable(scene, false), view), statesPanel(scene, view),
+            {cluster,
+             hasLogs ? tablePanel("logs", logTable(scene, true), view, PanelKind::table)
+                     : Panel{"logs", {{Dock::bottom, {120, 20}}}, addEmptyNote, PanelKind::table},
+             stillServerGraphPanel("cluster", servers, moment, view),
+             stillTablePanel("logs", logTable(scene, false), view), statesPanel(scene, view),
              electionQuorumsPanel(scene, view)}};
 }
 
 }  // namespace
+
+protocol::Term highestTerm(const protocol::World& world) {
+    protocol::Term term = 0;
+    for (const protocol::Server& server : world.servers)
+        term = std::max({term, server.currentTerm, server.log.lastTerm()});
+    return term;
+}
+
+const protocol::Server* leaderOf(const protocol::World& world) {
+    const protocol::Server* leader = nullptr;
+    for (const protocol::Server& server : world.servers)
+        if (world.up(server.id) && server.role == protocol::Role::leader &&
+            (!leader || server.currentTerm > leader->currentTerm))
+            leader = &server;
+    return leader;
+}
+
+Room roomFor(const AnyWorld& now, const std::vector<double>& page) {
+    std::vector<double> sizes = measure(now);
+    sizes.resize(std::max(sizes.size(), page.size()));
+    for (std::size_t i = 0; i < page.size(); ++i)
+        sizes[i] = std::max(sizes[i], page[i]);
+    return {.servers = static_cast<std::size_t>(sizes[0]),
+            .last = static_cast<protocol::Index>(sizes[1]),
+            .cell = sizes[2],
+            .applied = sizes[3],
+            .name = sizes[4],
+            .term = static_cast<protocol::Term>(sizes[5]),
+            .columns = std::vector<double>(sizes.begin() + 6, sizes.end())};
+}
 
 const protocol::Server& Scene::was(ServerId id) const {
     static const protocol::Server fresh;
@@ -124,7 +177,8 @@ Icon server(Look look, const char* name) {
 
 std::function<void(Mark&)> cell(bool committed, bool lit) {
     return [=](Mark& mark) {
-        addCell(mark, {2, Ink::series(1), "x=7", committed, lit, 1}, {-24, -13, 48, 26});
+        addEntryShape(mark, {{}, 1, "2", Ink::series(1), "x=7", !committed, lit},
+                      {-24, -13, 48, 26});
     };
 }
 
@@ -137,8 +191,8 @@ void addTallyIcon(Mark& mark) {
 }
 
 void addProgressMarks(Mark& mark) {
-    mark.add("dot", Circle{{-12, 0}, 4}, filled(Ink::leader));
-    mark.add("tip", arrowHead({12, 0}, {0, -1}, 8, 11), filled(Ink::leader));
+    addMarkerShape(mark, "dot", LogMarker::Kind::dot, {-12, 0});
+    addMarkerShape(mark, "tip", LogMarker::Kind::arrow, {12, 0});
 }
 
 void addCommitMark(Mark& mark) {
@@ -147,7 +201,7 @@ void addCommitMark(Mark& mark) {
 }
 
 void addAppliedWords(Mark& mark) {
-    mark.add(code("store", "x=7", {0, 4}, size::small, Ink::text, Anchor::middle));
+    mark.label("store", "x=7", {}, size::small, Weight::semibold, Ink::text);
 }
 
 }  // namespace

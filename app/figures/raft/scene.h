@@ -7,6 +7,7 @@
 
 #include "figures/catalog.h"
 #include "figures/kit/server_graph.h"
+#include "figures/kit/table.h"
 #include "figures/raft/term_inks.h"
 #include "raft/world.h"
 
@@ -29,13 +30,13 @@ Room roomFor(const AnyWorld& now, const std::vector<double>& page);
 // The same as numbers, for TopicFigures::measure.
 std::vector<double> measure(const AnyWorld& world);
 protocol::Term highestTerm(const protocol::World& world);
+// The newest leader that is up, or null.
+const protocol::Server* leaderOf(const protocol::World& world);
 
 struct Scene : StepOf<protocol::World> {
     protocol::Index firstIndex = 0;  // wanted at the left of the log table; 0: see its end
     Room room = {};
     TermInks inks = TermInks(after);
-
-    bool isOpenEnded = false;  // see ViewState
 
     std::size_t size() const { return after.servers.size(); }
     // The server before this step; a fresh one if it joined in it.
@@ -45,7 +46,23 @@ struct Scene : StepOf<protocol::World> {
 
 ServerGraph describeCluster(const Moment& moment, const Scene& scene);
 std::vector<Quorum> quorumsAt(const Moment& moment);
-Panel logsPanel(const Scene& scene);
+// Whether the server has the entry that was committed at this index.
+bool storesCommitted(const protocol::World& world, const protocol::Server& server,
+                     protocol::Index index);
+
+// A table with a row for each server, and no cells yet.
+Table serverRows(const Scene& scene, const char* kind);
+double digitsWidth(std::uint32_t number);
+Table logTable(const Scene& scene, bool showsCommands);
+// currentTerm, votedFor and commitIndex.
+Table variablesTable(const Scene& scene);
+// The newest leader's nextIndex and matchIndex.
+Table progressTable(const Scene& scene);
+
+Panel statesPanel(const Scene& scene, const ViewState& view);
+// Compares the voters in the latest election with the holders of the last committed entry, or, if
+// nothing is committed, with the voters of a rival.
+Panel electionQuorumsPanel(const Scene& scene, const ViewState& view);
 
 Figure legend(Size room);
 
@@ -102,27 +119,5 @@ enum class Look { follower, learner, precandidate, candidate, leader, down };
 
 Look lookOf(const protocol::World& world, ServerId id);
 RoleLook roleLook(Look look);
-
-// One cell of the log table.
-struct CellLook {
-    protocol::Term term = 0;
-    Ink ink;
-    std::string command;
-    bool committed = false;
-    bool lit = false;
-    double opacity = 1;
-};
-void addCell(Mark& mark, const CellLook& look, const Rect& rect);
-// While a question hides the logs or their terms, every cell looks the same, even an empty one.
-void addCovers(Mark& cell, const Rect& rect);
-
-// What a snapshot replaced, folded into one block.
-struct SnapshotLook {
-    Ink ink;                   // of its last entry
-    protocol::Index last = 0;  // and its index
-    bool lit = false;
-    double opacity = 1;
-};
-void addSnapshotBlock(Mark& mark, const SnapshotLook& look, const Rect& rect);
 
 }  // namespace lockstep::figures::raft

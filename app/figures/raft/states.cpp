@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The roles as a state machine, with the servers that are in each.
 #include "figures/kit/state_machine.h"
-#include "figures/raft/frames.h"
+#include "figures/raft/scene.h"
 
 namespace lockstep::figures::raft {
 namespace {

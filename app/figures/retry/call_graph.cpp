@@ -115,8 +115,8 @@ private:
     }
 
     void addCaller(std::uint32_t layer) {
-        const GraphNode node{centerOf(layer), radius_, scene_.layerLabel(layer),
-                             callerState(layer)};
+        GraphNode node{centerOf(layer), radius_, scene_.layerLabel(layer), callerState(layer)};
+        if (settings_.layers == 1 && !settings_.arrivals) node.stateReveals = "open";
         const ItemId id = layer == 0 ? ItemId("client") : ItemId("layer", layer + 1);
         Mark& mark = addNode(figure_, id, node, node.name + ": " + node.state + '.');
         if (!scene_.hasOneClient() || settings_.layers > 1 || !latest_ || !latest_->retry) return;
@@ -162,6 +162,7 @@ private:
     void addServer() {
         GraphNode node{centerOf(settings_.layers), radius_, scene_.layerLabel(settings_.layers),
                        "up", Ink::leader};
+        node.stateReveals = "dependency";
         const core::Health health = core::seenHealth(world_);
         // A healthy service also returns errors, such as "not found", so those are not "failing".
         const bool isFailing = settings_.errors == 1'000'000 && settings_.permanent < 1'000'000;
@@ -372,7 +373,7 @@ private:
             return {"status", text::count(world_.retries.size(), "call") + " backing off",
                     "retries", Ink::candidate};
         }
-        if (!latest_) return {"status", "no calls yet"};
+        if (!latest_) return {"status", "no calls yet", "open"};
         if (latest_->succeeded) return {"status", "call succeeded", "goodput", Ink::yes};
         if (latest_->gaveUp) return {"status", "gave up", "gaveup", Ink::no};
         if (!latest_->retry) return {"status", "no response yet"};

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "figures/kit/frame_table.h"
 #include "figures/kit/legend.h"
 #include "figures/kit/still_panel.h"
+#include "figures/kit/table.h"
 #include "figures/retry/scene.h"
 
 namespace lockstep::figures::retry {
@@ -61,16 +61,17 @@ Panel attemptsPanel(const Scene& scene, const ViewState& view) {
     const auto inMs = [](Duration time) {
         return text::decimal(static_cast<double>(time.count()) / 1000, 0);
     };
-    FrameTable table{.corner = "attempt",
-                     .rows = {{"sent", "Sent at (ms)"}, {"backoff", "Backoff (ms)"}}};
+    Table table{.rows = {{"sent", "Sent at (ms)"}, {"backoff", "Backoff (ms)"}},
+                .corner = "attempt"};
     for (std::int64_t number = 1; number <= std::min(allowed, maxColumns); ++number) {
         const AttemptView* attempt =
             call && call->attempts.contains(number) ? &call->attempts.at(number) : nullptr;
-        table.columns.push_back({std::to_string(number), cellTextWidth("444444")});
-        table.rows[0].cells.push_back({{"sent", number}, attempt ? inMs(attempt->sent) : ""});
-        table.rows[1].cells.push_back({{"backoff", number},
-                                       attempt && attempt->backoff ? inMs(*attempt->backoff) : "",
-                                       Ink::candidate});
+        table.columns.push_back({std::to_string(number), cellTextWidth("444444"), "delays"});
+        table.rows[0].cells.push_back(
+            boxedCell({"sent", number}, attempt ? inMs(attempt->sent) : ""));
+        table.rows[1].cells.push_back(
+            boxedCell({"backoff", number},
+                      attempt && attempt->backoff ? inMs(*attempt->backoff) : "", Ink::candidate));
     }
     if (allowed > maxColumns) table.footer = "Later attempts not shown";
     return tablePanel("attempts", std::move(table), view);
@@ -88,7 +89,6 @@ DrawPanel withoutCalls(const core::World& world, std::size_t panel) {
         const Panel drawn = panelsOf(scene)[panel];
         drawn.name == "timeline" ? addBlankTimeline(figure, *scene, area)
                                  : drawn.draw(figure, area);
-        std::erase_if(figure.marks, [](const Mark& mark) { return mark.id == "status"; });
     });
 }
 
@@ -179,17 +179,17 @@ void emblem(Mark& mark) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    catalog.add(
-        {.topic = "retry",
-         .diagram = retryDiagram,
-         .legend = legend,
-         .charts = charts(),
-         .emblem = emblem,
-         .pace = 0.5,
-         .stateFacts = {"attempts", "delays", "open", "queue", "load", "tokens", "budget-left"},
-         .framePanels = {"timeline"},
-         .drawsBlanks = true,
-         .measureFrame = measureFrame});
+    catalog.add({.topic = "retry",
+                 .diagram = retryDiagram,
+                 .legend = legend,
+                 .charts = charts(),
+                 .emblem = emblem,
+                 .pace = 0.5,
+                 .stateFacts = {"attempts", "delays", "open", "queue", "load", "tokens",
+                                "budget-left", "dependency"},
+                 .framePanels = {"timeline"},
+                 .drawsBlanks = true,
+                 .measureFrame = measureFrame});
 }
 
 }  // namespace lockstep::figures::retry

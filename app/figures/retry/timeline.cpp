@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "figures/kit/table.h"
+#include "figures/kit/value_table.h"
 #include "figures/retry/scene.h"
 
 namespace lockstep::figures::retry {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The most recent jobs, one per row and to scale: how long each waited, and for which earlier job.
 #include "figures/kit/recent.h"
-#include "figures/kit/table.h"
+#include "figures/kit/value_table.h"
 #include "figures/scale/scene.h"
 #include "scale/events.h"
 

@@ -238,7 +238,7 @@ private:
         Mark& mark = addMark(figure_, {"slot", index + 1}, Role::decoration, Layer::links);
         mark.add("box", Box{box, 4}, outlined(Ink::ground, Ink::muted, 1.2, Dash::dashed));
         if (grid_.radius < 26 && box.height >= size::small + 2)
-            addMuted(mark, "idle", "idle", box.center());
+            addMuted(mark, "idle", "idle", box.center()).reveals = "working";
     }
 
     // The job that this step finished slides into the "Done" node.

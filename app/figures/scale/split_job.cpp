@@ -247,7 +247,10 @@ private:
         if (lane == 0) {
             addSerialTask(mark, serial, height);
         } else {
+            const std::size_t first = mark.parts.size();
             addTask(mark, "idle", serial, height, idleStyle(), {"idle"});
+            for (std::size_t i = first; i < mark.parts.size(); ++i)
+                mark.parts[i].reveals = "working";
         }
         const Extent piece = extentOf(job_, Phase::parallel, scale_);
         const std::string time =

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "figures/kit/state_table.h"
+#include "figures/kit/table.h"
 #include "snapshot/observer.h"
 
 namespace lockstep::figures::snapshot {
@@ -23,7 +23,7 @@ std::string shortLabel(const bank::World& world, ServerId id);
 StateValue recordedBalance(const bank::Process& process);
 StateValue recordedChannel(const bank::Process& receiver, ServerId from);
 
-StateTable ledgerTable(const bank::World& world);
-StateTable globalStatesTable(const bank::World& world, bool isBlank);
+Table ledgerTable(const bank::World& world);
+Table globalStatesTable(const bank::World& world, bool isBlank);
 
 }  // namespace lockstep::figures::snapshot

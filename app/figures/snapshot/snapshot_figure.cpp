@@ -93,13 +93,13 @@ Panel bankPanel(const Moment& moment, const ViewState& view) {
 
 Diagram bankDiagram(const Moment& moment, const ViewState& view) {
     const auto& world = moment.after->as<bank::World>();
-    const StateTable ledger = ledgerTable(world);
+    const Table ledger = ledgerTable(world);
     return {"No snapshot has started yet.",
             "A bank of " + text::count(world.processes.size(), "process", "processes") +
                 ". Recorded total: " + ledger.summary.back().phrase() + '.',
-            {bankPanel(moment, view), stateTablePanel("ledger", ledger, view, PanelKind::optional),
-             stateTablePanel("global-states", globalStatesTable(world, view.isBlank), view,
-                             PanelKind::extra)}};
+            {bankPanel(moment, view), tablePanel("ledger", ledger, view, PanelKind::optional),
+             tablePanel("global-states", globalStatesTable(world, view.isBlank), view,
+                        PanelKind::extra)}};
 }
 
 Figure bankLegend(Size room) {

@@ -59,17 +59,17 @@ StateValue recordedChannel(const bank::Process& receiver, ServerId from) {
     return {text, channelFact, isOpen ? Ink::candidate : Ink::yes, isOpen};
 }
 
-StateTable ledgerTable(const bank::World& world) {
-    StateTable table{"RECORDED BALANCES AND CHANNELS", {"balance"}};
+Table ledgerTable(const bank::World& world) {
+    Table table{"RECORDED BALANCES AND CHANNELS", {{"balance"}}};
     table.minWidth = 268;
     table.prompts = {"Recorded total:", "Missing or extra:"};
     for (const ServerId id : world.cluster.servers()) {
         const bank::Process& process = world.at(id);
-        table.columns.push_back("from " + shortLabel(world, id));
-        std::vector cells{recordedBalance(process)};
+        table.columns.push_back({"from " + shortLabel(world, id)});
+        std::vector<Table::Cell> cells{recordedBalance(process)};
         for (const ServerId from : world.cluster.servers())
-            cells.push_back(process.incoming.contains(from) ? recordedChannel(process, from)
-                                                            : StateValue());
+            cells.emplace_back(process.incoming.contains(from) ? recordedChannel(process, from)
+                                                               : StateValue());
         table.rows.push_back({{"ledger", world.setup->name(id)}, shortLabel(world, id), cells});
     }
     const bank::GlobalState state = recordedState(world);
@@ -81,10 +81,10 @@ StateTable ledgerTable(const bank::World& world) {
     return table;
 }
 
-StateTable globalStatesTable(const bank::World& world, bool isBlank) {
+Table globalStatesTable(const bank::World& world, bool isBlank) {
     constexpr std::size_t maxStates = 8;
     const auto& states = world.snapshot.states;
-    StateTable table{"ACTUAL STATES DURING THE SNAPSHOT"};
+    Table table{"ACTUAL STATES DURING THE SNAPSHOT"};
     table.minRows = 5;
     table.minCellWidth = 40;
     table.prompts = {"Matching state:"};
@@ -98,20 +98,20 @@ StateTable globalStatesTable(const bank::World& world, bool isBlank) {
     for (std::size_t i = begin; i < end; ++i) {
         table.rows.push_back({{"global-states", i}, "State " + std::to_string(i)});
         for (const bank::Dollars balance : states[i].balances)
-            table.rows.back().cells.push_back({dollars(balance), balanceFact});
-        table.rows.back().cells.push_back(
-            {dollars(states[i].inTransit), "in-flight.SERVER.SERVER"});
+            table.rows.back().cells.emplace_back(StateValue{dollars(balance), balanceFact});
+        table.rows.back().cells.emplace_back(
+            StateValue{dollars(states[i].inTransit), "in-flight.SERVER.SERVER"});
     }
     if (end < states.size())
         table.rows.push_back(
             {{"global-states", "later"}, text::count(states.size() - end, "later state")});
     table.rows.push_back({{"global-states", "recorded"}, "Snapshot"});
     for (const ServerId id : world.cluster.servers()) {
-        table.columns.push_back(shortLabel(world, id));
-        table.rows.back().cells.push_back(recordedBalance(world.at(id)));
+        table.columns.push_back({shortLabel(world, id)});
+        table.rows.back().cells.emplace_back(recordedBalance(world.at(id)));
     }
-    table.columns.emplace_back("in transit");
-    table.rows.back().cells.push_back(
+    table.columns.push_back({"in transit"});
+    table.rows.back().cells.emplace_back(
         world.snapshot.isComplete
             ? StateValue{dollars(recordedState(world).inTransit), channelFact, Ink::yes}
             : StateValue{"–", channelFact});

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "figures/kit/recent.h"
-#include "figures/kit/table.h"
+#include "figures/kit/value_table.h"
 #include "figures/system/scene.h"
 #include "retry/events.h"
 #include "system/events.h"

@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "figures/kit/recent.h"
-#include "figures/kit/table.h"
+#include "figures/kit/value_table.h"
 #include "figures/system/scene.h"
 #include "system/night.h"
 

@@ -240,7 +240,7 @@ Json Stage::panelsJson(const figures::Diagram& drawn, const figures::View& view)
     Json panels = Json::array();
     for (const std::string& name : panelNames(drawn)) {
         panels.push_back({{"name", name},
-                          {"label", session::labelFromName(name)},
+                          {"label", figures::panelTitle(name)},
                           {"isShown", std::count(shown.begin(), shown.end(), name) > 0}});
     }
     return panels;

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "figures/view.h"
 #include "session/sandbox_settings.h"
 #include "window/author/author.h"
 #include "window/author/editor.h"
@@ -192,7 +193,7 @@ void DiagramBar::refresh() {
     const std::vector<std::string>& shown = editor_.panels();
     for (std::size_t i = 0; i < chips_.size(); ++i) {
         const bool isShown = std::count(shown.begin(), shown.end(), names_[i]) > 0;
-        const QString label = QString::fromStdString(session::labelFromName(names_[i]));
+        const QString label = QString::fromStdString(figures::panelTitle(names_[i]));
         chips_[i]->setChecked(isShown);
         chips_[i]->setText(withoutKey(isShown ? u"✓ "_s + label : label));
         chips_[i]->setAccessibleName(tr("Show panel: %1").arg(label));

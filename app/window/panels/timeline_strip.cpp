@@ -22,6 +22,7 @@ using drawing::Ink;
 namespace {
 
 constexpr double smallestSpan = 24;
+constexpr double usedShare = 0.96;  // of the bar
 constexpr std::size_t mostLanes = 3;
 constexpr int flagSize = 19;
 constexpr int flagGap = 6;
@@ -116,14 +117,12 @@ void TimelineStrip::readHistory() {
     eras_ = timeline.eras();
     breaks_ = timeline.breaks();
     readLanes();
-    // The scale changes seldom and by much, not a little with every step.
     double longest = timeline.stepCount();
     for (const Lane& lane : lanes_)
         longest = std::max(longest, static_cast<double>(lane.to));
-    // Stop flags need the width more than the run needs room to grow.
-    if (longest > span_ * 0.96 || longest < span_ * (flags_ ? 0.7 : 0.3)) {
-        span_ = std::max(smallestSpan, longest * (flags_ ? 1.2 : 1.5));
-    }
+    // A run that has filled the bar is compressed as it grows, so the handle never moves back.
+    if (longest > span_ * usedShare || longest < span_ * (flags_ ? 0.7 : 0.3))
+        span_ = std::max(smallestSpan, longest / usedShare);
     follow();
 }
 
@@ -198,6 +197,7 @@ double TimelineStrip::handleStep() const {
 
 void TimelineStrip::paintEvent(QPaintEvent*) {
     if (!session_.hasRun()) return;
+    span_ = std::max(span_, handleStep() / usedShare);
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     const QRectF bar = barRect();

@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The still and blank renderings. The outer tiers are in the top row, and the voters are below
+// them, each above its registers.
+#include <algorithm>
+
+#include "figures/kit/graph.h"
+#include "figures/kit/table.h"
+#include "figures/kit/tier_graph.h"
+
+namespace lockstep::figures {
+namespace {
+
+class StillTierGraph {
+public:
+    StillTierGraph(SharedTierGraph tiers, const Moment& moment, bool isBlank)
+        : tiers_(std::move(tiers)),
+          moment_(moment),
+          cellWidth_(tiers_->registerWidth * size::small / size::label + 10) {
+        graph_.shape = GraphShape::rows;
+        graph_.spacing = 8;
+        graph_.countedNoun = tiers_->tiers[1].role;
+        graph_.isFrame = true;
+        graph_.isBlank = isBlank;
+        for (std::size_t tier = 0; tier < 3; ++tier) {
+            for (const TierGraph::Node& node : tiers_->tiers[tier].nodes)
+                include(node, tier == 1);
+        }
+        const double noteWidth = tiers_->summaryWidth;
+        for (NodeGraph::Node& node : graph_.nodes) {
+            node.radius = radius_ + 2;
+            node.extent =
+                node.isCounted
+                    ? Rect{-cellWidth_ / 2 - 1, 0, cellWidth_ + 2, node.radius + 2 * rowPitch}
+                    : Rect{-noteWidth / 2, -node.radius - noteHeight, noteWidth, noteHeight};
+        }
+    }
+
+    Placement placement() const {
+        const double lane = tiers_->isPartitioned ? 84 : 64;
+        const Size minimum = smallestArea(graph_, noteHeight + 4 * radius_ + lane + 2 * rowPitch);
+        return {Dock::center, minimum, {minimum.width + 100, minimum.height + 24}};
+    }
+
+    void drawGutter(Figure& figure, const Rect& area) const {
+        Mark& mark =
+            addMark(figure, "registers", Role::decoration, {area.x, area.bottom() - inset});
+        double y = -rowPitch - cellHeight / 2;
+        for (const TierGraph::Register& one : tiers_->voters()[0].registers) {
+            addMuted(mark, one.key, one.key, {0, y}, Anchor::start);
+            y += rowPitch;
+        }
+    }
+
+    void draw(Figure& figure, const Rect& area) const {
+        NodeGraph graph = graph_;
+        graph.area = area;
+        if (!tiers_->isPartitioned) graph.area.height -= inset;
+        layOut(graph);
+        GraphTraffic traffic = trafficOf(moment_, tiers_->style);
+        // A message that was lost as it was sent names servers, not nodes, so it is only counted.
+        for (GraphMessage& message : traffic.messages)
+            if (tiers_->sharesServers && !message.ink) message.from = graph_.nodes.size();
+        drawGraph(figure, graph, std::move(traffic), [&] {
+            if (!graph.isBlank) addOutlines(figure, graph);
+            auto placed = graph.nodes.begin();
+            for (std::size_t tier = 0; tier < 3; ++tier) {
+                for (const TierGraph::Node& node : tiers_->tiers[tier].nodes)
+                    addTierNode(figure, *placed++, node, tier);
+            }
+        });
+    }
+
+private:
+    static constexpr double rowPitch = 21;
+    static constexpr double cellHeight = 18;
+    static constexpr double noteHeight = 28;
+    static constexpr double inset = 4;  // as in a partition's box, so that all frames line up
+
+    void include(const TierGraph::Node& node, bool isVoter) {
+        const NodeGraph::Node& server = tiers_->servers.nodes[node.server.index];
+        radius_ = std::clamp(cellTextWidth(node.label) / 2 + 4, radius_, 36.0);
+        labels_.push_back(node.label);
+        graph_.nodes.push_back({.name = server.name,
+                                .label = node.label,
+                                .server = node.server,
+                                .machine = server.machine,
+                                .tier = isVoter ? 1 : 0,
+                                .isCounted = isVoter});
+    }
+
+    void addOutlines(Figure& figure, const NodeGraph& graph) const {
+        std::vector<Footprint> voters;
+        for (const NodeGraph::Node& node : graph.nodes) {
+            if (!node.isCounted) continue;
+            voters.push_back({{node.center.x - cellWidth_ / 2, node.center.y - radius_, cellWidth_,
+                               node.radius + radius_ + 2 * rowPitch},
+                              6});
+        }
+        for (const Quorum& quorum : tiers_->quorums)
+            addQuorumOutline(figure, quorum, voters, quorum.isDashed ? 4.5 : 2,
+                             grown(graph.area, 3.5));
+    }
+
+    void addTierNode(Figure& figure, const NodeGraph::Node& placed, const TierGraph::Node& node,
+                     std::size_t tier) const {
+        const bool isBlank = graph_.isBlank;
+        const Phrase description = isBlank ? node.label : node.description;
+        const GraphNode shape{
+            placed.center,
+            radius_,
+            Names(labels_).shortened(node.label, 2 * radius_ - 7.1, size::small, Weight::bold),
+            {},
+            isBlank ? Ink::follower : node.ink,
+            !placed.machine.up,
+            tier == 0};
+        Mark& mark =
+            addNode(figure, unusedId(figure, {"server", placed.name}, tiers_->tiers[tier].role),
+                    shape, description);
+        mark.parts.front().style.width = 1.4;
+        if (tier != 1) return addSummary(mark, node);
+        const Rect box = around({}, {cellWidth_, cellHeight});
+        Point at = placed.center + Point{0, placed.radius - cellHeight / 2};
+        for (const TierGraph::Register& one : node.registers) {
+            at.y += rowPitch;
+            addStateValue(
+                addMark(figure, {"cell", node.name, one.key}, Role::entry, at, description),
+                "value",
+                {elided(one.summary, box.width - 3, size::small, Weight::semibold), one.reveals,
+                 one.ink},
+                box, isBlank, size::small);
+        }
+    }
+
+    void addSummary(Mark& mark, const TierGraph::Node& node) const {
+        const double y = -radius_ - 10;
+        if (graph_.isBlank)
+            return addBlank(mark, "note",
+                            around({0, y - 7}, {tiers_->summaryWidth - 4, noteHeight - 4}));
+        const auto& [upper, lower] = node.summary;
+        if (!upper.empty())
+            mark.label("upper", upper, {0, y - 13}, size::small, Weight::medium, node.ink);
+        if (!lower.empty())
+            mark.label("note", lower, {0, y}, size::small, Weight::medium, node.ink);
+    }
+
+    SharedTierGraph tiers_;
+    Moment moment_;
+    double cellWidth_;
+    double radius_ = 15;
+    std::vector<std::string> labels_;
+    NodeGraph graph_;
+};
+
+}  // namespace
+
+Panel stillTierGraphPanel(const char* name, SharedTierGraph tiers, const Moment& moment,
+                          const ViewState& view) {
+    FrameParts frame{tiers->legend};
+    if (view.isBlank) frame.legend.push_back({tiers->blankLegend});
+    for (const TierGraph::Register& one : tiers->voters()[0].registers)
+        frame.gutterWidth = std::max(frame.gutterWidth, textWidth(one.key, size::small) + 6);
+    const auto still = std::make_shared<StillTierGraph>(std::move(tiers), moment, view.isBlank);
+    frame.drawGutter = [still](Figure& figure, const Rect& area) {
+        still->drawGutter(figure, area);
+    };
+    return {name,
+            {still->placement()},
+            [still](Figure& figure, const Rect& area) { still->draw(figure, area); },
+            PanelKind::essential,
+            std::move(frame)};
+}
+
+}  // namespace lockstep::figures

@@ -1,0 +1,273 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Describes the logs for every rendering. An entry is dashed until its own server knows that it is
+// committed.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "figures/raft/scene.h"
+
+namespace lockstep::figures::raft {
+namespace {
+
+using protocol::Index;
+
+constexpr double termCellWidth = 26;
+constexpr double maxCellWidth = 106;  // fits a joint configuration: 2 S1–S3|S1–S5
+constexpr Index measuredEntries = 40;
+constexpr double termColumn = 1;
+constexpr double commandColumn = 2;
+
+// What follows the term in a cell. The servers alone show that an entry is a configuration.
+std::string cellText(const protocol::World& world, const protocol::Entry& entry) {
+    if (entry.configuration.empty()) return commandWords(world, entry);
+    return memberWords(world, entry.configuration);
+}
+
+// 0 if no log has this index.
+double columnKind(const protocol::World& world, Index index) {
+    double kind = 0;
+    for (const protocol::Server& server : world.servers) {
+        if (!server.log.stores(index)) continue;
+        if (!cellText(world, server.log[index]).empty()) return commandColumn;
+        kind = termColumn;
+    }
+    return kind;
+}
+
+Index longestLog(const protocol::World& world) {
+    Index last = 0;
+    for (const protocol::Server& server : world.servers)
+        last = std::max(last, server.log.lastIndex());
+    return last;
+}
+
+// Whether this step wrote the entry.
+bool isWritten(const Scene& scene, const protocol::Server& server, Index index) {
+    const protocol::Log& was = scene.was(server.id).log;
+    return index > was.lastIndex() ||
+           (was.stores(index) && server.log.stores(index) && !(was[index] == server.log[index]));
+}
+
+LogEntry entryAt(const Scene& scene, const protocol::Server& server, Index index) {
+    LogEntry cell{.id = {"cell", scene.name(server.id), index},
+                  .index = index,
+                  .reveals = {logFact, termsFact},
+                  .pendingReveals = commitFact};
+    if (index > server.log.lastIndex()) return cell;
+    const protocol::Entry& entry = server.log[index];
+    const std::string command = commandWords(scene.after, entry);
+    cell.text = std::to_string(entry.term);
+    cell.ink = scene.inks.of(entry.term);
+    cell.detail = cellText(scene.after, entry);
+    cell.isPending = index > server.commitIndex;
+    cell.isLit = !cell.isPending && index > scene.was(server.id).commitIndex;
+    cell.description =
+        fmt::format("Entry {} on {}:", index, scene.label(server.id)) +
+        revealing(logFact, command.empty() ? "" : ' ' + command) +
+        revealing(termsFact, " from " + termWords(entry.term)) +
+        revealing(commitFact, cell.isPending ? ", not known to be committed" : ", committed") + '.';
+    if (isWritten(scene, server, index)) {
+        cell.isLit = true;
+        cell.source = {"server", scene.name(server.id)};
+    }
+    return cell;
+}
+
+// The entries that this step deleted are pushed out past the end of the log.
+void addDiscarded(std::vector<LogEntry>& entries, const Scene& scene,
+                  const protocol::Server& server, Index first, Index last) {
+    const protocol::Log& was = scene.was(server.id).log;
+    Index column = std::max(first, server.log.lastIndex() + 1);
+    for (Index index = std::max(first, was.firstIndex());
+         index <= std::min(last, was.lastIndex()) && column <= last; ++index) {
+        if (index <= server.log.lastIndex() && !isWritten(scene, server, index)) continue;
+        entries.push_back({.id = {"discarded", scene.name(server.id), index},
+                           .index = column++,
+                           .text = std::to_string(was[index].term),
+                           .ink = Ink::no,
+                           .detail = cellText(scene.after, was[index]),
+                           .isPending = true,
+                           .isLit = true,
+                           .description = fmt::format("{} has discarded its entry {}.",
+                                                      scene.label(server.id), index),
+                           .kind = LogEntry::Kind::discarded,
+                           .reveals = {logFact, termsFact},
+                           .origin = index});
+    }
+}
+
+std::vector<LogEntry> entriesOf(const Scene& scene, const protocol::Server& server, Index first,
+                                Index last) {
+    const protocol::Log& log = server.log;
+    const std::string& name = scene.name(server.id);
+    if (first > 1 && log.lastIndex() < first) {
+        return {{.id = {"cell", name, log.lastIndex()},
+                 .index = first,
+                 .text = log.lastIndex() == 0 ? "‹ empty"
+                                              : fmt::format("‹ ends at {}", log.lastIndex()),
+                 .description = scene.label(server.id) + " has none of these entries.",
+                 .kind = LogEntry::Kind::note,
+                 .span = last - first + 1,
+                 .reveals = {logFact}}};
+    }
+    std::vector<LogEntry> entries;
+    if (const Index end = log.snapshotIndex(); end >= first) {
+        entries.push_back(
+            {.id = {"snapshot", name},
+             .index = first,
+             .text = fmt::format("snapshot to {}", end),
+             .ink = scene.inks.of(log.snapshotTerm()),
+             .detail = fmt::format("≤{}", end),
+             .isLit = scene.was(server.id).log.snapshotIndex() != end,
+             .description = fmt::format("The snapshot on {} replaces its entries up to index {}.",
+                                        scene.label(server.id), end),
+             .kind = LogEntry::Kind::snapshot,
+             .span = std::min(end, last) - first + 1,
+             .reveals = {snapshotFact}});
+    }
+    for (Index index = std::max(first, log.firstIndex()); index <= last; ++index)
+        entries.push_back(entryAt(scene, server, index));
+    addDiscarded(entries, scene, server, first, last);
+    return entries;
+}
+
+void addMarkers(ReplicatedLog& log, const Scene& scene) {
+    const auto& servers = scene.after.servers;
+    const bool hasCommits = std::any_of(servers.begin(), servers.end(),
+                                        [](const auto& server) { return server.commitIndex > 0; });
+    const protocol::Server* leader = leaderOf(scene.after);
+    for (std::size_t row = 0; row < servers.size(); ++row) {
+        const ServerId id = serverAt(row);
+        if (hasCommits && scene.after.up(id))
+            log.markers.push_back({{"log", "commit"},
+                                   LogMarker::Kind::line,
+                                   row,
+                                   servers[row].commitIndex,
+                                   commitFact,
+                                   "The commit index of each server."});
+        if (!leader || leader->id == id || row >= leader->peers.size()) continue;
+        const protocol::Progress& peer = leader->peers[row];
+        const std::string who = scene.label(leader->id);
+        log.markers.push_back({{"log", "match", scene.name(id)},
+                               LogMarker::Kind::dot,
+                               row,
+                               peer.matchIndex,
+                               matchFact,
+                               fmt::format("{} knows that {} matches its log up to index {}.", who,
+                                           scene.label(id), peer.matchIndex)});
+        log.markers.push_back({{"log", "next", scene.name(id)},
+                               LogMarker::Kind::arrow,
+                               row,
+                               peer.nextIndex,
+                               nextFact,
+                               fmt::format("{} will send entry {} to {} next.", who, peer.nextIndex,
+                                           scene.label(id))});
+        log.markerNames = {"matchIndex", "nextIndex"};
+        log.markerDescription =
+            "The dots and arrows show " + who + "'s matchIndex and nextIndex for each follower.";
+    }
+}
+
+// A crash clears the state machine, which is then rebuilt from the log.
+Table::Cell appliedCell(const Scene& scene, const protocol::Server& server) {
+    const std::string store = storeWords(scene.after, server.id);
+    Table::Cell cell({store.empty() ? "–" : store, storeFact},
+                     {"log", "applied", scene.name(server.id)});
+    cell.itemReveals = appliedFact;
+    cell.isLit = scene.was(server.id).lastApplied != server.lastApplied;
+    cell.description = scene.label(server.id) + " has applied " +
+                       text::count(server.lastApplied, "entry", "entries") +
+                       revealing(storeFact, store.empty() ? "" : ": " + store) + '.';
+    return cell;
+}
+
+ReplicatedLog describeEntries(const Scene& scene, bool showsCommands) {
+    const Room& room = scene.room;
+    ReplicatedLog log{.title = "LOGS",
+                      .last = longestLog(scene.after),
+                      .reserved = room.last,
+                      .columns = std::max<Index>(room.last + 1, 5),
+                      .maxStillColumns = showsCommands ? 10U : 20U,
+                      .lineLabel = "committed",
+                      .footerId = {"log", "keys"}};
+    log.entries = [scene, showsCommands](std::size_t row, Index first, Index last) {
+        std::vector<LogEntry> entries = entriesOf(scene, scene.after.servers[row], first, last);
+        for (LogEntry& entry : entries)
+            if (!showsCommands && entry.kind == LogEntry::Kind::entry) entry.detail.clear();
+        return entries;
+    };
+    // Columns without commands can get narrow, so that logs like the paper's Figure 7 fit whole.
+    log.widthOf = [&world = scene.after, room](Index index) -> ReplicatedLog::Widths {
+        const double later = index <= room.columns.size() ? room.columns[index - 1] : 0;
+        if (std::max(columnKind(world, index), later) != termColumn) return {room.cell};
+        return {digitsWidth(room.term) + 5, termCellWidth};
+    };
+    if (scene.firstIndex > 0) log.latestFirst = scene.firstIndex;
+    // In coarse steps, so that the width of a blank says little about its entry.
+    log.stillTextWidth = std::max({digitsWidth(room.term), digitsWidth(room.last) - 6,
+                                   showsCommands ? 12 * std::floor(room.cell / 12) : 0});
+    addMarkers(log, scene);
+    return log;
+}
+
+}  // namespace
+
+Table logTable(const Scene& scene, bool showsCommands) {
+    Table table = serverRows(scene, "log");
+    table.log = describeEntries(scene, showsCommands);
+    table.id = "log";
+    table.corner = "index";
+    table.columns = {{.title = "APPLIED", .minWidth = scene.room.applied, .key = "applied"}};
+    table.minWidth = 240;
+    table.maxWidth = 440;
+    table.nameWidth = std::clamp(scene.room.name + 10, 40.0, 120.0);
+    table.legend = {
+        {showsCommands ? "Entries show term and command." : "Each entry shows its term."}};
+    bool hasCommitted = false;
+    bool hasPending = false;
+    for (const protocol::Server& server : scene.after.servers) {
+        Table::Row& row = table.rows[server.id.index];
+        const Index last = server.log.lastIndex();
+        row.description = "The log of " + row.name +
+                          revealing(logFact, " has " + text::count(last, "entry", "entries")) + '.';
+        if (!row.isDown) row.cells = {appliedCell(scene, server)};
+        hasCommitted = hasCommitted || server.commitIndex > server.log.snapshotIndex();
+        hasPending = hasPending || last > server.commitIndex;
+    }
+    if (hasCommitted) table.legend.push_back(cellLegend("known committed", Dash::solid));
+    if (hasPending) table.legend.push_back(cellLegend("not known", Dash::dashed));
+    return table;
+}
+
+// Only the last entries decide how wide the cells are, so a long log is never read through.
+std::vector<double> measure(const AnyWorld& any) {
+    const auto& world = any.as<protocol::World>();
+    const Index last = longestLog(world);
+    double name = 0;
+    double cell = termCellWidth;
+    double applied = 0;
+    for (const protocol::Server& server : world.servers) {
+        name =
+            std::max(name, textWidth(world.setup->label(server.id), size::label, Weight::semibold));
+        applied = std::max(applied, cellTextWidth(storeWords(world, server.id)) + 8);
+        for (Index index =
+                 std::max(last - std::min(last, measuredEntries), server.log.firstIndex());
+             index <= server.log.lastIndex(); ++index) {
+            const protocol::Entry& entry = server.log[index];
+            cell = std::max(cell, entryWidth(std::to_string(entry.term), cellText(world, entry)));
+        }
+    }
+    std::vector<double> numbers{static_cast<double>(world.servers.size()),
+                                static_cast<double>(last),
+                                std::min(cell, maxCellWidth),
+                                std::min(applied, 150.0),
+                                name,
+                                static_cast<double>(highestTerm(world))};
+    for (Index index = 1; index <= std::min(last, measuredEntries); ++index)
+        numbers.push_back(columnKind(world, index));
+    return numbers;
+}
+
+}  // namespace lockstep::figures::raft
