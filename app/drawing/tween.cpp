@@ -138,9 +138,11 @@ Mark faded(const Mark& mark, double opacity) {
 }
 
 Mark leaving(const Mark& mark) {
+    // A token without its number would look like one more token.
+    const bool vanishes =
+        mark.layer == Layer::labels || (mark.role == Role::entry && mark.layer > Layer::table);
     Mark result = mark;
-    std::erase_if(result.parts,
-                  [&](const Part& part) { return mark.layer == Layer::labels || isText(part); });
+    std::erase_if(result.parts, [&](const Part& part) { return vanishes || isText(part); });
     return result;
 }
 
@@ -161,16 +163,18 @@ Mark tween(const Mark& before, const Mark& after, double share) {
     Mark result = after;
     result.place = between(before.place, after.place, share);
     result.parts.clear();
+    // A token that moves changes its shape at once, so that it never looks like two.
+    const bool fades = after.role != Role::entry || before.place == after.place;
     // What has gone lies underneath while it fades, so that what is new is not hidden by it.
     for (const Part& old : before.parts) {
         const Part* next = findPart(after, old.key);
-        if (!isText(old) && (!next || !alike(old.shape, next->shape)))
+        if (fades && !isText(old) && (!next || !alike(old.shape, next->shape)))
             result.parts.push_back(fadedPart(old, leftOf(old, share)));
     }
     for (const Part& next : after.parts) {
         const Part* old = findPart(before, next.key);
         if (!old || !alike(old->shape, next.shape)) {
-            result.parts.push_back(isText(next) ? next : fadedPart(next, share));
+            result.parts.push_back(isText(next) || !fades ? next : fadedPart(next, share));
             continue;
         }
         Part part = next;

@@ -52,6 +52,10 @@ Spotlight spotlightOn(const Moment& moment) {
     for (const Event& event : *moment.events)
         if (event.kind->weight == lockstep::Weight::milestone)
             addServersIn(event, spotlight.servers);
+    // A milestone may rest on a quorum that another event of its step has completed.
+    for (const Event& event : *moment.events)
+        for (const ServerId decider : event.deciders)
+            spotlight.servers.insert(decider);
     const Events violations = violationsBetween(*moment.before, *moment.after);
     for (const Event& event : violations.empty() ? violations : *moment.events)
         addServersIn(event, spotlight.servers);

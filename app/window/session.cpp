@@ -1,16 +1,36 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/session.h"
 
+#include <QGuiApplication>
+#include <QWindow>
 #include <algorithm>
 #include <utility>
 
 namespace lockstep::window {
+
+namespace {
+
+constexpr int hiddenPollMilliseconds = 250;
+
+bool isEveryWindowHidden() {
+    const QWindowList windows = QGuiApplication::topLevelWindows();
+    return !windows.isEmpty() && std::none_of(windows.begin(), windows.end(),
+                                              [](const QWindow* one) { return one->isExposed(); });
+}
+
+}  // namespace
 
 Session::Session(const Catalog& catalog, QObject* parent)
     : QObject(parent), simulation_(catalog), reach_(simulation_.setUp, catalog) {
     frameTimer_.setTimerType(Qt::PreciseTimer);
     frameTimer_.setInterval(frameMilliseconds);
     connect(&frameTimer_, &QTimer::timeout, this, [this] {
+        // The run waits while nobody can see it.
+        const bool isHidden = isEveryWindowHidden();
+        if (const int interval = isHidden ? hiddenPollMilliseconds : frameMilliseconds;
+            interval != frameTimer_.interval())
+            frameTimer_.setInterval(interval);
+        if (isHidden) return;
         // The limit keeps the run from jumping after the window has been busy.
         playback().advance(std::min(static_cast<double>(sinceFrame_.restart()) / 1000, 0.1));
     });

@@ -351,6 +351,26 @@ TEST(Walls, WindowAndCommandLineKnowNoTopicByName) {
     EXPECT_TRUE(wrong.empty()) << wrong;
 }
 
+// "Ring" and "retry" are also ordinary words in a drawing, so this looks for paths and namespaces.
+TEST(Walls, TheKitNamesNoTopic) {
+    const std::set<std::string> names = topics();
+    Complaints wrong;
+    for (const SourceFile& file : sourceTree()) {
+        if (!file.isUnder("app/figures/kit")) continue;
+        int number = 0;
+        for (const std::string& line : linesOf(file.text)) {
+            ++number;
+            for (const std::string& topic : names) {
+                for (const std::string& use : {' ' + topic + "::", "::" + topic + "::",
+                                               '"' + topic + '/', '/' + topic + '/'})
+                    if (line.find(use) != std::string::npos)
+                        wrong.add(file.path, number, "names the topic " + topic);
+            }
+        }
+    }
+    EXPECT_TRUE(wrong.empty()) << wrong;
+}
+
 TEST(Walls, OnlyChartsIncludesQtCharts) {
     Complaints wrong;
     for (const std::string& room : roomsOf("app")) {

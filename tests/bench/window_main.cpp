@@ -6,6 +6,7 @@
 #include <QSettings>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QTimer>
 #include <QWindow>
 #include <algorithm>
 
@@ -282,6 +283,42 @@ Row ringDrag(const Catalog& catalog, const figures::FigureCatalog& figures) {
             restOf(times)};
 }
 
+// The share of a core that the process uses for a while, in percent.
+double loadFor(int milliseconds) {
+    const double began = processorSeconds();
+    QEventLoop loop;
+    QTimer::singleShot(milliseconds, &loop, &QEventLoop::quit);
+    loop.exec();
+    return (processorSeconds() - began) * 100'000 / milliseconds;
+}
+
+// The whole window plays an election and a commit at the Guided pace, and then rests.
+std::vector<Row> nineServers(const Catalog& catalog, const figures::FigureCatalog& figures) {
+    window::MainWindow window(catalog, figures);
+    window.resize(1366, 768);
+    window.show();
+    (void)QTest::qWaitForWindowExposed(&window);
+    const QByteArray script =
+        "topic raft\nservers 9\ntimeout S1\nsettle\nrequest S1 x=1\nrun 1 s\n";
+    window.session().run().adopt(window::openRun(script, {}, catalog).timeline, {});
+    window.enterWorkspace();
+    window.session().run().goTo(0);
+    loadFor(1000);
+    window.session().playback().play();
+    const double playing = loadFor(15'000);
+    window.session().playback().pause();
+    loadFor(2000);
+    const double paused = loadFor(4000);
+    window.session().playback().play();
+    window.hide();
+    loadFor(1000);
+    // The window asks for 60 frames a second, so its load tells how many a whole core could draw.
+    return {{"Window: playing nine Raft servers", 6000 / playing, Wanted::atLeast, 60, "frames/s",
+             "if it had a whole core"},
+            {"Window: paused", paused, Wanted::below, 1, "% of a core", ""},
+            {"Window: hidden while playing", loadFor(4000), Wanted::below, 1, "% of a core", ""}};
+}
+
 // Raft in the window: from the start of the process, and step by step.
 std::vector<Row> windowRows(const Catalog& catalog, const figures::FigureCatalog& figures) {
     window::MainWindow window(catalog, figures);
@@ -306,6 +343,7 @@ std::vector<Row> measure(const QStringList& wanted) {
     };
     printHead();
     add(QLatin1String("window"), [&] { return windowRows(catalog, figures); });
+    add(QLatin1String("nine servers"), [&] { return nineServers(catalog, figures); });
     add(QLatin1String("ring drag"), [&] { return std::vector{ringDrag(catalog, figures)}; });
     add(QLatin1String("stage packets"), [&] { return std::vector{stageFrame(catalog, figures)}; });
     add(QLatin1String("stage servers"), [&] { return std::vector{manyServers(catalog, figures)}; });

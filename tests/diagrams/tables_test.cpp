@@ -7,6 +7,7 @@
 #include "drawing/tween.h"
 #include "figures/kit/axis.h"
 #include "figures/kit/card.h"
+#include "figures/kit/table.h"
 #include "figures/kit/value_table.h"
 #include "figures/scripted_picture.h"
 
@@ -113,6 +114,46 @@ TEST(Tables, CountTheRowsAndTotalsThatDoNotFit) {
               {0, 80, 150, 20});
     EXPECT_TRUE(findMark(figure, "total/failed"));
     EXPECT_EQ(figure.marks.back().description.text, "Other totals:\n12 messages processed");
+}
+
+Figure drawn(const Table& table, const ViewState& view) {
+    Figure figure;
+    tablePanel("table", table, view).draw(figure, {0, 0, 400, 200});
+    hideFacts(figure, {});
+    return figure;
+}
+
+TEST(Tables, AWorksheetHidesExactlyTheColumnsThatDeclareAFact) {
+    const Table table{.columns = {{"given", 30}, {"asked", 30, "fact"}},
+                      .rows = {{"row", "S1", {boxedCell("given", "1"), boxedCell("asked", "2")}},
+                               {"empty", "S2"}}};
+    EXPECT_TRUE(findMark(drawn(table, {.isFrame = true}), "asked"));
+    const Figure blank = drawn(table, {.isFrame = true, .isBlank = true});
+    EXPECT_TRUE(findMark(blank, "given"));
+    EXPECT_FALSE(findMark(blank, "asked"));
+    EXPECT_EQ(objectsIn(blank, "blank/", "box"), 2) << "a row without cells has a blank too";
+}
+
+TEST(Tables, ALongLogDescribesOnlyTheEntriesInView) {
+    constexpr std::uint32_t length = 1'000'000;
+    std::uint32_t described = 0;
+    Table table{.rows = {{"row", "S1"}}, .minWidth = 240, .maxWidth = 400};
+    table.log = ReplicatedLog{.title = "LOG",
+                              .last = length,
+                              .reserved = length,
+                              .columns = length + 1,
+                              .maxStillColumns = 6,
+                              .footerId = "footer"};
+    table.log->widthOf = [](std::uint32_t) { return ReplicatedLog::Widths{30}; };
+    table.log->entries = [&](std::size_t, std::uint32_t first, std::uint32_t last) {
+        std::vector<LogEntry> entries;
+        for (std::uint32_t index = first; index <= last; ++index, ++described)
+            entries.push_back({{"cell", index}, index, "1", Ink::follower});
+        return entries;
+    };
+    for (const bool isFrame : {false, true})
+        EXPECT_TRUE(findMark(drawn(table, {.isFrame = isFrame}), "cell/1000000")) << isFrame;
+    EXPECT_LT(described, 20U);
 }
 
 TEST(Axes, HaveLegibleLabelsForAnySpan) {

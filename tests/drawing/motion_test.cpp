@@ -99,6 +99,23 @@ TEST(Tween, WhatIsNewAndJumpsSlidesInFromWhereItCame) {
     EXPECT_EQ(at(keys, 7).place, (Point{100, 40})) << "and stands there afterwards";
 }
 
+TEST(Tween, ATokenIsInOnePlaceAndLeavesNoGhost) {
+    Mark token;
+    token.id = {"job", 1};
+    token.role = Role::entry;
+    token.layer = Layer::packets;
+    token.parts = {part("box", Box{{0, 0, 20, 20}}, filled(Ink::request))};
+    EXPECT_TRUE(leaving(token).parts.empty());
+
+    Mark finished = token;
+    finished.place = {80, 0};
+    finished.parts = {part("disc", Circle{{}, 9}, filled(Ink::yes))};
+    EXPECT_EQ(tween(token, finished, 0.5).parts, finished.parts);
+
+    finished.flight = Flight{{40, 0}, finished.place, 0, 0};
+    EXPECT_EQ(tween(with(token), with(finished), 0.5).marks.size(), 1U);
+}
+
 TEST(Tween, ShapesCrossFadeAndTextSwitchesAtOnce) {
     Mark follower;
     follower.id = {"server", "S1"};

@@ -121,6 +121,19 @@ TEST_F(Stepping, TheStripScrubs) {
     EXPECT_EQ(step(), session().timeline().stepCount());
 }
 
+TEST_F(Stepping, TheHandleNeverMovesBackAsTheRunGrows) {
+    elect();
+    const Step first = step();
+    double place = 0;
+    for (int i = 0; i < 120; ++i) {
+        session().run().step();
+        const double next = workspace().strip().placeOf(step());
+        EXPECT_GE(next, place - 0.01) << "step " << step();
+        place = next;
+    }
+    EXPECT_EQ(step(), first + 120);
+}
+
 TEST_F(Stepping, ABandOfTheStripSaysWhatItMeans) {
     EXPECT_EQ(workspace().strip().eraLabel(3), u"term 3"_s);
     EXPECT_EQ(workspace().strip().eraLabel(0), QString());

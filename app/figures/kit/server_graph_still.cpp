@@ -74,6 +74,7 @@ public:
                                                : addRoleShape(mark, role, 5.8);
                              }});
         }
+        addQuorumLegend(items, servers_->quorums());
         return items;
     }
 

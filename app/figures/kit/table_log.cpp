@@ -44,9 +44,11 @@ void addEntryText(Mark& mark, const LogEntry& entry, const Rect& rect, double te
     if (!detail.empty()) write("detail", detail, used / 2, Weight::regular, Ink::text);
 }
 
-void addSnapshotShape(Mark& mark, const LogEntry& entry, const Rect& rect) {
+void addSnapshotShape(Mark& mark, const LogEntry& entry, Rect rect) {
     // The sheets behind the first one say that it holds more than it shows.
-    const double step = rect.height < 20 ? 1.2 : 2.5;
+    const double step = std::clamp((rect.height - 14) / 4, 0.0, 2.5);
+    rect.y += 2 * step;
+    rect.height -= 2 * step;
     for (int sheet = 2; sheet >= 0; --sheet) {
         const double inset = step * sheet;
         mark.add("sheet-" + std::to_string(sheet),

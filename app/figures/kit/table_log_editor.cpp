@@ -8,15 +8,13 @@ namespace lockstep::figures {
 namespace {
 
 void addEditableEntry(Figure& figure, Controls& controls, const LogEntry& entry,
-                      const LogEdits& edits, Rect rect) {
+                      const LogEdits& edits, const Rect& rect) {
     const std::uint32_t index = entry.index;
     Widgets widgets(figure, &controls);
     Widget widget{{"entry", edits.node, index + entry.span - 1}, rect, edits.nameOf(index)};
     const auto form = [formOf = edits.formOf, index] { return formOf(index); };
     if (entry.kind == LogEntry::Kind::snapshot) {
-        constexpr double foldHeight = 5;  // drawn above the block
-        addEntryShape(addMark(figure, widget.id, Role::decoration, Layer::table), entry,
-                      {rect.x, rect.y + foldHeight, rect.width, rect.height - foldHeight});
+        addEntryShape(addMark(figure, widget.id, Role::decoration, Layer::table), entry, rect);
     } else if (!entry.text.empty()) {
         widget.ink = entry.ink;
         if (entry.isPending) widget.frame = Widget::Frame::dashed;

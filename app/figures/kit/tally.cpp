@@ -180,6 +180,20 @@ Rect addQuorumOutline(Figure& figure, const Quorum& quorum, const std::vector<Fo
     return boundsOf(mark);
 }
 
+void addQuorumLegend(std::vector<LegendItem>& legend, const std::vector<Quorum>& quorums) {
+    for (const Quorum& quorum : quorums) {
+        const auto isSame = [&](const LegendItem& item) { return item.text == quorum.legend; };
+        if (quorum.state == Quorum::State::settled ||
+            std::any_of(legend.begin(), legend.end(), isSame))
+            continue;
+        const Style style = outlined(quorum.ink.soft(), quorum.ink, 1.2,
+                                     quorum.isDashed ? Dash::dashed : Dash::solid);
+        legend.push_back({quorum.legend, [style](Mark& mark) {
+                              mark.add("outline", Box{around({}, {18, 12}), 6}, style);
+                          }});
+    }
+}
+
 Label titleOf(const Quorum& quorum, const Rect& outline) {
     Label label;
     label.rank = -1;

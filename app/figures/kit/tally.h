@@ -7,6 +7,7 @@
 
 #include "figures/kit/node_graph.h"
 #include "figures/kit/outline.h"
+#include "figures/panel.h"
 
 namespace lockstep::figures {
 
@@ -33,8 +34,9 @@ struct Quorum {
     std::optional<std::size_t> counter = {};  // the node that counts
     bool hasNewMember = false;                // this step counted the last member
     std::vector<Count> counts = {};
-    Phrase brief = {};  // where the tally has no room: "2 of 5"
-    Phrase title = {};  // of the outline
+    Phrase brief = {};        // where the tally has no room: "2 of 5"
+    Phrase title = {};        // of the outline
+    const char* legend = "";  // explains the outline in a still figure
     bool isDashed = false;
     Phrase description = {};
     // The facts that give away the quorum as a whole, who is in it, and how many it needs.
@@ -49,6 +51,9 @@ Rect addQuorumOutline(Figure& figure, const Quorum& quorum, const std::vector<Fo
                       double padding, const Rect& bounds);
 // The title, to be placed on the edge of those bounds.
 Label titleOf(const Quorum& quorum, const Rect& outline);
+
+// Appends an item for each kind of outline.
+void addQuorumLegend(std::vector<LegendItem>& legend, const std::vector<Quorum>& quorums);
 
 // For a quorum of one count among this many servers. A smaller card has dots instead of names.
 Size tallySize(std::size_t servers);

@@ -171,10 +171,12 @@ private:
         std::get<Text>(mark.parts.back().shape).at.x -= (chip + replaced) / 2;
         const Point old = end - Point{(chip + replaced + 3) / 2, 0};
         if (replaced > 0) {
-            addValueChip(mark, "replaced", node.replaced, old);
-            const Point corner{replaced / 2, -8};
-            mark.add("strike", segment(old - corner, old + corner), stroked(Ink::text, 1.6))
-                .reveals = node.replaced.reveals;
+            const ValueChip& own = node.replaced;
+            mark.label("replaced", own.text, old, size::small, Weight::bold, own.ink).reveals =
+                own.reveals;
+            const Point half{replaced / 2 - 2, 0};
+            mark.add("strike", segment(old - half, old + half), stroked(own.ink, 1.2)).reveals =
+                own.reveals;
         }
         if (!node.note.full.empty())
             addPlatedText(mark, "note", node.note.in(layout_.isWide), {0, 17}, Ink::text);
@@ -195,6 +197,7 @@ private:
                 addEdge(figure_, id.child("report"), {edge.to, tip}, stroked(node.chip.ink, 2.4));
             report.add("head", arrowHead(tip, edge.from - edge.to, 12, 10), filled(node.chip.ink));
             addValueChip(report, "value", node.chip, between(tip, edge.to, 0.55));
+            report.layer = Layer::labels;
             report.reveals = node.chip.reveals;
         }
         figure_.marks.push_back(std::move(mark));

@@ -157,6 +157,7 @@ Panel stillTierGraphPanel(const char* name, SharedTierGraph tiers, const Moment&
                           const ViewState& view) {
     FrameParts frame{tiers->legend};
     if (view.isBlank) frame.legend.push_back({tiers->blankLegend});
+    if (!view.isBlank) addQuorumLegend(frame.legend, tiers->quorums);
     for (const TierGraph::Register& one : tiers->voters()[0].registers)
         frame.gutterWidth = std::max(frame.gutterWidth, textWidth(one.key, size::small) + 6);
     const auto still = std::make_shared<StillTierGraph>(std::move(tiers), moment, view.isBlank);

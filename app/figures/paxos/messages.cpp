@@ -69,7 +69,9 @@ public:
         ServerSet seen;
         for (auto attempt = attempts.rbegin(); attempt != attempts.rend(); ++attempt) {
             const protocol::Proposer& proposer = world_.proposerOf(attempt->ballot);
-            const bool isLatest = !seen.contains(proposer.server);
+            const bool isLatest =
+                attempt == attempts.rbegin() ||
+                (!seen.contains(proposer.server) && proposer.phase != protocol::Phase::done);
             seen.insert(proposer.server);
             for (const protocol::Acceptor& acceptor : world_.acceptors)
                 addLossesAt(*attempt, proposer, acceptor, isLatest, attempt == attempts.rbegin());

@@ -42,6 +42,7 @@ Quorum chosenQuorum(const protocol::World& world, const char* which, ServerSet m
     quorum.title = isNew ? revealing(quorumFact(Reply::acceptance), count) + name + " is chosen"
                          : "accepted " + name + ": chosen";
     quorum.description = quorum.title + '.';
+    quorum.legend = "chose a value";
     quorum.reveals = world.dials.multi ? chosenInSlotFact : chosenFact;
     quorum.membersFact = world.dials.multi ? acceptedInSlotFact : acceptedFact;
     return quorum;
@@ -69,6 +70,7 @@ void addChosen(std::vector<Quorum>& all, const StepOf<protocol::World>& step,
         all.push_back(chosenQuorum(world, "second", count.acceptors, count.value, before < 2));
         all.back().ink = Ink::no;
         all.back().isDashed = true;
+        all.back().legend = "chose another";
         return;
     }
 }
@@ -127,6 +129,7 @@ std::vector<Quorum> quorumsOf(const StepOf<protocol::World>& step,
         quorum.isDashed = true;
         if (isComplete) quorum.title = roleLabel(world, proposer) + "'s promise quorum";
         quorum.description = quorum.title + '.';
+        quorum.legend = "promises counted";
         quorum.reveals = phaseFact;
         quorum.membersFact = countFact(Reply::promise);
         all.push_back(std::move(quorum));

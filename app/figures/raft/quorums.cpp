@@ -141,6 +141,7 @@ private:
         const RecentCounting& recent = recent_[server.id.index];
         Quorum quorum{{"votes", world_.setup->name(server.id)}};
         quorum.ink = isCopies ? Ink::request : Ink::candidate;
+        quorum.legend = isCopies ? "copies counted" : "votes counted";
         quorum.counter = server.id.index;
         quorum.members = nodesOf(decision.members);
         const auto order = [&](std::size_t node) {
@@ -194,6 +195,7 @@ private:
     void addOverlap(std::vector<Quorum>& all, const protocol::Server& leader) const {
         Quorum earlier{{"quorum", "earlier"}, State::lasting, Ink::request};
         earlier.isDashed = true;
+        earlier.legend = "earlier quorum";
         const auto index = static_cast<protocol::Index>(world_.ghosts.committed.size());
         for (const protocol::Server& server : world_.servers) {
             if (index > 0 && storesCommitted(world_, server, index))
