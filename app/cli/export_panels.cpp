@@ -29,7 +29,7 @@ void addPanelKinds(PanelKinds& kinds, const figures::TopicFigures& topic, Timeli
 bool checkPanelNames(const Words& names, const PanelKinds& kinds) {
     Words known;
     for (const auto& panel : kinds)
-        known.push_back(panel.first);
+        if (!panel.first.ends_with(figures::stillSuffix)) known.push_back(panel.first);
     for (const std::string& name : names) {
         if (!kinds.contains(name))
             return complainOf("export", "unknown panel " + script::shown(name) +

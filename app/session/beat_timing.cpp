@@ -163,7 +163,8 @@ void fitEvenly(std::vector<Beat>& beats, double seconds) {
     const bool areFew = std::count_if(beats.begin(), beats.end(), isInstant) <= fewSteps;
     for (Beat& beat : beats) {
         if (all == 0) {
-            beat.travel = seconds / static_cast<double>(beats.size());
+            // The first step comes at once, because nothing moves before it.
+            beat.travel = &beat == beats.data() ? 0 : seconds / static_cast<double>(beats.size());
         } else if (isInstant(beat) && areFew) {
             beat.travel = lesson::secondsToShow(1, false);
         } else {

@@ -119,9 +119,10 @@ test('rounds and their consequences appear', async ({ page }) => {
     report('The slowest consequence', Math.max(...consequences), 'ms').toBeLessThanOrEqual(3000);
 });
 
-test('five Raft servers animate', async ({ page }) => {
-    await openRaft(page);
-    await page.waitForTimeout(3000);
+test('nine Raft servers animate', async ({ page }) => {
+    await page.goto(linkTo('topic raft\nservers 9\ntimeout S1\n'));
+    await button(page, 'Play').click();
+    await page.waitForTimeout(1000);
     const rate = await page.evaluate(async () => {
         const start = await new Promise(requestAnimationFrame);
         let [frames, now] = [0, start];

@@ -145,7 +145,7 @@ void TransportBar::layOut() {
     showPlayback();
     // The keys + and - also change the speed.
     pace_->setVisible(!tight_);
-    pace_->setFixedWidth(look_.pixels(62));
+    pace_->setFixedWidth(look_.pixels(76));
     speed_->setVisible(!tight_);
     speedText_->setVisible(!tight_);
     speed_->setFixedWidth(look_.pixels(compact_ || snug_ ? 46 : 60));
