@@ -72,6 +72,8 @@ Rect findFreeSpot(const Figure& figure, Size size, const Rect& nodes) {
         // The extra margin keeps small changes from pushing the button away.
         if (cost >= bestCost || !isSpotFree(figure, grown(spot, 2))) return;
         if (!isSpotFree(figure, grown(spot, 9))) cost += 1000;  // it would look cramped
+        // An outline that appears around a node would push it away.
+        if (cost < bestCost && !isSpotFree(figure, grown(spot, 22))) cost += 150;
         if (cost >= bestCost) return;
         best = spot;
         bestCost = cost;

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "kernel/causes.h"
+#include "kernel/step_trace.h"
 
 namespace lockstep::figures {
 namespace {
@@ -53,10 +54,12 @@ Spotlight spotlightOn(const Moment& moment) {
         if (event.kind->weight == lockstep::Weight::milestone)
             addServersIn(event, spotlight.servers);
     // A milestone may rest on a quorum that another event of its step has completed.
-    for (const Event& event : *moment.events)
-        for (const ServerId decider : event.deciders)
-            spotlight.servers.insert(decider);
+    const ServerSet deciders = decidersOf(*moment.events);
+    for (const ServerId decider : deciders)
+        spotlight.servers.insert(decider);
     const Events violations = violationsBetween(*moment.before, *moment.after);
+    // If a quorum causes a violation, the evidence is an earlier quorum, so nothing is dimmed.
+    if (!violations.empty() && !deciders.empty()) return {};
     for (const Event& event : violations.empty() ? violations : *moment.events)
         addServersIn(event, spotlight.servers);
     for (const Event& violation : violations)

@@ -117,6 +117,7 @@ void Pacer::begin(Step step) {
     next_.reset();
     isComplete_ = isTimed_ = false;
     phases_ = sameActions_ = 0;
+    heldKinds_.clear();
     if (recentMarks_.size() > rememberedMarks)
         recentMarks_.erase(recentMarks_.begin(), recentMarks_.end() - rememberedMarks);
 }
@@ -142,7 +143,12 @@ Importance Pacer::importanceOfEvents(const TracedStep& step) {
         if (event.kind->weight == Weight::small && !event.sentence.flaw) continue;
         importance = std::max(importance, Importance::plain);
         isDecision = isDecision || event.sentence.flaw || !event.deciders.empty();
-        if (event.kind->weight != Weight::milestone) continue;
+        if (event.kind->weight != Weight::milestone) {
+            // An event with a glyph, such as a refusal, is held the first time in a stretch.
+            if (event.kind->glyph != Glyph::none && heldKinds_.insert(event.kind).second)
+                isDecision = true;
+            continue;
+        }
         recentMarks_.push_back({step.step, step.time, event.kind, event.where, event.atServer});
         importance = std::max(importance, importanceOfMark(recentMarks_, pace_.speed));
     }

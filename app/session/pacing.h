@@ -36,7 +36,7 @@ enum class Importance : std::uint8_t {
     plain,     // a vote
     repeated,  // one of many similar milestones or actions
     action,    // by the user or a script
-    phase,     // a quorum or a flaw decided something that is not a milestone
+    phase,     // a quorum, a flaw or a refusal decided something that is not a milestone
     familiar,  // a milestone like the last few
     milestone,
 };
@@ -90,6 +90,7 @@ private:
     std::optional<Beat> next_;  // begins the next stretch
     bool isComplete_ = false;
     bool isTimed_ = false;
+    std::set<const EventKind*> heldKinds_;
     int phases_ = 0;
     int sameActions_ = 0;
 };

@@ -163,7 +163,8 @@ bool Playback::canExplain(const lesson::View& view) const {
     const Event* event = headline.event;
     return run_.timeline().step() > 0 &&
            (headline.breaksPromise ||
-            (event && (event->kind->weight == Weight::milestone || !event->deciders.empty())));
+            (event && (event->kind->weight == Weight::milestone ||
+                       event->kind->glyph != Glyph::none || !event->deciders.empty())));
 }
 
 void Playback::explain(const lesson::View& view) {

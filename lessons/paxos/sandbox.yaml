@@ -42,7 +42,9 @@ scenarios:
       multi on
       seed 1
       propose P1 a
+      settle
       propose P1 b
+      run 6 ms
       propose P1 c
   - name: Replacing acceptors
     description: The command A3+A4+A5 is chosen in slot 2. With α = 2, those acceptors take over in slot 4.

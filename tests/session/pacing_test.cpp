@@ -56,6 +56,17 @@ TEST(Pacing, VotesThatArriveTogetherAreCountedOneAtATime) {
     }
 }
 
+TEST(Pacing, OnlyTheFirstRefusalIsHeld) {
+    const Lab lab(
+        "topic raft\nservers 3\ngiven S2 term=1 log=1\ngiven S3 term=1 log=1\n"
+        "given S1 term=1\ntimeout S1\nsettle");
+    const std::vector<Beat> beats = beatsOf(lab.timeline());
+    const Step first = lab.timeline().find("raft.vote_denied", 1);
+    EXPECT_GE(beats[first].hold, session::readingSeconds);
+    EXPECT_EQ(beats.back().headline, first);
+    EXPECT_EQ(beats[lab.timeline().find("raft.vote_denied", 2)].hold, 0);
+}
+
 TEST(Pacing, RepeatedMilestonesAreHeldMoreBriefly) {
     const Lab lab("topic raft\nservers 3\ncrash S2\ncrash S3\nrun 2 s");
     const std::vector<Beat> beats = beatsOf(lab.timeline());

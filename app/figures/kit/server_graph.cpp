@@ -188,6 +188,14 @@ private:
                 badges[*quorum.counter] = quorum.brief;
             }
         }
+        // Each card is on the side of the server that counts.
+        const auto sideOf = [&](const Quorum& quorum) {
+            const Point center = graph_.nodes[quorum.counter.value_or(0)].center;
+            return isColumn ? center.y : center.x;
+        };
+        std::stable_sort(cards.begin(), cards.end(), [&](const auto& a, const auto& b) {
+            return sideOf(*a.first) < sideOf(*b.first);
+        });
         const auto count = static_cast<double>(cards.size());
         double offset = (1 - count) / 2;
         for (auto& [quorum, card] : cards) {
@@ -217,6 +225,12 @@ private:
         addNameAndRole(mark, node, server.role);
         mark.add("chip", Box{node.plate, 9},
                  outlined(server.isValueNew ? Ink::lit : Ink::panel, Ink::line, 1));
+        // Servers with the same value have the same color, which would give a hidden value away.
+        const auto& spoilers = server.value.spoilers;
+        mark.add("chip-tint", Box{node.plate, 9},
+                 outlined(server.isValueNew ? Ink::lit : server.valueInk.soft(), server.valueInk,
+                          1.2))
+            .reveals = spoilers.empty() ? "" : spoilers.front().fact;
         mark.label("term", values_[index], node.plate.center(), size::small, Weight::semibold,
                    server.valueInk);
 

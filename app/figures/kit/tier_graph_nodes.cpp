@@ -114,6 +114,12 @@ private:
             isTall ? at.x : at.x - textWidth(value.text, size::label, Weight::semibold) - chipWidth;
         if (value.chip.ink)
             addValueChip(card, "value", value.chip, {left + chipWidth / 2 - 2, at.y});
+        if (!value.chip.ink && value.ink != Ink::muted) {
+            const double width = textWidth(value.text, size::label, Weight::semibold);
+            card.add(key + "-tint", Box{around({left + width / 2, at.y}, {width + 7, 14}), 4},
+                     outlined(value.ink.soft(), value.ink, 0.8))
+                .reveals = value.reveals;
+        }
         card.label(key, value.text, at + Point{isTall ? chipWidth : 0, 0}, size::label,
                    value.ink == Ink::muted ? Weight::regular : Weight::semibold, value.ink, anchor)
             .reveals = value.reveals;

@@ -92,9 +92,10 @@ public:
                 node.summary = {"executed", "to slot " + std::to_string(learner.executed)};
         } else if (const Symbol value = learner.learned(1); value != Symbol::none) {
             node.held = {valueWords(world_, value), Ink::leader};
-            node.status = {"learned " + revealing(learnedFact, node.held.text, "?")};
+            node.status = {"learned" + revealing(learnedFact, "", " ?")};
+            node.chip = chipOf(world_, value, learnedFact);
             node.statusInk = Ink::leader;
-            node.summary[1] = node.status.full.text;
+            node.summary[1] = "learned " + node.held.text;
         }
         // The ballot that is closest to a quorum.
         int count = tally.chosen.none() ? 0 : world_.quorum2();

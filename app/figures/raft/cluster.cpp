@@ -90,7 +90,10 @@ void describeMessage(const protocol::World& world, const TermInks& inks, const F
         message.look = isYes ? PacketLook::yes : PacketLook::no;
         message.sharesLabelAtReceiver = true;
     };
-    std::visit(Overloaded{[&](const protocol::RequestVote&) { message.ink = Ink::candidate; },
+    std::visit(Overloaded{[&](const protocol::RequestVote&) {
+                              message.ink = Ink::candidate;
+                              message.isHollow = true;
+                          },
                           [&](const protocol::VoteReply& vote) { reply(vote.granted); },
                           [&](const protocol::AppendEntries& append) {
                               describeAppend(world, inks, append, message);

@@ -140,7 +140,7 @@ private:
         const bool isCopies = decision.counted == Counted::copies;
         const RecentCounting& recent = recent_[server.id.index];
         Quorum quorum{{"votes", world_.setup->name(server.id)}};
-        quorum.ink = isCopies ? Ink::request : Ink::candidate;
+        quorum.ink = isCopies ? TermInks(world_).of(server.currentTerm) : Ink::candidate;
         quorum.legend = isCopies ? "copies counted" : "votes counted";
         quorum.counter = server.id.index;
         quorum.members = nodesOf(decision.members);
@@ -167,12 +167,19 @@ private:
         const bool isCopies = decision.counted == Counted::copies;
         const bool isJoint = server.configuration.joint();
         const std::string name = world_.setup->label(server.id);
+        const auto leads = [&](const protocol::Server& one) {
+            return lookOf(world_, one.id) == Look::leader;
+        };
+        const bool hasRival =
+            isCopies && std::count_if(world_.servers.begin(), world_.servers.end(), leads) > 1;
         const std::string noun = isCopies                             ? "copies"
                                  : decision.counted == Counted::votes ? "votes"
                                                                       : "pre-votes";
-        const Phrase subject =
-            isCopies ? "Entry " + revealing(logFact, std::to_string(decision.index), "?") : name;
-        quorum.description = (isCopies ? subject + " of " + name : subject) + ": " + noun;
+        const Phrase index = revealing(logFact, std::to_string(decision.index), "?");
+        const Phrase subject = hasRival   ? name + "'s entry " + index
+                               : isCopies ? "Entry " + index
+                                          : name;
+        quorum.description = (isCopies ? "Entry " + index + " of " + name : subject) + ": " + noun;
         const auto addCount = [&](ServerSet voters, const std::string& which) {
             if (voters.empty()) return;
             const std::string count =
@@ -180,7 +187,9 @@ private:
             const Phrase text =
                 *verdict != '\0' && !isJoint
                     ? revealing(votesFact, count + ' ' + noun + verdict)
-                    : subject + revealing(votesFact, ": " + count + ' ' + which, ": " + which);
+                    : subject + revealing(votesFact,
+                                          ": " + count + (hasRival && !isJoint ? "" : ' ' + which),
+                                          ": " + which);
             quorum.counts.push_back({nodesOf(voters), world_.quorum(voters), text});
             quorum.brief += revealing(votesFact, quorum.brief.empty() ? count : ", " + count);
             quorum.description += revealing(votesFact, ", " + count + (isJoint ? ' ' + which : ""));
@@ -201,7 +210,7 @@ private:
             if (index > 0 && storesCommitted(world_, server, index))
                 earlier.members.push_back(server.id.index);
         }
-        earlier.title = fmt::format("store entry {}", index);
+        earlier.title = fmt::format("holders of committed entry {}", index);
         earlier.reveals = commitFact;
         earlier.membersFact = logFact;
         // An outline around everyone would say nothing.
@@ -211,12 +220,13 @@ private:
                 rival.currentTerm != leader.currentTerm)
                 continue;
             earlier.members = nodesOf(rival.votesGranted);
+            earlier.ink = Ink::no;
             earlier.counter = rival.id.index;
-            earlier.title = "elected " + world_.setup->label(rival.id);
+            earlier.title = "voters for " + world_.setup->label(rival.id);
             earlier.reveals = roleFact;
             earlier.membersFact = votedFact;
         }
-        earlier.description = "These servers " + earlier.title + '.';
+        earlier.description = "These are the " + earlier.title + '.';
         if (!earlier.members.empty()) all.push_back(std::move(earlier));
     }
 

@@ -182,6 +182,11 @@ std::function<void(Mark&)> cell(bool committed, bool lit) {
     };
 }
 
+void addVoteRequestIcon(Mark& mark) {
+    packetIcon(PacketLook::request, Ink::candidate)(mark);
+    mark.parts.back().style = outlined(Ink::panel, Ink::candidate, 1.8);
+}
+
 void addTallyIcon(Mark& mark) {
     for (const double x : {-22, -4})
         mark.add("vote" + std::to_string(mark.parts.size()), Circle{{x, 0}, 7},
@@ -220,7 +225,9 @@ Figure legend(Size room) {
               {"Timer", "time until an election or heartbeat", timerIcon(Ink::follower)},
               {"Tally", "a majority fills it up to the line", addTallyIcon}}},
             {"MESSAGES",
-             {{"Request", "RequestVote or AppendEntries", messageIcon(PacketLook::request)},
+             {{"RequestVote", "sent by a candidate", addVoteRequestIcon},
+              {"AppendEntries", "has the color of the leader's term",
+               messageIcon(PacketLook::request)},
               {"Accepted", "vote granted or entries stored", messageIcon(PacketLook::yes)},
               {"Rejected", "vote denied or entries rejected", messageIcon(PacketLook::no)},
               {"Lost", "dropped by the network", addLostIcon},

@@ -11,7 +11,7 @@ struct EventKinds {
     EventKind commandQueued{"paxos.command_queued"};
     EventKind ballotPrepared{"paxos.prepared", Weight::milestone, Glyph::clock};
     EventKind promiseGiven{"paxos.promised"};
-    EventKind requestRefused{"paxos.refused"};
+    EventKind requestRefused{"paxos.refused", Weight::plain, Glyph::cross};
     EventKind promiseCounted{"paxos.promise_counted"};
     EventKind promiseIgnored{"paxos.promise_ignored", Weight::small};
     EventKind valueAdopted{"paxos.value_adopted", Weight::milestone,

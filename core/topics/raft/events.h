@@ -11,9 +11,9 @@ struct EventKinds {
                               Glyph::clock};
     EventKind timeoutIgnored{"raft.timeout_ignored"};
     EventKind termAdopted{"raft.term_adopted"};
-    EventKind steppedDown{"raft.stepped_down"};
+    EventKind steppedDown{"raft.stepped_down", Weight::plain, Glyph::warning};
     EventKind voteGranted{"raft.vote_granted"};
-    EventKind voteDenied{"raft.vote_denied"};
+    EventKind voteDenied{"raft.vote_denied", Weight::plain, Glyph::cross};
     EventKind voteCounted{"raft.vote_counted"};
     EventKind voteIgnored{"raft.vote_ignored", Weight::small};
     EventKind leaderElected{"raft.leader_elected", Weight::milestone,
@@ -26,7 +26,7 @@ struct EventKinds {
     EventKind entriesDeleted{"raft.entries_deleted", Weight::milestone,
                              Glyph::cross};
     EventKind heartbeatHeard{"raft.heartbeat_heard", Weight::small};
-    EventKind appendRefused{"raft.append_refused"};
+    EventKind appendRefused{"raft.append_refused", Weight::plain, Glyph::cross};
     EventKind replyIgnored{"raft.reply_ignored", Weight::small};
     EventKind replicated{"raft.replicated"};
     EventKind replyHeard{"raft.reply_heard", Weight::small};
@@ -39,7 +39,8 @@ struct EventKinds {
     EventKind preVoteStarted{"raft.pre_vote_started", Weight::milestone,
                              Glyph::clock};
     EventKind preVoteGranted{"raft.pre_vote_granted"};
-    EventKind preVoteDenied{"raft.pre_vote_denied"};
+    EventKind preVoteDenied{"raft.pre_vote_denied", Weight::plain,
+                            Glyph::cross};
     EventKind preVoteCounted{"raft.pre_vote_counted"};
     EventKind transferStarted{"raft.transfer_started", Weight::milestone,
                               Glyph::up};
