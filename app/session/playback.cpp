@@ -251,7 +251,10 @@ Narration Playback::narration(const lesson::View& view, bool isInLesson) const {
         return narrateInLesson(timeline, view);
     if (!playing_ || hasJumped_) {
         Beat beat = pacer().untimedAt(timeline.step());
-        if (explanation_ || !timeline.currentBreaks().empty()) beat.headline = beat.step;
+        // Someone who steps wants to read about that step, unless it is routine.
+        const bool isStepped = hasJumped_ && !playing_ && beat.importance >= Importance::plain;
+        if (isStepped || explanation_ || !timeline.currentBreaks().empty())
+            beat.headline = beat.step;
         lines_.show(beat);
     }
     if (isInLesson && lines_.headline() == 0) return {"This is the initial state.", {}};

@@ -85,7 +85,8 @@ TEST(RaftFigure, AConflictingEntryIsThrownOutAsTheLeadersArrives) {
     EXPECT_EQ(words(mark(figure, "cell/S2/2"), "text"), "3");
     EXPECT_TRUE(mark(figure, "cell/S2/2").flight);
     EXPECT_EQ(words(mark(figure, "discarded/S2/2"), "text"), "2");
-    EXPECT_GT(mark(figure, "discarded/S2/2").place.x, mark(figure, "cell/S2/2").place.x);
+    EXPECT_EQ(mark(figure, "discarded/S2/2").place.x, mark(figure, "cell/S2/2").place.x);
+    EXPECT_GT(mark(figure, "discarded/S2/2").place.y, mark(figure, "cell/S3/2").place.y);
     EXPECT_EQ(run.timeline().marks().back().step, run.timeline().step());
 }
 

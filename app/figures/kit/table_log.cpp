@@ -91,7 +91,9 @@ void addMarkerLine(Figure& figure, const ReplicatedLog& log, const LogView& view
                          revealing(fact, pieces[0].description.text));
     mark.lit = pieces[0].isLit;
     mark.add("line", path, stroked(Ink::text, 2)).reveals = fact;
-    if (log.lineLabel.empty()) return;
+    const auto isDiscarded = [](const Mark& one) { return one.id.kind() == "discarded"; };
+    if (log.lineLabel.empty() || std::any_of(figure.marks.begin(), figure.marks.end(), isDiscarded))
+        return;
     const double width = textWidth(log.lineLabel, size::small, Weight::semibold);
     mark.write("word", log.lineLabel,
                {std::max(layout.bounds.x, x - width), layout.bounds.bottom() + 12}, size::small,
@@ -149,20 +151,22 @@ void addLogRow(Figure& figure, const ReplicatedLog& log, const LogView& view, st
     for (LogEntry& entry : log.entries(row, view.first, view.last)) {
         const bool isDiscarded = entry.kind == EntryKind::discarded;
         if (isDiscarded && !isLive) continue;
-        entry.isLit = entry.isLit && isLive;
-        const Rect rect = view.cell(row, entry.index, entry.span);
+        entry.isLit = entry.isLit && isLive && !isDiscarded;
+        const Rect cell = view.cell(row, entry.index, entry.span);
+        const Rect rect =
+            isDiscarded ? Rect{cell.x, view.layout.bounds.bottom() + 1, cell.width, 16} : cell;
         const bool isEmpty = entry.text.empty() && isLive;
         Mark mark =
             markAt(unusedId(figure, entry.id, "still"), isEmpty ? Role::decoration : Role::entry,
                    isDiscarded ? Layer::packets : Layer::table, rect.corner(), entry.description);
-        mark.lit = entry.isLit;
+        mark.lit = entry.isLit || isDiscarded;
         if (entry.kind != EntryKind::entry) mark.reveals = entry.reveals[0];
         addEntryShape(mark, entry, {0, 0, rect.width, rect.height}, textSize);
         const auto jumpFrom = [&](Point from) {
             mark.flight = Flight{from, rect.corner(), figure.time, figure.time};
         };
         if (isDiscarded) {
-            jumpFrom(view.cell(row, entry.origin).corner());
+            jumpFrom(cell.corner());
         } else if (view.shows(entry.origin)) {
             addOriginArrow(mark, view.cell(row, entry.origin).center().x - rect.x,
                            view.layout.rowPitch - rect.height);

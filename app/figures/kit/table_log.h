@@ -19,7 +19,7 @@ struct LogEntry {
         snapshot,   // a stack that stands for several entries; `detail` is its short text
         band,       // something that holds for several entries, such as a configuration
         note,       // text in place of entries
-        discarded,  // thrown out of the index `origin` by this step; only drawn live
+        discarded,  // by this step; it drops below the table, and is only drawn live
     };
 
     ItemId id;

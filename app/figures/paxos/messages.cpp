@@ -71,7 +71,7 @@ public:
             const protocol::Proposer& proposer = world_.proposerOf(attempt->ballot);
             const bool isLatest =
                 attempt == attempts.rbegin() ||
-                (!seen.contains(proposer.server) && proposer.phase != protocol::Phase::done);
+                (!seen.contains(proposer.server) && proposer.isTrying(world_.dials.multi));
             seen.insert(proposer.server);
             for (const protocol::Acceptor& acceptor : world_.acceptors)
                 addLossesAt(*attempt, proposer, acceptor, isLatest, attempt == attempts.rbegin());

@@ -75,26 +75,23 @@ LogEntry entryAt(const Scene& scene, const protocol::Server& server, Index index
     return cell;
 }
 
-// The entries that this step deleted are pushed out past the end of the log.
+// The entries that this step deleted.
 void addDiscarded(std::vector<LogEntry>& entries, const Scene& scene,
                   const protocol::Server& server, Index first, Index last) {
     const protocol::Log& was = scene.was(server.id).log;
-    Index column = std::max(first, server.log.lastIndex() + 1);
-    for (Index index = std::max(first, was.firstIndex());
-         index <= std::min(last, was.lastIndex()) && column <= last; ++index) {
+    for (Index index = std::max(first, was.firstIndex()); index <= std::min(last, was.lastIndex());
+         ++index) {
         if (index <= server.log.lastIndex() && !isWritten(scene, server, index)) continue;
         entries.push_back({.id = {"discarded", scene.name(server.id), index},
-                           .index = column++,
+                           .index = index,
                            .text = std::to_string(was[index].term),
                            .ink = Ink::no,
                            .detail = cellText(scene.after, was[index]),
                            .isPending = true,
-                           .isLit = true,
                            .description = fmt::format("{} has discarded its entry {}.",
                                                       scene.label(server.id), index),
                            .kind = LogEntry::Kind::discarded,
-                           .reveals = {logFact, termsFact},
-                           .origin = index});
+                           .reveals = {logFact, termsFact}});
     }
 }
 
