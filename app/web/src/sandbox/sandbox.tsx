@@ -345,8 +345,10 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
                         {view.setUp ? (
                             <p class="muted small grow">{view.setUp.hint}</p>
                         ) : (
-                            <Narration stage={view.stage} />
-                            <WhyButton stage={view.stage} />
+                            <>
+                                <Narration stage={view.stage} />
+                                <WhyButton stage={view.stage} />
+                            </>
                         )}
                     </Diagram>
                     {view.setUp ? (
