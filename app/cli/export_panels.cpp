@@ -8,6 +8,7 @@
 #include "builder/compose.h"
 #include "cli/console.h"
 #include "figures/picture.h"
+#include "figures/view.h"
 #include "script/text.h"
 
 namespace lockstep::cli {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "exporting/pdf_file.h"
+#include "drawing/figure.h"
 
 #include <QHashFunctions>
 #include <QPageLayout>

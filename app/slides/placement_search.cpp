@@ -26,7 +26,8 @@ std::size_t letterCount(const drawing::Figure& figure) {
 }
 
 // A panel with little space summarizes its contents, and the slide's text may refer to them.
-bool showsAsMuch(const SlideDiagram& tried, const SlideDiagram& standard, const Slide& slide) {
+bool showsAsMuch(const SlideDiagram& tried, const SlideDiagram& standard, const Slide& slide,
+                 bool mayAbbreviate) {
     const auto loses = [&](const lesson::Reference& item) {
         return figures::findItem(standard.figure, item.name) &&
                !figures::findItem(tried.figure, item.name);
@@ -34,11 +35,23 @@ bool showsAsMuch(const SlideDiagram& tried, const SlideDiagram& standard, const 
     const lesson::Emphasis& emphasis = slide.view.emphasis;
     const std::size_t named = slide.view.work ? 0 : slide.view.panels.size();
     return tried.panels.size() >= std::max(standard.panels.size(), named) &&
-           letterCount(tried.figure) >= letterCount(standard.figure) &&
+           (mayAbbreviate || letterCount(tried.figure) >= letterCount(standard.figure)) &&
            std::none_of(emphasis.highlights.begin(), emphasis.highlights.end(), loses) &&
            std::none_of(emphasis.callouts.begin(), emphasis.callouts.end(),
                         [&](const lesson::Callout& callout) { return loses(callout.item); }) &&
            legibilityProblems(tried.figure, drawing::size::small * figures::slideMinScale).empty();
+}
+
+// The number of pages once the audience has voted twice.
+std::size_t pagesWithVotes(std::span<const Slide> slides, PageLayout& pages,
+                           const Placement& placement) {
+    std::size_t count = 0;
+    for (Slide slide : slides) {
+        for (Block& block : slide.blocks)
+            if (block.choice) block.votes.assign(2, {1, 1});
+        count += pages.pageCount(slide, placement);
+    }
+    return count;
 }
 
 bool isAnsweredInDiagram(const Slide& slide) {
@@ -160,9 +173,15 @@ Placement choosePlacement(std::span<const Slide> slides, PageLayout& pages,
         return standard;
     std::vector<SlideDiagram> references;
     const auto suitsAll = [&](const Placement& placement) {
+        // A poll that stays on one page is worth a briefer diagram.
+        const bool savesPages =
+            placement.labelPoints == standardLabelPoints &&
+            pages.questionHeight(slides.front()) > 0 &&
+            pagesWithVotes(slides, pages, placement) < pagesWithVotes(slides, pages, standard);
         for (std::size_t i = 0; i < slides.size(); ++i) {
             if (i == references.size()) references.push_back(draw(slides[i], standard));
-            if (!showsAsMuch(draw(slides[i], placement), references[i], slides[i])) return false;
+            if (!showsAsMuch(draw(slides[i], placement), references[i], slides[i], savesPages))
+                return false;
         }
         return true;
     };

@@ -229,7 +229,8 @@ function fade(element, appears) {
 }
 
 /** @param {ShownMark} mark */
-const jumps = ({ template, flight }) => template.hasAttribute('data-f') && flight.sent === flight.due;
+const jumps = ({ template, flight }) =>
+    template.hasAttribute('data-f') && flight.sent === flight.due;
 
 class Transition {
     /** @type {Change[]} */

@@ -176,7 +176,7 @@ test.describe('without animation', () => {
         const presenter = await openPresenter(page);
         await expect(presenter.locator('.next-text')).toHaveText('After');
         const top = server(presenter, 'S1').first();
-        await startDrag(presenter, await pointOf(top, -1, 1.4), await pointOf(top, 2, 1.4));
+        await startDrag(presenter, await pointOf(top, -1, 0.95), await pointOf(top, 2, 0.95));
         await presenter.mouse.up();
         await expect(slideText(page)).toContainText('partition');
         await page.keyboard.press('Shift+PageDown');

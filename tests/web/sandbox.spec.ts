@@ -62,6 +62,18 @@ test('a rule shows its C++ code from the first line to the last', async ({ page 
     }
 });
 
+test('Why? replays the causes of an election, and the pace can be switched', async ({ page }) => {
+    await page.goto(linkTo('topic raft\nservers 3\ntimeout S1\nrun until S1.role = leader\n'));
+    const narration = page.getByRole('log', { name: 'Narration' });
+    await expect(narration).toContainText('S1 becomes the leader');
+    await expect(page.locator('[data-i="votes/S1/outline"]')).toBeAttached();
+    await button(page, 'Why?').click();
+    await expect(narration).toContainText('S1 starts an election');
+    await expect(narration).toContainText('S1 becomes the leader', { timeout: 20_000 });
+    await page.getByRole('button', { name: 'Guided' }).click();
+    await expect(page.getByRole('button', { name: 'Steady' })).toBeVisible();
+});
+
 test('the sandbox is accessible', async ({ page }) => {
     await page.goto('#/sandbox/balance');
     for (const name of ['Rules', 'Settings', 'Invariants', 'Charts']) {
