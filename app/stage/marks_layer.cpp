@@ -117,8 +117,9 @@ void MarksLayer::sortOut(const Seen& seen) {
         if (gone.isStill) still_.invalidate(gone.bounds);
         if (!tweening_) return;
         // A mark that jumps is in one place only, so its earlier picture does not fade out.
-        const Mark* next = gone.mark && figure_ ? findMark(*figure_, gone.mark->id.key()) : nullptr;
-        if (!next || !jumps(*next)) fadeOut(gone);
+        const Mark& last = gone.before ? *gone.before : *gone.mark;
+        const Mark* next = figure_ ? findMark(*figure_, last.id.key()) : nullptr;
+        if (!next || !jumps(*next)) fadeOut(last);
     });
 }
 
@@ -149,9 +150,9 @@ Shown MarksLayer::paired(const Mark& mark, Earlier& earlier) {
 }
 
 // What is gone fades where it was, in its layer.
-void MarksLayer::fadeOut(const Shown& gone) {
+void MarksLayer::fadeOut(const Mark& gone) {
     Shown shown;
-    shown.before = std::make_shared<Mark>(leaving(gone.before ? *gone.before : *gone.mark));
+    shown.before = std::make_shared<Mark>(leaving(gone));
     if (shown.before->parts.empty()) return;
     shown.changes = true;
     cutIntoPieces(shown, *shown.before);

@@ -52,7 +52,7 @@ private:
     drawing::Mark asSeen(const Shown& shown) const;
     void sortOut(const drawing::Seen& seen);
     Shown paired(const drawing::Mark& mark, Earlier& earlier);
-    void fadeOut(const Shown& gone);
+    void fadeOut(const drawing::Mark& gone);
     void separateStill();
     void endTween();
     double tweenTime() const;  // milliseconds

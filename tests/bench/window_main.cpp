@@ -287,7 +287,9 @@ Row ringDrag(const Catalog& catalog, const figures::FigureCatalog& figures) {
 double loadFor(int milliseconds) {
     const double began = processorSeconds();
     QEventLoop loop;
-    QTimer::singleShot(milliseconds, &loop, &QEventLoop::quit);
+    QTimer timer;
+    QObject::connect(&timer, &QTimer::timeout, &loop, &QEventLoop::quit);
+    timer.start(milliseconds);
     loop.exec();
     return (processorSeconds() - began) * 100'000 / milliseconds;
 }
