@@ -226,7 +226,7 @@ Figure legend(Size room) {
               {"Tally", "a majority fills it up to the line", addTallyIcon}}},
             {"MESSAGES",
              {{"RequestVote", "sent by a candidate", addVoteRequestIcon},
-              {"AppendEntries", "has the color of the leader's term",
+              {"AppendEntries", "entries or a heartbeat from a leader",
                messageIcon(PacketLook::request)},
               {"Accepted", "vote granted or entries stored", messageIcon(PacketLook::yes)},
               {"Rejected", "vote denied or entries rejected", messageIcon(PacketLook::no)},
