@@ -34,6 +34,8 @@ const FAR_PIXELS = 100;
 
 /** @param {number} share */
 const clamp = (share) => Math.min(1, Math.max(0, share));
+/** @param {number} share */
+const easeOut = (share) => 1 - (1 - share) ** 3;
 /** @type {(from: number, to: number, share: number) => number} */
 const mix = (from, to, share) => from + (to - from) * share;
 /** @type {(from: Point, to: Point, share: number) => Point} */
@@ -238,6 +240,8 @@ class Transition {
     /** @type {Set<SVGElement>} What fades out, and is removed at the end. */
     ghosts = new Set();
     duration = SLIDE_MS;
+    /** Changes repaint much of the picture, so they do not wait for a single mark that jumps. */
+    changeDuration = SLIDE_MS;
     start = performance.now();
 
     /** @param {SVGElement} element */
@@ -341,7 +345,7 @@ export class FigurePlayer {
                     was.place[1] - mark.place[1],
                 );
                 if (moved > FAR_PIXELS && !mark.element.hasAttribute('data-f'))
-                    transition.duration = JUMP_MS;
+                    transition.duration = transition.changeDuration = JUMP_MS;
                 transition.morph(
                     removed,
                     mark.parts.filter((part) => !part.parentNode),
@@ -375,13 +379,19 @@ export class FigurePlayer {
     paint(time, now) {
         const transition = this.#transition;
         const share = transition ? clamp((now - transition.start) / transition.duration) : 1;
-        const eased = 1 - (1 - share) ** 3;
         for (const mark of this.#marks.values()) {
             const moves = mark.flight.due > mark.flight.sent || mark.timedParts.length > 0;
             const isStale = moves ? time !== mark.time : Number.isNaN(mark.time);
-            if (mark.slidesFrom ?? isStale) draw(mark, time, eased);
+            if (mark.slidesFrom ?? isStale) draw(mark, time, easeOut(share));
         }
-        for (const change of transition?.changes ?? []) change(eased);
+        if (transition) {
+            const changed = clamp((now - transition.start) / transition.changeDuration);
+            for (const change of transition.changes) change(easeOut(changed));
+            if (changed === 1) {
+                transition.changes = [];
+                for (const ghost of transition.ghosts) ghost.remove();
+            }
+        }
         if (share === 1) this.#endTransition();
         return share < 1;
     }
