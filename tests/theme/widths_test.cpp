@@ -10,6 +10,7 @@
 
 #include "drawing/text_width.h"
 #include "theme/fonts.h"
+#include "theme/palette.h"
 
 namespace lockstep::theme {
 namespace {
