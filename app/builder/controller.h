@@ -3,7 +3,7 @@
 #pragma once
 
 #include "builder/compose.h"
-#include "session/notifier.h"
+#include "session/run/notifier.h"
 
 namespace lockstep::builder {
 

@@ -7,7 +7,7 @@
 #include "builder/run_edits.h"
 #include "builder/text_forms.h"
 #include "script/beside.h"
-#include "session/sandbox_settings.h"
+#include "session/sandbox/sandbox_settings.h"
 
 namespace lockstep::builder {
 namespace {

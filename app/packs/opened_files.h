@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "session/shelf.h"
+#include "session/library/shelf.h"
 
 namespace lockstep::packs {
 

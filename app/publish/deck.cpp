@@ -8,7 +8,7 @@
 #include "figures/picture.h"
 #include "figures/spotlight.h"
 #include "lesson/link.h"
-#include "session/caption_lines.h"
+#include "session/playback/caption_lines.h"
 #include "slides/way.h"
 
 namespace lockstep::publish {

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "figures/kit/chart_panel.h"
-#include "session/presentation_controller.h"
+#include "session/presentation/presentation_controller.h"
 #include "slides/renderer.h"
 
 namespace lockstep::slides {

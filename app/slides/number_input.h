@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "session/prediction_controller.h"
+#include "session/sandbox/prediction_controller.h"
 #include "slides/live_deck.h"
 
 namespace lockstep::slides {

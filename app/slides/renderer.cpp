@@ -8,7 +8,7 @@
 #include "drawing/slide_page.h"
 #include "drawing/transform.h"
 #include "figures/sheet.h"
-#include "session/narration.h"
+#include "session/playback/narration.h"
 #include "slides/lesson_view.h"
 
 namespace lockstep::slides {

@@ -10,8 +10,8 @@
 #include "lesson/images.h"
 #include "lesson/math_spans.h"
 #include "lesson/results.h"
-#include "session/narration.h"
-#include "session/presentation_controller.h"
+#include "session/playback/narration.h"
+#include "session/presentation/presentation_controller.h"
 #include "slides/sheet_options.h"
 
 namespace lockstep::slides {

@@ -5,8 +5,8 @@
 #include <cmath>
 
 #include "lesson/stopwatch.h"
-#include "session/animation_clock.h"
-#include "session/caption_lines.h"
+#include "session/playback/animation_clock.h"
+#include "session/playback/caption_lines.h"
 
 namespace lockstep::slides {
 namespace {

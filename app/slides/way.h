@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "session/pacing.h"
+#include "session/playback/pacing.h"
 #include "slides/slide.h"
 
 namespace lockstep::slides {

@@ -10,8 +10,8 @@
 
 #include "base/text.h"
 #include "nodes/program.h"
-#include "session/narration.h"
-#include "session/sandbox_settings.h"
+#include "session/playback/narration.h"
+#include "session/sandbox/sandbox_settings.h"
 #include "theme/style_sheet.h"
 #include "window/call_later.h"
 #include "window/runs/recorded_copy.h"

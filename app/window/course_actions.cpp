@@ -13,7 +13,7 @@
 #include <utility>
 
 #include "platform/platform.h"
-#include "session/lesson_status.h"
+#include "session/lesson/lesson_status.h"
 #include "window/author/author.h"
 #include "window/grade/grade_window.h"
 #include "window/hand_in/confirm_forfeit.h"

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "session/item_menu.h"
+#include "session/diagram/item_menu.h"
 #include "window/forms/form_view.h"
 
 namespace lockstep::window {

@@ -7,7 +7,7 @@
 #include <atomic>
 #include <thread>
 
-#include "session/set_up_controller.h"
+#include "session/set_up/set_up_controller.h"
 
 namespace lockstep::window {
 

@@ -9,7 +9,7 @@
 #include <QStringList>
 #include <QTimer>
 
-#include "session/simulation.h"
+#include "session/run/simulation.h"
 #include "window/reach_thread.h"
 
 namespace lockstep::window {

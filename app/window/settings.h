@@ -9,7 +9,7 @@
 #include <QVariant>
 #include <optional>
 
-#include "session/pacing.h"
+#include "session/playback/pacing.h"
 #include "theme/theme.h"
 
 namespace lockstep::window {

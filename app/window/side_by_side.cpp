@@ -7,7 +7,7 @@
 #include <QShortcut>
 
 #include "figures/picture.h"
-#include "session/narration.h"
+#include "session/playback/narration.h"
 #include "window/stage_view.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/icons.h"

@@ -7,8 +7,8 @@
 #include <QResizeEvent>
 #include <algorithm>
 
-#include "session/first_run.h"
-#include "session/narration.h"
+#include "session/playback/narration.h"
+#include "session/sandbox/first_run.h"
 #include "window/lesson/flow_layout.h"
 #include "window/stage_view.h"
 #include "window/widgets/button_frame.h"

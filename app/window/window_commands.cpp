@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "session/item_menu.h"
+#include "session/diagram/item_menu.h"
 #include "window/author/author.h"
 #include "window/builder/figure_screens.h"
 #include "window/comparison.h"

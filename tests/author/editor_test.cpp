@@ -19,7 +19,7 @@
 
 #include "../window/opened_window.h"
 #include "lesson/checker.h"
-#include "session/sandbox_visibility.h"
+#include "session/sandbox/sandbox_visibility.h"
 #include "window/author/author.h"
 #include "window/author/editor.h"
 #include "window/author/files.h"

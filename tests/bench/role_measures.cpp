@@ -4,7 +4,7 @@
 #include "lesson/page_player.h"
 #include "lesson/run.h"
 #include "practice/round.h"
-#include "session/comparison_run.h"
+#include "session/trial/comparison_run.h"
 
 namespace lockstep::bench {
 

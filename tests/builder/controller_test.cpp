@@ -12,7 +12,7 @@
 #include "builder/targets.h"
 #include "drawing/bounds.h"
 #include "script/expression.h"
-#include "session/timed_replay.h"
+#include "session/run/timed_replay.h"
 
 namespace lockstep::builder {
 namespace {

@@ -3,7 +3,7 @@
 
 #include "editing/driver.h"
 #include "explorer/reach/given_search.h"
-#include "session/timed_replay.h"
+#include "session/run/timed_replay.h"
 
 namespace lockstep::testing {
 namespace {

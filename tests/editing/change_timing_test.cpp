@@ -9,7 +9,7 @@
 
 #include "driver.h"
 #include "script/recording.h"
-#include "session/setting_scale.h"
+#include "session/sandbox/setting_scale.h"
 
 namespace lockstep::testing {
 namespace {

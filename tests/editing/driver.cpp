@@ -7,8 +7,8 @@
 #include "drawing/bounds.h"
 #include "script/expression.h"
 #include "script/recording.h"
-#include "session/diagram_scene.h"
-#include "session/timed_replay.h"
+#include "session/diagram/diagram_scene.h"
+#include "session/run/timed_replay.h"
 
 namespace lockstep::testing {
 namespace {

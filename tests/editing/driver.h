@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "session/simulation.h"
+#include "session/run/simulation.h"
 
 namespace lockstep::testing {
 

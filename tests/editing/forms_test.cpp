@@ -8,11 +8,11 @@
 #include "lesson/sandbox.h"
 #include "script/action_text.h"
 #include "script/text.h"
-#include "session/goal_controls.h"
-#include "session/sandbox_actions.h"
-#include "session/shelf.h"
-#include "session/target_picker.h"
-#include "session/timed_replay.h"
+#include "session/library/shelf.h"
+#include "session/run/timed_replay.h"
+#include "session/sandbox/sandbox_actions.h"
+#include "session/task/goal_controls.h"
+#include "session/task/target_picker.h"
 
 namespace lockstep::testing {
 namespace {

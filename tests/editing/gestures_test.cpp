@@ -3,7 +3,7 @@
 
 #include "driver.h"
 #include "figures/header_edits.h"
-#include "session/presentation_controller.h"
+#include "session/presentation/presentation_controller.h"
 
 namespace lockstep::testing {
 namespace {

@@ -9,10 +9,10 @@
 #include "driver.h"
 #include "figures/chart.h"
 #include "kernel/label.h"
-#include "session/fact_table.h"
-#include "session/message_labels.h"
-#include "session/narration.h"
-#include "session/sandbox_actions.h"
+#include "session/diagram/message_labels.h"
+#include "session/playback/narration.h"
+#include "session/run/fact_table.h"
+#include "session/sandbox/sandbox_actions.h"
 
 namespace lockstep::testing {
 namespace {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "session/message_labels.h"
+#include "session/diagram/message_labels.h"
 
 #include <gmock/gmock.h>
 
 #include "driver.h"
-#include "session/sandbox_actions.h"
+#include "session/sandbox/sandbox_actions.h"
 
 namespace lockstep::testing {
 namespace {

@@ -9,7 +9,7 @@
 #include "kernel/random.h"
 #include "script/expression.h"
 #include "script/recording.h"
-#include "session/timed_replay.h"
+#include "session/run/timed_replay.h"
 
 namespace lockstep::testing {
 namespace {

@@ -6,7 +6,7 @@
 #include "driver.h"
 #include "script/reader.h"
 #include "script/recording.h"
-#include "session/sandbox_actions.h"
+#include "session/sandbox/sandbox_actions.h"
 
 namespace lockstep::testing {
 namespace {

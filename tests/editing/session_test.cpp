@@ -6,7 +6,7 @@
 #include "figures/header_edits.h"
 #include "figures/space_time.h"
 #include "kernel/step_words.h"
-#include "session/presentation_controller.h"
+#include "session/presentation/presentation_controller.h"
 
 namespace lockstep::testing {
 namespace {

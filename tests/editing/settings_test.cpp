@@ -6,8 +6,8 @@
 #include "driver.h"
 #include "script/beside.h"
 #include "script/recording.h"
-#include "session/own_settings.h"
-#include "session/setting_scale.h"
+#include "session/diagram/own_settings.h"
+#include "session/sandbox/setting_scale.h"
 
 namespace lockstep::testing {
 namespace {

@@ -7,11 +7,11 @@
 #include "lesson/goal_script.h"
 #include "lesson/reader.h"
 #include "lesson/run.h"
-#include "session/forfeit.h"
-#include "session/lesson_report.h"
-#include "session/lesson_status.h"
-#include "session/page_screens.h"
-#include "session/progress_archive.h"
+#include "session/lesson/lesson_report.h"
+#include "session/lesson/lesson_status.h"
+#include "session/lesson/page_screens.h"
+#include "session/library/forfeit.h"
+#include "session/library/progress_archive.h"
 #include "support/isolation.h"
 
 namespace lockstep::testing {

@@ -9,7 +9,7 @@
 #include "grading/grader.h"
 #include "lesson/results.h"
 #include "lesson/run.h"
-#include "session/page_screens.h"
+#include "session/lesson/page_screens.h"
 
 namespace lockstep::testing {
 

@@ -21,7 +21,7 @@
 #include "packs/templates.h"
 #include "packs/unpack.h"
 #include "packs/uploads.h"
-#include "session/shelf.h"
+#include "session/library/shelf.h"
 #include "slides/diagram_check.h"
 #include "slides/rich_text.h"
 

@@ -8,7 +8,7 @@
 #include "lesson/reader.h"
 #include "packs/unpack.h"
 #include "publish/site_lessons.h"
-#include "session/shelf.h"
+#include "session/library/shelf.h"
 
 namespace lockstep::publish {
 namespace {

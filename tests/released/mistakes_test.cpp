@@ -7,9 +7,9 @@
 #include "grading/class_summary.h"
 #include "lesson/reader.h"
 #include "released/archive.h"
-#include "session/lesson_controller.h"
-#include "session/lesson_report.h"
-#include "session/review_controller.h"
+#include "session/lesson/lesson_controller.h"
+#include "session/lesson/lesson_report.h"
+#include "session/practice/review_controller.h"
 #include "web/scorm/suspend_data.h"
 
 namespace lockstep::released {

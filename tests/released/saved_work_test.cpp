@@ -12,7 +12,7 @@
 #include "lesson/review.h"
 #include "released/archive.h"
 #include "script/text.h"
-#include "session/lesson_report.h"
+#include "session/lesson/lesson_report.h"
 #include "support/paths.h"
 #include "web/scorm/suspend_data.h"
 

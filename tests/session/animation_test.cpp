@@ -4,7 +4,7 @@
 
 #include <cmath>
 
-#include "session/playback.h"
+#include "session/playback/playback.h"
 #include "support/lab.h"
 
 namespace lockstep::testing {

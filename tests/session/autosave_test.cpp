@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "session/autosave.h"
+#include "session/run/autosave.h"
 
 #include <gmock/gmock.h>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "session/comparison_run.h"
+#include "session/trial/comparison_run.h"
 
+#include "session/library/shelf.h"
 #include "session/running.h"
-#include "session/shelf.h"
 #include "support/isolation.h"
 
 namespace lockstep::testing {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "session/contrast_text.h"
+#include "session/trial/contrast_text.h"
 
 #include <gtest/gtest.h>
 

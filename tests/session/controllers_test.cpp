@@ -7,10 +7,10 @@
 #include <fstream>
 
 #include "lesson/reader.h"
-#include "session/lesson_controller.h"
-#include "session/practice_controller.h"
-#include "session/presentation_controller.h"
-#include "session/review_controller.h"
+#include "session/lesson/lesson_controller.h"
+#include "session/practice/practice_controller.h"
+#include "session/practice/review_controller.h"
+#include "session/presentation/presentation_controller.h"
 
 namespace lockstep::session {
 namespace {

@@ -12,8 +12,8 @@
 #include "script/beside.h"
 #include "script/json_lines.h"
 #include "session/flaw_cases.h"
-#include "session/narration.h"
-#include "session/sandbox_rules.h"
+#include "session/playback/narration.h"
+#include "session/sandbox/sandbox_rules.h"
 
 namespace lockstep::testing {
 namespace {

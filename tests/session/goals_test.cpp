@@ -13,9 +13,9 @@
 #include "lesson/run.h"
 #include "lesson/sheet_builder.h"
 #include "practice/round.h"
-#include "session/comparison_run.h"
-#include "session/goal_checklist.h"
-#include "session/goal_controls.h"
+#include "session/task/goal_checklist.h"
+#include "session/task/goal_controls.h"
+#include "session/trial/comparison_run.h"
 #include "support/paths.h"
 
 namespace lockstep::session {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "session/narration.h"
+#include "session/playback/narration.h"
 
 #include <gmock/gmock.h>
 

@@ -2,7 +2,7 @@
 // Guided playback, sampled without a clock.
 #include <gmock/gmock.h>
 
-#include "session/playback.h"
+#include "session/playback/playback.h"
 #include "support/lab.h"
 
 namespace lockstep::testing {

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "session/page_screens.h"
+#include "session/lesson/page_screens.h"
 
 #include <gmock/gmock.h>
 
 #include "lesson/reader.h"
 #include "lesson/run.h"
-#include "session/goal_checklist.h"
-#include "session/goal_controls.h"
-#include "session/lesson_status.h"
-#include "session/task_text.h"
+#include "session/lesson/lesson_status.h"
+#include "session/task/goal_checklist.h"
+#include "session/task/goal_controls.h"
+#include "session/task/task_text.h"
 
 namespace lockstep::session {
 namespace {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "session/progress_archive.h"
+#include "session/library/progress_archive.h"
 
 #include <gmock/gmock.h>
 
 #include <fstream>
 
-#include "session/lesson_status.h"
-#include "session/review_schedule.h"
+#include "session/lesson/lesson_status.h"
+#include "session/practice/review_schedule.h"
 #include "support/isolation.h"
 #include "support/paths.h"
 

@@ -6,12 +6,12 @@
 #include <algorithm>
 #include <set>
 
-#include "session/lesson_controller.h"
-#include "session/practice_controller.h"
-#include "session/progress_archive.h"
-#include "session/role_controller.h"
-#include "session/rule_progress.h"
-#include "session/sheet_text.h"
+#include "session/lesson/lesson_controller.h"
+#include "session/library/progress_archive.h"
+#include "session/practice/practice_controller.h"
+#include "session/practice/role_controller.h"
+#include "session/practice/rule_progress.h"
+#include "session/task/sheet_text.h"
 
 namespace lockstep::session {
 namespace {

@@ -5,8 +5,8 @@
 #include <gtest/gtest.h>
 
 #include "catalog/catalog.h"
-#include "session/lesson_flow.h"
-#include "session/playback.h"
+#include "session/lesson/lesson_flow.h"
+#include "session/playback/playback.h"
 
 namespace lockstep::testing {
 

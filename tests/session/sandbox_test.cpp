@@ -3,11 +3,11 @@
 
 #include "session/running.h"
 #include "session/sample_sandbox.h"
-#include "session/sandbox_actions.h"
-#include "session/sandbox_controller.h"
-#include "session/sandbox_rules.h"
-#include "session/sandbox_settings.h"
-#include "session/sandbox_visibility.h"
+#include "session/sandbox/sandbox_actions.h"
+#include "session/sandbox/sandbox_controller.h"
+#include "session/sandbox/sandbox_rules.h"
+#include "session/sandbox/sandbox_settings.h"
+#include "session/sandbox/sandbox_visibility.h"
 
 namespace lockstep::testing {
 namespace {

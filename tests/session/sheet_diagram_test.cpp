@@ -9,7 +9,7 @@
 #include "figures/sheet.h"
 #include "lesson/reader.h"
 #include "practice/round.h"
-#include "session/page_controller.h"
+#include "session/lesson/page_controller.h"
 #include "slides/lesson_view.h"
 #include "support/paths.h"
 #include "svg/writer.h"

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "session/shelf.h"
+#include "session/library/shelf.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
-#include "session/review_schedule.h"
-#include "session/shelf_text.h"
+#include "session/library/shelf_text.h"
+#include "session/practice/review_schedule.h"
 #include "support/isolation.h"
 
 namespace lockstep::session {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "session/target_picker.h"
+#include "session/task/target_picker.h"
 
-#include "session/action_form.h"
+#include "session/diagram/action_form.h"
 #include "session/running.h"
 
 namespace lockstep::testing {

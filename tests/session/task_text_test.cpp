@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "session/task_text.h"
+#include "session/task/task_text.h"
 
 #include <gtest/gtest.h>
 

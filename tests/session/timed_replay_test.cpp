@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "session/timed_replay.h"
+#include "session/run/timed_replay.h"
 
 #include "session/running.h"
-#include "session/sandbox_controller.h"
+#include "session/sandbox/sandbox_controller.h"
 
 namespace lockstep::testing {
 namespace {

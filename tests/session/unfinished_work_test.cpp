@@ -8,12 +8,12 @@
 #include <set>
 
 #include "io/record_file.h"
-#include "session/lesson_controller.h"
-#include "session/progress_archive.h"
-#include "session/review_controller.h"
-#include "session/role_controller.h"
-#include "session/rule_progress.h"
-#include "session/timed_replay.h"
+#include "session/lesson/lesson_controller.h"
+#include "session/library/progress_archive.h"
+#include "session/practice/review_controller.h"
+#include "session/practice/role_controller.h"
+#include "session/practice/rule_progress.h"
+#include "session/run/timed_replay.h"
 #include "support/file_size_limit.h"
 
 namespace lockstep::session {

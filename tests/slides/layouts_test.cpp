@@ -4,7 +4,7 @@
 #include "drawing/legibility.h"
 #include "drawing/slide_page.h"
 #include "lesson/reader.h"
-#include "session/presentation_controller.h"
+#include "session/presentation/presentation_controller.h"
 #include "slides/renderer.h"
 
 namespace lockstep::slides {

@@ -9,7 +9,7 @@
 #include "drawing/slide_page.h"
 #include "lesson/reader.h"
 #include "practice/poll.h"
-#include "session/presentation_controller.h"
+#include "session/presentation/presentation_controller.h"
 #include "slides/renderer.h"
 
 namespace lockstep::slides {

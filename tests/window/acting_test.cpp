@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <QSpinBox>
 
-#include "session/item_menu.h"
+#include "session/diagram/item_menu.h"
 #include "window/lesson_steps.h"
 #include "window/opened_window.h"
 #include "window/panels/action_line.h"

@@ -9,7 +9,7 @@
 #include <QTimer>
 #include <functional>
 
-#include "session/progress_archive.h"
+#include "session/library/progress_archive.h"
 #include "support/paths.h"
 #include "window/dialogs/export_dialog.h"
 #include "window/learn/learn_page.h"

@@ -7,8 +7,8 @@
 
 #include "figures/sheet.h"
 #include "script/action_text.h"
-#include "session/action_form.h"
-#include "session/message_labels.h"
+#include "session/diagram/action_form.h"
+#include "session/diagram/message_labels.h"
 #include "window/lesson/task_bar.h"
 #include "window/panels/header_bar.h"
 #include "window/runs/run_files.h"

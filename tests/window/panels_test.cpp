@@ -10,7 +10,7 @@
 #include <set>
 
 #include "catalog/embedded.h"
-#include "session/rule_finder.h"
+#include "session/sandbox/rule_finder.h"
 #include "window/lesson/panel.h"
 #include "window/opened_window.h"
 #include "window/panels/code_panel.h"

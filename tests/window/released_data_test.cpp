@@ -5,8 +5,8 @@
 #include <fstream>
 
 #include "lesson/review.h"
-#include "session/fact_table.h"
-#include "session/rule_progress.h"
+#include "session/practice/rule_progress.h"
+#include "session/run/fact_table.h"
 #include "support/paths.h"
 #include "window/builder/figure_files.h"
 #include "window/lesson/panel.h"

@@ -5,7 +5,7 @@
 
 #include "lesson_steps.h"
 #include "opened_window.h"
-#include "session/sheet_text.h"
+#include "session/task/sheet_text.h"
 #include "window/learn/learn_page.h"
 #include "window/lesson/trial_view.h"
 #include "window/presenting/presenting.h"

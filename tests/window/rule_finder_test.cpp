@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "session/rule_finder.h"
+#include "session/sandbox/rule_finder.h"
 
 #include <gmock/gmock.h>
 

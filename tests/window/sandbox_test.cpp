@@ -3,7 +3,7 @@
 #include <QScrollBar>
 
 #include "session/sample_sandbox.h"
-#include "session/sandbox_visibility.h"
+#include "session/sandbox/sandbox_visibility.h"
 #include "window/opened_window.h"
 #include "window/panels/code_panel.h"
 #include "window/panels/rules_panel.h"

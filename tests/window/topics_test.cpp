@@ -3,7 +3,7 @@
 #include <QLineEdit>
 
 #include "counter_topic.h"
-#include "session/first_run.h"
+#include "session/sandbox/first_run.h"
 #include "window/opened_window.h"
 #include "window/widgets/entry_button.h"
 #include "window/widgets/sheet.h"

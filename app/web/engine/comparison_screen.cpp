@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "session/narration.h"
+#include "session/playback/narration.h"
 
 namespace lockstep::web {
 

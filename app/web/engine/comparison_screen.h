@@ -2,7 +2,7 @@
 // Plays the two runs of "Test my answer" side by side.
 #pragma once
 
-#include "session/comparison_run.h"
+#include "session/trial/comparison_run.h"
 #include "web/engine/stage.h"
 
 namespace lockstep::web {

@@ -14,7 +14,7 @@
 #include "figures/catalog.h"
 #include "kernel/timeline.h"
 #include "lesson/review.h"
-#include "session/shelf.h"
+#include "session/library/shelf.h"
 #include "theme/palette.h"
 
 namespace lockstep::web {

@@ -9,7 +9,7 @@
 #include "grading/score.h"
 #include "lesson/files.h"
 #include "lesson/pack.h"
-#include "session/practice_controller.h"
+#include "session/practice/practice_controller.h"
 
 namespace lockstep::web {
 

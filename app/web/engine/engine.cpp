@@ -4,7 +4,7 @@
 #include "base/message.h"
 #include "kernel/characters.h"
 #include "script/recording.h"
-#include "session/progress_archive.h"
+#include "session/library/progress_archive.h"
 #include "web/engine/coursework.h"
 #include "web/engine/extension.h"
 #include "web/engine/forms.h"

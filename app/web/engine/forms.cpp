@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "web/engine/forms.h"
 
-#include "session/action_form.h"
+#include "session/diagram/action_form.h"
 
 namespace lockstep::web {
 

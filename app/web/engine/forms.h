@@ -2,7 +2,7 @@
 // The JSON of the open form, and the menus that ask for an action's target.
 #pragma once
 
-#include "session/target_picker.h"
+#include "session/task/target_picker.h"
 #include "web/engine/stage.h"
 
 namespace lockstep::web {

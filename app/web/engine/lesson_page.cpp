@@ -2,7 +2,7 @@
 #include "web/engine/lesson_page.h"
 
 #include <utility>
-#include "session/sheet_input.h"
+#include "session/task/sheet_input.h"
 #include "web/engine/forms.h"
 #include "web/engine/rich_text.h"
 #include "web/engine/settings.h"

@@ -4,7 +4,7 @@
 
 #include <memory>
 
-#include "session/page_controller.h"
+#include "session/lesson/page_controller.h"
 #include "web/engine/comparison_screen.h"
 #include "web/engine/set_up.h"
 

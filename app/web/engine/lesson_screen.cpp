@@ -2,8 +2,8 @@
 #include "web/engine/lesson_screen.h"
 
 #include <utility>
-#include "session/forfeit.h"
-#include "session/task_text.h"
+#include "session/library/forfeit.h"
+#include "session/task/task_text.h"
 #include "web/engine/coursework.h"
 
 namespace lockstep::web {

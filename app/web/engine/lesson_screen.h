@@ -2,8 +2,8 @@
 // A whole lesson: its pages in order, saved progress, and the report at the end.
 #pragma once
 
-#include "session/lesson_controller.h"
-#include "session/lesson_report.h"
+#include "session/lesson/lesson_controller.h"
+#include "session/lesson/lesson_report.h"
 #include "web/engine/lesson_page.h"
 
 namespace lockstep::web {

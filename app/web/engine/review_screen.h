@@ -4,9 +4,9 @@
 
 #include <cstdint>
 
-#include "session/practice_controller.h"
-#include "session/review_controller.h"
-#include "session/role_controller.h"
+#include "session/practice/practice_controller.h"
+#include "session/practice/review_controller.h"
+#include "session/practice/role_controller.h"
 #include "web/engine/lesson_page.h"
 
 namespace lockstep::web {

@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "figures/chart.h"
-#include "session/sandbox_rules.h"
-#include "session/sandbox_visibility.h"
+#include "session/sandbox/sandbox_rules.h"
+#include "session/sandbox/sandbox_visibility.h"
 #include "web/engine/settings.h"
 
 namespace lockstep::web {

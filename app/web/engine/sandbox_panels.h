@@ -2,7 +2,7 @@
 // The tabs beside the sandbox's diagram.
 #pragma once
 
-#include "session/sandbox_settings.h"
+#include "session/sandbox/sandbox_settings.h"
 #include "web/engine/stage.h"
 
 namespace lockstep::web {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "session/sandbox_settings.h"
+#include "session/sandbox/sandbox_settings.h"
 #include "web/engine/scripts.h"
 #include "web/engine/set_up.h"
 

@@ -8,7 +8,7 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "grading/score.h"
-#include "session/task_drafts.h"
+#include "session/task/task_drafts.h"
 #include "web/engine/coursework.h"
 #include "web/scorm/suspend_data.h"
 

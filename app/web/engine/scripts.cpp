@@ -9,8 +9,8 @@
 #include "script/reader.h"
 #include "script/recording.h"
 #include "script/text.h"
-#include "session/timed_replay.h"
-#include "session/violation_search.h"
+#include "session/run/timed_replay.h"
+#include "session/sandbox/violation_search.h"
 
 namespace lockstep::web {
 

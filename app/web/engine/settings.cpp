@@ -4,7 +4,7 @@
 #include <memory>
 #include <string>
 
-#include "session/setting_scale.h"
+#include "session/sandbox/setting_scale.h"
 
 namespace lockstep::web {
 

@@ -2,7 +2,7 @@
 // The editors for a run's settings, in the sandbox and in goals.
 #pragma once
 
-#include "session/sandbox_settings.h"
+#include "session/sandbox/sandbox_settings.h"
 #include "web/engine/stage.h"
 
 namespace lockstep::web {

@@ -7,8 +7,8 @@
 #include "drawing/bounds.h"
 #include "drawing/shapes.h"
 #include "kernel/short_text.h"
-#include "session/narration.h"
-#include "session/sandbox_settings.h"
+#include "session/playback/narration.h"
+#include "session/sandbox/sandbox_settings.h"
 #include "slides/lesson_view.h"
 #include "svg/animated_mark.h"
 

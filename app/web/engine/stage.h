@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "figures/view.h"
-#include "session/simulation.h"
+#include "session/run/simulation.h"
 #include "web/engine/context.h"
 
 namespace lockstep::web {

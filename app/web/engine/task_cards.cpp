@@ -2,8 +2,8 @@
 #include "web/engine/task_cards.h"
 
 #include "lesson/results.h"
-#include "session/goal_controls.h"
-#include "session/sheet_text.h"
+#include "session/task/goal_controls.h"
+#include "session/task/sheet_text.h"
 #include "web/engine/rich_text.h"
 #include "web/engine/settings.h"
 

@@ -2,7 +2,7 @@
 // The question, feedback and goal of a lesson screen.
 #pragma once
 
-#include "session/task_state.h"
+#include "session/task/task_state.h"
 #include "web/engine/context.h"
 
 namespace lockstep::web {

@@ -6,8 +6,8 @@
 
 #include "kernel/unicode.h"
 #include "lesson/topic_groups.h"
-#include "session/role_controller.h"
-#include "session/shelf_text.h"
+#include "session/library/shelf_text.h"
+#include "session/practice/role_controller.h"
 #include "web/engine/coursework.h"
 #include "web/teaching/teaching.h"
 

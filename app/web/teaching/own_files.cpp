@@ -11,7 +11,7 @@
 #include "packs/opened_files.h"
 #include "packs/selection.h"
 #include "packs/templates.h"
-#include "session/shelf_text.h"
+#include "session/library/shelf_text.h"
 #include "slides/diagram_check.h"
 #include "web/engine/stage.h"
 #include "web/teaching/export_files.h"

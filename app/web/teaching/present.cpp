@@ -6,9 +6,9 @@
 #include "kernel/characters.h"
 #include "practice/round.h"
 #include "script/recording.h"
-#include "session/forfeit.h"
-#include "session/lesson_status.h"
-#include "session/presentation_keys.h"
+#include "session/lesson/lesson_status.h"
+#include "session/library/forfeit.h"
+#include "session/presentation/presentation_keys.h"
 #include "web/teaching/present_screen.h"
 #include "web/teaching/teaching.h"
 

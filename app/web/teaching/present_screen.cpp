@@ -3,9 +3,9 @@
 
 #include "drawing/slide_page.h"
 #include "figures/space_time.h"
-#include "session/item_menu.h"
-#include "session/lesson_status.h"
-#include "session/narration.h"
+#include "session/diagram/item_menu.h"
+#include "session/lesson/lesson_status.h"
+#include "session/playback/narration.h"
 #include "slides/image_header.h"
 #include "web/engine/rich_text.h"
 #include "web/teaching/export_files.h"

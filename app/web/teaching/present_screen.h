@@ -5,7 +5,7 @@
 #include <optional>
 #include <set>
 
-#include "session/prediction_controller.h"
+#include "session/sandbox/prediction_controller.h"
 #include "slides/live_deck.h"
 #include "slides/number_input.h"
 #include "web/engine/sandbox_screen.h"

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "figures/view.h"
-#include "session/sandbox_settings.h"
+#include "session/sandbox/sandbox_settings.h"
 #include "window/author/author.h"
 #include "window/author/editor.h"
 #include "window/author/files.h"

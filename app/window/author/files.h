@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-#include "session/shelf.h"
+#include "session/library/shelf.h"
 
 namespace lockstep::window::author {
 

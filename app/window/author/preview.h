@@ -6,7 +6,7 @@
 #include <QWidget>
 #include <memory>
 
-#include "session/shelf.h"
+#include "session/library/shelf.h"
 #include "window/author/author.h"
 #include "window/forms/form_view.h"
 #include "window/session.h"

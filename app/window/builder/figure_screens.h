@@ -6,7 +6,7 @@
 #include <QStackedWidget>
 #include <vector>
 
-#include "session/notifier.h"
+#include "session/run/notifier.h"
 
 namespace lockstep::builder {
 struct Document;

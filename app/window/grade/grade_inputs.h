@@ -15,7 +15,7 @@
 
 #include "grades/request.h"
 #include "io/record_file.h"
-#include "session/shelf.h"
+#include "session/library/shelf.h"
 #include "window/look.h"
 
 namespace lockstep::window {

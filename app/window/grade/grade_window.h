@@ -16,7 +16,7 @@
 
 #include "catalog/catalog.h"
 #include "io/record_file.h"
-#include "session/shelf.h"
+#include "session/library/shelf.h"
 #include "window/look.h"
 
 namespace lockstep::grades {

@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <functional>
 
-#include "session/forfeit.h"
+#include "session/library/forfeit.h"
 
 namespace lockstep::window {
 

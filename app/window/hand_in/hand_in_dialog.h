@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "grading/results_file.h"
-#include "session/shelf.h"
+#include "session/library/shelf.h"
 
 class QButtonGroup;
 class QLabel;

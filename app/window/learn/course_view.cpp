@@ -3,8 +3,8 @@
 
 #include <QFrame>
 
-#include "session/role_controller.h"
-#include "session/shelf_text.h"
+#include "session/library/shelf_text.h"
+#include "session/practice/role_controller.h"
 #include "window/learn/words.h"
 #include "window/lesson/flow_layout.h"
 #include "window/widgets/entry_button.h"

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "lesson/topic_groups.h"
-#include "session/review_schedule.h"
-#include "session/shelf_text.h"
+#include "session/library/shelf_text.h"
+#include "session/practice/review_schedule.h"
 #include "window/learn/words.h"
 #include "window/widgets/roles.h"
 

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "session/shelf_text.h"
+#include "session/library/shelf_text.h"
 #include "window/learn/words.h"
 #include "window/lesson/text.h"
 #include "window/widgets/button_frame.h"

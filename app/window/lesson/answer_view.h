@@ -2,7 +2,7 @@
 // The result of an answer: its rows, a verdict and an explanation.
 #pragma once
 
-#include "session/task_text.h"
+#include "session/task/task_text.h"
 #include "window/lesson/text.h"
 
 namespace lockstep::window {

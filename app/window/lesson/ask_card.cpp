@@ -3,7 +3,7 @@
 
 #include <QButtonGroup>
 
-#include "session/sheet_text.h"
+#include "session/task/sheet_text.h"
 #include "stage/stage.h"
 #include "window/lesson/flow_layout.h"
 #include "window/lesson/screen.h"

@@ -8,7 +8,7 @@
 #include <QVBoxLayout>
 #include <vector>
 
-#include "session/page_controller.h"
+#include "session/lesson/page_controller.h"
 #include "window/lesson/answer_view.h"
 #include "window/lesson/choice.h"
 #include "window/lesson/task_card.h"

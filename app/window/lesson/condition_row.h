@@ -4,7 +4,7 @@
 
 #include <QWidget>
 
-#include "session/goal_checklist.h"
+#include "session/task/goal_checklist.h"
 #include "window/look.h"
 
 namespace lockstep::window {

@@ -5,7 +5,7 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 
-#include "session/page_controller.h"
+#include "session/lesson/page_controller.h"
 #include "window/lesson/answer_view.h"
 #include "window/lesson/task_card.h"
 #include "window/lesson/text.h"

@@ -4,8 +4,8 @@
 #include <QHBoxLayout>
 #include <utility>
 
-#include "session/goal_controls.h"
-#include "session/task_text.h"
+#include "session/task/goal_controls.h"
+#include "session/task/task_text.h"
 #include "window/lesson/ask_card.h"
 #include "window/lesson/condition_row.h"
 #include "window/lesson/screen.h"

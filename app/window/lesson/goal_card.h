@@ -6,7 +6,7 @@
 #include <QVBoxLayout>
 #include <vector>
 
-#include "session/page_controller.h"
+#include "session/lesson/page_controller.h"
 #include "window/lesson/task_card.h"
 #include "window/lesson/text.h"
 

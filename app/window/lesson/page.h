@@ -7,7 +7,7 @@
 #include <QWidget>
 #include <optional>
 
-#include "session/page_controller.h"
+#include "session/lesson/page_controller.h"
 #include "window/lesson/ask_card.h"
 #include "window/lesson/feedback_card.h"
 #include "window/lesson/footer.h"

@@ -12,7 +12,7 @@
 #include <QWidget>
 #include <memory>
 
-#include "session/lesson_controller.h"
+#include "session/lesson/lesson_controller.h"
 #include "window/lesson/shelf.h"
 #include "window/lesson/text.h"
 #include "window/look.h"

@@ -12,7 +12,7 @@
 #include <utility>
 
 #include "exporting/exporting.h"
-#include "session/lesson_status.h"
+#include "session/lesson/lesson_status.h"
 #include "window/lesson/report_file.h"
 #include "window/lesson/text.h"
 #include "window/settings.h"

@@ -11,7 +11,7 @@
 #include <memory>
 
 #include "catalog/catalog.h"
-#include "session/lesson_report.h"
+#include "session/lesson/lesson_report.h"
 #include "window/lesson/shelf.h"
 
 namespace lockstep::window {

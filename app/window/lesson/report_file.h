@@ -4,7 +4,7 @@
 
 #include <QByteArray>
 
-#include "session/lesson_report.h"
+#include "session/lesson/lesson_report.h"
 
 namespace lockstep::window {
 

@@ -4,7 +4,7 @@
 
 #include <QString>
 
-#include "session/shelf.h"
+#include "session/library/shelf.h"
 
 namespace lockstep::window {
 

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <span>
 
-#include "session/goal_controls.h"
+#include "session/task/goal_controls.h"
 #include "window/forms/form_view.h"
 #include "window/lesson/flow_layout.h"
 #include "window/lesson/screen.h"

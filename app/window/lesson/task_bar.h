@@ -12,8 +12,8 @@
 
 #include "kernel/offers.h"
 #include "lesson/tools.h"
-#include "session/page_controller.h"
-#include "session/target_picker.h"
+#include "session/lesson/page_controller.h"
+#include "session/task/target_picker.h"
 #include "window/look.h"
 #include "window/session.h"
 

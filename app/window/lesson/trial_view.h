@@ -5,7 +5,7 @@
 
 #include <QPointer>
 
-#include "session/comparison_run.h"
+#include "session/trial/comparison_run.h"
 #include "window/lesson/page.h"
 #include "window/side_by_side.h"
 

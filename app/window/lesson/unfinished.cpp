@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/lesson/unfinished.h"
 
-#include "session/task_text.h"
+#include "session/task/task_text.h"
 #include "window/lesson/ask_card.h"
 #include "window/widgets/roles.h"
 

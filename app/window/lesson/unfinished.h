@@ -5,7 +5,7 @@
 #include <QWidget>
 #include <vector>
 
-#include "session/lesson_status.h"
+#include "session/lesson/lesson_status.h"
 #include "window/lesson/footer.h"
 #include "window/lesson/screen.h"
 

@@ -5,7 +5,7 @@
 #include <QObject>
 #include <functional>
 
-#include "session/prediction_controller.h"
+#include "session/sandbox/prediction_controller.h"
 #include "window/session.h"
 
 namespace lockstep::window {

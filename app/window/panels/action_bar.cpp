@@ -5,8 +5,8 @@
 #include <QHBoxLayout>
 
 #include "nodes/program.h"
-#include "session/narration.h"
-#include "session/sandbox_visibility.h"
+#include "session/playback/narration.h"
+#include "session/sandbox/sandbox_visibility.h"
 #include "window/forms/form_view.h"
 #include "window/panels/explore_page.h"
 #include "window/widgets/menu_button.h"

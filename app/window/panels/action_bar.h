@@ -7,7 +7,7 @@
 #include <QWidget>
 #include <vector>
 
-#include "session/sandbox_actions.h"
+#include "session/sandbox/sandbox_actions.h"
 #include "window/look.h"
 #include "window/session.h"
 

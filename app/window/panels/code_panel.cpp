@@ -10,7 +10,7 @@
 #include <QTextDocumentFragment>
 #include <algorithm>
 
-#include "session/narration.h"
+#include "session/playback/narration.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {

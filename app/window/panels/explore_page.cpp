@@ -3,9 +3,9 @@
 
 #include <QGridLayout>
 
-#include "session/narration.h"
-#include "session/sandbox_settings.h"
-#include "session/violation_search.h"
+#include "session/playback/narration.h"
+#include "session/sandbox/sandbox_settings.h"
+#include "session/sandbox/violation_search.h"
 #include "window/widgets/roles.h"
 #include "window/widgets/toggle_switch.h"
 

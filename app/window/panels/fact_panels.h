@@ -10,7 +10,7 @@
 #include <memory>
 #include <vector>
 
-#include "session/fact_table.h"
+#include "session/run/fact_table.h"
 #include "window/panels/session_panel.h"
 
 namespace lockstep::window {

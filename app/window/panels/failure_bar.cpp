@@ -2,8 +2,8 @@
 #include "window/panels/failure_bar.h"
 
 #include "nodes/program.h"
-#include "session/mend.h"
-#include "session/narration.h"
+#include "session/playback/narration.h"
+#include "session/run/mend.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {

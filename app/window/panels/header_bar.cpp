@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "session/narration.h"
+#include "session/playback/narration.h"
 #include "window/widgets/icons.h"
 #include "window/widgets/menu_button.h"
 #include "window/widgets/plain_text.h"

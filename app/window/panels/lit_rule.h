@@ -2,7 +2,7 @@
 // From a sentence of the narration to the code that it tells of, in the sources inside the program.
 #pragma once
 
-#include "session/rule_finder.h"
+#include "session/sandbox/rule_finder.h"
 
 namespace lockstep::window {
 

@@ -7,7 +7,7 @@
 #include <QPushButton>
 #include <QWidget>
 
-#include "session/narration.h"
+#include "session/playback/narration.h"
 #include "window/look.h"
 #include "window/session.h"
 

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "session/narration.h"
-#include "session/sandbox_visibility.h"
+#include "session/playback/narration.h"
+#include "session/sandbox/sandbox_visibility.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {

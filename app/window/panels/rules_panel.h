@@ -8,7 +8,7 @@
 #include <QScrollArea>
 #include <vector>
 
-#include "session/sandbox_rules.h"
+#include "session/sandbox/sandbox_rules.h"
 #include "window/panels/session_panel.h"
 
 namespace lockstep::window {

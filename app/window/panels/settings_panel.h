@@ -11,7 +11,7 @@
 #include <QVBoxLayout>
 #include <vector>
 
-#include "session/sandbox_settings.h"
+#include "session/sandbox/sandbox_settings.h"
 #include "window/panels/session_panel.h"
 
 namespace lockstep::window {

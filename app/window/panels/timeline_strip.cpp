@@ -11,7 +11,7 @@
 #include <utility>
 
 #include "builder/positions.h"
-#include "session/narration.h"
+#include "session/playback/narration.h"
 #include "window/widgets/icons.h"
 #include "window/widgets/plain_text.h"
 

@@ -7,7 +7,7 @@
 #include <QTimer>
 #include <utility>
 
-#include "session/presentation_controller.h"
+#include "session/presentation/presentation_controller.h"
 #include "window/look.h"
 #include "window/session.h"
 

@@ -8,7 +8,7 @@
 
 #include "exercises/registry.h"
 #include "lesson/topic_groups.h"
-#include "session/shelf_text.h"
+#include "session/library/shelf_text.h"
 #include "window/learn/words.h"
 #include "window/widgets/entry_button.h"
 #include "window/widgets/roles.h"

@@ -12,8 +12,8 @@
 #include <utility>
 
 #include "drawing/slide_page.h"
-#include "session/playback.h"
-#include "session/presentation_keys.h"
+#include "session/playback/playback.h"
+#include "session/presentation/presentation_keys.h"
 #include "theme/style_sheet.h"
 #include "window/call_later.h"
 #include "window/forms/form_view.h"

@@ -6,7 +6,7 @@
 #include <map>
 
 #include "figures/catalog.h"
-#include "session/presentation_keys.h"
+#include "session/presentation/presentation_keys.h"
 #include "window/commands.h"
 #include "window/session.h"
 

@@ -15,7 +15,7 @@
 #include <utility>
 
 #include "nodes/starters.h"
-#include "session/sandbox_settings.h"
+#include "session/sandbox/sandbox_settings.h"
 #include "window/call_later.h"
 #include "window/program/command_line.h"
 #include "window/widgets/announce.h"

@@ -18,7 +18,7 @@
 #include "quiz/export.h"
 #include "quiz/plan.h"
 #include "quiz/selection.h"
-#include "session/lesson_status.h"
+#include "session/lesson/lesson_status.h"
 #include "window/hand_in/confirm_forfeit.h"
 #include "window/widgets/choice_box.h"
 #include "window/widgets/roles.h"

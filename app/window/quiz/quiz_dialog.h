@@ -18,7 +18,7 @@
 
 #include "catalog/catalog.h"
 #include "figures/catalog.h"
-#include "session/shelf.h"
+#include "session/library/shelf.h"
 #include "window/look.h"
 
 namespace lockstep::quiz {

@@ -8,7 +8,7 @@
 #include <functional>
 #include <vector>
 
-#include "session/review_schedule.h"
+#include "session/practice/review_schedule.h"
 #include "window/lesson/shelf.h"
 
 namespace lockstep::window {

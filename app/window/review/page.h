@@ -9,8 +9,8 @@
 #include <cstdint>
 
 #include "figures/catalog.h"
-#include "session/practice_controller.h"
-#include "session/review_controller.h"
+#include "session/practice/practice_controller.h"
+#include "session/practice/review_controller.h"
 #include "window/forms/form_view.h"
 #include "window/lesson/page.h"
 #include "window/look.h"

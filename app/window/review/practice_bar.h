@@ -7,8 +7,8 @@
 #include <QLabel>
 #include <QPushButton>
 
-#include "session/practice_controller.h"
-#include "session/role_controller.h"
+#include "session/practice/practice_controller.h"
+#include "session/practice/role_controller.h"
 #include "window/look.h"
 
 namespace lockstep::window {

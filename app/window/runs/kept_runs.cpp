@@ -12,7 +12,7 @@
 
 #include "exporting/exporting.h"
 #include "script/text.h"
-#include "session/autosave.h"
+#include "session/run/autosave.h"
 #include "window/folder_lock.h"
 
 namespace lockstep::window {

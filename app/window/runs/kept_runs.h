@@ -20,7 +20,7 @@
 #include "catalog/catalog.h"
 #include "io/saved_files.h"
 #include "kernel/timeline.h"
-#include "session/run.h"
+#include "session/run/run.h"
 
 namespace lockstep::window {
 

@@ -12,7 +12,7 @@
 #include <optional>
 #include <vector>
 
-#include "session/autosave.h"
+#include "session/run/autosave.h"
 #include "window/runs/kept_runs.h"
 #include "window/runs/run_opening.h"
 #include "window/session.h"

@@ -22,7 +22,7 @@
 #include "script/recording.h"
 #include "script/saved_text.h"
 #include "script/text.h"
-#include "session/progress_archive.h"
+#include "session/library/progress_archive.h"
 #include "window/lesson/panel.h"
 #include "window/runs/recorded_copy.h"
 #include "window/runs/run_opening.h"

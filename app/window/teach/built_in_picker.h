@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "session/shelf.h"
+#include "session/library/shelf.h"
 #include "window/look.h"
 
 namespace lockstep::window {

@@ -10,7 +10,7 @@
 #include <QTimer>
 #include <functional>
 
-#include "session/shelf.h"
+#include "session/library/shelf.h"
 #include "teach/pack_autosave.h"
 #include "teach/pack_draft.h"
 #include "window/teach/background_task.h"

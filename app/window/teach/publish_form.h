@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "session/shelf.h"
+#include "session/library/shelf.h"
 #include "teach/publishing.h"
 #include "window/look.h"
 

@@ -12,8 +12,8 @@
 #include <cmath>
 #include <utility>
 
-#include "session/sandbox_controller.h"
-#include "session/setting_scale.h"
+#include "session/sandbox/sandbox_controller.h"
+#include "session/sandbox/setting_scale.h"
 #include "window/call_later.h"
 #include "window/widgets/choice_box.h"
 #include "window/widgets/plain_text.h"

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "kernel/dial.h"
-#include "session/sandbox_settings.h"
+#include "session/sandbox/sandbox_settings.h"
 #include "window/look.h"
 
 namespace lockstep::session {

@@ -10,7 +10,7 @@
 #include <QTextDocument>
 #include <QToolTip>
 
-#include "session/task_text.h"
+#include "session/task/task_text.h"
 
 namespace lockstep::window {
 

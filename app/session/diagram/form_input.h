@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Checks what the user has entered in a form.
+#pragma once
+
+#include <memory>
+
+#include "figures/form.h"
+#include "session/diagram/diagram_scene.h"
+
+namespace lockstep::session {
+
+// The form's edit for the values in its fields, or an error that names the invalid field.
+figures::Edit editFromForm(const figures::Form& form, std::size_t changed);
+
+// The in-place form that Tab opens at a mark, or null.
+std::shared_ptr<const figures::Form> tabFormAt(const DiagramScene& scene,
+                                               const drawing::Mark& mark);
+
+}  // namespace lockstep::session

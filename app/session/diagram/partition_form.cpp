@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The form in which the user chooses the sides of a partition.
+#include <algorithm>
+#include <map>
+
+#include "base/text.h"
+#include "kernel/number.h"
+#include "kernel/words.h"
+#include "session/diagram/action_form.h"
+
+namespace lockstep::session {
+namespace {
+
+// A larger cluster is split by a range of nodes instead.
+constexpr std::size_t maxPartitionFields = 25;
+
+using NodeChoices = std::vector<figures::FormField::Choice>;
+
+figures::Edit partitionBySides(const NodeChoices& nodes, const figures::FormValues& sides,
+                               bool canHeal) {
+    std::map<std::string, std::string> groups;
+    for (std::size_t i = 0; i < nodes.size(); ++i)
+        groups[sides[i]] += ' ' + quotedWord(nodes[i].value);
+    if (groups.size() < 2 && !canHeal)
+        return figures::rejected("Move at least one node to another side.");
+    std::vector<std::string> parts;
+    for (const auto& group : groups)
+        parts.push_back(group.second);
+    figures::Edit edit;
+    edit.actions = {parts.size() < 2 ? "heal" : "partition" + text::join(parts, " |")};
+    return edit;
+}
+
+void askForNodeRange(figures::Form& form, const NodeChoices& nodes) {
+    for (const char* label : {"First node to cut off", "Last node to cut off"})
+        form.fields.push_back({label, figures::FormField::Kind::choice, nodes[0].value, nodes});
+    form.submit = [nodes](const figures::FormValues& ends, std::size_t) {
+        figures::FormValues sides;
+        std::ptrdiff_t passed = 0;
+        for (const auto& node : nodes) {
+            const auto here = std::count(ends.begin(), ends.end(), node.value);
+            sides.emplace_back(here > 0 || passed == 1 ? "2" : "1");
+            passed += here;
+        }
+        return partitionBySides(nodes, sides, false);
+    };
+}
+
+}  // namespace
+
+figures::FormValues partitionSides(const AnyWorld& world, const TopicInfo& topic) {
+    bool isSplit = false;
+    world.visitFacts(Glob("partition"),
+                     [&](std::string_view, const Value& value) { isSplit = !value.isNone(); });
+    std::vector<ServerId> firsts;  // of each side
+    figures::FormValues sides;
+    for (const ServerId id : serversInUse(world, topic)) {
+        const auto side = std::find_if(firsts.begin(), firsts.end(), [&](ServerId first) {
+            return !isSplit || world.reaches(first, id) || world.reaches(id, first);
+        });
+        sides.push_back(std::to_string(side - firsts.begin() + 1));
+        if (side == firsts.end()) firsts.push_back(id);
+    }
+    return sides;
+}
+
+figures::Form partitionForm(const Timeline& timeline) {
+    const TopicInfo& topic = timeline.topic().info();
+    NodeChoices nodes;
+    for (const ServerId id : serversInUse(timeline.world(), topic))
+        nodes.push_back({timeline.setup().name(id), timeline.setup().label(id)});
+    figures::Form form{"Partition the network"};
+    form.submitLabel = "Partition";
+    if (nodes.size() > maxPartitionFields) {
+        askForNodeRange(form, nodes);
+        return form;
+    }
+    const figures::FormValues sides = partitionSides(timeline.world(), topic);
+    std::uint32_t used = 1;
+    for (const std::string& side : sides)
+        used = std::max(used, readNumber(side).value_or(1));
+    NodeChoices choices;
+    for (std::uint32_t side = 1; side <= std::max(3U, used + 1) && side <= nodes.size(); ++side)
+        choices.push_back({std::to_string(side), "Side " + std::to_string(side)});
+    for (std::size_t i = 0; i < nodes.size(); ++i)
+        form.fields.push_back(
+            {nodes[i].label, figures::FormField::Kind::choice, sides[i], choices});
+    form.submit = [nodes, used](const figures::FormValues& values, std::size_t) {
+        return partitionBySides(nodes, values, used > 1);
+    };
+    return form;
+}
+
+}  // namespace lockstep::session

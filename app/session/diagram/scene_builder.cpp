@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/diagram/scene_builder.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "drawing/bounds.h"
+#include "figures/free_spot.h"
+#include "figures/kit/widgets.h"
+#include "figures/problem_card.h"
+#include "session/diagram/node_edits.h"
+#include "session/run/run_editor.h"
+#include "session/run/simulation.h"
+
+namespace lockstep::session {
+
+void SceneBuilder::setView(const figures::TopicFigures& topic, figures::View view) {
+    if (!topic_ || topic_->topic != topic.topic || view.size != view_.size)
+        button_ = crowdedNodes_ = {};
+    topic_ = std::make_shared<const figures::TopicFigures>(topic);
+    view_ = std::move(view);
+}
+
+ScenePointer SceneBuilder::build(const EditPreview* preview) {
+    const LessonFlow& flow = simulation_.flow;
+    const auto scene = std::make_shared<DiagramScene>();
+    scene->topic = topic_;
+    scene->isSetUp = simulation_.setUp.isOpen();
+    scene->timeline = scene->isSetUp ? simulation_.setUp.draft() : simulation_.run.sharedTimeline();
+    if (!topic_ || topic_->topic != scene->timeline->topic().info().id) {
+        scene->topic = std::make_shared<const figures::TopicFigures>();
+        scene->controls.canChangeHeader = false;
+        return scene;
+    }
+    const Moment moment = preview ? preview->moment(*scene->timeline) : scene->timeline->moment();
+    if (scene->isSetUp) {
+        drawDraft(*scene, moment, preview != nullptr);
+        return scene;
+    }
+    scene->hidesFacts = !view_.hiddenFacts.empty();
+    scene->controls.canChangeHeader =
+        allowsHeaderChanges(simulation_) && !(topic_->isImported && topic_->isImported(moment));
+    view_.state.controls = simulation_.diagram.isInteractive() ? &scene->controls : nullptr;
+    if (preview) view_.state.animation = {};
+    scene->figure = figures::buildFigure(*topic_, moment, view_);
+    // A slide looks like its export until the presenter starts to experiment.
+    if (!flow.isPresenting()) hasPresenterInteracted = false;
+    const bool isSlide = flow.isPresenting() && (flow.isOnPage() || !hasPresenterInteracted);
+    if (scene->controls.canChangeHeader && !isSlide && !view_.work)
+        addButton(*scene, !preview && (button_.isEmpty() || view_.state.animation.steps.empty()));
+    return scene;
+}
+
+void SceneBuilder::drawDraft(DiagramScene& scene, const Moment& moment, bool isPreview) {
+    constexpr double margin = 8;
+    const figures::TopicEditor& editor = topic_->editor;
+    figures::TopicFigures topic{topic_->topic, editor.diagram ? editor.diagram : topic_->diagram};
+    figures::View view{view_.size, false};
+    view.minScale = view_.minScale;
+    // The ordinary diagram's controls would act on a run.
+    view.state = {{},
+                  firstColumn,
+                  view_.state.hovered,
+                  view_.state.selectedServer,
+                  editor.diagram ? &scene.controls : nullptr,
+                  selected};
+    const double strip = figures::problemCardHeight(view_.size.width) + margin;
+    SetUpController& setUp = simulation_.setUp;
+    // Reserving the strip keeps the layout still, but a phone cannot spare the space.
+    const bool isSmall = std::max(view_.size.width, view_.size.height) < 450;
+    const bool hasCard = (editor.problems && !isSmall) || !setUp.problems().empty();
+    // Only drawing tells whether the editor has its own place for the card.
+    for (int attempt = 0; attempt < 2; ++attempt) {
+        scene.controls = {};
+        view.size.height = view_.size.height - (needsStrip_ ? strip : 0);
+        scene.figure = figures::buildFigure(topic, moment, view);
+        const bool needsStrip = hasCard && !editor.explainsProblems &&
+                                scene.controls.problemArea.isEmpty() &&
+                                view_.size.height > 2 * strip;
+        if (std::exchange(needsStrip_, needsStrip) == needsStrip) break;
+    }
+    draftView = view;
+    draftView.state.controls = nullptr;
+    addButton(scene, !isPreview);
+    scene.figure.size = view_.size;
+
+    if (isPreview || setUp.problems().empty() || editor.explainsProblems) return;
+    const drawing::Rect own = scene.controls.problemArea;
+    const double scale = own.isEmpty() ? 1 : scene.controls.scale;
+    const drawing::Rect area =
+        own.isEmpty()
+            ? drawing::Rect{margin, view_.size.height - strip, view_.size.width - 2 * margin,
+                            strip - margin}
+            : drawing::Rect{own.x * scale, own.y * scale, own.width * scale, own.height * scale};
+    figures::addProblemCard(scene.figure, scene.controls, area, scale, setUp.problems(),
+                            setUp.shownProblem(),
+                            [&setUp](std::size_t index) { setUp.showProblem(index); });
+}
+
+void SceneBuilder::addButton(DiagramScene& scene, bool mayMove) {
+    constexpr double height = 24;
+    const std::string& label = topic_->editor.addLabel;
+    // Controls are only called while their scene exists.
+    std::function<figures::Response(drawing::Point)> click = [&scene](drawing::Point) {
+        return figures::Response{addNodeEdit(scene)};
+    };
+    // A topic can supply the button, its response, or both.
+    const auto own = scene.controls.items.find(addNodeItem);
+    if (own != scene.controls.items.end() && own->second.click) click = own->second.click;
+    if (findMark(scene.figure, addNodeItem)) {
+        scene.controls[addNodeItem].click = click;
+        return;
+    }
+    if (checked_.lock() != scene.timeline) canAdd_ = hasVariableNodes(scene);
+    checked_ = scene.timeline;
+    if (!canAdd_) return;
+    if (mayMove && (button_.isEmpty() || !figures::isSpotFree(scene.figure, button_))) {
+        drawing::Rect nodes;
+        for (const drawing::Mark& mark : scene.figure.marks)
+            if (mark.id.kind() == "server") nodes = united(nodes, boundsOf(mark));
+        if (nodes == crowdedNodes_ || nodes.isEmpty()) return;
+        for (const double width : {figures::Widgets::buttonWidth(label) + 14, height}) {
+            button_ = figures::findFreeSpot(scene.figure, {width, height}, nodes);
+            if (!button_.isEmpty()) break;
+        }
+        crowdedNodes_ = button_.isEmpty() ? nodes : drawing::Rect{};
+    }
+    figures::Widgets widgets(scene.figure, &scene.controls);
+    const figures::Widget button{addNodeItem, button_, label, {}, figures::Widget::Frame::dashed};
+    (button_.width > height ? widgets.button(button, {}) : widgets.plusCell(button, {})).click =
+        click;
+}
+
+}  // namespace lockstep::session

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The format is the progress folder's own files, each introduced by its name:
+//
+//     lockstep progress archive 1
+//     file lesson.TOPIC.NAME.txt
+//     lockstep progress 2
+//     ...
+//     file review.txt
+//     ...
+//     end
+//
+// The lines of RuleProgress follow "end", where older releases stop reading.
+#include "session/library/progress_archive.h"
+
+#include <map>
+#include <sstream>
+
+#include "base/message.h"
+#include "base/text.h"
+#include "lesson/review.h"
+#include "session/lesson/lesson_status.h"
+#include "session/practice/rule_progress.h"
+
+namespace lockstep::session {
+
+namespace {
+
+constexpr std::string_view archiveHeading = "lockstep progress archive 1";
+constexpr std::string_view filePrefix = "file ";
+constexpr std::string_view reviewName = "review.txt";
+
+using ArchiveFiles = std::map<std::string, std::string>;
+
+// Accepts only the names that ProgressStore makes, so that an archive cannot write elsewhere.
+bool isArchived(std::string_view name) {
+    constexpr std::size_t longestName = 111;
+    return name == reviewName ||
+           (name.starts_with("lesson.") && name.ends_with(".txt") && name.size() <= longestName &&
+            name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789.-") == name.npos);
+}
+
+bool holdsProgress(std::string_view contents) { return contents.starts_with("lockstep progress "); }
+
+// Returns an error message, which is empty on success.
+std::string readArchive(std::string_view archive, ArchiveFiles& files) {
+    constexpr std::string_view byteOrderMark = "\xEF\xBB\xBF";
+    if (archive.size() > maxArchiveMegabytes << 20) {
+        return text::message("This file is larger than {limit} MB, so it is not a progress file.",
+                             {{"limit", maxArchiveMegabytes}});
+    }
+    if (archive.starts_with(byteOrderMark)) archive.remove_prefix(byteOrderMark.size());
+    std::istringstream lines{std::string(archive)};
+    std::string line;
+    const auto nextLine = [&] {
+        if (!std::getline(lines, line)) return false;
+        if (line.ends_with('\r')) line.pop_back();
+        return true;
+    };
+    if (!nextLine() || line != archiveHeading)
+        return "This is not a progress file. Choose a file that was saved with Export progress.";
+    std::string* contents = nullptr;
+    for (std::size_t number = 2; nextLine(); ++number) {
+        if (line == "end") return {};
+        const bool isName = line.starts_with(filePrefix);
+        if (isName && isArchived(line.substr(filePrefix.size()))) {
+            contents = &files[line.substr(filePrefix.size())];
+        } else if (contents && !isName) {
+            *contents += line + '\n';
+        } else {
+            return text::message("Line {line} of this progress file is damaged. Export it again.",
+                                 {{"line", number}});
+        }
+    }
+    return "This progress file is incomplete. Export it again.";
+}
+
+}  // namespace
+
+std::string exportProgress(const LessonShelf& shelf) {
+    const auto lock = shelf.lockProgress();
+    std::ostringstream archive;
+    archive << archiveHeading << '\n';
+    for (const std::filesystem::path& path : shelf.files().list(shelf.progressFolder())) {
+        if (!isArchived(path.filename().string())) continue;
+        archive << filePrefix << path.filename().string() << '\n';
+        std::istringstream file(shelf.files().read(path));
+        for (std::string line; std::getline(file, line);)
+            archive << line << '\n';
+    }
+    return archive.str() + "end\n" + RuleProgress(shelf.progressFolder(), shelf.files()).toText();
+}
+
+ImportResult importProgress(const LessonShelf& shelf, std::string_view archive) {
+    ArchiveFiles files;
+    std::string error = readArchive(archive, files);
+    if (!error.empty()) return {false, error};
+
+    const auto lock = shelf.lockProgress();
+    const std::filesystem::path& folder = shelf.progressFolder();
+    if (const auto imported = files.extract(std::string(reviewName))) {
+        lesson::Review review = lesson::loadReview(folder, shelf.files());
+        review.add(lesson::Review::read(imported.mapped()));
+        lesson::saveReview(shelf.store(), review, error);
+    }
+    RuleProgress rules(folder, shelf.files());
+    const bool hasNewRules = rules.add(archive);
+    if (hasNewRules) rules.save(shelf.files());
+    std::size_t count = 0;
+    for (const auto& one : shelf.startedLessons()) {
+        const auto found =
+            files.find(shelf.store().fileOf(one->outline.lesson).filename().string());
+        if (found == files.end() || !holdsProgress(found->second)) continue;
+        const lesson::Progress saved = shelf.progressOf(*one);
+        lesson::Progress both =
+            lesson::combined(saved, lesson::readProgress(found->second, one->outline));
+        if (both.answers != saved.answers) updateCompletion(one->lesson, both);
+        // Rewriting an unchanged file would make it the lesson that was opened last.
+        if (both != saved) shelf.store().save(one->outline, saved, both, error);
+        ++count;
+    }
+    // Everything that is new here is copied as it is, including lessons that are not installed.
+    for (const auto& [name, contents] : files) {
+        if (!holdsProgress(contents) || shelf.files().exists(folder / name)) continue;
+        shelf.files().write(folder / name, contents);
+        ++count;
+    }
+    if (const auto failure = shelf.files().flush()) {
+        return {false, text::message("The imported progress is not saved yet. {error}",
+                                     {{"error", failure->message()}})};
+    }
+    if (count == 0 && hasNewRules) return {true, "Imported your progress in “You are the node.”"};
+    if (count == 0) return {true, "This file contains no lesson progress."};
+    return {true, text::message("Imported your progress in {lessons}.",
+                                {{"lessons", text::count(count, "lesson")}})};
+}
+
+}  // namespace lockstep::session

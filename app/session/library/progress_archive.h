@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// All of a learner's progress in one text file, to move it between the browser and the desktop.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "session/library/shelf.h"
+
+namespace lockstep::session {
+
+inline constexpr const char* archiveFileName = "lockstep-progress.txt";
+inline constexpr std::size_t maxArchiveMegabytes = 8;
+
+std::string exportProgress(const LessonShelf& shelf);
+
+struct ImportResult {
+    bool succeeded = false;
+    std::string message;
+};
+// Adds the archive to the saved progress. Where both have answered a question, the saved answer
+// stays. An archive that cannot be read changes nothing.
+ImportResult importProgress(const LessonShelf& shelf, std::string_view archive);
+
+}  // namespace lockstep::session

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/playback/narration.h"
+
+#include <algorithm>
+
+#include "base/message.h"
+#include "base/text.h"
+#include "exercises/checking.h"
+
+namespace lockstep::session {
+namespace {
+
+void leadWithViolation(Narration& narration, const Timeline& timeline, const Break& found,
+                       const Events& events) {
+    const InvariantSpec& invariant =
+        timeline.topic().info().invariants[static_cast<std::size_t>(found.invariant)];
+    const bool isFlawed = narration.event && narration.event->sentence.flaw;
+    // On its own, the invariant would read as a description of what happened.
+    narration.why = isFlawed
+                        ? narration.what + ' ' + narration.why
+                        : text::message("Expected: {invariant}", {{"invariant", invariant.claim}});
+    narration.what = text::message("Invariant violated. {summary}", {{"summary", found.summary}});
+    narration.others = static_cast<int>(events.size()) - (isFlawed ? 1 : 0);
+    narration.breaksPromise = true;
+}
+
+}  // namespace
+
+Narration narrate(const Moment& moment, Citations citations) {
+    if (moment.step == 0) {
+        return {"This is the initial state.",
+                moment.after->next()
+                    ? "Select an item in the diagram to see its actions."
+                    : "No events are scheduled. Select an item in the diagram to see its actions."};
+    }
+    const Event* event = mainEvent(*moment.events);
+    if (!event) return {quietStep(moment), {}};
+    const Telling both = told(*event, moment.after->setup(), citations);
+    return {both.what, both.why, static_cast<int>(moment.events->size()) - 1, event};
+}
+
+Narration narrate(const Timeline& timeline, Citations citations) {
+    Narration narration = narrate(timeline.moment(), citations);
+    if (timeline.step() == 0 && timeline.stepCount() > 0) {
+        narration.why = text::message("This run has {steps}. Step forward or play to watch it.",
+                                      {{"steps", text::count(timeline.stepCount(), "step")}});
+    }
+    if (const auto breaks = timeline.currentBreaks(); !breaks.empty())
+        leadWithViolation(narration, timeline, breaks.front(), timeline.events());
+    return narration;
+}
+
+Narration narrateStep(const Timeline& timeline, Step step, Citations citations) {
+    if (step == 0) return {"This is the initial state.", {}};
+    Narration narration;
+    const auto visit = [&](Step, const AnyWorld& before, const AnyWorld& after, const Events& all) {
+        const auto events = std::make_shared<const Events>(all);
+        narration =
+            narrate({&before, &after, events.get(), step, after.now(), &timeline}, citations);
+        narration.events = events;
+    };
+    timeline.visitSteps(step, step, visit);
+    for (const Break& found : timeline.breaks()) {
+        if (found.step != step) continue;
+        leadWithViolation(narration, timeline, found, *narration.events);
+        break;
+    }
+    return narration;
+}
+
+bool hidesFlaws(const lesson::View& view) {
+    return std::any_of(view.hiddenFacts.begin(), view.hiddenFacts.end(),
+                       [](const lesson::Reference& fact) { return fact.name == "flaws"; });
+}
+
+bool isHidden(const Event* event, const lesson::View& view) {
+    return event && event->sentence.flaw && hidesFlaws(view);
+}
+
+Narration narrateInLesson(const Timeline& timeline, const lesson::View& view) {
+    if (view.work) {
+        const exercises::Sheet& sheet = *view.work->sheet;
+        if (view.work->showsAnswers) {
+            const bool hasMistakes = view.work->check && !view.work->check->isCorrect();
+            return {"These are the correct answers.",
+                    hasMistakes ? "Your mistakes are noted below their boxes." : ""};
+        }
+        if (sheet.layout == exercises::Sheet::Layout::node)
+            return {sheet.node.caption, "The other nodes are revealed after you decide."};
+        if (sheet.isMarking) return {"Select an item to mark it.", "Select it again to clear it."};
+        return {"Select a blank to fill it in.", "Tab or Enter moves to the next blank."};
+    }
+    if (view.isAsking) return {"The narration is hidden.", "It returns after the question."};
+    if (timeline.step() == 0 && timeline.currentBreaks().empty())
+        return {"This is the initial state.", "No steps have been taken yet."};
+    return unlessHidden(narrate(timeline, Citations::omit), view);
+}
+
+Narration unlessHidden(Narration narration, const lesson::View& view) {
+    if (!isHidden(narration.event, view)) return narration;
+    return {hiddenEventText, "Its narration is hidden until you identify the bug."};
+}
+
+drawing::Ink inkOf(const Narration& narration) {
+    using drawing::Ink;
+    const Event* event = narration.event;
+    if (narration.breaksPromise) return Ink::no;
+    if (!event) return Ink::accent;
+    if (event->sentence.flaw) return Ink::no;
+    switch (event->kind->glyph) {
+        case Glyph::star:
+        case Glyph::check:
+        case Glyph::up:
+        case Glyph::heal: return Ink::yes;
+        case Glyph::clock: return Ink::candidate;
+        case Glyph::pencil: return Ink::request;
+        case Glyph::cross:
+        case Glyph::cut:
+        case Glyph::warning: return Ink::no;
+        case Glyph::none: break;
+    }
+    return Ink::accent;
+}
+
+std::vector<Step> flawedSteps(const Timeline& timeline) {
+    constexpr Step maxMarks = 200;
+    const Step gap = timeline.stepCount() / maxMarks;
+    std::vector<Step> steps;
+    for (const Mark& mark : timeline.flawMarks())
+        if (steps.empty() || mark.step > steps.back() + gap) steps.push_back(mark.step);
+    return steps;
+}
+
+std::optional<Break> firstViolation(const Timeline& timeline) {
+    std::optional<Break> first;
+    for (const Break& found : timeline.breaks())
+        if (!first || found.step < first->step) first = found;
+    return first;
+}
+
+std::string describeInvariants(const Timeline& timeline) {
+    const std::size_t all = timeline.topic().info().invariants.size();
+    std::size_t applying = 0;
+    for (std::size_t i = 0; i < all; ++i)
+        if (!timeline.whyNotMade(i)) ++applying;
+    if (applying == 0) return "No invariants apply";
+    if (applying == 1) return "1 invariant holds";
+    if (applying == 2 && all == 2) return "Both invariants hold";
+    return text::message(
+        applying == all ? "All {count} invariants hold" : "{count} invariants hold",
+        {{"count", applying}});
+}
+
+}  // namespace lockstep::session

@@ -1,0 +1,418 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/playback/playback.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <utility>
+
+#include "base/message.h"
+#include "base/text.h"
+#include "figures/spotlight.h"
+#include "lesson/stopwatch.h"
+#include "session/playback/beat_timing.h"
+
+namespace lockstep::session {
+
+namespace {
+
+constexpr Step stepsAFrame = 400;
+constexpr std::array<double, 13> usualSpeeds{0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1,
+                                             0.2,   0.5,   1,     2,    5,    10};
+
+}  // namespace
+
+bool anythingInFlight(const AnyWorld& world) {
+    bool any = false;
+    world.visitMessages([&](const MessageView&) { any = true; });
+    return any;
+}
+
+Playback::Playback(Run& run) : run_(run) {
+    run_.interrupted.subscribe([this] {
+        pause();
+        isUserMove_ = true;
+    });
+    run_.aboutToAct.subscribe([this] {
+        // An action starts a branch that does not contain the target.
+        if (target_) pause();
+        isUserMove_ = true;
+    });
+    run_.replaced.subscribe([this] {
+        pacer_.reset();
+        isReleased_ = true;
+        // The new run may be of another topic, so the front end sets its timer again.
+        timeStep_ = nullptr;
+        clock_ = {};
+        animatedStep_ = run_.timeline().step();
+    });
+    run_.moved.subscribe([this](Move move) { noticeMove(move); });
+    run_.shownTimeReset.subscribe([this] { noticeJump(); });
+}
+
+// A milestone that the user steps to looks as it does in playback. One that a lesson jumps to is
+// not dimmed, because its text may be about anything in the diagram.
+void Playback::noticeJump() {
+    isReleased_ = !std::exchange(isUserMove_, false);
+    hasJumped_ = true;
+    explanation_.reset();
+    lines_.forgetText();
+}
+
+// A step forward is animated. Any other move shows the still picture.
+void Playback::noticeMove(Move move) {
+    constexpr double rapidSeconds = 0.25;
+    const Step step = run_.timeline().step();
+    if (std::exchange(isAdvancing_, false) && step == animatedStep_) return;
+    const figures::MovingStep* previous = animation().find(animatedStep_);
+    const bool isRapid = previous && previous->age < rapidSeconds;
+    const bool isForward = move == Move::step && step > animatedStep_;
+    if (!isForward || step != animatedStep_ + 1) clock_.clear();
+    animatedStep_ = step;
+    if (!isForward || !timeStep_) return;
+    animateStep(playing_ ? currentBeat().motion > 0 : !isRapid);
+}
+
+void Playback::animateStep(bool isSlow) {
+    const Timeline& timeline = run_.timeline();
+    animatedStep_ = timeline.step();
+    if (!timeStep_) return;
+    clock_.reach(timeline.step(), timeline.time(), timeline.events(),
+                 timeStep_(timeline.events(), timeline.world()), isSlow);
+}
+
+void Playback::setStepTimer(figures::StepTimer timeStep) {
+    if (std::exchange(timeStep_, timeStep) != timeStep) pacer_.reset();
+}
+
+void Playback::toggleFollowing(const drawing::ItemId& token) {
+    clock_.follow(token == animation().followed ? drawing::ItemId() : token);
+    pacer_.reset();
+    animationChanged.notify();
+}
+
+void Playback::tick(double seconds) {
+    if (playing_) return advance(seconds);
+    if (!clock_.isMoving()) return;
+    clock_.wait(pace_ == Pace::Kind::guided ? seconds * speed_ / topicSpeed_ : seconds);
+    if (clock_.isMoving()) return animationChanged.notify();
+    clock_.clear();
+    spotlightChanged.notify();
+}
+
+Pace Playback::paceSetting() const {
+    return {pace_, pace_ == Pace::Kind::guided ? topicSpeed_ : speed_, timeStep_,
+            animation().followed};
+}
+
+Pacer& Playback::pacer() const {
+    if (!pacer_ || !pacer_->isFor(run_.timeline())) pacer_.emplace(run_.timeline(), paceSetting());
+    return *pacer_;
+}
+
+const Beat& Playback::currentBeat() const {
+    const Step step = run_.timeline().step();
+    const bool isPlanned = !beats_.empty() && step >= beats_.front().step && step < target_;
+    return isPlanned ? beats_[step - beats_.front().step] : pacer().at(step);
+}
+
+// Continues from the time on screen, which may be after the step.
+void Playback::showCurrentStep() {
+    const Beat& beat = currentBeat();
+    const Duration span = beat.until - beat.time;
+    if (span.count() > 0) {
+        traveled_ = std::clamp(
+            steadySeconds(run_.shownTime() - beat.time, 1) / steadySeconds(span, 1), 0.0, 1.0);
+    } else {
+        traveled_ = 0;
+    }
+    step_ = beat.step;
+    // The user knows what they did, so a slider does not stop the clock, and a crash only briefly.
+    held_ = beat.isSpotlit && !isReleased_ ? beat.hold - readingSeconds : beat.hold;
+    hasJumped_ = false;
+    lines_.show(beat);
+}
+
+void Playback::play() {
+    if (playing_ || !run_.hasTimeline() || run_.holdsBack() || !run_.checkCanStep()) return;
+    const bool wasEmphasized = explanation_ || !isReleased_;
+    explanation_.reset();
+    isReleased_ = true;
+    beginPlaying();
+    if (wasEmphasized) spotlightChanged.notify();
+}
+
+void Playback::beginPlaying() {
+    showCurrentStep();
+    playing_ = true;
+    isUserMove_ = false;
+    changed.notify();
+}
+
+void Playback::suspend() {
+    const bool resumes = suspended_ || (playing_ && !target_);
+    pause();
+    suspended_ = resumes;
+}
+
+void Playback::resume() {
+    if (suspended_ && run_.canStep()) play();
+}
+
+void Playback::continueAfter(const std::function<void()>& work) {
+    const bool resumes = suspended_ || (playing_ && !target_);
+    work();
+    suspended_ = resumes && !playing_;
+    resume();
+}
+
+void Playback::pause() {
+    suspended_ = false;
+    if (!playing_) return;
+    playing_ = false;
+    target_.reset();
+    beats_.clear();
+    changed.notify();
+    if (!animation().isFullSpeed || clock_.isMoving()) return;
+    clock_.clear();
+    animationChanged.notify();
+}
+
+void Playback::playBeats(std::vector<Beat> beats, Step target) {
+    beats_ = std::move(beats);
+    target_ = target;
+    isReleased_ = true;
+    beginPlaying();
+    spotlightChanged.notify();
+}
+
+void Playback::playTo(Step step, double seconds, Pace::Kind pace) {
+    pause();
+    const Timeline& timeline = run_.timeline();
+    if (step <= timeline.step()) return;
+    std::vector<Beat> beats =
+        beatsBetween(timeline, {timeline.branch(), timeline.step(), run_.shownTime()},
+                     {timeline.branch(), step, timeline.timeAt(step)}, {pace, topicSpeed_});
+    fitBeats(beats, pace, seconds);
+    explanation_.reset();
+    playBeats(std::move(beats), step);
+}
+
+void Playback::playRecording(const lesson::Recording& recording) {
+    const Timeline& timeline = run_.timeline();
+    const Step end = recording.end.step;
+    if (end <= timeline.step() || timeline.branch() != recording.end.branch) return;
+    const bool timePasses = timeline.timeAt(end) > timeline.time();
+    playTo(end, lesson::secondsToShow(end - recording.start, timePasses), pace_);
+}
+
+bool Playback::canExplain(const lesson::View& view) const {
+    if (!run_.hasTimeline() || target_ || view.isAsking || view.work || hidesFlaws(view))
+        return false;
+    narration({}, false);  // brings the lines up to date
+    const Narration headline = lines_.narrate(run_.timeline(), {}, Citations::keep, playing_);
+    const Event* event = headline.event;
+    return run_.timeline().step() > 0 &&
+           (headline.breaksPromise ||
+            (event && (event->kind->weight == Weight::milestone ||
+                       event->kind->glyph != Glyph::none || !event->deciders.empty())));
+}
+
+void Playback::explain(const lesson::View& view) {
+    if (!canExplain(view))
+        return run_.tell("“Why?” explains milestones and violations, once no question is open.");
+    const Step step = lines_.headline();
+    CausalChain chain = causesOf(run_.timeline(), step);
+    if (chain.steps.size() == 1) {
+        return run_.tell(StepTrace(run_.timeline(), step).at(step).isByClock
+                             ? "No earlier event led to this one. A timer ran out."
+                             : "No earlier event led to this one. It was a user's action.");
+    }
+    run_.goTo(chain.steps.front());
+    std::vector<Beat> beats = beatsOfChain(run_.timeline(), chain);
+    explanation_ = std::move(chain);
+    playBeats(std::move(beats), step);
+    held_ = 0;
+}
+
+void Playback::setPace(Pace::Kind pace) {
+    if (std::exchange(pace_, pace) == pace) return;
+    pacer_.reset();
+    changed.notify();
+    spotlightChanged.notify();
+}
+
+void Playback::togglePace() {
+    setPace(pace_ == Pace::Kind::guided ? Pace::Kind::steady : Pace::Kind::guided);
+}
+
+void Playback::setTopicSpeed(double speed) {
+    if (std::exchange(topicSpeed_, speed) == speed) return;
+    speed_ = speed;
+    pacer_.reset();
+    changed.notify();
+}
+
+void Playback::copySettings(const Playback& other) {
+    setPace(other.pace_);
+    setTopicSpeed(other.topicSpeed_);
+    setSpeed(other.speed_);
+}
+
+void Playback::setSpeed(double speed) {
+    speed = std::clamp(speed, slowest, fastest);
+    if (speed == speed_) return;
+    speed_ = speed;
+    if (pace_ == Pace::Kind::steady) pacer_.reset();
+    changed.notify();
+}
+
+void Playback::faster() {
+    const auto next = std::upper_bound(usualSpeeds.begin(), usualSpeeds.end(), speed_ * 1.01);
+    setSpeed(next == usualSpeeds.end() ? fastest : *next);
+}
+
+void Playback::slower() {
+    auto next = std::lower_bound(usualSpeeds.begin(), usualSpeeds.end(), speed_ * 0.99);
+    setSpeed(next == usualSpeeds.begin() ? slowest : *std::prev(next));
+}
+
+std::string Playback::speedLabel() const {
+    return speedText(pace_ == Pace::Kind::guided ? speed_ / topicSpeed_ : speed_);
+}
+
+std::string Playback::speedHint() const {
+    if (pace_ == Pace::Kind::guided) return "Speed scales both the messages and the pauses.";
+    return speedMeaning(speed_) + ". Long idle periods play faster.";
+}
+
+figures::Spotlight Playback::spotlight(const lesson::View& view) const {
+    if (view.isAsking || view.work) return {};
+    if (explanation_) return {explanation_->servers, explanation_->messages};
+    const Timeline& timeline = run_.timeline();
+    if (isReleased_ || !view.emphasis.highlights.empty() || !view.emphasis.callouts.empty())
+        return {};
+    const Beat& beat = playing_ ? currentBeat() : pacer().untimedAt(timeline.step());
+    return beat.isSpotlit ? figures::spotlightOn(timeline.moment()) : figures::Spotlight();
+}
+
+Narration Playback::narration(const lesson::View& view, bool isInLesson) const {
+    const Timeline& timeline = run_.timeline();
+    if (isInLesson && (!playing_ || view.isAsking || view.work))
+        return narrateInLesson(timeline, view);
+    if (!playing_ || hasJumped_) {
+        Beat beat = pacer().untimedAt(timeline.step());
+        // Someone who steps wants to read about that step, unless it is routine.
+        const bool isStepped = hasJumped_ && !playing_ && beat.importance >= Importance::plain;
+        if (isStepped || explanation_ || !timeline.currentBreaks().empty())
+            beat.headline = beat.step;
+        lines_.show(beat);
+    }
+    if (isInLesson && lines_.headline() == 0) return {"This is the initial state.", {}};
+    const Citations citations = isInLesson ? Citations::omit : Citations::keep;
+    if (clock_.isExplaining(readingSeconds))
+        return lines_.narrateCause(timeline, view, citations, playing_);
+    return lines_.narrate(timeline, view, citations, playing_);
+}
+
+// Moves through the current beat. Returns true if it is over.
+bool Playback::spend(double& seconds) {
+    const Beat beat = currentBeat();
+    if (std::exchange(step_, beat.step) != beat.step) {
+        held_ = traveled_ = 0;
+        isReleased_ = false;
+        lines_.reach(beat);
+        animateStep(beat.motion > 0);
+    }
+    const auto take = [&](double wanted) {
+        const double taken = std::clamp(wanted, 0.0, seconds);
+        seconds -= taken;
+        lines_.wait(taken);
+        clock_.wait(taken);
+        return taken;
+    };
+    if (const double motionLeft = clock_.slowSecondsLeft(); take(motionLeft) < motionLeft)
+        return false;
+    const double holdLeft = beat.hold - held_;
+    const double waited = take(holdLeft);
+    held_ += waited;
+    if (waited < holdLeft) return false;
+    held_ = beat.hold;
+    isReleased_ = true;
+    const double travelLeft = beat.travel * (1 - traveled_);
+    const double moved = take(travelLeft);
+    traveled_ = moved < travelLeft ? traveled_ + moved / beat.travel : 1;
+    return moved >= travelLeft;
+}
+
+void Playback::advance(double seconds) {
+    if (!run_.hasTimeline()) return;
+    if (hasJumped_ || step_ != run_.timeline().step()) showCurrentStep();
+    if (pace_ == Pace::Kind::guided && (!target_ || explanation_)) seconds *= speed_ / topicSpeed_;
+    const Step from = step_;
+    const bool wasSpotlit = !isReleased_ && currentBeat().isSpotlit;
+    bool isIdle = false;
+    bool arrives = false;
+    const bool wasMoving = clock_.isMoving();
+    const bool wasExplaining = clock_.isExplaining(readingSeconds);
+    isAdvancing_ = true;
+    run_.advanceWhile(
+        [&](std::optional<Time> next) {
+            const bool isOver = spend(seconds);
+            isIdle = isOver && !next;
+            arrives = isOver && step_ + 1 == target_;
+            return isOver && !arrives && step_ - from < stepsAFrame;
+        },
+        !target_);
+    isAdvancing_ = false;
+    // An observer of the steps may have moved or replaced the run.
+    if (hasJumped_) return;
+    if (arrives) return arrive();
+    const Beat beat = currentBeat();
+    const double span = static_cast<double>((beat.until - beat.time).count());
+    run_.showTime(beat.time + Duration(std::llround(span * traveled_)));
+    const bool hasExplained = wasExplaining && !clock_.isExplaining(readingSeconds);
+    if (step_ == from && (hasExplained || (wasSpotlit && isReleased_))) {
+        spotlightChanged.notify();
+    } else if (step_ == from && wasMoving) {
+        animationChanged.notify();
+    }
+    if (!isIdle) return;
+    suspend();
+    run_.tell("The simulation is idle.");
+}
+
+// The last step is taken after playback has stopped, so that its observers can start the next.
+void Playback::arrive() {
+    const Step last = step_;
+    run_.showTime(currentBeat().until);
+    pause();
+    run_.advanceWhile([&](std::optional<Time>) { return run_.timeline().step() == last; }, false);
+}
+
+std::string speedText(double speed) {
+    if (speed >= 0.995) return text::decimal(speed, 1);
+    const double part = 1 / speed;
+    const double rounded = part >= 100 ? std::round(part / 10) * 10 : std::round(part);
+    return "1/" + text::decimal(rounded, 0);
+}
+
+std::string speedMeaning(double speed) {
+    const auto microseconds = static_cast<std::int64_t>(std::llround(speed * 1e6));
+    // Two digits are enough to tell speeds apart.
+    std::int64_t unit = 1;
+    while (microseconds / unit >= 100)
+        unit *= 10;
+    const Duration rounded((microseconds + unit / 2) / unit * unit);
+    return text::message("1 s of playback = {duration}", {{"duration", toText(rounded)}});
+}
+
+double speedToPlace(double speed) {
+    return std::log(speed / Playback::slowest) / std::log(Playback::fastest / Playback::slowest);
+}
+
+double placeToSpeed(double place) {
+    return Playback::slowest * std::pow(Playback::fastest / Playback::slowest, place);
+}
+
+}  // namespace lockstep::session

@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Plays a run's beats (pacing.h) in real time, and says what to emphasize and narrate at each
+// instant. The front end supplies the timer, and calls tick() on every frame while isAnimating().
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "figures/panel.h"
+#include "lesson/page_player.h"
+#include "session/playback/animation_clock.h"
+#include "session/playback/caption_lines.h"
+#include "session/run/run.h"
+
+namespace lockstep::session {
+
+bool anythingInFlight(const AnyWorld& world);
+
+class Playback {
+public:
+    static constexpr double slowest = 0.001;
+    static constexpr double fastest = 10;
+    static constexpr double usual = 0.02;
+
+    explicit Playback(Run& run);
+    Playback(const Playback&) = delete;
+    Playback& operator=(const Playback&) = delete;
+
+    bool isPlaying() const { return playing_; }
+    void play();
+    void pause();
+    // A pause that the user did not ask for: a menu is open, or the simulation is idle.
+    void suspend();
+    // Ends such a pause, if there is anything to play.
+    void resume();
+    // Continues playing, or waiting to resume, after `work` has replaced the timeline.
+    void continueAfter(const std::function<void()>& work);
+    void toggle() { playing_ ? pause() : play(); }
+    // Plays the recorded steps up to this one in about `seconds`, then stops. Nothing holds it
+    // back.
+    void playTo(Step step, double seconds, Pace::Kind pace = Pace::Kind::steady);
+    // Plays the rest of a lesson's recording, at a pace that suits its length.
+    void playRecording(const lesson::Recording& recording);
+    // Moves on by this much real time.
+    void advance(double seconds);
+
+    // Tokens finish their way after a pause or a single step, so that a paused picture is a still.
+    bool isAnimating() const { return playing_ || clock_.isMoving(); }
+    void tick(double seconds);
+    const figures::Animation& animation() const { return clock_.animation(); }
+    void setStepTimer(figures::StepTimer timeStep);
+    // Slows down for this token's steps, or stops doing so if it is followed already.
+    void toggleFollowing(const drawing::ItemId& token);
+
+    // "Why?" replays the causes of the headline's milestone or violation, and stops there. The
+    // causes stay highlighted until the run moves again.
+    bool canExplain(const lesson::View& view) const;
+    void explain(const lesson::View& view);
+    const std::optional<CausalChain>& explanation() const { return explanation_; }
+
+    Pace::Kind pace() const { return pace_; }
+    void setPace(Pace::Kind pace);
+    void togglePace();
+    const char* paceLabel() const { return pace_ == Pace::Kind::guided ? "Guided" : "Steady"; }
+    // The speed that suits the topic, which is 1× at the Guided pace. A new one resets speed().
+    void setTopicSpeed(double speed);
+    void copySettings(const Playback& other);
+    // Simulated seconds per second at the Steady pace.
+    double speed() const { return speed_; }
+    void setSpeed(double speed);  // clamped to slowest..fastest
+    // To the next of the standard speeds: 1/1000, 1/500, 1/200, 1/100 … 10.
+    void faster();
+    void slower();
+    std::string speedLabel() const;  // "1" for Guided, or "1/50" for Steady
+    std::string speedHint() const;
+
+    // Both require a run, and take the view of the lesson's page, if there is one.
+    figures::Spotlight spotlight(const lesson::View& view) const;
+    // A lesson's caption cites no sources. At rest, it narrates the step that the page is about.
+    Narration narration(const lesson::View& view, bool isInLesson) const;
+
+    Notifier<Playback> changed;           // started, stopped or changed speed
+    Notifier<Playback> spotlightChanged;  // or the narration has, without a step
+    Notifier<Playback> animationChanged;  // has moved on without a step
+
+private:
+    Pace paceSetting() const;
+    Pacer& pacer() const;
+    const Beat& currentBeat() const;
+    void playBeats(std::vector<Beat> beats, Step target);
+    void beginPlaying();
+    void noticeJump();
+    void noticeMove(Move move);
+    void animateStep(bool isSlow);
+    void showCurrentStep();
+    bool spend(double& seconds);
+    void arrive();
+
+    Run& run_;
+    bool playing_ = false;
+    bool suspended_ = false;
+    Pace::Kind pace_ = Pace::Kind::guided;
+    double speed_ = usual;
+    double topicSpeed_ = usual;
+    mutable std::optional<Pacer> pacer_;
+    std::optional<Step> target_;
+    std::vector<Beat> beats_;  // that lead to the target, instead of the pacer's
+    std::optional<CausalChain> explanation_;
+
+    // The position within the beat of `step_`.
+    Step step_ = 0;
+    double held_ = 0;      // in seconds
+    double traveled_ = 0;  // from 0 to 1
+    bool isReleased_ = true;
+    bool isUserMove_ = false;
+    bool hasJumped_ = false;  // since the last frame
+    mutable CaptionLines lines_;
+
+    figures::StepTimer timeStep_ = nullptr;
+    AnimationClock clock_;
+    Step animatedStep_ = 0;
+    bool isAdvancing_ = false;
+};
+
+std::string speedText(double speed);     // "1/50", "1", "2.5"
+std::string speedMeaning(double speed);  // "1 s here = 20 ms"
+
+// Converts between a speed and a slider position from 0 to 1, on a log scale.
+double speedToPlace(double speed);
+double placeToSpeed(double place);
+
+}  // namespace lockstep::session

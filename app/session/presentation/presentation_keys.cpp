@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/presentation/presentation_keys.h"
+
+#include "base/message.h"
+#include "session/presentation/presentation_controller.h"
+
+namespace lockstep::session {
+namespace {
+
+using KeyCommands = std::vector<PresentationKey>;
+
+KeyCommands navigationKeys(bool isBrowser, bool isOnSlide) {
+    using enum PresentationKey::Flag;
+    if (isBrowser && isOnSlide) {
+        return {{"forward", "Next slide", {"PgDown", "Right", "Down", "Space"}},
+                {"back", "Previous slide", {"PgUp", "Left", "Up"}},
+                {"step", "Step", {"Shift+Right"}, repeats},
+                {"stepBack", "Step back", {"Shift+Left", ","}, repeats},
+                {"play", "Play or pause", {"Shift+Space"}}};
+    }
+    // A clicker steps through a "what if" instead of discarding it.
+    if (isBrowser) {
+        return {{"forward", "Next slide", {"Shift+PgDown"}},
+                {"step", "Step", {"PgDown", "Right", "Down"}, repeats},
+                {"stepBack", "Step back", {"PgUp", "Left", "Up", ","}, repeats},
+                {"play", "Play or pause", {"Space"}}};
+    }
+    return {{"forward", "Next slide", {"PgDown"}},
+            {"back", "Previous slide", {"PgUp"}},
+            {"step", "Step", {"Right"}, repeats},
+            {"stepBack", "Step back", {"Left", ","}, repeats},
+            {"play", "Play or pause", {"Space"}}};
+}
+
+KeyCommands slideKeys(bool isBrowser, bool isOnSlide) {
+    using enum PresentationKey::Flag;
+    KeyCommands commands = navigationKeys(isBrowser, isOnSlide);
+    const KeyCommands others{
+        {"first", "Go to start", {"Home"}},
+        {"last", "Go to end", {"End"}},
+        {"slides", "Go to slide…", {"J"}},
+        {"startOver", "Start over and clear the votes", {"Ctrl+Home"}},
+        {"next", "Next milestone", {"]"}, repeats},
+        {"previous", "Previous milestone", {"["}, repeats},
+        {"faster", "Faster", {"+", "="}, repeats},
+        {"slower", "Slower", {"-"}, repeats},
+        {"askNext", "Ask the audience to predict", {"Q"}},
+        {"notes", "Presenter view", {"N"}, worksInSetUp},
+        {"copySlide", "Copy slide", {"Ctrl+C"}},
+        {"export", "Export slides…", {"Ctrl+E"}},
+        {"end", "End presentation", {"Esc", "F5"}, worksInSetUp | desktopOnly},
+        {"escape", "Return to the slide", {"Esc"}, worksInSetUp | browserOnly}};
+    commands.insert(commands.end(), others.begin(), others.end());
+    return commands;
+}
+
+KeyCommands screenToolKeys() {
+    using enum PresentationKey::Flag;
+    return {
+        {"fullScreen", "Full screen on or off", {"F"}, worksInSetUp | browserOnly},
+        {"enterFullScreen", "Enter full screen", {"F5", "Shift+F5"}, worksInSetUp | browserOnly},
+        {"black", "Black screen on or off", {".", "B"}, worksInSetUp},
+        {"freeze", "Freeze the audience's screen", {"I"}, worksInSetUp},
+        {"spotlight", "Spotlight (hold)", {"M"}, worksInSetUp},
+        {"pen", "Pen (clears on the next slide)", {"D"}, worksInSetUp},
+        {"clearPen", "Erase the drawing", {"E"}, worksInSetUp | browserOnly}};
+}
+
+KeyCommands actionKeys() {
+    using enum PresentationKey::Flag;
+    KeyCommands commands{{"setUp", "Switch between Set up and Run", {"T"}, worksInSetUp},
+                         {"settings", "Settings", {"O"}, desktopOnly},
+                         {"whatIf", "What if: actions, flaws and settings", {"O"}, browserOnly},
+                         {"undo", "Undo", {"Ctrl+Z"}, repeats | worksInSetUp},
+                         {"redo", "Redo in Set up", {"Ctrl+Shift+Z"}, repeats | worksInSetUp},
+                         {"rename", "Rename", {"F2"}, repeats | worksInSetUp | desktopOnly},
+                         {"type", "Type an action", {"A"}},
+                         {"world", "Cluster actions", {"W"}, worksInSetUp},
+                         {"partition", "Partition the network…", {"K"}},
+                         {"part", "Isolate selected servers", {"X"}, desktopOnly},
+                         {"isolate", "Isolate the server under the pointer", {"X"}, browserOnly},
+                         {"heal", "Heal the network", {"H"}}};
+    for (int digit = 1; digit <= 9; ++digit) {
+        const std::string key = std::to_string(digit);
+        commands.push_back({"server" + key,
+                            text::message("Actions for server {number}", {{"number", digit}}),
+                            {"Ctrl+" + key},
+                            repeats,
+                            digit});
+    }
+    for (int digit = 0; digit <= 9; ++digit)
+        commands.push_back({"digit", {}, {std::to_string(digit)}, repeats, digit});
+    commands.push_back({"menu", "Actions for selection", {"Return"}, repeats});
+    commands.push_back({"erase", "Delete the last digit", {"Backspace"}, repeats});
+    return commands;
+}
+
+KeyCommands viewKeys() {
+    using enum PresentationKey::Flag;
+    return {{"legend", "Legend", {"L"}, worksInSetUp},
+            {"protocol", "Protocol summary", {"P"}},
+            {"spaceTime", "Space-time diagram", {"S"}},
+            {"charts", "Next chart", {"G"}},
+            {"fit", "Zoom to fit", {"F"}, repeats | worksInSetUp | desktopOnly},
+            {"zoomIn", "Zoom in", {"Z"}, repeats | worksInSetUp},
+            {"zoomOut", "Zoom out", {"Shift+Z"}, repeats | worksInSetUp},
+            {"larger", "Increase text size", {"Ctrl++", "Ctrl+="}, repeats | worksInSetUp},
+            {"smaller", "Decrease text size", {"Ctrl+-"}, repeats | worksInSetUp},
+            {"usualText", "Reset text size", {"Ctrl+0"}, repeats | worksInSetUp},
+            {"keys", "Keyboard shortcuts", {"?", "F1"}, worksInSetUp}};
+}
+
+}  // namespace
+
+std::vector<PresentationKeyGroup> presentationKeys(FrontEnd frontEnd, bool isOnSlide) {
+    const bool isBrowser = frontEnd == FrontEnd::browser;
+    std::vector<PresentationKeyGroup> groups{{"Presentation", slideKeys(isBrowser, isOnSlide)},
+                                             {"Screen tools", screenToolKeys()},
+                                             {"Actions", actionKeys()},
+                                             {"View", viewKeys()}};
+    for (PresentationKeyGroup& group : groups) {
+        std::erase_if(group.commands, [&](const PresentationKey& command) {
+            return command.has(isBrowser ? PresentationKey::desktopOnly
+                                         : PresentationKey::browserOnly);
+        });
+    }
+    return groups;
+}
+
+PresentationKeyGroup numberKeys() {
+    return {"Numbers",
+            {{{}, "Go to a slide (on a poll, press J first)", {"0 … 9, Enter"}},
+             {{}, "Count the votes for a poll's choice", {"0 … 9"}},
+             {{}, "Next choice, then the second vote", {"Enter"}}}};
+}
+
+std::string openingHint(const Presentation& shown, FrontEnd frontEnd) {
+    if (shown.isResumed)
+        return "Resumed where you left off. Press Ctrl+Home to start over and clear the votes.";
+    if (shown.more) {
+        return "Type each choice’s votes and press Enter. Page Down: the answer, what a wrong "
+               "choice would cause, and the next round.";
+    }
+    if (frontEnd == FrontEnd::browser)
+        return "Use the arrow keys or a clicker. F: full screen. N: presenter view. ?: all keys.";
+    return "Page Down: next slide. Page Up: previous slide. Arrow keys: step the simulation. Press "
+           "? for all keys.";
+}
+
+}  // namespace lockstep::session

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The sandbox: its scenarios, settings, actions and flaws, and when the simulation plays by itself.
+//
+// It also decides when a change applies. Before the first step, a change edits the starting state.
+// After that, it happens now, as an action. If it cannot, the user is asked whether to start over.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "figures/form.h"
+#include "lesson/sandbox.h"
+#include "session/lesson/lesson_flow.h"
+#include "session/playback/playback.h"
+#include "session/run/run.h"
+#include "session/run/starting_state.h"
+#include "session/sandbox/sandbox_actions.h"
+
+namespace lockstep::session {
+
+struct SandboxView {
+    struct Button {
+        SandboxAction action;
+        std::string label;
+        std::string refusal;  // why the action is not possible now
+    };
+    struct Flaw {
+        const FlawSpec* spec = nullptr;
+        bool isOn = false;
+    };
+
+    std::vector<Button> buttons;  // the main actions come first
+    std::vector<Flaw> flaws;      // empty while a lesson asks which one is on
+    std::string flawsLabel;
+};
+
+// Functions that return a string return an error message, which is empty on success.
+class SandboxController {
+public:
+    SandboxController(Run& run, Playback& playback, const LessonFlow& flow);
+    SandboxController(const SandboxController&) = delete;
+    SandboxController& operator=(const SandboxController&) = delete;
+
+    // Requires a run.
+    SandboxView view() const;
+    // The content for the current topic. Requires a run.
+    const lesson::Sandbox& content() const { return contentOf(run_.timeline().topic()); }
+    // Uses this content in place of the topic's built-in file.
+    void define(const std::string& topic, lesson::Sandbox content);
+
+    // Opens the topic's first scenario, or its default run if it has no scenarios.
+    std::string openTopic(const TopicInterface& topic, bool plays = false);
+    // Opens one of the current topic's scenarios at step 0, with its script recorded ahead.
+    std::string openScenario(std::size_t index, bool plays = false);
+    // Continues a run that the user left for another topic.
+    void resume(std::shared_ptr<Timeline> timeline, const RunFile& file);
+    // Like Run::restart(), but also replays the current scenario's script as far as it still can.
+    // A run that was playing keeps playing. This does not ask first.
+    std::string restart(const HeaderChange& change);
+
+    // The user's action. Before the first step, one that sets a value edits the starting state.
+    std::string act(const Action& action);
+    std::string act(const std::string& line);
+    // Whether act() would edit the starting state for this script line.
+    bool setsStartingValue(const std::string& line) const;
+    // Applies an edit that changes the header, or else notifies `restartProposed`. With
+    // `mayRestart`, the user has already agreed to start over.
+    std::string changeHeader(const figures::Edit& edit, bool mayRestart = false);
+
+    std::string changeSetting(std::size_t dial, DialValue value);
+    // The same from text. A duration without a unit has the unit of the current value.
+    std::string typeSetting(std::size_t dial, std::string typed);
+    // The same for each move of a slider. All moves up to endDrag() are one undo step. A setting
+    // that needs a restart waits for endDrag().
+    std::string dragSetting(std::size_t dial, DialValue value);
+    void endDrag();
+    // The text below a setting: why it has no effect, or else the values of single servers and
+    // links.
+    std::string noteOnSetting(std::size_t dial) const;
+    std::string changeSeed(std::string_view typed);
+    // The number of servers at the current step.
+    int serverCount() const;
+    // Existing servers keep their names.
+    std::string changeServerCount(int count);
+    std::string toggleFlaw(std::size_t index);
+    // Playback pauses while a menu is open, so that its entries stay valid. It continues after
+    // an action or when the menu closes, except in a lesson.
+    void openMenu() { playback_.suspend(); }
+    void closeMenu();
+
+    // The scenario that the current run started from, if any.
+    std::optional<std::size_t> scenario() const;
+    // True for a scenario that the user has only watched, so it does not need to be autosaved.
+    // The same goes for a run that is being replaced by one that has all of its work.
+    bool isUnchangedScenario(const Timeline& timeline) const;
+    // How many of a run's actions come from its scenario's script, and not from the user. Nothing
+    // if it did not start from a scenario.
+    std::optional<std::size_t> scriptedActions(const Timeline& timeline) const;
+
+    // An edit that is possible only by starting over.
+    Notifier<SandboxController, const figures::Edit&> restartProposed;
+
+private:
+    struct Origin {
+        std::weak_ptr<Timeline> timeline;
+        std::size_t scenario = 0;
+        bool isChanged = false;
+        bool hasUserActions = false;
+        std::size_t scriptedActions = 0;
+    };
+
+    const lesson::Sandbox& contentOf(const TopicInterface& topic) const;
+    std::string open(const TopicInterface& topic, std::size_t index);
+    std::string playUnless(std::string error, bool plays);
+    const Origin* originOf(const Timeline& timeline) const;
+    void addOrigin(Origin origin);
+    bool isOwnRun() const;
+    HeaderChange startingChangeFor(const Action& action) const;
+    bool canEditStart() const;
+    std::string headerError(const Scenario& header) const;
+    std::string editStart(const HeaderChange& change);
+    void replaceRun(const std::shared_ptr<Timeline>& timeline, bool keepsAllWork);
+
+    Run& run_;
+    Playback& playback_;
+    const LessonFlow& flow_;
+    bool hasActed_ = false;
+    const Timeline* superseded_ = nullptr;    // while it is being replaced
+    std::weak_ptr<Timeline> edited_;          // the result of editStart(), until the user acts
+    std::optional<DialValue> deferredValue_;  // of the dragged setting
+    std::optional<std::size_t> draggedSetting_;
+    mutable std::optional<std::vector<SandboxAction>> actions_;  // listed on first use
+    std::map<std::string, lesson::Sandbox> overrides_;
+    // A run can come back after a lesson or an undo, so this covers every timeline still in memory.
+    std::vector<Origin> origins_;
+};
+
+}  // namespace lockstep::session

@@ -1,0 +1,415 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/set_up/set_up_controller.h"
+
+#include <algorithm>
+#include <chrono>
+#include <map>
+#include <utility>
+
+#include "base/message.h"
+#include "base/text.h"
+#include "kernel/hash.h"
+#include "kernel/label.h"
+#include "lesson/run.h"
+#include "script/reader.h"
+#include "script/recording.h"
+#include "session/run/simulation.h"
+#include "session/run/timed_replay.h"
+
+namespace lockstep::session {
+
+// A topic's draft, which outlives Set up.
+struct DraftHistory {
+    std::vector<Scenario> versions;
+    std::size_t current = 0;
+    std::string runHeader;             // of the run that it belongs to
+    std::optional<Scenario> previous;  // the last edited draft of another run
+    // The draft that started the run. It may order and spell its settings unlike runHeader.
+    std::string startedHeader;
+
+    bool differsFromRun() const {
+        const std::string source = script::writeHead(versions[current]);
+        return versions.size() > 1 && source != runHeader && source != startedHeader;
+    }
+};
+
+struct DraftExample {
+    std::string name;
+    std::function<void(Scenario&)> change;
+};
+
+namespace {
+
+std::shared_ptr<Timeline> startDraft(const Run& run, const Scenario& header, std::string& error) {
+    std::vector<Fault> errors;
+    std::shared_ptr<Timeline> timeline = Timeline::start(run.timeline().topic(), header, errors);
+    if (!timeline) error = errors.front().message;
+    return timeline;
+}
+
+// The first line of a saved draft identifies the run that it belongs to.
+std::string draftComment(const DraftHistory& history) {
+    return "# draft " + std::to_string(Digest().add(std::string_view(history.runHeader)).value()) +
+           '\n';
+}
+
+std::optional<Scenario> readDraft(const std::string& source, const Run& run) {
+    std::vector<Fault> errors;
+    std::string error;
+    const auto header = script::readHead(source, run.catalog(), errors);
+    if (!header || header->topic != run.timeline().topic().info().id) return std::nullopt;
+    const auto draft = startDraft(run, *header, error);
+    return draft ? std::optional(draft->setup().scenario) : std::nullopt;
+}
+
+std::vector<figures::StateProblem> violatedInvariants(const Timeline& draft) {
+    std::vector<figures::StateProblem> problems;
+    for (const Break& violation : draft.currentBreaks()) {
+        const InvariantSpec& invariant =
+            draft.topic().info().invariants[static_cast<std::size_t>(violation.invariant)];
+        problems.push_back(
+            {text::message("Invariant violated: {title}", {{"title", invariant.title}}),
+             violation.explanation});
+    }
+    return problems;
+}
+
+bool isViolation(const figures::StateProblem& problem) { return !problem.isWarning; }
+
+}  // namespace
+
+struct SetUpController::State {
+    std::vector<DraftExample> examples(const Simulation& simulation) const;
+
+    figures::TopicEditor editor;
+    std::map<std::string, DraftHistory> histories;
+    DraftHistory* history = nullptr;
+    std::shared_ptr<Timeline> draft;  // null while Set up is closed
+    std::vector<figures::StateProblem> problems;
+    std::size_t shownProblem = 0;
+    bool wasOnPage = false;
+    bool isSearching = false;
+    std::string caveat;  // of the current search
+    std::optional<ReachAnswer> answer;
+};
+
+std::vector<DraftExample> SetUpController::State::examples(const Simulation& simulation) const {
+    const Run& run = simulation.run;
+    std::vector<DraftExample> list{
+        {"Empty state", [](Scenario& header) { header.givens.clear(); }}};
+    list.push_back(
+        {editor.capture ? "Current step" : "Current run", [this, &run](Scenario& header) {
+             header = run.presentScenario();
+             if (!editor.capture) return;
+             header.givens.clear();
+             editor.capture(run.timeline().world(), header);
+         }});
+    for (const lesson::Sandbox::Example& example : simulation.sandbox.content().scenarios) {
+        list.push_back({example.name, [this, &run, &example](Scenario& header) {
+                            std::vector<Fault> errors;
+                            const auto played =
+                                lesson::playScript(example.script, run.catalog(), errors);
+                            if (!played) return;
+                            header = played->setup().scenario;
+                            // A scenario that starts empty is about the state that it reaches.
+                            if (editor.capture && header.givens.empty())
+                                editor.capture(played->world(), header);
+                        }});
+    }
+    if (history->previous)
+        list.push_back(
+            {"Previous draft", [this](Scenario& header) { header = *history->previous; }});
+    return list;
+}
+
+SetUpController::SetUpController(Simulation& simulation)
+    : simulation_(simulation), state_(std::make_unique<State>()) {
+    simulation.run.replaced.subscribe([this] { cancel(); });
+    simulation.flow.changed.subscribe([this] {
+        if (simulation_.flow.isOnPage()) cancel();
+    });
+}
+
+SetUpController::~SetUpController() = default;
+
+bool SetUpController::canOpen(const figures::TopicFigures& topic) const {
+    return simulation_.diagram.isInteractive() &&
+           !(topic.isImported && topic.isImported(simulation_.run.timeline().moment()));
+}
+
+void SetUpController::open(const figures::TopicFigures& topic) { openHistory(topic, false); }
+
+void SetUpController::resume(const figures::TopicFigures& topic) { openHistory(topic, true); }
+
+void SetUpController::openHistory(const figures::TopicFigures& topic, bool resumes) {
+    if (isOpen() || !canOpen(topic)) return;
+    const Run& run = simulation_.run;
+    // Returning to the lesson then keeps the learner's work on a goal.
+    if (simulation_.flow.isOnPage() && simulation_.flow.isOwnWork())
+        simulation_.flow.holdPosition();
+    simulation_.playback.pause();
+    state_->wasOnPage = simulation_.flow.isOnPage();
+    simulation_.flow.setLeft(true);
+    state_->editor = topic.editor;
+    DraftHistory& history = state_->histories[topic.topic];
+    state_->history = &history;
+    const Scenario header = run.presentScenario();
+    if (std::exchange(history.runHeader, script::writeHead(header)) != script::writeHead(header)) {
+        history.startedHeader.clear();
+        std::optional<Scenario> latest;
+        if (history.current > 0) latest = history.versions[history.current];
+        if (history.versions.empty() && storage.load) {
+            const std::string saved = storage.load(topic.topic);
+            latest = readDraft(saved, run);
+            resumes = resumes || saved.starts_with(draftComment(history));
+            const std::string start = script::writeHead(run.timeline().setup().scenario);
+            if (saved == draftComment(history) + start) history.startedHeader = start;
+        }
+        // A setting that was changed during the run may not be valid at its start.
+        std::string error;
+        history.versions.assign(
+            1, startDraft(run, header, error) ? header : run.timeline().setup().scenario);
+        if (latest && script::writeHead(*latest) != history.runHeader) {
+            if (resumes) {
+                history.versions.push_back(*latest);
+            } else {
+                history.previous = latest;
+                run.tell("To continue your last setup, start from the example “Previous draft”.");
+            }
+        }
+        history.current = history.versions.size() - 1;
+    }
+    showVersion(history.current);
+}
+
+// Opening Set up without editing must not replace an earlier draft.
+void SetUpController::saveDraft() const {
+    const DraftHistory& history = *state_->history;
+    if (!storage.save || history.versions.size() == 1) return;
+    const Scenario& header = history.versions[history.current];
+    storage.save(header.topic, draftComment(history) + script::writeHead(header));
+}
+
+bool SetUpController::isOpen() const { return state_->draft != nullptr; }
+
+const std::shared_ptr<Timeline>& SetUpController::draft() const { return state_->draft; }
+
+SetUpView SetUpController::view() const {
+    const State& state = *state_;
+    SetUpView view;
+    if (!isOpen()) return view;
+    view.hint = state.editor.hint;
+    for (const DraftExample& example : state.examples(simulation_))
+        view.examples.push_back(example.name);
+    view.canUndo = state.history->current > 0;
+    view.canRedo = state.history->current + 1 < state.history->versions.size();
+    view.problems = state.problems.size();
+    const auto violations =
+        std::count_if(state.problems.begin(), state.problems.end(), isViolation);
+    // Several problems can violate the same invariant.
+    view.status = violations == 1     ? "1 invariant violated"
+                  : violations > 1    ? text::count(violations, "violation")
+                  : view.problems > 0 ? text::count(view.problems, "warning")
+                                      : "No problems found";
+    view.canAsk = state.editor.target != nullptr;
+    view.isSearching = state.isSearching;
+    view.answer = state.answer;
+    return view;
+}
+
+// --- Editing ------------------------------------------------------------------------------------
+
+std::shared_ptr<Timeline> SetUpController::preview(const figures::Edit& edit,
+                                                   std::string& error) const {
+    error = edit.actions.empty() ? edit.error : "Choose “Run from here” before you use an action.";
+    if (!error.empty()) return nullptr;
+    Scenario header = draft()->setup().scenario;
+    if (edit.change) edit.change(header);
+    return startDraft(simulation_.run, header, error);
+}
+
+std::string SetUpController::apply(const figures::Edit& edit) {
+    std::string error;
+    std::shared_ptr<Timeline> next = preview(edit, error);
+    if (!next) return error;
+    const std::string source = script::writeHead(next->setup().scenario);
+    if (source == script::writeHead(draft()->setup().scenario)) return {};
+    // A draft that could not be opened again after saving is refused now.
+    std::vector<Fault> errors;
+    if (!script::readHead(source, simulation_.run.catalog(), errors)) return errors.front().message;
+    DraftHistory& history = *state_->history;
+    history.versions.resize(++history.current);
+    history.versions.push_back(next->setup().scenario);
+    show(std::move(next));
+    return {};
+}
+
+void SetUpController::show(std::shared_ptr<Timeline> timeline) {
+    State& state = *state_;
+    const auto known = std::exchange(state.problems, state.editor.problems
+                                                         ? state.editor.problems(timeline->world())
+                                                         : violatedInvariants(*timeline));
+    // The card explains what this edit has caused.
+    const auto isNew = [&](const figures::StateProblem& problem) {
+        return std::none_of(known.begin(), known.end(),
+                            [&](const auto& old) { return old.items == problem.items; });
+    };
+    const auto first = std::find_if(state.problems.begin(), state.problems.end(), isNew);
+    state.draft = std::move(timeline);
+    saveDraft();
+    state.isSearching = false;
+    state.answer.reset();
+    showProblem(static_cast<std::size_t>(first - state.problems.begin()));
+}
+
+void SetUpController::showVersion(std::size_t index) {
+    std::string error;  // none, since every version has started before
+    state_->history->current = index;
+    show(startDraft(simulation_.run, state_->history->versions[index], error));
+}
+
+const std::vector<figures::StateProblem>& SetUpController::problems() const {
+    return state_->problems;
+}
+
+std::size_t SetUpController::shownProblem() const { return state_->shownProblem; }
+
+void SetUpController::showProblem(std::size_t index) {
+    state_->shownProblem = index < state_->problems.size() ? index : 0;
+    changed.notify();
+}
+
+void SetUpController::startFrom(std::size_t example) {
+    if (!isOpen()) return;
+    const std::vector<DraftExample> examples = state_->examples(simulation_);
+    if (example < examples.size()) simulation_.run.tell(apply({{}, examples[example].change}));
+}
+
+void SetUpController::undo() {
+    if (view().canUndo) showVersion(state_->history->current - 1);
+}
+
+void SetUpController::redo() {
+    if (view().canRedo) showVersion(state_->history->current + 1);
+}
+
+// --- Closing ------------------------------------------------------------------------------------
+
+void SetUpController::cancel() {
+    if (!isOpen()) return;
+    const bool isUnused = state_->history->differsFromRun();
+    state_->draft.reset();
+    state_->isSearching = false;
+    if (std::exchange(state_->wasOnPage, false) && simulation_.flow.showsPage())
+        simulation_.flow.setLeft(false);
+    changed.notify();
+    if (isUnused) simulation_.run.tell("To continue your draft, choose Set up again.");
+}
+
+void SetUpController::closeWith(std::shared_ptr<Timeline> timeline) {
+    state_->draft.reset();
+    state_->isSearching = false;
+    state_->history->startedHeader = script::writeHead(timeline->setup().scenario);
+    simulation_.run.adopt(std::move(timeline), {}, LeftRun::Why::restarted);
+    state_->history->runHeader = script::writeHead(simulation_.run.presentScenario());
+    saveDraft();
+    changed.notify();
+}
+
+// The second half of a double click can arrive after Set up has closed.
+void SetUpController::runFromHere() {
+    if (isOpen()) closeWith(draft());
+}
+
+void SetUpController::switchToRun() {
+    isOpen() && state_->history->differsFromRun() ? runFromHere() : cancel();
+}
+
+// --- "Can this happen?" -------------------------------------------------------------------------
+
+namespace {
+
+// A caveat may end with a pattern of facts in braces. It stands for a sentence that names those
+// whose values differ between the draft and the end of the run.
+std::string completeCaveat(std::string caveat, const AnyWorld& draft, const std::string& run,
+                           const Catalog& catalog) {
+    const std::size_t brace = caveat.find('{');
+    if (brace == std::string::npos) return caveat;
+    const std::string pattern = caveat.substr(brace + 1, caveat.size() - brace - 2);
+    caveat.erase(brace);
+    const Replay replay = replayScript(run, catalog, std::chrono::seconds(5));
+    if (!replay.timeline) return caveat;
+    replay.timeline->seek(replay.timeline->stepCount());
+    std::map<std::string, std::string> shown;
+    draft.visitFacts(Glob(pattern), [&](std::string_view name, const Value& value) {
+        shown.emplace(name, value.text());
+    });
+    std::vector<std::string> changes;
+    replay.timeline->visitFacts(Glob(pattern), [&](std::string_view name, const Value& value) {
+        if (shown[std::string(name)] == value.text()) return;
+        const std::size_t dot = name.find('.');
+        changes.push_back(draft.setup().label(name.substr(0, dot)) + " has " +
+                          std::string(name.substr(dot + 1)) + ' ' +
+                          labelDetail(value.text(), draft.setup()));
+    });
+    return changes.empty() ? caveat : caveat + " In this run, " + text::list(changes) + '.';
+}
+
+}  // namespace
+
+std::optional<ReachQuestion> SetUpController::ask() {
+    State& state = *state_;
+    if (!isOpen() || !state.editor.target) return std::nullopt;
+    std::optional<ReachQuestion> question;
+    state.answer.reset();
+    const auto violation = std::find_if(state.problems.begin(), state.problems.end(), isViolation);
+    // The invariants are proven only for the protocol without flaws.
+    if (violation != state.problems.end() && draft()->world().flaws() == FlawSet()) {
+        state.shownProblem = static_cast<std::size_t>(violation - state.problems.begin());
+        state.answer = ReachAnswer{ReachAnswer::Verdict::no, "No, this cannot happen",
+                                   violation->title + ". " + violation->explanation};
+    } else if (const auto target = state.editor.target(draft()->world()); target.script.empty()) {
+        question = ReachQuestion{script::writeHead(target.start), target.expression};
+        state.caveat = target.caveat;
+    } else {
+        state.answer = ReachAnswer{ReachAnswer::Verdict::yes, "Yes, this can happen",
+                                   "Step through a run that reaches this state.", target.script};
+    }
+    state.isSearching = question.has_value();
+    changed.notify();
+    return question;
+}
+
+void SetUpController::finishSearch(ReachAnswer answer) {
+    if (!std::exchange(state_->isSearching, false) || !isOpen()) return;
+    if (answer.verdict == ReachAnswer::Verdict::yes && !state_->caveat.empty()) {
+        answer.explanation += ' ' + completeCaveat(state_->caveat, draft()->world(), answer.script,
+                                                   simulation_.run.catalog());
+        // A warning is about the details that the search left open.
+        const auto& problems = state_->problems;
+        if (!std::all_of(problems.begin(), problems.end(), isViolation))
+            answer.title = "Yes, but some details may have to change";
+    }
+    state_->answer = std::move(answer);
+    changed.notify();
+}
+
+void SetUpController::cancelSearch() {
+    state_->isSearching = false;
+    state_->answer.reset();
+    changed.notify();
+}
+
+void SetUpController::showFoundRun() {
+    constexpr std::chrono::seconds timeLimit{20};
+    if (!isOpen() || !state_->answer || state_->answer->script.empty()) return;
+    const Replay replay =
+        replayScript(state_->answer->script, simulation_.run.catalog(), timeLimit);
+    if (!replay.timeline)
+        return simulation_.run.tell("Could not open the run. " + replay.error.message);
+    replay.timeline->seek(0);
+    closeWith(replay.timeline);
+    simulation_.run.tell("The state that you set up is at the end of this run.");
+}
+
+}  // namespace lockstep::session

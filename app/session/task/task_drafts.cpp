@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/task/task_drafts.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "kernel/hash.h"
+#include "session/task/sheet_input.h"
+
+namespace lockstep::session {
+
+namespace {
+
+// The fields of a draft's record.
+constexpr std::size_t draftTask = 0;
+constexpr std::size_t draftContext = 1;
+constexpr std::size_t draftText = 2;
+// The drafts of deleted tasks are never removed by name.
+constexpr std::size_t maxDraftsPerLesson = 50;
+
+std::string draftHash(const Digest& digest) {
+    return std::to_string(static_cast<std::uint32_t>(digest.value()));
+}
+
+// It does not depend on the task's position, so that other parts of the lesson can be edited.
+std::string draftKeyOf(const lesson::Page& page, std::size_t piece) {
+    const lesson::Ask* ask = lesson::askAt(page, piece);
+    const lesson::Goal* goal = lesson::goalAt(page, piece);
+    const std::string& id = ask ? ask->id : goal->id;
+    if (!id.empty()) return draftHash(Digest().add(id));
+    return draftHash(Digest().add(page.title).add(lesson::plainText(ask ? ask->text : goal->text)));
+}
+
+std::string draftContextOf(const PageScreens& screens, const TaskState& task) {
+    Digest digest;
+    const lesson::Ask* ask = screens.ask();
+    if (!ask) return draftHash(digest.add(screens.run().world().digest()));
+    digest.add(lesson::wordOf(ask->kind));
+    for (const lesson::Choice& choice : ask->choices)
+        digest.add(lesson::plainText(choice.text));
+    if (!task.work()) return draftHash(digest);
+    // The answers stay out, because a student can read this file.
+    for (const exercises::Item& item : task.work()->sheet->items)
+        digest.add(item.id).add(item.label).add(item.isGiven ? item.answer : item.text);
+    return draftHash(digest);
+}
+
+void restoreAnswer(TaskState& task, const lesson::Ask& ask, const std::string& draft) {
+    const lesson::Answer answer = lesson::answerFrom(ask, draft);
+    if (ask.kind == lesson::AskKind::number) task.type(answer.typed);
+    for (const std::size_t choice : answer.picked)
+        task.pick(choice);
+    for (std::size_t at = 0; at < task.targets().size(); ++at)
+        if (task.targets()[at].name == answer.typed) task.pick(at);
+}
+
+// Applies our changes since `base` to their drafts.
+std::string mergeDraftFiles(const std::string& base, const std::string& ours,
+                            const std::string& theirs) {
+    const std::vector<io::Record> before = io::decodeRecords(base);
+    const auto isOld = [&](const io::Record& record) {
+        return std::find(before.begin(), before.end(), record) != before.end();
+    };
+    const std::vector<io::Record> own = io::decodeRecords(ours);
+    std::vector<io::Record> both = own;
+    std::erase_if(both, isOld);
+    for (const io::Record& record : io::decodeRecords(theirs)) {
+        if (!isOld(record) || std::find(own.begin(), own.end(), record) != own.end())
+            both.push_back(record);
+    }
+    return io::encodeRecords(both);
+}
+
+}  // namespace
+
+std::filesystem::path draftFileOf(const LessonShelf& shelf, const std::string& lessonId) {
+    return shelf.progressFolder() / ("work." + shelf.store().fileOf(lessonId).filename().string());
+}
+
+TaskDrafts::TaskDrafts(const LessonShelf& shelf, const std::string& lessonId)
+    : shelf_(&shelf), file_(draftFileOf(shelf, lessonId)) {}
+
+std::vector<io::Record> TaskDrafts::read() const {
+    if (!shelf_) return inMemory_;
+    std::vector<io::Record> records = io::decodeRecords(shelf_->files().read(file_));
+    std::erase_if(records, [](const io::Record& record) { return record.size() <= draftText; });
+    return records;
+}
+
+// The file is read again because another window may have saved a draft of another task.
+void TaskDrafts::write(const std::optional<std::string>& draft) {
+    const auto lock = shelf_ ? shelf_->lockProgress() : nullptr;
+    std::vector<io::Record> records = read();
+    std::erase_if(records, [this](const io::Record& record) { return record[draftTask] == task_; });
+    if (draft) records.insert(records.begin(), {task_, context_, *draft});
+    records.resize(std::min(records.size(), maxDraftsPerLesson));
+    if (shelf_) {
+        shelf_->files().write(file_, io::encodeRecords(records), mergeDraftFiles);
+    } else {
+        inMemory_ = std::move(records);
+    }
+}
+
+std::optional<std::size_t> TaskDrafts::lastSectionWithDraft(const lesson::Page& page) const {
+    const std::vector<Section> sections = sectionsOf(page);
+    std::optional<std::size_t> last;
+    for (const io::Record& record : read()) {
+        for (std::size_t at = 0; at < sections.size(); ++at) {
+            if (sections[at].task && draftKeyOf(page, *sections[at].task) == record[draftTask])
+                last = std::max(at, last.value_or(0));
+        }
+    }
+    return last;
+}
+
+void TaskDrafts::restore(PageScreens& screens, TaskState& task,
+                         const lesson::GivenAnswer& lastCheck, bool isRedo) {
+    task_.clear();
+    saved_.reset();
+    savedEnd_.reset();
+    if (!screens.isTaskReady()) return;
+    task_ = draftKeyOf(screens.page(), *screens.task());
+    context_ = draftContextOf(screens, task);
+    std::optional<std::string> draft;
+    for (const io::Record& record : read()) {
+        if (record[draftTask] != task_ || saved_) continue;
+        // The next save() deletes a draft that is not restored.
+        saved_ = record[draftText];
+        if (record[draftContext] == context_) draft = saved_;
+    }
+    if (screens.goal()) {
+        if (screens.isGoalReached()) draft.reset();
+        if (!attempt_.empty()) draft = std::exchange(attempt_, {});
+        if (draft) screens.replayAttempt(*draft);
+    } else if (screens.isAnswered()) {
+        return;
+    } else if (!task.work()) {
+        if (draft) restoreAnswer(task, *screens.ask(), *draft);
+    } else if (draft) {
+        const exercises::Values values =
+            draft->empty() ? exercises::Values() : exercises::decode(*task.work()->sheet, *draft);
+        resumeSheet(task, *screens.ask(), lastCheck, &values);
+    } else if (!isRedo) {
+        resumeSheet(task, *screens.ask(), lastCheck, nullptr);
+    }
+}
+
+std::optional<std::string> TaskDrafts::currentDraft(const PageScreens& screens,
+                                                    const TaskState& task) {
+    if (screens.isAnswered() || screens.isGoalReached()) return std::nullopt;
+    std::string text;
+    if (screens.goal()) {
+        // Recording replays the whole run, which is too slow for every move of the playhead.
+        const lesson::RunPosition end = screens.endOfAttempt();
+        if (std::exchange(savedEnd_, end) == end) return saved_;
+        const std::optional<std::string> script = screens.recordAttempt(end);
+        if (!script) return saved_;
+        text = *script;
+    } else if (const auto& work = task.work()) {
+        const auto isEmpty = [](const std::string& value) { return value.empty(); };
+        if (!std::all_of(work->values.begin(), work->values.end(), isEmpty))
+            return exercises::encode(*work->sheet, work->values);
+        // An empty draft keeps the last check from coming back.
+        if (saved_) return text;
+    } else {
+        text = lesson::toText(task.answer());
+    }
+    return text.empty() ? std::nullopt : std::optional(text);
+}
+
+bool TaskDrafts::save(const PageScreens& screens, const TaskState& task) {
+    if (task_.empty()) return false;
+    const std::optional<std::string> draft = currentDraft(screens, task);
+    if (std::exchange(saved_, draft) == draft) return false;
+    write(draft);
+    return true;
+}
+
+}  // namespace lockstep::session
