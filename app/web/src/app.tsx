@@ -176,7 +176,8 @@ async function prepareRoute(link: string, store: Store, isFirst: boolean): Promi
     }
     // Even the first link may have changed while the engine was loading.
     const message = await store.loadCourses((isFirst ? coursesForFirstVisit : coursesFor)(link));
-    return message ? { page: 'error', message } : routeOf(link, store);
+    if (message) return { page: 'error', message };
+    return routeOf(link, store.teaching?.pageOf.bind(null, store));
 }
 
 export function App({ store }: { store: Store }) {

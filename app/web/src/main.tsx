@@ -64,7 +64,8 @@ async function prefetchCourses(store: Store) {
 
 async function start() {
     const [{ engine, teaching }, published] = await Promise.all([startEngine(), loadPublished()]);
-    const store = new Store(engine, published, published.isScorm ? ScormStorage.connect() : null);
+    const platform = published.isScorm ? ScormStorage.connect() : null;
+    const store = new Store(engine, published, platform, startTeaching);
     if (teaching && store.canTeach) await store.loadTeaching();
     resumeFromPlatform(store);
     if (store.platform) fitToPlatformFrame();

@@ -4,7 +4,6 @@ import type { VNode } from 'preact';
 import { fromBase64, toBase64, transform } from './bytes';
 import { holdRun, readHeldRun } from './held_runs';
 import type { Command } from './protocol';
-import type { Store } from './store';
 
 const MAX_LINK_LENGTH = 64_000;
 const MAX_SCRIPT_BYTES = 1_000_000;
@@ -118,13 +117,15 @@ async function runCommand(script: string, isSetUp: boolean): Promise<Command> {
     return { call: 'openSandbox', script, isSetUp };
 }
 
-async function parse(fragment: string, store?: Store): Promise<Route> {
+type TeachingPage = (parts: string[], query: URLSearchParams) => Promise<VNode>;
+
+async function parse(fragment: string, teachingPage?: TeachingPage): Promise<Route> {
     const [location = '', query] = fragment.replace(/^#\/?/, '').split('?');
     const parts = location.replace(/\/$/, '').split('/').map(decodeURIComponent);
-    if (store?.teaching && isTeachingLink(fragment))
+    if (teachingPage && isTeachingLink(fragment))
         return {
             page: 'teaching',
-            content: await store.teaching.pageOf(store, parts, new URLSearchParams(query)),
+            content: await teachingPage(parts, new URLSearchParams(query)),
         };
     const isEmbedded = parts[0] === 'embed';
     const [page = '', name = '', ...rest] = parts.slice(isEmbedded ? 1 : 0);
@@ -179,10 +180,10 @@ async function parse(fragment: string, store?: Store): Promise<Route> {
     }
 }
 
-export async function routeOf(fragment: string, store?: Store): Promise<Route> {
+export async function routeOf(fragment: string, teachingPage?: TeachingPage): Promise<Route> {
     if (fragment.length > MAX_LINK_LENGTH) return { page: 'error', message: TOO_LARGE };
     try {
-        return await parse(fragment, store);
+        return await parse(fragment, teachingPage);
     } catch (error) {
         if (error instanceof MissingRun) return { page: 'error', message: NOT_HELD };
         return { page: 'error', message: error instanceof RangeError ? TOO_LARGE : DAMAGED };

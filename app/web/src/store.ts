@@ -19,7 +19,9 @@ import {
     readPreference,
     writePreference,
 } from './storage';
-import { startTeaching, type Teaching } from './teaching_loader';
+import type { KeptScreen, TeachingTools } from './teaching_tools';
+
+export type Teaching = TeachingTools<Store>;
 
 export interface DiagramListener {
     picture: SVGSVGElement;
@@ -73,7 +75,7 @@ export class Store {
     /** Where a presentation or the figure builder returns to. */
     previousLink = links.teach;
     /** The screen that was open when the teaching engine took over, until the user leaves it. */
-    private keptScreen: InstanceType<Teaching['KeptScreen']> | null = null;
+    private keptScreen: KeptScreen<Store> | null = null;
     /** The latest requests that decide the diagrams' sizes and panels. */
     private readonly layout = new Map<unknown, { call: string }>();
     onChange: () => void = () => undefined;
@@ -90,6 +92,7 @@ export class Store {
         private readonly published: Published,
         /** Null unless this is a SCORM package in a learning platform. */
         readonly platform: ScormStorage | null,
+        private readonly startTeaching: () => Promise<{ engine: Engine; teaching: Teaching }>,
     ) {
         engine.files.mkdirTree(PROGRESS_FOLDER);
         this.storage = platform ?? new BrowserStorage(this);
@@ -128,7 +131,7 @@ export class Store {
     /** Switches to the teaching engine and keeps the screen. An error's message is for the user. */
     readonly loadTeaching: () => Promise<Teaching> = once(async () => {
         if (!this.canTeach) throw new Error(NO_TEACHING);
-        const { engine, teaching } = await startTeaching();
+        const { engine, teaching } = await this.startTeaching();
         if (engine !== this.engine) {
             this.keptScreen = new teaching.KeptScreen(this.engine, engine, () => {
                 this.keptScreen = null;

@@ -3,11 +3,10 @@
 import { isSingleFile, loadEngineCode, once } from './assets';
 import { allCourses, downloadCourse, installCourses } from './courses';
 import { Engine } from './engine';
-import type * as bundle from './teach';
+import type { Teaching } from './store';
 
-export type Teaching = typeof bundle;
 /** The bundle's script defines this. */
-declare const lockstepTeaching: Teaching;
+declare const lockstepTeaching: { teaching: Teaching };
 
 export const LOADING_TEACHING = 'Loading the teaching tools…';
 const UNREACHABLE =
@@ -45,9 +44,10 @@ export const startTeaching = once(async () => {
     if (failure instanceof Error) {
         throw isSingleFile ? failure : new Error(failure.cause === 404 ? OUTDATED : UNREACHABLE);
     }
-    const engine = await Engine.start(await code, lockstepTeaching.createModule);
+    const { teaching } = lockstepTeaching;
+    const engine = await Engine.start(await code, teaching.createModule);
     await installCourses(engine.files, allCourses);
-    return { engine, teaching: lockstepTeaching };
+    return { engine, teaching };
 });
 
 export const messageOf = (error: unknown) => (error instanceof Error ? error.message : UNREACHABLE);

@@ -2,8 +2,8 @@
 // The ways from the student's pages into the teaching tools.
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { links, navigate, packScript, SET_UP, showInAddressBar } from '../routes';
-import { useStore } from '../store';
-import { LOADING_TEACHING, messageOf, type Teaching } from '../teaching_loader';
+import { type Teaching, useStore } from '../store';
+import { LOADING_TEACHING, messageOf } from '../teaching_loader';
 import { Dialog, MenuEntry } from './dialog';
 import { Icon } from './icon';
 

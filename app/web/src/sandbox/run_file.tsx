@@ -7,6 +7,7 @@ import { Dialog } from '../components/dialog';
 import type { SandboxView } from '../protocol';
 import { links, navigate } from '../routes';
 import { type Store, useStore } from '../store';
+import type { Chosen } from '../teaching_tools';
 
 const MAX_FILE_BYTES = 16 << 20;
 // Long enough for the browser to paint the status before the replay blocks the page.
@@ -14,12 +15,6 @@ const PAINT_MS = 50;
 
 // It has no `accept`, because iOS would then disable files whose extension it does not know.
 const picker = Object.assign(document.createElement('input'), { type: 'file', multiple: true });
-
-interface DroppedFolder {
-    name: string;
-    contents: FileSystemEntry | Promise<FileSystemHandle>;
-}
-export type Chosen = File | DroppedFolder;
 
 type DroppedItem = DataTransferItem & { getAsFileSystemHandle?: () => Promise<FileSystemHandle> };
 

@@ -1,20 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The entry of the teaching bundle. It uses the student's copy of every module that both import.
+import createModule from 'lockstep-engine';
 import type { VNode } from 'preact';
-import type { Store } from '../store';
-import { figurePage, GalleryPage } from './figures';
+import type { Store, Teaching } from '../store';
+import { figurePage, GalleryPage, makeFigure } from './figures';
 import { presentPage } from './present';
 import { TeachPage } from './teach_page';
+import { openExport } from './export';
+import { openFiles, OwnFiles, restoreOwnFiles } from './files';
+import { downloadLecture } from './files/new_lecture';
+import { KeptScreen } from './hand_over';
 
-export { default as createModule } from 'lockstep-engine';
-export { openExport } from './export';
-export { makeFigure } from './figures';
-export { openFiles, OwnFiles, restoreOwnFiles } from './files';
-export { downloadLecture } from './files/new_lecture';
-export { KeptScreen } from './hand_over';
-
-/** Throws if the link is damaged. */
-export async function pageOf(
+async function pageOf(
     store: Store,
     [page, ...parts]: string[],
     query: URLSearchParams,
@@ -24,3 +21,15 @@ export async function pageOf(
     if (page === 'figure' || page === 'gallery') return <GalleryPage />;
     return <TeachPage course={parts[0] ?? ''} initialFilter={query.get('filter') ?? ''} />;
 }
+
+export const teaching: Teaching = {
+    createModule,
+    KeptScreen,
+    OwnFiles,
+    pageOf,
+    openExport,
+    makeFigure,
+    openFiles,
+    restoreOwnFiles,
+    downloadLecture,
+};

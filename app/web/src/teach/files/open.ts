@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Opens, restores and removes the user's lessons and course packs.
 import { links, navigate } from '../../routes';
-import type { Chosen } from '../../sandbox/run_file';
+import type { Chosen } from '../../teaching_tools';
 import type { Store } from '../../store';
 import { openFigureFile } from '../figures/open';
 import { deleteSaved, loadSaved, save } from './database';

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Lists what the user has picked or dropped, and copies it to the engine.
 import { createFile } from '../../engine';
-import type { Chosen } from '../../sandbox/run_file';
+import type { Chosen } from '../../teaching_tools';
 import type { Store } from '../../store';
 import type { OpenResult } from './protocol';
 
