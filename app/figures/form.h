@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a gesture leads to: an edit, or a small form that asks for the details of one. The window
-// and the browser each have one view for all forms.
+// What a gesture leads to: an edit, or a small form that asks for the details of one. The figure
+// builder and the export dialog use the same forms, and each front end has one view for them all.
 #pragma once
 
 #include <cstdint>
 #include <functional>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -44,8 +45,12 @@ struct FormField {
         text,    // any choices are suggestions
         number,  // with buttons to step up and down
         choice,
-        toggle,  // "on" or "off"
-        slider,  // over its choices, which are in ascending order
+        toggle,     // "on" or "off"
+        slider,     // over its choices, which are in ascending order
+        paragraph,  // text in a box of several lines
+        list,       // a choice that is a drop-down list however short it is
+        pageSize,   // a choice of "slide", "half-slide" or "column", each shown as a picture
+        checkbox,   // a toggle with its label after it
     };
     struct Choice {
         std::string value;
@@ -61,6 +66,14 @@ struct FormField {
     double max = 1'000'000;
     int decimals = 0;
     std::string unit = {};
+
+    std::string placeholder = {};
+    std::string hint = {};  // a note below the field, or the tooltip of a checkbox
+    // For panels, whose fields change while they are shown.
+    std::string name = {};          // identifies the field
+    std::string_view section = {};  // a literal: the heading above a run of fields
+    bool isEnabled = true;
+    bool isHalfWidth = false;
 };
 
 // In the order of the fields, without surrounding spaces. Numbers are within their bounds, and
@@ -73,13 +86,19 @@ struct Form {
         popup,    // beside its item, with a button to submit it
         inPlace,  // its only field covers the item; Enter, Tab or a click elsewhere submits it
         live,     // a popup that is submitted whenever a field changes, and stays open
+        editor,   // a popup that covers its item; a click elsewhere submits it
+        panel,    // a live form that is part of a page or dialog
     };
     struct Button {
         std::string label;
         std::function<Response()> press;
         std::string refusal = {};  // why it is disabled
         bool startsGroup = false;
-        char key = 0;  // a capital letter that presses it while its item has the focus
+        char key = 0;           // a capital letter that presses it while its item has the focus
+        bool isEnabled = true;  // false disables it without giving a reason
+        // Literals, for panels.
+        std::string_view section = {};  // the heading that the button is next to
+        std::string_view tooltip = {};
     };
 
     std::string title;
@@ -90,6 +109,8 @@ struct Form {
     std::vector<std::pair<std::string, std::string>> details = {};  // read-only: "Term", "3"
     Style style = Style::popup;
     std::string submitLabel = "Apply";
+    std::string hint = {};  // shown below the fields while there is no error
+    bool isWide = false;
 };
 
 inline Response showForm(Form form) { return {{}, std::make_shared<const Form>(std::move(form))}; }

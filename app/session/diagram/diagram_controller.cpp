@@ -457,4 +457,10 @@ void DiagramController::closeForm() {
     resumeIfIdle();
 }
 
+void DiagramController::leaveForm() {
+    const std::string error = form() ? form()->error : std::string();
+    closeForm();
+    simulation_.run.tell(error);
+}
+
 }  // namespace lockstep::session

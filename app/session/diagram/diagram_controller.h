@@ -12,6 +12,7 @@
 #include "figures/controls.h"
 #include "figures/view.h"
 #include "kernel/offers.h"
+#include "session/diagram/form_host.h"
 #include "session/run/notifier.h"
 
 namespace lockstep::session {
@@ -19,20 +20,8 @@ namespace lockstep::session {
 struct FormGuide;
 struct Simulation;
 
-struct OpenForm {
-    figures::Form form;  // its fields hold the current values
-    // The item's bounds in the figure. Without them, the form belongs to the button just pressed.
-    std::optional<drawing::Rect> anchor;
-    std::string error;
-    std::size_t id = 0;  // stays the same while only the values and the error change
-    std::string item = {};
-    bool isBlank = false;  // of a question, where Enter moves on like Tab
-    bool takesOnlyDigits = false;
-    bool asksToRestart = false;  // a question with no fields, which belongs to no item
-};
-
 // Points are in the figure's coordinates, and items are the keys of marks.
-class DiagramController {
+class DiagramController final : public FormHost {
 public:
     struct Hover {
         std::string item;
@@ -43,7 +32,7 @@ public:
     explicit DiagramController(Simulation& simulation);
     DiagramController(const DiagramController&) = delete;
     DiagramController& operator=(const DiagramController&) = delete;
-    ~DiagramController();
+    ~DiagramController() override;
 
     // The figure for the screen: the run, the state in Set up, or a drag in progress. Input refers
     // to the figure that was built last.
@@ -86,15 +75,15 @@ public:
     void undo();
     bool canUndo() const;
 
-    // --- The form. Null if none is open.
-    const OpenForm* form() const;
-    // `isDragging` is true until a slider is released, so that the drag is one undo step.
-    void setField(std::size_t index, const std::string& value, bool isDragging = false);
-    void submitForm();
+    // --- The form.
+    const OpenForm* form() const override;
+    void setField(std::size_t index, const std::string& value, bool isDragging = false) override;
+    void submitForm() override;
     // Submits an in-place form and opens the next (1) or previous (-1) one, for Tab.
     void submitAndMove(int direction);
-    void pressButton(std::size_t index);
-    void closeForm();
+    void pressButton(std::size_t index) override;
+    void closeForm() override;
+    void leaveForm() override;
 
     Notifier<DiagramController> figureChanged;  // without a move of the run; call build() again
     Notifier<DiagramController> formChanged;

@@ -44,8 +44,12 @@ FieldEditor::FieldEditor(FormField field, bool isLive, Change change, const Look
     rowIn(this, {}, look.pixels(4));
     switch (field_.kind) {
         case FormField::Kind::text:
+        case FormField::Kind::paragraph:
         case FormField::Kind::number: addText(isLive, look); break;
         case FormField::Kind::choice: fitsInSegments(field_) ? addSegments() : addList(look); break;
+        case FormField::Kind::list:
+        case FormField::Kind::pageSize: addList(look); break;
+        case FormField::Kind::checkbox:
         case FormField::Kind::toggle: addToggle(); break;
         case FormField::Kind::slider: addSlider(look); break;
     }
