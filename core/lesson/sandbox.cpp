@@ -35,6 +35,14 @@ std::vector<Sandbox::NoEffect> readNoEffect(Fields& fields, Faults& faults) {
     });
 }
 
+Sandbox::Defaults readDefaults(Fields& fields) {
+    return {fields.yesNo("quick"),
+            fields.yesNo("rotate"),
+            fields.textIfAny("arguments"),
+            {fields.textIfAny("prefer"), fields.placeOf("prefer")},
+            fields.textIfAny("role")};
+}
+
 Sandbox::Control readControl(Fields& fields, Faults& faults) {
     return {requiredReference(fields, "name"),
             fields.text("label"),
@@ -83,7 +91,8 @@ Sandbox readSandboxFile(std::string_view text, Faults& faults) {
                                             one.code("when", false),
                                             one.yesNo("menu"),
                                             one.textIfAny("prefix"),
-                                            readNoEffect(one, faults)};
+                                            readNoEffect(one, faults),
+                                            readDefaults(one)};
                  }),
         readEach(file, "settings", "a setting", faults,
                  [&](Fields& one) { return readControl(one, faults); }),

@@ -22,6 +22,15 @@ struct Sandbox {
         Code when;
         std::string reason;
     };
+    // How a button handles the common case.
+    struct Defaults {
+        bool isQuick = false;  // it skips its form, which moves under More
+        bool rotates = false;  // it takes the servers in turn without asking
+        // Words that it uses in turn. "{n}" is the number of this use.
+        std::string arguments = {};
+        Reference preferred = {};  // the fact that lists the likely targets
+        std::string role = {};     // what those targets are: "leader"
+    };
     struct Button {
         Reference verb;
         std::string label;
@@ -29,6 +38,7 @@ struct Sandbox {
         bool isInMenu = false;  // under More instead of on the toolbar
         std::string targetPrefix = {};
         std::vector<NoEffect> noEffect = {};
+        Defaults defaults = {};
     };
     struct Flaw {
         Reference flaw;
