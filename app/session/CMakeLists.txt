@@ -28,9 +28,12 @@ add_library(lockstep_session STATIC
     playback/animation_clock.cpp
     playback/beat_timing.cpp
     playback/caption_lines.cpp
+    playback/milestone_text.cpp
     playback/narration.cpp
     playback/pacing.cpp
     playback/playback.cpp
+    playback/timeline_layout.cpp
+    playback/timeline_model.cpp
     practice/practice_controller.cpp
     practice/question_round.cpp
     practice/review_controller.cpp
@@ -46,6 +49,8 @@ add_library(lockstep_session STATIC
     run/run_editor.cpp
     run/starting_state.cpp
     run/timed_replay.cpp
+    sandbox/compact_settings.cpp
+    sandbox/current_rule.cpp
     sandbox/first_run.cpp
     sandbox/prediction_controller.cpp
     sandbox/rule_finder.cpp

@@ -65,12 +65,22 @@ Sandbox::Rule readRule(Fields& fields, Faults& faults) {
                      [](Fields& line) {
                          return Sandbox::Line{line.text("text"),
                                               readReferences(line, "events"),
-                                              line.textIfAny("values"),
+                                              readReferences(line, "values"),
                                               line.placeOf("text"),
                                               line.code("when", false),
                                               readReferences(line, "flaws")};
                      }),
-            fields.code("when", false)};
+            fields.code("when", false),
+            fields.textIfAny("reason")};
+}
+
+Sandbox::Milestone readMilestone(Fields& fields) {
+    return {requiredReference(fields, "event"),
+            fields.textIfAny("with"),
+            fields.yesNo("flawed"),
+            readReferences(fields, "label"),
+            readReferences(fields, "headline"),
+            {fields.textIfAny("overlaps"), fields.placeOf("overlaps")}};
 }
 
 Sandbox readSandboxFile(std::string_view text, Faults& faults) {
@@ -104,6 +114,9 @@ Sandbox readSandboxFile(std::string_view text, Faults& faults) {
         })};
     sandbox.holdsBackMessages = file.yesNo("hold-back");
     sandbox.membersFact = file.textIfAny("members");
+    sandbox.milestones =
+        readEach(file, "milestones", "a milestone", faults, readMilestone);
+    sandbox.lookAhead = file.code("look-ahead", false);
     file.finish();
     return sandbox;
 }
@@ -125,6 +138,10 @@ Sandbox readSandbox(std::string_view text, Faults& faults) {
         control.setting.place = {};
         if (!sandbox.find(control.setting.name))
             sandbox.settings.push_back(std::move(control));
+    }
+    for (Sandbox::Milestone& milestone : shared.milestones) {
+        milestone.event.place = {};
+        sandbox.milestones.push_back(std::move(milestone));
     }
     return sandbox;
 }

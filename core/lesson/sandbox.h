@@ -10,7 +10,7 @@
 namespace lockstep::lesson {
 
 // How the sandbox presents a topic, from lessons/TOPIC/sandbox.yaml. The file
-// lessons/sandbox.yaml has the settings that topics share.
+// lessons/sandbox.yaml has the settings and milestones that topics share.
 struct Sandbox {
     struct Example {
         std::string name;
@@ -53,7 +53,7 @@ struct Sandbox {
         Reference setting;
         std::string label;
         std::string tooltip;
-        bool isMain = false;  // the others are under Advanced
+        bool isMain = false;  // the first few are always in view
         Code when;  // if given, it has an effect only while this holds
         std::vector<Option> options;
         std::vector<NoEffect> noEffect = {};
@@ -62,7 +62,8 @@ struct Sandbox {
     struct Line {
         std::string text;
         std::vector<Reference> events;
-        std::string values;  // "{ballot} < {promised}", from the event's fields
+        // Alternative templates, such as "{ballot} < {promised}".
+        std::vector<Reference> values;
         Place place;
         Code when;  // if given, it is highlighted only while this holds
         std::vector<Reference> flaws = {};  // each of these strikes it out
@@ -72,6 +73,18 @@ struct Sandbox {
         Reference code;  // optional: "raft/election#grant-vote"
         std::vector<Line> lines;
         Code when = {};  // if given, it is shown only while this holds
+        std::string reason = {};
+    };
+    // Short text for an event. The first entry that matches is used.
+    struct Milestone {
+        Reference event;
+        std::string field;      // if given, the event must have this field
+        bool isFlawed = false;  // if true, a flaw must have caused the event
+        // Alternative templates, filled from the event's fields.
+        std::vector<Reference> labels;
+        std::vector<Reference> headlines;
+        // An earlier event. {overlap} lists the nodes in both quorums.
+        Reference overlaps;
     };
 
     std::vector<Example> scenarios;  // the topic opens on the first
@@ -83,6 +96,9 @@ struct Sandbox {
     bool holdsBackMessages = false;
     // The fact that lists the servers, where they can leave during a run.
     std::string membersFact = {};
+    std::vector<Milestone> milestones = {};
+    // If given, the timeline simulates ahead only while this holds.
+    Code lookAhead = {};
 
     // Null if the file does not describe this setting.
     const Control* find(std::string_view setting) const;

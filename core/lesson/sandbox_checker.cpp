@@ -5,6 +5,7 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "kernel/network_events.h"
 #include "lesson/link.h"
 #include "lesson/run.h"
 #include "lesson/sandbox.h"
@@ -62,12 +63,36 @@ void requireLabels(const Sandbox& sandbox, const TopicInfo& topic,
     }
 }
 
+void checkTemplates(const std::vector<Reference>& templates, Faults& faults) {
+    for (const Reference& pattern : templates) {
+        const std::string& source = pattern.name;
+        faults.require(std::count(source.begin(), source.end(), '{') ==
+                           std::count(source.begin(), source.end(), '}'),
+                       pattern.place,
+                       "the braces do not match; write a field as {name}");
+    }
+}
+
+void checkMilestones(const Sandbox& sandbox, std::vector<std::string> events,
+                     Faults& faults) {
+    for (const EventKind* kind : network::all)
+        events.emplace_back(kind->id);
+    for (const Sandbox::Milestone& entry : sandbox.milestones) {
+        requireKnown(entry.event, "event", events, faults);
+        if (!entry.overlaps.name.empty())
+            requireKnown(entry.overlaps, "event", events, faults);
+        checkTemplates(entry.labels, faults);
+        checkTemplates(entry.headlines, faults);
+    }
+}
+
 void checkRulesAndFlaws(const Sandbox& sandbox, const TopicInfo& topic,
                         Faults& faults) {
     std::vector<std::string> events;
     events.reserve(topic.eventKinds.size());
     for (const EventKind* kind : topic.eventKinds)
         events.emplace_back(kind->id);
+    checkMilestones(sandbox, events, faults);
     std::vector<std::string> flaws;
     for (const FlawSpec& flaw : topic.flaws)
         flaws.emplace_back(flaw.name);
@@ -101,6 +126,8 @@ void checkConditions(const Sandbox& sandbox, const Timeline& run,
         check(action.noEffect);
     for (const Sandbox::Control& setting : sandbox.settings)
         check(setting.noEffect);
+    if (!sandbox.lookAhead.empty())
+        readCondition(sandbox.lookAhead, run, found);
     check(sandbox.flaws);
     check(sandbox.rules);
     for (const Sandbox::Rule& rule : sandbox.rules)

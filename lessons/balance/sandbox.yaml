@@ -251,50 +251,61 @@ settings:
 rules:
   - title: A request arrives
     code: balance/serve#take-request
+    reason: An algorithm can avoid a slow server only if it looks at load or latency.
     lines:
       - text: "pool = the healthy servers"
         events: [balance.burst]
       - text: "  skip backups if a primary is in it"
         events: [balance.backup, balance.primary]
+        values: "{server}"
       - text: "if pool is empty: reject it"
         events: [balance.rejected, balance.crashed]
+        values: "request {request}"
         flaws: [empty-list]
       - text: "open = current open request counts"
         flaws: [stale-counts]
       - text: "server = algorithm.pick(pool)"
-        events: [balance.picked]
-        values: "request {request} → {server}"
       - text: "  random: any server"
         events: [balance.picked]
+        values: "request {request} → {server}"
         when: dial.policy = random
       - text: "  round robin: next server in turn"
         events: [balance.picked]
+        values: "request {request} → {server}"
         when: dial.policy = round-robin
       - text: "  weighted: in proportion to weight"
         events: [balance.picked]
+        values: "request {request} → {server}"
         when: dial.policy = weighted-round-robin or dial.policy = smooth-weighted-round-robin or dial.policy = dynamic-weighted-round-robin
         flaws: [own-weight]
       - text: "  least connections: fewest open"
         events: [balance.picked]
+        values: ["{scores} → {server}", "request {request} → {server}"]
         when: dial.policy = least-connections or dial.policy = weighted-least-connections
       - text: "  two choices: less busy of 2 random"
         events: [balance.picked]
+        values: ["{scores} → {server}", "request {request} → {server}"]
         when: dial.policy = two-choices
       - text: "  Peak EWMA: min latency × (open + 1)"
         events: [balance.picked]
+        values: ["{scores} → {server}", "request {request} → {server}"]
         when: dial.policy = ewma
       - text: "  source hash: hash(client) mod N"
         events: [balance.picked]
+        values: "request {request} → {server}"
         when: dial.policy = source-hash
       - text: "  ring hash: next after hash(client)"
         events: [balance.picked]
+        values: "request {request} → {server}"
         when: dial.policy = ring-hash or dial.policy = bounded-hash
       - text: "  Maglev: table[hash(client)]"
         events: [balance.picked]
+        values: "request {request} → {server}"
         when: dial.policy = maglev
       - text: "send the request to server"
   - title: A server receives a request
     code: balance/serve#drop
+    reason: Time in the queue adds to latency, and a queue limit trades that wait for errors.
     lines:
       - text: "if a worker is free: start it"
         events: [balance.begun]
@@ -303,20 +314,26 @@ rules:
         values: "{before} ahead in the queue"
       - text: "else: drop it"
         events: [balance.dropped]
+        values: "request {request} at {server}"
   - title: A request ends
     code: balance/serve#end-request
+    reason: A retry hides a failure from the client, but adds load to the other servers.
     lines:
       - text: "on success: respond to the client"
         events: [balance.finished]
         values: "request {request} at {server}"
       - text: "on error or timeout: count a failure"
         events: [balance.failed, balance.timed_out, balance.failed_with_server]
+        values: ["request {request} at {server}", "{server}"]
       - text: "  if retries are on: pick again"
         events: [balance.next_server]
+        values: "request {request}"
       - text: "  if none is left: return an error"
         events: [balance.lost]
+        values: "request {request}"
   - title: Passive health checks
     code: balance/health#max-fails
+    reason: Passive checks need no extra traffic, but real requests have to fail first.
     lines:
       - text: "if failures >= maxFails:"
       - text: "  mark it down for failTimeout"
@@ -324,29 +341,57 @@ rules:
         values: "failures = {fails}, down for {time}"
   - title: Active health checks
     code: balance/health#checks
+    reason: Requiring several results in a row keeps a server from flapping in and out.
     lines:
       - text: "send each server a health check"
         events: [balance.checked]
         values: "{passed} of {servers} passed"
       - text: "if enough checks fail: take it out"
         events: [balance.found_down]
+        values: "server {server}"
       - text: "if enough checks pass: bring it back"
         events: [balance.found_up]
+        values: "server {server}"
   - title: Outlier detection
     code: balance/health#outlier
+    reason: The limit on ejections keeps a widespread failure from emptying the pool.
     lines:
       - text: "if too many failures in a row:"
       - text: "  if too many are ejected: keep it"
         events: [balance.not_ejected]
+        values: "limit {most}"
       - text: "  else: eject it, longer each time"
         events: [balance.ejected]
         values: "failures = {failures}, ejected for {time}"
       - text: "when the ejection expires: restore it"
         events: [balance.came_back]
+        values: "server {server}"
   - title: An operator changes the pool
     code: balance/health#slow-start
+    reason: Draining lets open requests finish, and slow start lets a new server warm up.
     lines:
       - text: "remove: drain its open requests"
         events: [balance.down]
+        values: "server {server}"
       - text: "add: ramp up during slow start"
-        events: [balance.up]
+        events: [balance.up, balance.added]
+        values: "server {server}"
+milestones:
+  - {event: balance.picked, label: "Request {request}", headline: "Request {request} goes to server {server}."}
+  - {event: balance.failed, label: "Request {request} fails"}
+  - {event: balance.failed_with_server, label: ["{server} crashes", Crash], headline: "Server {server} crashes, and its open requests fail."}
+  - {event: balance.crashed, label: Balancer crashes}
+  - {event: balance.rejected, label: Request rejected, headline: "The client gets an error for request {request}."}
+  - {event: balance.disabled, label: "{server} marked down", headline: "Server {server} is marked down for {time}."}
+  - {event: balance.found_down, label: "{server} unhealthy", headline: "Health checks take server {server} out of rotation."}
+  - {event: balance.found_up, label: "{server} healthy", headline: "Server {server} passes its health checks and returns."}
+  - {event: balance.ejected, label: "{server} ejected", headline: "Outlier detection ejects server {server} for {time}."}
+  - {event: balance.came_back, label: "{server} returns", headline: "Server {server} returns to the rotation."}
+  - {event: balance.down, label: "{server} removed", headline: "Server {server} is removed from the pool."}
+  - {event: balance.up, label: "{server} joins", headline: "Server {server} joins the pool."}
+  - {event: balance.added, label: "{server} joins", headline: "A new server, {server}, joins the pool."}
+  - {event: balance.hung, label: "{server} hangs", headline: "Server {server} hangs."}
+  - {event: balance.weight, label: "{server} has weight {weight}"}
+  - {event: balance.speed, label: "{server} runs at {speed}×"}
+  - {event: balance.backup, label: "{server} is a backup"}
+  - {event: balance.primary, label: "{server} is a primary", headline: "Server {server} becomes a primary server."}

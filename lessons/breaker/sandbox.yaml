@@ -102,6 +102,21 @@ settings:
     tooltip: The breaker opens when this percentage of the calls in its window have failed.
     main: yes
     when: dial.throttle = none and not dial.trip contains consecutive
+  - name: client-errors
+    label: Client errors
+    tooltip: How the breaker counts an error that is the caller's own mistake, such as HTTP 400.
+    main: yes
+    when: dial.throttle = none and (dial.bad-requests > 0 % or bad-requests > 0)
+    choices:
+      - value: ignored
+        label: Ignore
+        description: The result does not count, and a probe is replaced, as with Resilience4j's ignoreExceptions.
+      - value: failure
+        label: Failure
+        description: It counts like any other error, which is Resilience4j's default.
+      - value: success
+        label: Success
+        description: It counts as a success, because the dependency responded.
   - name: wait
     label: Wait duration
     tooltip: How long an open breaker rejects calls before it allows a probe.
@@ -120,21 +135,6 @@ settings:
     label: Bad request rate
     tooltip: The percentage of calls that get a client error (HTTP 400).
     when: dial.service != none
-  - name: client-errors
-    label: Client errors
-    tooltip: How the breaker counts an error that is the caller's own mistake, such as HTTP 400.
-    main: yes
-    when: dial.throttle = none and (dial.bad-requests > 0 % or bad-requests > 0)
-    choices:
-      - value: ignored
-        label: Ignore
-        description: The result does not count, and a probe is replaced, as with Resilience4j's ignoreExceptions.
-      - value: failure
-        label: Failure
-        description: It counts like any other error, which is Resilience4j's default.
-      - value: success
-        label: Success
-        description: It counts as a success, because the dependency responded.
   - name: minimum-calls
     label: Minimum calls
     tooltip: How many calls the window must hold before the breaker checks its failure rate.
@@ -212,6 +212,7 @@ settings:
 rules:
   - title: A call arrives
     code: breaker/calls#ask
+    reason: Each call holds a thread until it ends, so a slow dependency can use them all up.
     lines:
       - text: "if no thread is free: fail"
         events: [breaker.no_thread]
@@ -219,41 +220,52 @@ rules:
       - text: "otherwise ask the breaker"
   - title: Breaker is closed
     code: breaker/breaker#let-through
+    reason: A closed breaker only watches the results, so healthy traffic is unaffected.
     lines:
       - text: "let the call through"
         events: [breaker.call_passed]
         values: "call {call}"
   - title: A call finishes
     code: breaker/breaker#record
+    reason: Only results that reflect the dependency's current health should count.
     lines:
       - text: "on success: record it"
         events: [breaker.call_succeeded, breaker.call_slow]
+        values: "call {call}"
       - text: "on error or timeout: record a failure"
         events: [breaker.call_failed, breaker.call_timed_out, breaker.turned_away]
+        values: "call {call}"
       - text: "on HTTP 400: ignore it by default"
         events: [breaker.bad_request, breaker.error_ignored]
+        values: "call {call}"
       - text: "if the state has changed: ignore it"
         events: [breaker.outcome_ignored]
   - title: Breaker checks its trip rule
     code: breaker/breaker#judge-window
+    reason: More calls to a failing dependency would only tie up threads and add to its load.
     lines:
       - text: "if too few calls so far: stay closed"
         events: [breaker.below_minimum]
         values: "{calls} < {needed}"
       - text: "if too many failed or were slow:"
-      - text: "  open, and start the wait"
         events: [breaker.opened]
+        values: ["{failures} of {calls} failed", "{slow} of {calls} slow", "{failures} in a row", "no successful test"]
+      - text: "  open, and start the wait"
   - title: Breaker is open
     code: breaker/breaker#let-through
+    reason: Failing fast frees the caller and gives the dependency time to recover.
     lines:
       - text: "until the wait is over: reject calls"
         events: [breaker.call_refused]
+        values: ["{rest} left", "call {call}"]
         flaws: [forgets-opening]
       - text: "then become half-open"
         events: [breaker.half_opened]
+        values: "wait = {wait}"
         flaws: [closes-by-itself]
   - title: Breaker is half-open
     code: breaker/breaker#judge-probes
+    reason: A few probes test the dependency without overwhelming it again.
     lines:
       - text: "let a few probes through"
         events: [breaker.probe_passed]
@@ -265,15 +277,41 @@ rules:
       - text: "otherwise open again"
   - title: A call fails or is rejected
     code: breaker/calls#fall-back
+    reason: A stale response is often more useful than an error.
     lines:
       - text: "use the fallback, if there is one"
         events: [breaker.fell_back]
         values: "{age} old"
   - title: Adaptive throttling
     code: breaker/throttle#refusal-chance
+    reason: The fewer calls the dependency accepts, the more the caller rejects locally.
     lines:
       - text: "excess = requests - K * accepts"
       - text: "p = max(0, excess / (requests + 1))"
       - text: "reject the call with probability p"
         events: [breaker.throttled]
         values: "p = {percent}%"
+milestones:
+  - {event: breaker.opened, with: slow, label: Opens, headline: ["{breaker} opens: {slow} of {calls} calls were slow.", "{breaker} opens."]}
+  - {event: breaker.opened, with: calls, label: Opens, headline: ["{breaker} opens: {failures} of {calls} calls failed.", "{breaker} opens."]}
+  - {event: breaker.opened, with: failures, label: Opens}
+  - {event: breaker.opened, with: wait, label: Reopens, headline: "{breaker} reopens: a probe failed."}
+  - {event: breaker.opened, label: Reopens, headline: ["{breaker} reopens: its probes took too long.", "{breaker} reopens."]}
+  - {event: breaker.half_opened, flawed: yes, label: Half-open, headline: "{breaker} becomes half-open too early."}
+  - {event: breaker.half_opened, label: Half-open, headline: ["{breaker} is half-open and allows a probe.", "{breaker} is half-open."]}
+  - {event: breaker.closed, label: Closes}
+  - {event: breaker.forced_open, label: Forced open}
+  - {event: breaker.disabled, label: Disabled}
+  - {event: breaker.reset, label: Reset}
+  - {event: breaker.dependency_down, label: Outage}
+  - {event: breaker.dependency_up, label: Outage ends}
+  - {event: breaker.call_succeeded, label: "Call {call} succeeds"}
+  - {event: breaker.call_failed, label: "Call {call} fails"}
+  - {event: breaker.call_refused, label: "Call {call} rejected"}
+  - {event: breaker.probe_passed, label: Probe}
+  - {event: breaker.bad_request, label: HTTP 400}
+  - {event: breaker.error_ignored, label: HTTP 400, headline: The breaker ignores this client error.}
+  - {event: breaker.below_minimum, label: Too few calls, headline: ["{breaker} needs {needed} calls, but has seen {calls}.", "{breaker} stays closed."]}
+  - {event: breaker.fell_back, label: Fallback, headline: The fallback returns a cached response.}
+  - {event: breaker.no_thread, label: No free thread}
+  - {event: breaker.throttled, label: "Call {call} throttled"}

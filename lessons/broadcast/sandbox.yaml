@@ -316,3 +316,7 @@ rules:
       - text: "deliver the message"
         events: [broadcast.delivered]
         values: "{message}"
+milestones:
+  - {event: broadcast.sent, label: ["{node} sends {message}", Broadcast]}
+  - {event: broadcast.agreed, label: "Priority {priority}", headline: "{message} gets the final priority {priority}."}
+  - {event: broadcast.delivered, label: ["{node} delivers {message}", Delivery], headline: "{node} delivers {message}."}

@@ -358,3 +358,16 @@ rules:
       - text: "  or say nothing"
         events: [byzantine.withheld]
         values: "to {to}"
+milestones:
+  - {event: byzantine.turned, label: ["{traitor} turns traitor", New traitor], headline: "{traitor} is now a traitor."}
+  - {event: byzantine.lied, label: "{traitor} lies", headline: "{traitor} lies to {to}."}
+  - {event: byzantine.ordered, label: "Order: {value}", headline: ["{commander} has to send the order {value} to everyone.", "The order is {value}."]}
+  - {event: byzantine.defaulted, label: Message missing, headline: "{general} is missing a message, so it uses retreat."}
+  - {event: byzantine.decided, label: "{general}: {value}"}
+  - {event: byzantine.requested, label: ["Request {request}", Request], headline: "The client sends request {request} to {primary}."}
+  - {event: byzantine.retried, label: Client retries, headline: The client times out and asks every replica.}
+  - {event: byzantine.executed, label: "{replica} at number {number}", headline: "{replica} is done with {request} at number {number}."}
+  - {event: byzantine.accepted, label: Result accepted, headline: "The client accepts result {result} for {request}."}
+  - {event: byzantine.view_change, label: "{replica} wants view {view}", headline: "{replica} asks for view {view}, whose primary is {primary}."}
+  - {event: byzantine.new_view, label: "View {view}", headline: "{primary} starts view {view}."}
+  - {event: byzantine.planned, label: "{traitor} will lie"}

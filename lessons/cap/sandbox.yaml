@@ -246,3 +246,18 @@ rules:
         events: [cap.behind_token]
         values: "from {server}"
       - text: "else: add its version to the token"
+milestones:
+  - {event: cap.asked, with: value, label: ["{client} writes {key}={value}", "{client} writes"], headline: ["{client} starts to write {key}={value}.", "{client} starts a write."]}
+  - {event: cap.asked, label: ["{client} reads {key}", "{client} reads"]}
+  - {event: cap.answered, label: "{client} answered"}
+  - {event: cap.unavailable, label: "{client} times out"}
+  - {event: cap.stale_read, label: Stale read}
+  - {event: cap.not_linearizable, label: Not linearizable, headline: The history is no longer linearizable.}
+  - {event: cap.merged, label: "{server} merges"}
+  - {event: cap.handed_over, label: "Handoff to {other}"}
+  - {event: cap.undecided, label: Verdict unknown, headline: Linearizability is now unknown.}
+  - {event: cap.fault_started, label: Fault begins}
+  - {event: cap.fault_stopped, label: Fault ends}
+  - {event: cap.hint_stored, label: "Hint for {other}", headline: "{server} stores a hint for {other}."}
+  - {event: cap.repair_stored, label: Read repair, headline: "{server} applies a read repair."}
+  - {event: cap.behind_token, label: Response rejected}

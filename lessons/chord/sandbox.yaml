@@ -283,3 +283,17 @@ rules:
       - text: "  or else the nearest finger"
         events: [chord.failed_over]
       - text: "route any waiting queries again"
+milestones:
+  - {event: chord.lookup_started, label: "Lookup of {key}"}
+  - {event: chord.lookup_done, with: correct, label: Wrong owner, headline: "The lookup for key {key} wrongly returns {owner}."}
+  - {event: chord.lookup_done, label: "Key {key} → {owner}", headline: "{node}'s lookup for key {key} returns {owner}."}
+  - {event: chord.lookup_failed, label: Lookup fails, headline: "The lookup for {key} fails at {node}."}
+  - {event: chord.joining, label: "{node} asks to join"}
+  - {event: chord.joined, label: "{node} joins"}
+  - {event: chord.new_successor, label: "{node} → {successor}"}
+  - {event: chord.timed_out, label: "{other} suspected", headline: "{node} assumes that {other} has failed."}
+  - {event: chord.all_stabilizing, label: Stabilize}
+  - {event: chord.all_fixing_fingers, label: Fix fingers, headline: Every running member refreshes its fingers.}
+  - {event: chord.split, label: "{count} rings"}
+  - {event: chord.merged, label: One ring}
+  - {event: chord.manual_stabilize, label: "{node} stabilizes", headline: "{node} asks {successor} for its predecessor."}

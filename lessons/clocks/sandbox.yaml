@@ -141,3 +141,12 @@ rules:
         events: [clocks.cut_inconsistent]
       - text: "else: consistent"
         events: [clocks.cut_consistent]
+milestones:
+  - {event: clocks.event, label: "Event at {process}"}
+  - {event: clocks.sent, label: "{sender} sends"}
+  - {event: clocks.broadcast, label: "{sender} broadcasts", headline: "{sender} broadcasts a message."}
+  - {event: clocks.received, label: "{process} receives"}
+  - {event: clocks.held, label: "{process} holds back", headline: "{process} holds back the message from {sender}."}
+  - {event: clocks.clock_set, label: Clock set}
+  - {event: clocks.cut_consistent, label: Consistent cut}
+  - {event: clocks.cut_inconsistent, label: Inconsistent cut}

@@ -241,3 +241,23 @@ rules:
         flaws: [no-fencing]
       - text: "otherwise: store it; highest = token"
         events: [detector.write_accepted, detector.stale_write_accepted]
+milestones:
+  - {event: detector.suspected_by_timeout, label: ["Timeout suspects {server}", Timeout], headline: "The timeout detector suspects {server}."}
+  - {event: detector.suspected_by_phi, label: "Phi suspects {server}", headline: "The phi detector suspects {server}."}
+  - {event: detector.trusted, label: "{server} trusted", headline: "{watcher} hears from {server} and trusts it again."}
+  - {event: detector.paused, label: "{server} pauses"}
+  - {event: detector.resumed, label: "{server} resumes"}
+  - {event: detector.asked_others, label: Indirect probe, headline: "{server} starts an indirect probe of {target}."}
+  - {event: detector.suspected, label: "{target} suspected"}
+  - {event: detector.refuted, label: "{server} is alive", headline: "{server} announces that it is alive."}
+  - {event: detector.declared_dead, label: "{other} declared dead"}
+  - {event: detector.proposed, label: Plan sent}
+  - {event: detector.decided, label: Dawn}
+  - {event: detector.attacked_alone, label: "{general} attacks alone"}
+  - {event: detector.lease_granted, label: "{client} gets the lease", headline: "{client} gets the lease, with token {token}."}
+  - {event: detector.lease_expired, label: Lease expires}
+  - {event: detector.write_accepted, label: Write accepted}
+  - {event: detector.write_rejected, label: Write rejected}
+  - {event: detector.stale_write_accepted, label: Stale write, headline: "Storage accepts {client}'s stale write."}
+  - {event: detector.lease_requested, label: Lease requested}
+  - {event: detector.lease_checked, label: Lease checked}

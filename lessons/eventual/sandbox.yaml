@@ -174,3 +174,12 @@ rules:
     lines:
       - text: keep every tagged item from both
       - text: "if either removed it: keep a tombstone"
+milestones:
+  - {event: eventual.updated, with: number, label: "Update at {server}", headline: "{server} changes the counter to {value}."}
+  - {event: eventual.updated, label: "Update at {server}", headline: ["{server} writes {value}.", "{server} inserts '{words}'."]}
+  - {event: eventual.lost_at_once, label: Write discarded, headline: "{server}'s write is discarded immediately."}
+  - {event: eventual.merged, label: "{receiver} merges", headline: "{receiver} merges the state from {sender}."}
+  - {event: eventual.round, label: "Round {round}"}
+  - {event: eventual.converged, label: Converged}
+  - {event: eventual.clock_set, label: Clock set}
+  - {event: eventual.sent, label: "{sender} sends"}

@@ -106,6 +106,7 @@ settings:
     label: Program
     tooltip: Whether the nodes are the built-in examples or your program.
     when: step < 0
+look-ahead: dial.program = example
 rules:
   - title: Example node generates an id
     code: maelstrom/examples#generate
@@ -132,3 +133,11 @@ rules:
       - text: "forward it to the primary"
       - text: "on timeout: return an error"
         flaws: [stale-fallback]
+milestones:
+  - {event: maelstrom.requested, label: "Request to {server}", headline: ["{client} sends {request} to {server}.", "{client} sends a request to {server}."]}
+  - {event: maelstrom.acknowledged, label: "{server} responds", headline: ["{server} acknowledges {request}.", "{server} acknowledges {client}'s request."]}
+  - {event: maelstrom.timed_out, label: "{client} times out", headline: "{client} times out waiting for {server}."}
+  - {event: maelstrom.recovering, label: Recovery}
+  - {event: maelstrom.checking, label: Final check, headline: "The clients send a final {type}."}
+  - {event: maelstrom.finished, label: Complete}
+  - {event: maelstrom.failed, label: "{server} fails"}

@@ -159,3 +159,13 @@ rules:
         events: [observe.paged]
       - text: "stops firing: resolve the alert"
         events: [observe.calmed]
+milestones:
+  - {event: observe.failed, with: request, label: Service fails, headline: "The {service} service fails on request {request}."}
+  - {event: observe.gave_up, label: Timeout, headline: "The {service} service times out after {time}."}
+  - {event: observe.answered, label: Response, headline: ["Request {request} ends after {time}.", "The request ends after {time}."]}
+  - {event: observe.refused, label: Error, headline: ["Request {request} fails after {time}.", "The request fails after {time}."]}
+  - {event: observe.paged, label: Page}
+  - {event: observe.ticketed, label: Ticket}
+  - {event: observe.calmed, label: Alert resolves}
+  - {event: observe.tried_out, label: Alert tested, headline: "The alert detects {found} of {incidents} significant incidents."}
+  - {event: observe.requested, label: "Request {request}"}

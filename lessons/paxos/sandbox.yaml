@@ -107,9 +107,11 @@ settings:
 rules:
   - title: 1a. Proposer starts a ballot
     code: paxos/proposer#prepare
+    reason: Ballots are unique and ordered, so acceptors can always tell which one is higher.
     lines:
       - text: b = a ballot above any it has seen
         events: [paxos.proposed]
+        values: "for {value}"
       - text: "  (ordered by round, then proposer)"
         flaws: [shared-ballots, id-first-ballots]
       - text: send Prepare(b) to all acceptors
@@ -117,6 +119,7 @@ rules:
         values: "{ballot}"
   - title: 1b. Acceptor receives Prepare(b)
     code: paxos/acceptor#promise
+    reason: The promise keeps lower ballots from changing what this acceptor has reported.
     lines:
       - text: "if b ≥ promised:"
       - text: "  promised = b"
@@ -127,6 +130,7 @@ rules:
       - text: "  reply Promise(b, accepted)"
   - title: 2a. Proposer receives a Promise
     code: paxos/proposer#adopt-value
+    reason: Quorums overlap, so if a value is already chosen, at least one promise reports it.
     lines:
       - text: wait for a quorum
         events: [paxos.promise_counted]
@@ -141,14 +145,17 @@ rules:
         values: "{value}"
       - text: send Accept(b, v) to all acceptors
         events: [paxos.issued]
+        values: "({ballot}, {value})"
         flaws: [promises-choose]
   - title: 2b. Acceptor receives Accept(b, v)
     code: paxos/acceptor#accept
+    reason: A value is chosen as soon as a quorum has accepted it in the same ballot.
     lines:
       - text: "if b ≥ promised:"
         flaws: [accepts-below-promise]
       - text: "  promised = b; accepted = (b, v)"
         events: [paxos.accepted]
+        values: "({ballot}, {value})"
         flaws: [accept-keeps-promise]
       - text: "  save both to stable storage"
         flaws: [forgets-accepted-ballot]
@@ -156,20 +163,24 @@ rules:
       - text: "    proposer and the learners"
   - title: Acceptor receives a lower ballot
     code: paxos/acceptor#nack
+    reason: The proposer of the higher ballot relies on this acceptor's promise.
     lines:
       - text: reply Reject(b)
         events: [paxos.refused]
         values: "{ballot} < {promised}"
   - title: Proposer receives Reject(b)
     code: paxos/proposer#abandon
+    reason: A random delay gives the competing proposer time to finish.
     lines:
       - text: abandon ballot b
         events: [paxos.abandoned]
         values: "{ballot} < {promised}"
       - text: "with backoff: retry after a delay"
         events: [paxos.retry_scheduled]
+        values: "{least} to {most}"
   - title: Any server receives Accepted(b, v)
     code: paxos/learner#learn
+    reason: One acceptance proves nothing, because only a quorum can choose a value.
     lines:
       - text: count acceptors for b
         events: [paxos.accept_counted, paxos.vote_counted]
@@ -180,22 +191,60 @@ rules:
         flaws: [disjoint-quorums]
       - text: ignore late or repeated replies
         events: [paxos.accept_ignored, paxos.vote_known, paxos.promise_ignored, paxos.nack_ignored]
+        values: "from {acceptor}"
   - title: Multi-Paxos leader
     code: paxos/proposer#lead
+    reason: With a stable leader, each command takes one round trip instead of two.
     lines:
       - text: run phase 1 once for all slots
         events: [paxos.leading, paxos.command_queued]
+        values: "ballot {ballot}"
       - text: fill gaps with no-ops
         events: [paxos.gap_filled]
         values: slot {slot}
       - text: run phase 2 for each new command
   - title: Reconfiguration
     code: paxos/reconfiguration#window
+    reason: The delay lets the leader know a slot's acceptors before it proposes there.
     lines:
       - text: a change in slot i applies at i + α
         events: [paxos.reconfigured]
+        values: "{slot} + {alpha} = {first}"
       - text: get promises from the new members
         events: [paxos.members_prepared]
+        values: "{members}"
       - text: propose only up to executed + α
         events: [paxos.slot_held]
+        values: "slot {slot} waits"
         flaws: [ignores-alpha]
+milestones:
+  - {event: paxos.proposed, label: ["{proposer} gets {value}", New value]}
+  - {event: paxos.prepared, label: "Ballot {ballot}", headline: ["{proposer} asks the acceptors to promise ballot {ballot}.", "{proposer} starts ballot {ballot}."]}
+  - {event: paxos.refused, flawed: yes, label: "{acceptor} rejects {ballot}"}
+  - {event: paxos.refused, label: "{acceptor} rejects {ballot}", headline: ["{acceptor} promised {promised}, so it rejects ballot {ballot}.", "{acceptor} rejects ballot {ballot}."]}
+  - event: paxos.value_adopted
+    overlaps: paxos.chosen
+    label:
+      - "{proposer} adopts {value}"
+      - Value adopted
+    headline:
+      - "The quorums overlap at {overlap}, so {proposer} must propose {value}."
+      - "Quorums overlap at {overlap}, so {proposer} adopts {value}."
+      - "{value} may already be chosen, so {proposer} must propose {value}."
+      - "{proposer} must propose {value}."
+  - {event: paxos.issued, with: slot, label: ["{proposer} proposes {value}", Proposal], headline: "{proposer} proposes {value} for slot {slot}."}
+  - {event: paxos.issued, label: ["{proposer} proposes {value}", Proposal], headline: ["{proposer} has a quorum of promises and proposes {value}.", "{proposer} proposes {value}."]}
+  - {event: paxos.abandoned, label: "{ballot} abandoned", headline: ["{acceptor} promised a higher ballot, so {proposer} abandons {ballot}.", "{proposer} abandons ballot {ballot}."]}
+  - {event: paxos.chosen, flawed: yes, label: ["{value} chosen", Value chosen], headline: "{value} counts as chosen with only {votes} of {acceptors} votes."}
+  - event: paxos.chosen
+    with: slot
+    label:
+      - "{value} chosen"
+      - "Slot {slot} chosen"
+    headline: ["A quorum accepted {value}, so it is chosen in slot {slot}.", "{value} is chosen in slot {slot}."]
+  - {event: paxos.chosen, label: ["{value} chosen", Value chosen], headline: ["{votes} of {acceptors} acceptors accepted {value}, so it is chosen.", "{value} is chosen."]}
+  - {event: paxos.learned, label: ["{learner} learns {value}", Value learned]}
+  - {event: paxos.leading, label: "{proposer} leads"}
+  - {event: paxos.reconfigured, label: New members, headline: ["{members} take over from slot {first}.", "New acceptors take over from slot {first}."]}
+  - {event: paxos.decided_by_hand, label: Your decision, headline: "{node} follows your decision."}
+  - {event: paxos.sent_by_hand, label: Manual request, headline: "{proposer} sends {acceptor} a manual {kind} request."}

@@ -200,3 +200,22 @@ rules:
       - text: give up; the services keep working
         events: [queue.timed_out]
         values: "call {call}"
+milestones:
+  - {event: queue.published, label: "Message {message} queued"}
+  - {event: queue.refused, label: "Message {message} rejected", headline: "The queue is full and rejects message {message}."}
+  - {event: queue.blocked, label: "Message {message} blocked"}
+  - {event: queue.turned_away, label: Producer gives up}
+  - {event: queue.done, label: "Message {message} done"}
+  - {event: queue.done_again, label: "Duplicate of {message}"}
+  - {event: queue.failed, label: "Message {message} fails"}
+  - {event: queue.shown, label: Visibility timeout, headline: "The visibility timeout for message {message} expires."}
+  - {event: queue.dead, label: Dead letter}
+  - {event: queue.redriven, label: Redrive, headline: A redrive moves dead letters back to the queue.}
+  - {event: queue.lost, label: "Message {message} lost"}
+  - {event: queue.repartitioned, label: Repartitioned, headline: "The partition count changes from {before} to {after}."}
+  - {event: queue.out_of_order, label: Out of order}
+  - {event: queue.answered, label: "Call {call} returns"}
+  - {event: queue.call_failed, label: ["Call {call} fails", "{server} crashes"], headline: ["Call {call} fails at {server}.", "Call {call} fails."]}
+  - {event: queue.timed_out, label: "Call {call} times out"}
+  - {event: queue.taken, label: "Message {message} taken"}
+  - {event: queue.poisoned, label: Poison message}

@@ -62,6 +62,10 @@ settings:
     label: Election timeout
     tooltip: How long a follower waits to hear from a leader before it starts an election. Each wait is random within this range.
     main: yes
+  - name: loss
+    label: Message loss
+    tooltip: The percentage of messages that the network drops.
+    main: yes
   - name: heartbeat
     label: Heartbeat interval
     tooltip: How often the leader contacts its followers.
@@ -73,7 +77,6 @@ settings:
   - name: check-quorum
     label: CheckQuorum
     tooltip: A leader steps down if a majority has not replied within an election timeout.
-    main: yes
   - name: sticky
     label: Leader stickiness
     tooltip: A server that has recently heard from its leader ignores requests for votes.
@@ -114,9 +117,11 @@ settings:
 rules:
   - title: Election timeout expires
     code: raft/election#start-election
+    reason: Random timeouts let one server start first, which makes split votes rare.
     lines:
       - text: "with pre-vote: poll the others first"
         events: [raft.pre_vote_started, raft.pre_vote_granted, raft.pre_vote_denied, raft.pre_vote_counted]
+        values: ["{votes} of {needed} needed", "term {term}"]
       - text: term += 1; vote for self
         events: [raft.election_started]
         values: term {term}
@@ -125,12 +130,15 @@ rules:
       - text: send RequestVote to all servers
   - title: Message has a higher term
     code: raft/election#adopt-term
+    reason: A higher term means that a newer election has begun, so this server is out of date.
     lines:
       - text: adopt the term; become a follower
         events: [raft.term_adopted, raft.stepped_down]
+        values: "term {term}"
         flaws: [ignores-newer-term]
   - title: Server receives RequestVote
     code: raft/election#grant-vote
+    reason: Comparing logs ensures that a new leader has every committed entry.
     lines:
       - text: if term is current, no other vote cast
       - text: "    and log is up to date:"
@@ -140,31 +148,43 @@ rules:
         values: "{candidate}, term {term}"
       - text: "else: deny the vote"
         events: [raft.vote_denied]
+        values: ["voted for {voted}", "asked {asked}, in term {term}", "{candidate}"]
   - title: Candidate receives a vote
     code: raft/election#count-votes
+    reason: Any two majorities share a server, and a server votes only once per term.
     lines:
-      - text: count it, unless the election is over
-        events: [raft.vote_counted, raft.vote_ignored]
-      - text: "on a majority: become the leader"
+      - text: "if the election is over: ignore"
+        events: [raft.vote_ignored]
+        values: "{voter}"
+      - text: count the vote, if granted
+        events: [raft.vote_counted]
+        values: ["{votes} of {needed} needed", "{votes} of {servers}"]
+      - text: "if it has a majority:"
         events: [raft.leader_elected]
         values: "{votes} of {servers}"
         flaws: [counts-no-votes]
-  - title: Leader
+      - text: "  become the leader"
+      - text: "  send heartbeats"
+  - title: Leader replicates its log
     code: raft/replication#heartbeat
+    reason: Entries flow only from the leader, and its heartbeats prevent new elections.
     lines:
       - text: "on a command: append it to the log"
         events: [raft.request_accepted, raft.term_opened]
+        values: ["{command} at index {index}", "index {index}"]
       - text: on a command or heartbeat timer,
       - text: "  send AppendEntries to followers"
         events: [raft.heartbeat_sent]
   - title: Follower receives AppendEntries
     code: raft/replication#append-entries
+    reason: If the previous entry matches, the two logs are identical up to that point.
     lines:
-      - text: "if the term is old: reject"
-      - text: reset the election timer
+      - text: "if the term is current: reset timer"
         events: [raft.heartbeat_heard]
-      - text: "if previous entry differs: reject"
+        values: "from {leader}"
+      - text: "if old term or log mismatch: reject"
         events: [raft.append_refused]
+        values: ["term {old} < {term}", "index {index}"]
         flaws: [skips-consistency-check]
       - text: delete only conflicting entries
         events: [raft.entries_deleted]
@@ -178,41 +198,51 @@ rules:
         values: up to {index}
   - title: Leader receives a reply
     code: raft/replication#commit-rule
+    reason: Every future leader needs a vote from at least one server in this majority.
     lines:
       - text: "if rejected: lower nextIndex"
         events: [raft.backed_up]
         values: to {index}
       - text: "else: update matchIndex"
         events: [raft.replicated, raft.reply_heard]
+        values: ["{follower} has {index}", "{follower}"]
       - text: if a majority stores entry N
       - text: "    and N is from this term:"
         events: [raft.commit_withheld]
+        values: "term {old} ≠ {term}"
         flaws: [commits-old-term]
       - text: "  commit up to N"
         events: [raft.committed]
         values: N = {index}
   - title: Leader receives a read
     code: raft/clients#read
+    reason: A leader that has been replaced without knowing it would return stale data.
     lines:
       - text: "confirm leadership with a majority"
         events: [raft.read_asked]
+        values: "read {key}"
         flaws: [reads-alone]
       - text: "respond from the state machine"
         events: [raft.read_answered]
+        values: ["{key} = {value}", "index {index}"]
   - title: Leader changes the membership
     code: raft/membership#change-membership
+    reason: The old and new configurations must never form two separate majorities.
     lines:
       - text: "allow only one change at a time"
         events: [raft.change_asked]
+        values: ["{members}", "{learners}"]
         flaws: [two-changes]
       - text: "first commit an entry from this term"
         flaws: [changes-too-early]
       - text: "append the new configuration"
         events: [raft.configuration_appended]
+        values: "index {index}"
       - text: "if removed: lead until it commits"
         flaws: [leaves-at-once]
   - title: All servers
     code: raft/raft#stable-storage
+    reason: Other servers rely on each reply, so a crash must not undo it.
     lines:
       - text: "save term, vote, log before replying"
         flaws: [answers-before-disk]
@@ -220,6 +250,32 @@ rules:
         flaws: [forgets-vote]
       - text: "never execute a command twice"
         events: [raft.duplicate_skipped, raft.request_answered]
+        values: "{client}, command {serial}"
         flaws: [applies-twice]
       - text: "majority = more than half the servers"
         flaws: [half-quorum, all-must-agree]
+milestones:
+  - {event: raft.election_started, label: ["{server} is a candidate", Election], headline: "{server} starts an election for term {term}."}
+  - {event: raft.leader_elected, flawed: yes, label: ["{server} elected", Leader elected], headline: "{server} leads term {term} without the votes it needs."}
+  - {event: raft.leader_elected, with: oldVotes, label: ["{server} elected", Leader elected], headline: "{server} becomes the leader of term {term}."}
+  - event: raft.leader_elected
+    label:
+      - "{server} elected"
+      - Leader elected
+    headline: ["{server} wins {votes} of {servers} votes and leads term {term}.", "{server} leads term {term}."]
+  - {event: raft.stepped_down, label: "{server} steps down", headline: ["{server} learns of term {term} and steps down.", "{server} steps down."]}
+  - {event: raft.request_accepted, label: "Entry {index} added", headline: ["{server} appends {command} to its log as entry {index}.", "{server} appends entry {index} to its log."]}
+  - {event: raft.request_refused, label: Command rejected}
+  - {event: raft.committed, flawed: yes, label: "Entry {index} committed", headline: "{server} commits entry {index} before it is safe."}
+  - {event: raft.committed, label: "Entry {index} committed", headline: "A majority stores entry {index}, so it is committed."}
+  - {event: raft.entries_deleted, label: ["{server} truncates log", Log truncated], headline: "{server} deletes its log entries from index {index} on."}
+  - {event: raft.pre_vote_started, label: "{server} pre-vote", headline: "{server} requests pre-votes for term {term}."}
+  - {event: raft.transfer_started, label: "Transfer to {target}"}
+  - {event: raft.read_asked, label: ["Read of {key}", Read], headline: "{server} receives a read of {key}."}
+  - {event: raft.read_answered, with: value, label: Read answered, headline: ["{server} responds that {key} is {value}.", "{server} answers the read."]}
+  - {event: raft.read_answered, label: Read answered, headline: "{server} responds that {key} has no value."}
+  - {event: raft.snapshot_taken, label: "{server} snapshot"}
+  - {event: raft.change_asked, label: Change requested, headline: "{server} is asked to change the membership."}
+  - {event: raft.configuration_appended, with: old, label: Joint configuration, headline: "{server} appends the joint configuration."}
+  - {event: raft.configuration_appended, label: New configuration, headline: ["{server} appends the configuration {members}.", "{server} appends a new configuration."]}
+  - {event: raft.timeout_ignored, label: Timeout ignored}

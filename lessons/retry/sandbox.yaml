@@ -287,3 +287,11 @@ rules:
       - text: "wait, then send the next attempt"
         events: [retry.backs_off]
         values: "{delay} before attempt {next}"
+milestones:
+  - {event: retry.crashed, label: Service crashes, headline: "The service crashes during call {call}."}
+  - {event: retry.gave_up, label: "Call {call} abandoned", headline: "The client gives up on call {call} after attempt {attempts}."}
+  - {event: retry.dependency_down, label: Service down}
+  - {event: retry.dependency_up, label: Service up}
+  - {event: retry.dependency_hangs, label: Service pauses}
+  - {event: retry.backs_off, label: "Call {call} backs off"}
+  - {event: retry.attempt, label: "Call {call}"}

@@ -153,64 +153,103 @@ settings:
 rules:
   - title: Build the ring
     code: ring/hash_ring#build-ring
+    reason: More points per server divide the ring more evenly.
     lines:
       - text: "for each server and virtual node i:"
         flaws: [no-virtual-nodes]
       - text: "  add a point at hash(server, i)"
       - text: "sort the points, place the keys"
         events: [ring.rebalanced]
+        values: "{moved} of {keys} move"
         flaws: [unsorted]
   - title: Look up a key
     code: ring/hash_ring#find-owner
+    reason: Every client calculates the same owner, so no directory of keys is needed.
     lines:
       - text: "if there are no servers: fail"
         events: [ring.no_owner]
+        values: "{key}"
         flaws: [empty-ring]
       - text: "h = hash(key)"
         events: [ring.key_hashed]
-        values: "{key}"
+        values: ["{key} → {position}", "{key} → {percent}%", "{key} → {hash}", "{key}"]
       - text: "ring: first point at or after h"
         events: [ring.searched]
+        values: ["{server} at {position}", "{server} at {percent}%", "{server}"]
+        when: dial.scheme = ring or dial.scheme = bounded
       - text: "mod N: server number h mod N"
+        events: [ring.searched]
+        values: "h mod {servers} = {rest}"
+        when: dial.scheme = mod
+      - text: "other schemes: map h to a server"
+        events: [ring.searched]
+        values: "{server}"
+        when: dial.scheme = jump or dial.scheme = rendezvous or dial.scheme = maglev
       - text: "that server owns the key"
         events: [ring.owner_found]
+        values: "{key} → {server}"
   - title: Choose replicas
     code: ring/hash_ring#replicas
+    reason: Replicas must be on different servers to survive a crash.
     lines:
       - text: "continue clockwise"
       - text: "skip full or already chosen servers"
         events: [ring.points_passed]
+        values: ["{count} skipped", "{points} skipped"]
       - text: "the next server stores a replica"
         events: [ring.replica_found, ring.replicas_found]
+        values: ["{server}", "{found} of {replicas}"]
   - title: A server joins
     code: ring/change#add-server
+    reason: On a ring, a new server takes over only the arcs that end at its points.
     lines:
       - text: "add its points"
         events: [ring.server_added]
         values: "{server}"
   - title: A server leaves
     code: ring/change#remove-server
+    reason: On a ring, each of its arcs passes to the next server clockwise.
     lines:
       - text: "remove its points"
         events: [ring.server_removed]
         values: "{server}"
   - title: A point moves
     code: ring/change#move-point
+    reason: Only keys on the arcs that change can get a new owner.
     lines:
       - text: "change its position, sort the points"
         events: [ring.point_moved]
         values: "{server}"
   - title: A weight changes
     code: ring/change#reweigh
+    reason: A server with more points owns more of the ring, on average.
     lines:
       - text: "points = weight * virtual nodes"
         events: [ring.weight_changed]
         values: "weight {weight}"
   - title: After any change
     code: ring/change#expected-moves
+    reason: Adding an Nth server moves about 1/N of the keys on a ring, but most keys with mod N.
     lines:
       - text: "find each key's owner again"
       - text: "move the keys whose owner changed"
         events: [ring.keys_moved]
+        values: "{moved} of {keys}"
       - text: "all other keys stay"
         events: [ring.keys_stayed]
+        values: "{count}"
+milestones:
+  - {event: ring.keys_moved, with: taken, label: ["{server} joins", Server joins], headline: "{server} joins, and {moved} of {keys} keys move."}
+  - {event: ring.keys_moved, with: left, label: ["{server} leaves", Server leaves], headline: "{server} leaves, and {moved} of {keys} keys move."}
+  - {event: ring.keys_moved, with: moved, label: ["{moved} of {keys} keys move", Keys move]}
+  - {event: ring.keys_moved, with: keys, label: No servers, headline: No servers are left to store the keys.}
+  - {event: ring.keys_moved, label: No keys move}
+  - {event: ring.rebalanced, with: moved, label: ["{moved} of {keys} keys move", Keys move]}
+  - {event: ring.rebalanced, label: New keys}
+  - {event: ring.key_hashed, label: ["Lookup of {key}", Lookup], headline: "{key} hashes to {percent}% of the way around the ring."}
+  - {event: ring.owner_found, label: ["{key} → {server}", Owner found]}
+  - {event: ring.no_owner, label: No owner}
+  - {event: ring.read_past_the_end, label: Lookup crashes, headline: "The lookup of {key} reads from an empty ring."}
+  - {event: ring.written, label: ["Write of {key}", Write]}
+  - {event: ring.hit, label: ["{key} found", Key found]}
+  - {event: ring.missed, label: ["{key} not found", Key not found]}

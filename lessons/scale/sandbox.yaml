@@ -138,3 +138,14 @@ rules:
         events: [scale.stalled]
         values: "by {time}"
       - text: "keep accepting new jobs"
+milestones:
+  - {event: scale.rejected, label: "Job {job} rejected"}
+  - {event: scale.stalled, label: Stall}
+  - {event: scale.measured_anew, label: Measurements reset}
+  - {event: scale.swept, label: Sweep, headline: "The sweep measures worker counts from {from} to {to}."}
+  - {event: scale.given, label: New measurements}
+  - {event: scale.split_done, label: Job done}
+  - {event: scale.serial, label: Serial part}
+  - {event: scale.parallel, label: Parallel part}
+  - {event: scale.waits, label: "Job {job} waits"}
+  - {event: scale.began, label: "Job {job} starts"}

@@ -197,3 +197,33 @@ rules:
       - text: reject updates from earlier epochs
         events: [shard.copy_refused, shard.stepped_down]
         flaws: [old-primary]
+milestones:
+  - {event: shard.cache_healed, label: "{client} rerouted", headline: ["{client} learns that {owner} now owns {area}.", "{client} updates its routing table."]}
+  - {event: shard.answered, flawed: yes, label: "{client} answered", headline: "{client} wrongly reports that its {kind} succeeded."}
+  - {event: shard.answered, label: "{client} answered", headline: "{client}'s {kind} of {key} is acknowledged."}
+  - {event: shard.gave_up, label: "{client} gives up"}
+  - {event: shard.unknown_shard, label: Unknown shard}
+  - {event: shard.move_began, label: "Move to {target}", headline: ["{source} starts moving {area} to {target}.", "{source} starts moving keys to {target}."]}
+  - {event: shard.owner_changed, label: "{target} takes over", headline: ["{target} takes ownership of {area}.", "{target} takes over keys from {source}."]}
+  - {event: shard.added, label: "{shard} joins"}
+  - {event: shard.leaving, label: "{shard} is leaving"}
+  - {event: shard.gone, label: "{shard} leaves", headline: "{shard} owns no keys, so it leaves the cluster."}
+  - {event: shard.split, label: Range split}
+  - {event: shard.merged, label: Ranges merged, headline: "{shard} merges two ranges."}
+  - {event: shard.scan_began, label: Scan}
+  - {event: shard.scan_ended, with: rows, label: Scan done, headline: "{router} completes the scan in {time}."}
+  - {event: shard.scan_ended, label: Scan abandoned}
+  - {event: shard.pair_began, flawed: yes, label: Transaction, headline: "{router} sends the writes without holding a vote."}
+  - {event: shard.pair_began, label: "Transaction {transaction}", headline: "{router} starts two-phase commit for transaction {transaction}."}
+  - {event: shard.commit_decided, label: Commit, headline: "{router} decides to commit transaction {transaction}."}
+  - {event: shard.abort_decided, label: Abort, headline: ["{shard} voted no, so {router} aborts transaction {transaction}.", "{router} aborts transaction {transaction}."]}
+  - {event: shard.pair_done, label: Transaction done}
+  - {event: shard.blocked, label: "{shard} in doubt", headline: "{shard} is in doubt about transaction {transaction}."}
+  - {event: shard.salted, with: count, label: Key salted, headline: "The key {key} is salted into {count} keys."}
+  - {event: shard.salted, label: Salt removed}
+  - {event: shard.copy_refused, label: Update rejected}
+  - {event: shard.suspected, label: "{primary} suspected"}
+  - {event: shard.view_decided, label: "Epoch {epoch}", headline: "{router} records {primary} as the primary of shard {shard}."}
+  - {event: shard.promoted, label: "{server} promoted"}
+  - {event: shard.stepped_down, label: "{server} steps down"}
+  - {event: shard.requested, label: ["{kind} {key}", Request]}

@@ -154,3 +154,10 @@ rules:
       - text: "  add up recorded balances, channels"
         events: [snapshot.complete]
         values: "total ${total}"
+milestones:
+  - {event: snapshot.state_recorded, label: "{process} records ${balance}", headline: "{process} records its balance, ${balance}."}
+  - {event: snapshot.transfer_recorded, label: "${amount} in transit"}
+  - {event: snapshot.transfer_missed, label: "${amount} missed"}
+  - {event: snapshot.overtaken, label: Overtaken, headline: "A message from {from} to {to} overtakes an earlier one."}
+  - {event: snapshot.complete, label: Snapshot complete, headline: "The snapshot is complete, with a total of ${total}."}
+  - {event: snapshot.transfer_sent, label: "{process} sends ${amount}"}

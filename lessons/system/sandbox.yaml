@@ -403,3 +403,7 @@ rules:
         events: [system.shards_in_touch]
       - text: "if they stop: promote a follower"
         events: [shard.suspected, shard.view_decided, shard.promoted]
+milestones:
+  - {event: system.incident, label: ["Incident at {server}", Incident]}
+  - {event: system.evening, label: Shift begins}
+  - {event: system.morning, label: Shift ends}

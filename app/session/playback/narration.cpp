@@ -22,6 +22,7 @@ void leadWithViolation(Narration& narration, const Timeline& timeline, const Bre
     narration.what = text::message("Invariant violated. {summary}", {{"summary", found.summary}});
     narration.others = static_cast<int>(events.size()) - (isFlawed ? 1 : 0);
     narration.breaksPromise = true;
+    narration.violated = &invariant;
 }
 
 }  // namespace

@@ -21,6 +21,7 @@ struct Narration {
     const Event* event = nullptr;               // of the moment's events; null at the start
     bool breaksPromise = false;                 // that is what matters most
     std::shared_ptr<const Events> events = {};  // holds `event`, if the moment is gone
+    const InvariantSpec* violated = nullptr;
 };
 
 using lockstep::mainEvent;

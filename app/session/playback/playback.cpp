@@ -303,7 +303,7 @@ Narration Playback::narration(const lesson::View& view, bool isInLesson) const {
     if (!playing_ || hasJumped_) {
         Beat beat = pacer().untimedAt(timeline.step());
         // Someone who steps wants to read about that step, unless it is routine.
-        const bool isStepped = hasJumped_ && !playing_ && beat.importance >= Importance::plain;
+        const bool isStepped = isStepping() && beat.importance >= Importance::plain;
         if (isStepped || explanation_ || !timeline.currentBreaks().empty())
             beat.headline = beat.step;
         lines_.show(beat);

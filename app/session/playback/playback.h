@@ -28,6 +28,8 @@ public:
     Playback& operator=(const Playback&) = delete;
 
     bool isPlaying() const { return playing_; }
+    // The run is at rest after a step, jump or action, and not just paused during playback.
+    bool isStepping() const { return hasJumped_ && !playing_; }
     void play();
     void pause();
     // A pause that the user did not ask for: a menu is open, or the simulation is idle.
@@ -65,6 +67,7 @@ public:
     const char* paceLabel() const { return pace_ == Pace::Kind::guided ? "Guided" : "Steady"; }
     // The speed that suits the topic, which is 1× at the Guided pace. A new one resets speed().
     void setTopicSpeed(double speed);
+    double topicSpeed() const { return topicSpeed_; }
     void copySettings(const Playback& other);
     // Simulated seconds per second at the Steady pace.
     double speed() const { return speed_; }

@@ -133,7 +133,11 @@ public:
     // The gate is consulted when the user steps forward or starts playback.
     void setGate(std::function<bool()> gate) { gate_ = std::move(gate); }
     // The asker is also consulted before each step that plays.
-    void setAsker(std::function<bool()> asker) { asker_ = std::move(asker); }
+    void setAsker(std::function<bool()> asker) {
+        asker_ = std::move(asker);
+        askerChanged.notify();
+    }
+    bool hasAsker() const { return asker_ != nullptr; }
     bool holdsBack() const { return (gate_ && gate_()) || (asker_ && asker_()); }
 
     Notifier<Run> interrupted;  // the user is about to move or replace the timeline
@@ -141,6 +145,7 @@ public:
     Notifier<Run> replaced;
     Notifier<Run> aboutToAct;  // for actions of the user only
     Notifier<Run> acted;
+    Notifier<Run> askerChanged;
     Notifier<Run> shownTimeReset;
     Notifier<Run> historyChanged;  // steps, branches or labels have changed
     Notifier<Run, Move> moved;

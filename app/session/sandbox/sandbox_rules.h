@@ -22,6 +22,12 @@ struct ActiveLine {
 
 // Each line appears once. Broken lines come first, then those of the step's main event.
 std::vector<ActiveLine> activeLines(const lesson::Sandbox& content, const Timeline& timeline);
+// The same for the events of an earlier step. `primary` is one of them, or null.
+std::vector<ActiveLine> activeLines(const lesson::Sandbox& content, const Timeline& timeline,
+                                    const Events& events, const Event* primary);
+
+// Whether the line's condition, if it has one, holds at the current step.
+bool lineApplies(const lesson::Sandbox::Line& line, const Timeline& timeline);
 
 // Whether a flaw that breaks this line is on at the current step.
 bool isStruckOut(const lesson::Sandbox::Line& line, const Timeline& timeline);

@@ -32,6 +32,10 @@ bool isRuleShown(const lesson::Sandbox::Rule& rule, const Timeline& timeline) {
     return !isHiddenBy(rule.when, timeline);
 }
 
+bool mayLookAhead(const lesson::Sandbox& content, const Timeline& timeline) {
+    return !isHiddenBy(content.lookAhead, timeline);
+}
+
 bool isActionShown(std::string_view verb, const lesson::Sandbox& content,
                    const Timeline& timeline) {
     return std::none_of(content.actions.begin(), content.actions.end(), [&](const auto& entry) {

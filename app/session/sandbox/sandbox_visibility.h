@@ -14,6 +14,9 @@ namespace lockstep::session {
 
 bool isRuleShown(const lesson::Sandbox::Rule& rule, const Timeline& timeline);
 
+// False if simulating steps ahead of time would execute the user's program.
+bool mayLookAhead(const lesson::Sandbox& content, const Timeline& timeline);
+
 bool isActionShown(std::string_view verb, const lesson::Sandbox& content, const Timeline& timeline);
 
 // A flaw that is on is always shown, so that the user can turn it off.

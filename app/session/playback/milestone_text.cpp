@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/playback/milestone_text.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/message.h"
+#include "base/text.h"
+#include "kernel/network_events.h"
+#include "kernel/step_trace.h"
+#include "session/sandbox/sandbox_settings.h"
+
+namespace lockstep::session {
+namespace {
+
+const std::string* findEventField(const EventFields& fields, std::string_view name) {
+    for (const auto& [known, value] : fields)
+        if (known == name) return &value;
+    return nullptr;
+}
+
+// Empty if a field is missing.
+std::string fillTemplate(std::string_view pattern, const EventFields& fields) {
+    std::string result;
+    while (true) {
+        const std::size_t open = pattern.find('{');
+        const std::size_t close = pattern.find('}', open);
+        if (close == std::string_view::npos) return result.append(pattern);
+        const std::string* value =
+            findEventField(fields, pattern.substr(open + 1, close - open - 1));
+        if (!value) return {};
+        result.append(pattern.substr(0, open)).append(*value);
+        pattern.remove_prefix(close + 1);
+    }
+}
+
+const lesson::Sandbox::Milestone* findMilestone(const Event& event, const EventFields& fields,
+                                                const lesson::Sandbox& content) {
+    for (const lesson::Sandbox::Milestone& entry : content.milestones) {
+        if (entry.event.name == event.kind->id && (!entry.isFlawed || event.sentence.flaw) &&
+            (entry.field.empty() || findEventField(fields, entry.field)))
+            return &entry;
+    }
+    // A topic that is built from others shares their events, whose ids start with their topic's.
+    const std::string id = event.kind->id;
+    const lesson::Sandbox& owner = lesson::builtInSandbox(id.substr(0, id.find('.')));
+    return &owner == &content ? nullptr : findMilestone(event, fields, owner);
+}
+
+// A change of a setting is described with the labels that the settings panel has.
+void useSettingLabels(EventFields& fields, const lesson::Sandbox& content) {
+    const lesson::Sandbox::Control* control = content.find(fields[0].second);
+    if (!control) return;
+    fields[0].second = control->label;
+    std::string& value = fields[1].second;
+    for (const lesson::Sandbox::Option& option : control->options)
+        if (option.value.name == value) value = option.label;
+    value = valueLabel({}, {}, value);
+}
+
+MilestoneText fillMilestone(const Event& event, EventFields fields, const Setup& setup,
+                            const lesson::Sandbox& content) {
+    if (event.kind == &network::dialTurned) useSettingLabels(fields, content);
+    MilestoneText result;
+    if (const auto* entry = findMilestone(event, fields, content)) {
+        result = {fillFirstTemplate(entry->labels, fields, maxMilestoneLabel),
+                  fillFirstTemplate(entry->headlines, fields, maxMilestoneHeadline)};
+    }
+    if (result.headline.empty()) result.headline = told(event, setup, Citations::omit).what;
+    if (!event.sentence.flaw) return result;
+    if (result.label.empty()) result.label = "Rule broken";
+    if (result.headline.size() > maxMilestoneHeadline) {
+        result.headline = event.atServer ? text::message("{node} breaks a rule of the protocol.",
+                                                         {{"node", setup.label(event.where)}})
+                                         : "A broken rule changes the outcome of this step.";
+    }
+    return result;
+}
+
+// The members of `quorum` that also decided an earlier event of this kind. The two events must
+// agree on the fields that they share, such as the ballot and the value.
+std::string quorumOverlap(ServerSet quorum, const EventFields& fields, const std::string& kind,
+                          const Timeline& timeline) {
+    const Step step = timeline.find(kind, 1);
+    if (step == 0 || step > timeline.step()) return {};
+    const StepTrace trace(timeline, step);
+    std::vector<std::string> names;
+    for (const Event& earlier : trace.at(step).events) {
+        if (earlier.kind->id != kind) continue;
+        for (const auto& [name, value] : labeledFields(earlier, timeline.setup()))
+            if (const std::string* own = findEventField(fields, name); own && *own != value)
+                return {};
+        for (const ServerId id : ServerSet(quorum.bits() & earlier.deciders.bits()))
+            names.push_back(timeline.setup().label(id));
+    }
+    return text::list(names);
+}
+
+}  // namespace
+
+EventFields labeledFields(const Event& event, const Setup& setup) {
+    EventFields fields = fieldsOf(event, setup);
+    for (std::size_t i = 0; i < fields.size(); ++i)
+        fields[i].second = toText(Event{event.kind, "{field}", {event.fields[i]}, {}}, setup);
+    return fields;
+}
+
+std::string fillFirstTemplate(const std::vector<lesson::Reference>& templates,
+                              const EventFields& fields, std::size_t maxLength) {
+    std::string result;
+    for (const lesson::Reference& pattern : templates) {
+        std::string filled = fillTemplate(pattern.name, fields);
+        if (filled.empty()) continue;
+        result = std::move(filled);
+        if (result.size() <= maxLength) break;
+    }
+    return result;
+}
+
+const Event* milestoneEvent(const Events& events) {
+    const Event* primary = mainEvent(events);
+    if (!primary || primary->kind->weight == Weight::milestone) return primary;
+    const auto found = std::find_if(events.begin(), events.end(), [](const Event& event) {
+        return event.kind->weight == Weight::milestone;
+    });
+    return found == events.end() ? primary : &*found;
+}
+
+MilestoneText milestoneText(const Event& event, const Setup& setup,
+                            const lesson::Sandbox& content) {
+    return fillMilestone(event, labeledFields(event, setup), setup, content);
+}
+
+MilestoneText milestoneText(const Narration& narration, const Timeline& timeline) {
+    if (narration.violated) {
+        return {violationLabel, text::message("Violated: {invariant}.",
+                                              {{"invariant", narration.violated->title}})};
+    }
+    if (!narration.event) return {{}, narration.what};
+    const lesson::Sandbox& content = lesson::builtInSandbox(timeline.topic().info().id);
+    EventFields fields = labeledFields(*narration.event, timeline.setup());
+    const auto* entry = findMilestone(*narration.event, fields, content);
+    if (entry && !entry->overlaps.name.empty()) {
+        const ServerSet quorum =
+            decidersOf(narration.events ? *narration.events : timeline.events());
+        std::string overlap = quorumOverlap(quorum, fields, entry->overlaps.name, timeline);
+        if (!overlap.empty()) fields.emplace_back("overlap", std::move(overlap));
+    }
+    return fillMilestone(*narration.event, std::move(fields), timeline.setup(), content);
+}
+
+}  // namespace lockstep::session

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Short text for a milestone or a user's action, from the templates in the topic's sandbox file.
+#pragma once
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "lesson/sandbox.h"
+#include "session/playback/narration.h"
+
+namespace lockstep::session {
+
+struct MilestoneText {
+    std::string label;     // for the timeline: "S3 elected"
+    std::string headline;  // for the projector: "S3 wins 3 of 5 votes and leads term 1."
+};
+
+// A longer text gives way to the event's next template, if it has one. No word is ever cut.
+inline constexpr std::size_t maxMilestoneLabel = 22;
+inline constexpr std::size_t maxMilestoneHeadline = 52;
+inline constexpr const char* violationLabel = "Invariant violated";
+
+// The step's milestone, or else its main event. Null if it has no events.
+const Event* milestoneEvent(const Events& events);
+
+// An event without a template has no label, and its first sentence is the headline.
+MilestoneText milestoneText(const Event& event, const Setup& setup, const lesson::Sandbox& content);
+
+// The same for a narrated step, such as Playback::narration(), which may be a violation. A hidden
+// or silent step keeps the narration's first line as its headline.
+MilestoneText milestoneText(const Narration& narration, const Timeline& timeline);
+
+// An event's fields by name, with the labels that the user has given to nodes and values.
+using EventFields = std::vector<std::pair<std::string, std::string>>;
+EventFields labeledFields(const Event& event, const Setup& setup);
+
+// Events of one kind can have different fields. Of the templates whose fields are all there, this
+// fills the first that fits, or else the last. The result is empty if there is none.
+std::string fillFirstTemplate(const std::vector<lesson::Reference>& templates,
+                              const EventFields& fields, std::size_t maxLength);
+
+}  // namespace lockstep::session

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/sandbox/current_rule.h"
+
+#include "base/message.h"
+#include "session/sandbox/sandbox_rules.h"
+#include "session/sandbox/sandbox_visibility.h"
+
+namespace lockstep::session {
+namespace {
+
+// Like the narration, a highlighted or struck-out line could answer a lesson's open question.
+bool hidesActiveRule(const Simulation& simulation) {
+    const lesson::View view = simulation.flow.view();
+    return view.isAsking || view.work || hidesFlaws(view);
+}
+
+RuleView viewOfRule(const Simulation& simulation, std::size_t index,
+                    const std::vector<ActiveLine>& active) {
+    const lesson::Sandbox::Rule& rule = simulation.sandbox.content().rules[index];
+    RuleView view{index, {}, rule.title, {}, {}, rule.code.name};
+    const bool isHidden = hidesActiveRule(simulation);
+    for (const lesson::Sandbox::Line& line : rule.lines)
+        view.lines.push_back(
+            {line.text, !isHidden && isStruckOut(line, simulation.run.timeline())});
+    for (const ActiveLine& line : active) {
+        if (isHidden || line.rule != index) continue;
+        view.lines[line.line].isHighlighted = true;
+        view.lines[line.line].values = line.values;
+        view.heading = line.actor.empty()
+                           ? "This rule just ran"
+                           : text::message("{node} is running this rule", {{"node", line.actor}});
+    }
+    return view;
+}
+
+std::vector<ActiveLine> linesOfHeadline(const Simulation& simulation) {
+    const Timeline& timeline = simulation.run.timeline();
+    const lesson::Sandbox& content = simulation.sandbox.content();
+    if (hidesActiveRule(simulation)) return {};
+    if (simulation.playback.isStepping()) return activeLines(content, timeline);
+    const Narration headline = simulation.playback.narration({}, false);
+    return activeLines(content, timeline, headline.events ? *headline.events : timeline.events(),
+                       headline.event);
+}
+
+std::string reasonOfRule(const lesson::Sandbox::Rule& rule, const TopicInfo& topic) {
+    if (!rule.reason.empty()) return rule.reason;
+    for (const ProtocolRule& summary : topic.protocol)
+        if (summary.code == rule.code.name) return summary.text;
+    return {};
+}
+
+}  // namespace
+
+RuleView currentRule(const Simulation& simulation, std::size_t previous) {
+    const Timeline& timeline = simulation.run.timeline();
+    const auto& rules = simulation.sandbox.content().rules;
+    std::vector<ActiveLine> active = linesOfHeadline(simulation);
+    std::size_t index = previous;
+    if (!active.empty()) {
+        active.resize(1);
+        index = active.front().rule;
+    } else if (timeline.step() == 0 || index >= rules.size() ||
+               !isRuleShown(rules[index], timeline)) {
+        index = 0;
+        while (index < rules.size() && !isRuleShown(rules[index], timeline))
+            ++index;
+        if (index == rules.size()) return {};
+    }
+    RuleView view = viewOfRule(simulation, index, active);
+    // The lines of the algorithms that are not selected would not fit.
+    for (std::size_t i = view.lines.size(); i-- > 0;) {
+        if (!lineApplies(rules[index].lines[i], timeline))
+            view.lines.erase(view.lines.begin() + static_cast<std::ptrdiff_t>(i));
+    }
+    if (hidesActiveRule(simulation)) {
+        view.heading = "No highlight during a question";
+        return view;
+    }
+    view.reason = reasonOfRule(rules[index], timeline.topic().info());
+    if (active.empty()) {
+        view.heading = timeline.step() == 0 ? "No rule has run yet" : "Waiting for the next rule";
+    } else if (active.front().isBroken) {
+        view.heading = "This step breaks the rule";
+    }
+    return view;
+}
+
+std::vector<RuleView> allRules(const Simulation& simulation) {
+    const lesson::Sandbox& content = simulation.sandbox.content();
+    const std::vector<ActiveLine> active = activeLines(content, simulation.run.timeline());
+    std::vector<RuleView> views;
+    for (std::size_t i = 0; i < content.rules.size(); ++i) {
+        if (isRuleShown(content.rules[i], simulation.run.timeline()))
+            views.push_back(viewOfRule(simulation, i, active));
+    }
+    return views;
+}
+
+}  // namespace lockstep::session

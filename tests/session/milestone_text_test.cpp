@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/playback/milestone_text.h"
+
+#include <gmock/gmock.h>
+
+#include <set>
+
+#include "every_scenario.h"
+
+namespace lockstep::testing {
+namespace {
+
+class MilestoneTexts : public EveryScenario {
+protected:
+    session::MilestoneText current() const {
+        return session::milestoneText(session::narrate(run.timeline()), run.timeline());
+    }
+    // Reports each sentence of the narration once.
+    void check(const Event& event, const Timeline& timeline, bool needsLabel) {
+        const auto [label, headline] = session::milestoneText(
+            event, timeline.setup(), lesson::builtInSandbox(timeline.topic().info().id));
+        const bool isGood = (!needsLabel || !label.empty()) &&
+                            label.size() <= session::maxMilestoneLabel &&
+                            headline.size() <= session::maxMilestoneHeadline + 4;
+        if (!isGood && reported.insert(event.sentence.text).second)
+            ADD_FAILURE() << event.kind->id << " [" << label << "] " << headline << " <- "
+                          << event.sentence.text;
+    }
+
+    std::set<std::string> reported;
+};
+
+TEST_F(MilestoneTexts, EveryKindOfMilestoneHasAnUnconditionalEntry) {
+    std::set<std::string> covered;
+    for (const auto& topic : catalog.topics()) {
+        for (const auto& entry : lesson::builtInSandbox(topic->info().id).milestones)
+            if (entry.field.empty() && !entry.isFlawed) covered.insert(entry.event.name);
+    }
+    for (const auto& topic : catalog.topics()) {
+        for (const EventKind* kind : topic->info().eventKinds)
+            EXPECT_TRUE(kind->weight != Weight::milestone || covered.contains(kind->id))
+                << kind->id;
+    }
+}
+
+TEST_F(MilestoneTexts, EveryScenarioHasShortLabelsAndHeadlines) {
+    forEachScenario([&] {
+        StepTrace trace(run.timeline(), 0);
+        while (trace.last() < 600 && trace.extend()) {
+            const TracedStep& step = trace.steps().back();
+            for (const Event& event : step.events) {
+                const bool isMilestone = event.kind->weight == Weight::milestone;
+                if (isMilestone || event.kind->glyph != Glyph::none || !event.deciders.empty())
+                    check(event, run.timeline(), isMilestone);
+            }
+            if (!step.isByClock && step.action.verb != Verb::deliver && !step.events.empty())
+                check(*session::milestoneEvent(step.events), run.timeline(), true);
+        }
+    });
+}
+
+TEST_F(MilestoneTexts, SoDoesEveryMainAction) {
+    forEachScenario([&] {
+        run.advance(Time::max(), 30);
+        for (const auto& button : simulation.sandbox.view().buttons) {
+            if (!button.action.isMain) continue;
+            for (const Offer& offer : session::offersFor(button.action, run.timeline())) {
+                if (!offer.refusal.empty() || !run.act(offer.action).empty()) continue;
+                if (const Event* event = session::milestoneEvent(run.timeline().events()))
+                    check(*event, run.timeline(), true);
+                break;
+            }
+        }
+    });
+}
+
+TEST_F(MilestoneTexts, TheTextUsesTheValuesAndTheUsersLabels) {
+    open("raft");
+    stepTo("raft.leader_elected");
+    EXPECT_EQ(current().label, "S3 elected");
+    EXPECT_EQ(current().headline, "S3 wins 3 of 5 votes and leads term 1.");
+    run.relabel("S3", "{term} in North Virginia");
+    EXPECT_EQ(current().label, "Leader elected");
+    EXPECT_EQ(current().headline, "{term} in North Virginia leads term 1.");
+}
+
+TEST_F(MilestoneTexts, AFlawedDecisionIsNotDescribedAsACorrectOne) {
+    open("raft");
+    ASSERT_EQ(run.act("flaw counts-no-votes on"), "");
+    stepTo("raft.leader_elected");
+    EXPECT_THAT(current().headline, ::testing::Not(::testing::HasSubstr("wins")));
+}
+
+TEST_F(MilestoneTexts, AnAdoptedValueNamesTheOverlapOfTheQuorums) {
+    open("paxos", 1);
+    for (const char* line : {"crash A3", "propose P1 x"})
+        ASSERT_EQ(run.act(line), "");
+    stepTo("paxos.done");
+    for (const char* line : {"restart A3", "crash A1", "propose P2 y"})
+        ASSERT_EQ(run.act(line), "");
+    stepTo("paxos.value_adopted");
+    EXPECT_EQ(current().headline, "The quorums overlap at A2, so P2 must propose x.");
+}
+
+}  // namespace
+}  // namespace lockstep::testing
