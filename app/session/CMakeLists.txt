@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The state behind any front end: the run, playback, lesson flow and autosave. No Qt.
 add_library(lockstep_session STATIC
+    commands/command_table.cpp
+    commands/commands.cpp
     diagram/action_form.cpp
     diagram/diagram_controller.cpp
     diagram/diagram_drag.cpp
@@ -53,6 +55,7 @@ add_library(lockstep_session STATIC
     sandbox/current_rule.cpp
     sandbox/first_run.cpp
     sandbox/prediction_controller.cpp
+    sandbox/quick_actions.cpp
     sandbox/rule_finder.cpp
     sandbox/sandbox_actions.cpp
     sandbox/sandbox_controller.cpp

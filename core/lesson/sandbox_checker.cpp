@@ -135,6 +135,17 @@ void checkConditions(const Sandbox& sandbox, const Timeline& run,
     faults.addAll(found);
 }
 
+void checkDefaults(const Sandbox::Defaults& defaults, const TopicInfo& topic,
+                   Faults& faults) {
+    if (defaults.preferred.name.empty()) return;
+    std::vector<std::string> facts;
+    for (const FactSpec& fact : topic.facts)
+        facts.emplace_back(fact.name);
+    requireKnown(defaults.preferred, "fact", facts, faults);
+    faults.require(!defaults.role.empty(), defaults.preferred.place,
+                   "'prefer:' needs a 'role:', such as 'role: leader'");
+}
+
 void checkSandbox(const Sandbox& sandbox, const TopicInfo& topic,
                   const Catalog& catalog, Faults& faults) {
     std::shared_ptr<Timeline> run;
@@ -153,8 +164,10 @@ void checkSandbox(const Sandbox& sandbox, const TopicInfo& topic,
     checkRulesAndFlaws(sandbox, topic, faults);
 
     const std::vector<std::string> verbs = script::actionWords(topic);
-    for (const Sandbox::Button& button : sandbox.actions)
+    for (const Sandbox::Button& button : sandbox.actions) {
         requireKnown(button.verb, "action", verbs, faults);
+        checkDefaults(button.defaults, topic, faults);
+    }
 }
 
 }  // namespace

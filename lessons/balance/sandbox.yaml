@@ -76,6 +76,7 @@ actions:
     label: Crash a server
   - verb: weight
     label: Set a weight
+    menu: yes
     no-effect:
       - when: dial.policy = random or dial.policy = round-robin or dial.policy = dynamic-weighted-round-robin or dial.policy = least-connections or dial.policy = two-choices or dial.policy = ewma or dial.policy = source-hash
         reason: This algorithm ignores weights. Choose a weighted one to use them.

@@ -78,8 +78,10 @@ actions:
     label: Failed call
   - verb: down
     label: Stop the dependency
+    when: dependency != down
   - verb: up
     label: Start the dependency
+    when: dependency != up
 
 settings:
   - name: trip

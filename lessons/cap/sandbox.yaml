@@ -73,10 +73,13 @@ actions:
     label: Write
   - verb: read
     label: Read
+    quick: yes
   - verb: partition
     label: Partition the network
+    quick: yes
   - verb: heal
     label: Heal the network
+    menu: yes
 settings:
   - name: mode
     label: Consistency mode

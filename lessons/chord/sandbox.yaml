@@ -128,6 +128,7 @@ actions:
     label: Stabilize all
   - verb: fix-all-fingers
     label: Refresh all tables
+    menu: yes
   - verb: stabilize
     label: Stabilize one node
     menu: yes

@@ -75,6 +75,7 @@ actions:
     label: Broadcast
   - verb: clock
     label: Set a clock
+    menu: yes
 settings:
   - name: order
     label: Broadcast delivery

@@ -57,6 +57,7 @@ actions:
     label: Pause a server
   - verb: restart
     label: Restart a server
+    menu: yes
   - verb: cut
     label: Cut a link
 

@@ -58,10 +58,12 @@ actions:
     label: Add an item
   - verb: remove
     label: Remove an item
+    menu: yes
   - verb: sync
     label: Send state
   - verb: partition
     label: Partition the network
+    quick: yes
 
 settings:
   - name: type

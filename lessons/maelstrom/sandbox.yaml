@@ -59,6 +59,7 @@ actions:
     label: Crash a node
   - verb: cut
     label: Cut a link
+    menu: yes
 settings:
   - name: workload
     label: Workload

@@ -44,6 +44,7 @@ actions:
     label: Crash a service
   - verb: try-out
     label: Test the alert
+    menu: yes
 
 settings:
   - name: arrivals

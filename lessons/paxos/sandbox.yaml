@@ -63,12 +63,17 @@ scenarios:
 actions:
   - verb: propose
     label: Propose a value
+    quick: yes
+    rotate: yes
+    arguments: x y z u v w
   - verb: prepare
     label: Start a higher ballot
+    menu: yes
   - verb: crash
     label: Crash a server
   - verb: partition
     label: Partition the network
+    quick: yes
 settings:
   - name: proposers
     label: Proposers

@@ -53,7 +53,7 @@ scenarios:
 actions:
   - {verb: publish, label: Send a message}
   - {verb: crash, label: Crash a server}
-  - {verb: restart, label: Restart a server}
+  - {verb: restart, label: Restart a server, menu: yes}
   - {verb: poison, label: Poison a message}
 
 settings:

@@ -51,12 +51,22 @@ scenarios:
 actions:
   - verb: request
     label: Send a command
+    quick: yes
+    arguments: x={n}
+    prefer: leaders
+    role: leader
   - verb: timeout
     label: Start an election
+    menu: yes
   - verb: crash
     label: Crash a server
+    prefer: leaders
+    role: leader
   - verb: partition
     label: Partition the network
+    quick: yes
+    prefer: leaders
+    role: leader
 settings:
   - name: election-timeout
     label: Election timeout

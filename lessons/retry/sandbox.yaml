@@ -60,6 +60,7 @@ actions:
     label: Start the service
   - verb: hang
     label: Pause the service
+    menu: yes
 
 settings:
   - name: backoff

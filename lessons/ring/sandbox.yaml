@@ -62,12 +62,17 @@ members: servers
 actions:
   - verb: add
     label: Add a server
+    quick: yes
   - verb: remove
     label: Remove a server
+    quick: yes
   - verb: trace
     label: Look up a key
+    quick: yes
+    rotate: yes
   - verb: weight
     label: Set a weight
+    menu: yes
     no-effect:
       - when: dial.scheme = mod or dial.scheme = jump
         reason: This scheme ignores weights.

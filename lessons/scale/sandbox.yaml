@@ -46,6 +46,7 @@ actions:
     label: Stall the workers
   - verb: measure
     label: Reset measurements
+    menu: yes
 
 settings:
   - name: workers

@@ -67,8 +67,10 @@ actions:
     label: Read a row
   - verb: add
     label: Add a shard
+    quick: yes
   - verb: crash
     label: Crash a server
+    menu: yes
 
 settings:
   - name: directory

@@ -64,7 +64,7 @@ actions:
   - {verb: call, label: Make a call}
   - {verb: crash, label: Crash a server}
   - {verb: hang, label: Hang a server}
-  - {verb: restart, label: Restart a server}
+  - {verb: restart, label: Restart a server, menu: yes}
   - verb: weight
     label: Set a weight
     menu: yes

@@ -170,6 +170,7 @@ void Playback::pause() {
     suspended_ = false;
     if (!playing_) return;
     playing_ = false;
+    isSkipping_ = false;
     target_.reset();
     beats_.clear();
     changed.notify();
@@ -196,6 +197,18 @@ void Playback::playTo(Step step, double seconds, Pace::Kind pace) {
     fitBeats(beats, pace, seconds);
     explanation_.reset();
     playBeats(std::move(beats), step);
+}
+
+void Playback::skipToMilestone(bool isAnimated) {
+    constexpr double skipSeconds = 0.7;
+    // A second click goes on to the milestone after that.
+    if (isSkipping_) run_.goTo(*target_);
+    if (run_.holdsBack()) return pause();
+    const Step target = isAnimated ? run_.recordNextMilestone() : 0;
+    const Step here = run_.timeline().step();
+    if (target <= here + 1 || target - here > stepsAFrame) return void(run_.nextMilestone());
+    playTo(target, skipSeconds);
+    isSkipping_ = target_.has_value();
 }
 
 void Playback::playRecording(const lesson::Recording& recording) {
@@ -277,8 +290,18 @@ void Playback::slower() {
     setSpeed(next == usualSpeeds.begin() ? slowest : *std::prev(next));
 }
 
-std::string Playback::speedLabel() const {
-    return speedText(pace_ == Pace::Kind::guided ? speed_ / topicSpeed_ : speed_);
+std::vector<double> Playback::speedChoices() const {
+    if (pace_ == Pace::Kind::steady) return {usualSpeeds.begin(), usualSpeeds.end()};
+    std::vector<double> speeds;
+    for (const double factor : {0.25, 0.5, 1.0, 2.0, 4.0, 10.0}) {
+        const double speed = factor * topicSpeed_;
+        if (speed >= slowest && speed <= fastest) speeds.push_back(speed);
+    }
+    return speeds;
+}
+
+std::string Playback::speedLabel(double speed) const {
+    return speedText(pace_ == Pace::Kind::guided ? speed / topicSpeed_ : speed);
 }
 
 std::string Playback::speedHint() const {
@@ -385,6 +408,7 @@ void Playback::advance(double seconds) {
 // The last step is taken after playback has stopped, so that its observers can start the next.
 void Playback::arrive() {
     const Step last = step_;
+    if (isSkipping_) return void(run_.step());  // which highlights the milestone
     run_.showTime(currentBeat().until);
     pause();
     run_.advanceWhile([&](std::optional<Time>) { return run_.timeline().step() == last; }, false);

@@ -42,6 +42,8 @@ public:
     // Plays the recorded steps up to this one in about `seconds`, then stops. Nothing holds it
     // back.
     void playTo(Step step, double seconds, Pace::Kind pace = Pace::Kind::steady);
+    // Fast-forwards to the next milestone and pauses there. Without animation, it jumps.
+    void skipToMilestone(bool isAnimated);
     // Plays the rest of a lesson's recording, at a pace that suits its length.
     void playRecording(const lesson::Recording& recording);
     // Moves on by this much real time.
@@ -75,7 +77,12 @@ public:
     // To the next of the standard speeds: 1/1000, 1/500, 1/200, 1/100 … 10.
     void faster();
     void slower();
-    std::string speedLabel() const;  // "1" for Guided, or "1/50" for Steady
+    // The speeds that a menu offers at the current pace, slowest first.
+    std::vector<double> speedChoices() const;
+    std::string speedLabel(double speed) const;
+    std::string speedLabel() const {
+        return speedLabel(speed_);
+    }  // "1" for Guided, or "1/50" for Steady
     std::string speedHint() const;
 
     // Both require a run, and take the view of the lesson's page, if there is one.
@@ -108,6 +115,7 @@ private:
     double topicSpeed_ = usual;
     mutable std::optional<Pacer> pacer_;
     std::optional<Step> target_;
+    bool isSkipping_ = false;  // the target is the next milestone
     std::vector<Beat> beats_;  // that lead to the target, instead of the pacer's
     std::optional<CausalChain> explanation_;
 

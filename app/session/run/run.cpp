@@ -407,6 +407,21 @@ bool Run::nextMilestone() {
     return found;
 }
 
+Step Run::recordNextMilestone() {
+    if (asker_) return 0;
+    const Step here = timeline_->step();
+    for (const Mark& mark : timeline_->marks())
+        if (mark.step > here) return mark.step;
+    timeline_->seek(timeline_->stepCount());
+    const Step steps = stepsToNextMilestone();
+    for (Step i = 0; i < steps; ++i)
+        timeline_->stepClock();
+    timeline_->seek(here);
+    if (steps == 0) return 0;
+    historyChanged.notify();
+    return timeline_->stepCount();
+}
+
 bool Run::previousMilestone() {
     interrupted.notify();
     const Step here = timeline_->step();

@@ -109,6 +109,9 @@ public:
     bool step();
     bool back();
     bool nextMilestone();
+    // Records the run up to its next milestone without moving there, and returns that step. It
+    // returns 0 if there is none, or if the user is to predict it.
+    Step recordNextMilestone();
     bool previousMilestone();
     void goTo(Step step) { goTo(timeline_->branch(), step); }
     void goTo(int branch, Step step);

@@ -8,6 +8,7 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "session/diagram/message_labels.h"
+#include "session/sandbox/quick_actions.h"
 #include "session/sandbox/sandbox_visibility.h"
 #include "session/task/goal_controls.h"
 
@@ -169,6 +170,7 @@ std::vector<SandboxAction> mainActionsFirst(const lesson::Sandbox& content,
         if (found == actions.end()) continue;
         found->label = button.label;
         found->targetPrefix = button.targetPrefix;
+        found->defaults = button.defaults;
         if (button.isInMenu) continue;
         found->isMain = true;
         std::rotate(next++, found, found + 1);
@@ -185,6 +187,18 @@ std::vector<SandboxAction> listActions(const lesson::Sandbox& content, const Top
     });
     for (SandboxAction& action : actions)
         action.alsoHeals = action.isMain && action.verb == "partition" && !hasHealButton;
+    // More starts with the forms that the quick buttons skip.
+    std::vector<SandboxAction> forms;
+    for (SandboxAction action : actions) {
+        if (!action.defaults.isQuick) continue;
+        action.label += "…";
+        action.isMain = action.alsoHeals = action.defaults.isQuick = action.defaults.rotates =
+            false;
+        forms.push_back(std::move(action));
+    }
+    const auto isMain = [](const SandboxAction& action) { return action.isMain; };
+    actions.insert(std::find_if_not(actions.begin(), actions.end(), isMain), forms.begin(),
+                   forms.end());
     return actions;
 }
 
@@ -195,14 +209,32 @@ std::vector<Offer> offersFor(const SandboxAction& action, const Timeline& timeli
     }
     const std::optional<Verb> verb = verbNamed(action.verb, timeline.topic().info());
     if (!verb) return {};
-    if (!action.needsTarget) return {untargetedOffer(action, *verb, timeline)};
+    const lesson::Sandbox::Defaults& defaults = action.defaults;
+    if (!action.needsTarget) {
+        const Offer offer = untargetedOffer(action, *verb, timeline);
+        if (!defaults.isQuick) return {offer};
+        if (offer.action.verb == Verb::partition) return commonPartitions(defaults, timeline);
+        return withDefaultArguments({offer}, defaults, timeline);
+    }
     std::vector<Offer> offers = targetOffers(*verb, timeline);
     const auto isRefused = [](const Offer& offer) { return !offer.refusal.empty(); };
     if (!std::all_of(offers.begin(), offers.end(), isRefused)) std::erase_if(offers, isRefused);
+    rankTargets(offers, defaults, timeline);
+    if (defaults.isQuick) offers = withDefaultArguments(offers, defaults, timeline);
     if (action.targetPrefix.empty()) return offers;
     for (Offer& offer : offers)
         offer.label.insert(0, action.targetPrefix + ' ');
     return offers;
+}
+
+bool actsAtOnce(const SandboxAction& action, const std::vector<Offer>& offers) {
+    return offers.size() == 1 && (!action.needsTarget || action.defaults.isQuick);
+}
+
+Offer buttonOffer(const SandboxAction& action, const Timeline& timeline) {
+    const std::optional<Verb> verb = verbNamed(action.verb, timeline.topic().info());
+    return action.needsTarget || !verb ? Offer{action.label}
+                                       : untargetedOffer(action, *verb, timeline);
 }
 
 std::string describeFlaws(FlawSet flaws) {

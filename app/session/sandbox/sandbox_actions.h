@@ -22,6 +22,7 @@ struct SandboxAction {
     // A partition button heals a partitioned network, unless healing has a button of its own.
     bool alsoHeals = false;
     std::string targetPrefix = {};  // "From" lists the targets as "From A" and "From B"
+    lesson::Sandbox::Defaults defaults = {};
 };
 
 // The main actions come first, in the file's order. Without a file, they are the actions that need
@@ -29,8 +30,14 @@ struct SandboxAction {
 std::vector<SandboxAction> listActions(const lesson::Sandbox& content, const TopicInfo& topic);
 
 // For an action that needs a target, there is one offer for each possible target, labeled with its
-// name; if none is possible, the refused ones say why. Any other action has one offer.
+// name; if none is possible, the refused ones say why. The likely targets come first. A quick
+// action offers its common cases, complete with arguments. Any other action has one offer.
 std::vector<Offer> offersFor(const SandboxAction& action, const Timeline& timeline);
+
+// Whether a click performs the only offer. Otherwise it opens a menu of the offers.
+bool actsAtOnce(const SandboxAction& action, const std::vector<Offer>& offers);
+// The label and refusal of an action's button. Unlike offersFor(), it is cheap at every step.
+Offer buttonOffer(const SandboxAction& action, const Timeline& timeline);
 
 // The label of the flaws button: "Break a rule" or "2 rules broken".
 std::string describeFlaws(FlawSet flaws);

@@ -86,8 +86,7 @@ SandboxView SandboxController::view() const {
     SandboxView view{{}, {}, describeFlaws(active)};
     if (!actions_) actions_ = listActions(content(), timeline.topic().info());
     for (const SandboxAction& action : *actions_) {
-        const Offer offer =
-            action.needsTarget ? Offer{action.label} : offersFor(action, timeline).front();
+        const Offer offer = buttonOffer(action, timeline);
         view.buttons.push_back({action, offer.label, offer.refusal});
     }
     if (hidesFlaws(flow_.view())) return view;

@@ -64,7 +64,7 @@ void askForTarget(Stage& stage, const session::TargetPicker& picker) {
 
 void askForTarget(Stage& stage, const session::SandboxAction& action) {
     const std::vector<Offer> offers = session::offersFor(action, stage.timeline());
-    if (!action.needsTarget) return stage.diagram.perform(offers.front());
+    if (session::actsAtOnce(action, offers)) return stage.diagram.perform(offers.front());
     session::TargetPicker picker{action.label};
     for (const Offer& offer : offers) {
         const auto next = [offer] { return session::TargetPicker{{}, {}, offer}; };

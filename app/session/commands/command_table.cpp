@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/commands/commands.h"
+
+namespace lockstep::session {
+namespace command_table {
+
+using enum CommandSpec::Flag;
+constexpr unsigned runOrSetUp = needsRun | worksInSetUp;
+
+constexpr CommandSpec fileSection[] = {
+    {"new", "New run", "Ctrl+N", 0, "sandbox topic"},
+    {"open", "Open…", "Ctrl+O", 0, "import load"},
+    {"openPack", "Open course pack…"},
+    {"recentFiles", "Recent files", "", isList},
+    {"recentRuns", "Recent runs", "", isList},
+    {"bringBack", "Restore previous run", "U", 0, "autosave"},
+    {"save", "Save", "Ctrl+S", runOrSetUp | startsGroup},
+    {"saveAs", "Save as…", "Ctrl+Shift+S", runOrSetUp},
+    {"export", "Save as image, slides or video…", "Ctrl+E", runOrSetUp | startsGroup,
+     "export png svg pdf pptx powerpoint gif mp4 print", "Export"},
+    {"makeFigure", "Make a figure", "Ctrl+Shift+F", runOrSetUp, "diagram handout worksheet"},
+    {"gallery", "Figure gallery", "Ctrl+G"},
+};
+constexpr CommandSpec rowSection[] = {
+    {"loadRows", "Import rows…", "", needsRun, "csv"},
+    {"saveRows", "Export rows…", "", needsRun, "csv"},
+};
+constexpr CommandSpec exitSection[] = {
+    {"home", "Start page", "Alt+Home", startsGroup, "home"},
+    {"close", "Close", "Ctrl+W", runOrSetUp},
+    {"quit", "Quit", "Ctrl+Q", worksOverSheet, "exit"},
+};
+constexpr CommandSpec editSection[] = {
+    {"undo", "Undo", "Ctrl+Z", runOrSetUp},
+    {"redo", "Redo", "Ctrl+Shift+Z Ctrl+Y", runOrSetUp},
+    {"copyImage", "Copy as image", "Ctrl+C Ctrl+Shift+C", runOrSetUp | startsGroup,
+     "picture screenshot clipboard"},
+    {"copyText", "Copy as script", "Ctrl+Shift+T", runOrSetUp},
+    {"share", "Share as a link…", "", runOrSetUp, "url copy"},
+    {"setUp", "Switch between Set up and Run", "T", runOrSetUp | startsGroup, "starting state",
+     "Set up"},
+    {"rename", "Rename", "F2", runOrSetUp},
+    {"searchLog", "Search the log", "Ctrl+F", needsRun | startsGroup, "find"},
+    {"dials", "More settings", "D Ctrl+,", needsRun, "advanced options seed latency"},
+};
+constexpr CommandSpec sidePanelSection[] = {
+    {"right", "Show the side panel", "F9", needsRun, "hide"},
+    {"rules", "Rules", "Alt+0", needsRun | startsGroup, "pseudocode"},
+    {"code", "C++", "Alt+1", needsRun, "source code"},
+    {"state", "State", "Alt+2", needsRun, "facts"},
+    {"log", "Log", "Alt+3", needsRun, "events"},
+    {"charts", "Charts", "G", needsRun, "graph plot"},
+};
+constexpr CommandSpec viewSection[] = {
+    {"panels", "Diagram panels", "", needsRun | isList},
+    {"spaceTime", "Space-time diagram", "S", needsRun, "sequence"},
+    {"legend", "Legend", "L", runOrSetUp | worksOverSheet | worksInLesson | startsGroup,
+     "symbols colors"},
+    {"protocol", "Protocol summary", "P", needsRun | worksOverSheet},
+};
+constexpr CommandSpec zoomSection[] = {
+    {"fit", "Zoom to fit", "F 0", runOrSetUp | worksInLesson | startsGroup},
+    {"zoomIn", "Zoom in", "Z", runOrSetUp | worksInLesson},
+    {"zoomOut", "Zoom out", "Shift+Z", runOrSetUp},
+    {"tableBack", "Scroll table backward", "Shift+Left", needsRun | startsGroup},
+    {"tableOn", "Scroll table forward", "Shift+Right", needsRun},
+};
+constexpr CommandSpec textSizeSection[] = {
+    {"larger", "Increase text size", "Ctrl++ Ctrl+=", worksOverSheet, "font larger bigger"},
+    {"smaller", "Decrease text size", "Ctrl+-", worksOverSheet, "font smaller"},
+    {"usualText", "Reset text size", "Ctrl+0", worksOverSheet, "font"},
+};
+constexpr CommandSpec appearanceSection[] = {
+    {"themes", "Theme", "", worksOverSheet | isList, "mode colors"},
+    {"theme", "Next theme", "Ctrl+T", worksOverSheet | isUnlisted},
+    {"motion", "Reduce motion", "Ctrl+M", worksOverSheet, "animation"},
+    {"fullScreen", "Full screen", "F11", worksOverSheet | startsGroup},
+    {"nextArea", "Next pane", "F6", 0, "focus"},
+    {"previousArea", "Previous pane", "Shift+F6", 0, "focus"},
+};
+constexpr CommandSpec playbackSection[] = {
+    {"play", "Play or pause", "Space", needsRun, "stop", "Play"},
+    {"step", "Step", "Right . PgDown", needsRun, "forward"},
+    {"back", "Step back", "Left , PgUp", needsRun, "rewind", "Back"},
+    {"next", "Next milestone", "] Ctrl+Right", needsRun, "skip"},
+};
+constexpr CommandSpec positionSection[] = {
+    {"previous", "Previous milestone", "[ Ctrl+Left", needsRun},
+    {"start", "Go to start", "Home", needsRun, "rewind replay"},
+    {"end", "Go to end", "End", needsRun},
+    {"branches", "Branches", "B", needsRun},
+};
+constexpr CommandSpec speedSection[] = {
+    {"faster", "Faster", "+ =", needsRun},
+    {"slower", "Slower", "-", needsRun},
+    {"pace", "Switch between Guided and Steady", "Shift+G", needsRun},
+};
+constexpr CommandSpec scenarioSection[] = {
+    {"restart", "Restart the scenario", "Ctrl+Home", needsRun | startsGroup, "reset start over"},
+    {"scenarios", "Scenario", "", needsRun | isList, "example"},
+    {"actions", "Actions", "", needsRun | isList},
+    {"flaws", "Break a rule", "", needsRun | isList, "flaw bug"},
+};
+constexpr CommandSpec networkSection[] = {
+    {"type", "Type an action…", "A", needsRun, "script"},
+    {"menu", "Actions for selection", "Return", needsRun},
+    {"world", "Cluster actions", "W", runOrSetUp},
+    {"partition", "Partition the network…", "K", needsRun | startsGroup, "split"},
+    {"part", "Isolate selected servers", "X", needsRun},
+    {"heal", "Heal the network", "H", needsRun, "reconnect"},
+    {"server1", "Actions for server 1", "1", needsRun | isUnlisted},
+    {"server2", "Actions for server 2", "2", needsRun | isUnlisted},
+    {"server3", "Actions for server 3", "3", needsRun | isUnlisted},
+    {"server4", "Actions for server 4", "4", needsRun | isUnlisted},
+    {"server5", "Actions for server 5", "5", needsRun | isUnlisted},
+    {"server6", "Actions for server 6", "6", needsRun | isUnlisted},
+    {"server7", "Actions for server 7", "7", needsRun | isUnlisted},
+    {"server8", "Actions for server 8", "8", needsRun | isUnlisted},
+    {"server9", "Actions for server 9", "9", needsRun | isUnlisted},
+};
+constexpr CommandSpec analysisSection[] = {
+    {"why", "Why did this happen?", "Y", needsRun | startsGroup, "explain cause", "Why?"},
+    {"invariants", "Invariants", "", runOrSetUp | isList, "safety"},
+    {"search", "Find a violation…", "E", needsRun, "counterexample model checker explore"},
+    {"compare", "Compare runs…", "C", needsRun, "side by side", "Compare"},
+    {"runProgram", "Run my program…", "", startsGroup, "own code"},
+};
+constexpr CommandSpec learnSection[] = {
+    {"lessons", "All lessons", "Ctrl+L", 0, "courses"},
+    {"review", "Review", "Ctrl+R"},
+    {"practice", "Practice…"},
+    {"roles", "You are the node…"},
+    {"beliefs", "Common misconceptions"},
+    {"askNext", "Quiz me as I go", "Q", needsRun, "predict"},
+    {"return", "Leave or resume lesson", "R", needsRun | worksInLesson | startsGroup},
+    {"workshop", "Toggle sandbox", "O", needsRun | worksInLesson},
+    {"left", "Lesson text", "F8", needsRun},
+    {"handIn", "Hand in…", "", startsGroup, "submit homework"},
+    {"exportProgress", "Export progress…"},
+    {"importProgress", "Import progress…"},
+};
+constexpr CommandSpec teachSection[] = {
+    {"present", "Present", "F5", 0, "projector slide show"},
+    {"newLecture", "New lecture…", "", startsGroup},
+    {"addStop", "Add this moment to a lecture", "Ctrl+Return", needsRun, "stop slide"},
+    {"editLesson", "Edit this lesson", "", needsRun},
+    {"copyLesson", "Copy a built-in lesson…"},
+    {"openForEditing", "Open for editing…"},
+    {"resumeEditing", "Return to the editor"},
+    {"closeEditor", "Close the editor", "", needsRun},
+};
+constexpr CommandSpec packSection[] = {
+    {"newPack", "New course pack…", "", startsGroup},
+    {"collectFolder", "Course pack from a folder…"},
+    {"editPack", "Edit a course pack…"},
+};
+constexpr CommandSpec courseSection[] = {
+    {"publish", "Publish…", "", 0, "website scorm"},
+    {"grade", "Grade submissions…"},
+    {"exportQuiz", "Export quiz…", "", 0, "moodle canvas exam"},
+};
+constexpr CommandSpec helpSection[] = {
+    {"commands", "Search commands…", "Ctrl+K Ctrl+Shift+P", 0, "palette"},
+    {"manual", "User manual", "Shift+F1", worksOverSheet, "documentation"},
+    {"keys", "Keyboard shortcuts", "? F1", worksOverSheet},
+    {"openMenu", "Menu bar", "F10", isUnlisted},
+    {"about", "About Lockstep", "", startsGroup, "version license"},
+};
+
+constexpr CommandSection sections[] = {
+    {"File", nullptr, fileSection},           {"File", "Table rows", rowSection},
+    {"File", nullptr, exitSection},           {"Edit", nullptr, editSection},
+    {"View", "Side panel", sidePanelSection}, {"View", nullptr, viewSection},
+    {"View", "Zoom and scroll", zoomSection}, {"View", "Text size", textSizeSection},
+    {"View", nullptr, appearanceSection},     {"Simulation", nullptr, playbackSection},
+    {"Simulation", "Go to", positionSection}, {"Simulation", "Pace and speed", speedSection},
+    {"Simulation", nullptr, scenarioSection}, {"Simulation", "Servers and network", networkSection},
+    {"Simulation", nullptr, analysisSection}, {"Learn", nullptr, learnSection},
+    {"Teach", nullptr, teachSection},         {"Teach", "Course packs", packSection},
+    {"Teach", nullptr, courseSection},        {"Help", nullptr, helpSection},
+};
+
+constexpr const char* exportIds[] = {"copyImage", "export", "makeFigure", "addStop",
+                                     "",          "share",  "saveAs",     "copyText"};
+
+}  // namespace command_table
+
+std::span<const CommandSection> commandSections() { return command_table::sections; }
+
+std::span<const char* const> exportCommands() { return command_table::exportIds; }
+
+}  // namespace lockstep::session
