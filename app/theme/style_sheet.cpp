@@ -34,6 +34,7 @@ QFrame[role="toast"] QLabel { color: $ground; }
 QFrame[state="lit"], QLabel[state="lit"] { background: $lit; border-left: 3px solid $candidate; }
 QFrame[state="warning"] { background: $candidateSoft; border: none; border-radius: {8}; }
 QFrame[state="failure"] { background: $noSoft; border: none; }
+QFrame[isFloating="true"] { border: 1px solid $candidate; border-radius: {8}; }
 QLabel { background: transparent; }
 QLabel[role="title"] { font-size: {20}; font-weight: 700; }
 QLabel[role="heading"] { font-size: {15}; font-weight: 600; }
@@ -101,6 +102,7 @@ QPushButton[role="segment"]:hover { color: $accent; }
 QPushButton[role="entry"]:hover, QPushButton[role="segment"]:checked { background: $accentSoft;
     color: $accent; }
 QPushButton[role="entry"]:focus, QPushButton[role="segment"]:focus { border-color: $accent; }
+QWidget[role="actions"] > QPushButton { text-align: left; }
 QPushButton[isLarge="true"] { font-size: {14.5}; min-height: {30}; }
 QPushButton[hasChevron="true"] { padding-right: {25}; }
 QPushButton[hasChevron="true"]:focus { padding-right: {24}; }
@@ -193,8 +195,8 @@ QScrollBar::handle:horizontal { min-width: {28}; }
 QScrollBar::handle:hover { background: $muted; }
 QScrollBar::add-line, QScrollBar::sub-line { width: 0; height: 0; }
 QScrollBar::add-page, QScrollBar::sub-page { background: transparent; }
-QMenuBar { background: $panel; border-bottom: 1px solid $line; padding: {2} {8}; }
-QMenuBar::item { padding: {4} {8}; border-radius: {5}; background: transparent; }
+QMenuBar { background: $groundSoft; padding: 0 {10}; }
+QMenuBar::item { padding: {4} {10}; border-radius: {5}; background: transparent; }
 QMenuBar::item:selected { background: $accentSoft; color: $accent; }
 QMenu { background: $panel; border: 1px solid $line; padding: {4}; }
 QMenu::item { padding: {5} {24} {5} {14}; border-radius: {5}; }
@@ -203,6 +205,7 @@ QMenu::item:disabled { color: $faint; background: transparent; }
 QMenu::separator { height: 1px; background: $line; margin: {4} {8}; }
 QMenu::indicator { width: {12}; height: {12}; left: {8}; border: 1px solid $muted;
     border-radius: {3}; }
+QMenu::indicator:exclusive { border-radius: {7}; }
 QMenu::indicator:checked { background: $accent; border-color: $accent; image: $checkMark; }
 QMenu::indicator:checked:disabled { background: $line; border-color: $line; }
 QMenu::icon { left: {8}; }

@@ -21,6 +21,8 @@ add_library(lockstep_window STATIC
     lesson/status_icon.cpp lesson/task_card.h lesson/text.cpp lesson/trial_view.cpp
     lesson/unfinished.cpp
     manual/manual_pages.cpp manual/manual_view.cpp manual/manual_window.cpp
+    menus/command_menus.cpp menus/command_search.cpp widgets/notice_area.cpp
+    panels/invariant_lights.cpp panels/scenario_chooser.cpp widgets/command_button.cpp
     next/asker.cpp next/card.cpp
     panels/action_bar.cpp panels/action_line.cpp panels/charts_panel.cpp panels/code_panel.cpp
     panels/explore_page.cpp panels/fact_panels.cpp panels/failure_bar.cpp panels/header_bar.cpp

@@ -9,17 +9,44 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// "→" says more than "Right", and both fit in a list.
-QString keyInWords(const QKeySequence& sequence) {
-    QString words = sequence.toString(QKeySequence::NativeText);
-    const std::pair<QString, QString> shorter[] = {
-        {u"Right"_s, u"→"_s}, {u"Left"_s, u"←"_s}, {u"Return"_s, u"Enter"_s}};
-    for (const auto& [longName, sign] : shorter)
-        words.replace(longName, sign);
-    return words;
-}
+using CommandFlag = session::CommandSpec::Flag;
+
+constexpr const char* commandIdsProperty = "commandIds";
 
 }  // namespace
+
+QAction* addPageAction(QWidget& page, const QString& label, const QStringList& ids) {
+    QAction* action = page.addAction(label);
+    action->setProperty(commandIdsProperty, ids);
+    action->setToolTip(
+        QString::fromStdString(session::findCommand(ids.front().toStdString())->keyList().front()));
+    return action;
+}
+
+void Commands::addFromTable(const std::function<void()>& bindAll) {
+    for (const session::CommandSection& section : session::commandSections()) {
+        group_ = QString::fromUtf8(section.menu);
+        for (const session::CommandSpec& spec : section.commands) {
+            add(QString::fromUtf8(spec.id), QString::fromUtf8(spec.label),
+                QString::fromUtf8(spec.keys).split(u' ', Qt::SkipEmptyParts), {});
+            all_.back().flags = spec.flags;
+        }
+    }
+    bindAll();
+    std::erase_if(all_, [](const Command& command) {
+        if (command.work || command.fillList) return false;
+        delete command.action;
+        return true;
+    });
+}
+
+Command& Commands::at(const char* id) {
+    for (Command& command : all_)
+        if (command.id == QLatin1StringView(id)) return command;
+    qFatal("The command table has no entry for %s", id);
+}
+
+void Commands::bind(const char* id, std::function<void()> work) { at(id).work = std::move(work); }
 
 void Commands::beginGroup(const QString& title, bool needsRun) {
     group_ = title;
@@ -35,44 +62,28 @@ QAction* Commands::add(const QString& id, const QString& words, const QStringLis
     for (const QString& key : keys) {
         const QKeySequence sequence(key, QKeySequence::PortableText);
         sequences << sequence;
-        shown << keyInWords(sequence);
+        shown << QString::fromStdString(
+            session::keyLabel(sequence.toString(QKeySequence::NativeText).toStdString()));
         // Qt gives the keypad's Enter key a code of its own.
         if (sequence[0].key() == Qt::Key_Return)
             sequences << QKeyCombination(sequence[0].keyboardModifiers(), Qt::Key_Enter);
     }
     action->setShortcuts(sequences);
     action->setShortcutContext(Qt::WindowShortcut);
-    connect(action, &QAction::triggered, this, [work = std::move(work)] { work(); });
+    connect(action, &QAction::triggered, this, [this, id] {
+        const Command* chosen = entryFor(id);
+        if (chosen && chosen->work)
+            chosen->pageAction ? chosen->pageAction->trigger() : chosen->work();
+    });
     window_->addAction(action);
-    all_.push_back({id, group_, action, shown.join(u"   "_s), words, needsRun_});
+    all_.push_back({id, group_, action, shown.join(u"   "_s), words,
+                    needsRun_ ? unsigned{CommandFlag::needsRun} : 0U, std::move(work)});
     return action;
-}
-
-void Commands::addSubmenu(const QString& title, std::function<void(QMenu&)> fill) {
-    all_.back().submenu = title;
-    all_.back().fillSubmenu = std::move(fill);
-}
-
-void Commands::refuse(const QStringList& ids, const std::function<QString()>& refusal) {
-    for (Command& command : all_) {
-        if (ids.contains(command.id)) command.refusal = refusal;
-    }
-}
-
-void Commands::workOverSheet(const QStringList& ids) {
-    for (Command& command : all_)
-        command.worksOverSheet = ids.contains(command.id);
 }
 
 void Commands::workInSetUp(const QStringList& ids) {
     for (Command& command : all_)
-        command.worksInSetUp = ids.contains(command.id);
-}
-
-void Commands::allowInLesson(const QStringList& ids, const std::function<bool()>& applies) {
-    for (Command& command : all_) {
-        if (ids.contains(command.id)) command.appliesInLesson = applies;
-    }
+        if (ids.contains(command.id)) command.flags |= CommandFlag::worksInSetUp;
 }
 
 bool Commands::isIgnoredInLesson(const QKeySequence& keys) const {
@@ -80,76 +91,43 @@ bool Commands::isIgnoredInLesson(const QKeySequence& keys) const {
                           keys[0].key() >= Qt::Key_A && keys[0].key() <= Qt::Key_Z;
     return isLetter && !isSettingUp_ &&
            std::none_of(all_.begin(), all_.end(), [&](const Command& command) {
-               return command.appliesInLesson && command.action->shortcuts().contains(keys) &&
-                      command.appliesInLesson();
+               return command.action->shortcuts().contains(keys) &&
+                      (command.has(CommandFlag::worksInLesson) ||
+                       (command.appliesInLesson && command.appliesInLesson()));
            });
 }
 
-void Commands::enable(bool hasRun, bool isCovered, bool isSettingUp) {
+void Commands::enable(bool hasRun, bool isCovered, bool isSettingUp, const QWidget* page) {
     isSettingUp_ = isSettingUp;
-    for (const Command& command : all_) {
-        const bool possible =
-            (hasRun && (!isSettingUp || command.worksInSetUp)) || !command.needsRun;
-        command.action->setEnabled(possible && (!isCovered || command.worksOverSheet));
+    const QList<QAction*> pageActions = page ? page->actions() : QList<QAction*>();
+    for (Command& command : all_) {
+        command.pageAction.clear();
+        for (QAction* action : pageActions)
+            if (action->property(commandIdsProperty).toStringList().contains(command.id))
+                command.pageAction = action;
+        const bool fitsRun = hasRun && (!isSettingUp || command.has(CommandFlag::worksInSetUp));
+        const bool isPossible =
+            fitsRun || command.pageAction || !command.has(CommandFlag::needsRun);
+        command.isAvailable =
+            isPossible && (!isCovered || command.has(CommandFlag::worksOverSheet));
+        command.action->setEnabled(command.isAvailable);
     }
 }
 
-QMenu* Commands::makeMenu(const std::function<bool()>& hasRun) {
-    auto* menu = new QMenu(window_);
-    QMenu* sub = nullptr;
-    QString group;
-    for (const Command& command : all_) {
-        if (command.id.startsWith("server"_L1) || command.id == "openMenu"_L1) continue;
-        if (command.group != group) {
-            group = command.group;
-            sub = menu->addMenu(group);
-            // Once for all that need a run; else each says it for itself.
-            QAction* none = sub->addAction(tr("Open a simulation to enable the dimmed commands"));
-            none->setEnabled(false);
-            const bool needsRun = std::any_of(all_.begin(), all_.end(), [&](const Command& one) {
-                return one.group == group && one.needsRun;
-            });
-            connect(sub, &QMenu::aboutToShow, this, [this, none, group, hasRun, needsRun] {
-                none->setVisible(!hasRun() && needsRun);
-                if (hasRun()) showRefusals(group, true);
-            });
-            connect(sub, &QMenu::aboutToHide, this, [this, group, hasRun] {
-                if (hasRun()) showRefusals(group, false);
-            });
-        }
-        sub->addAction(command.action);
-        if (!command.fillSubmenu) continue;
-        QMenu* below = sub->addMenu(command.submenu);
-        connect(below, &QMenu::aboutToShow, this, [below, fill = command.fillSubmenu] {
-            below->clear();
-            fill(*below);
-        });
-    }
-    return menu;
-}
-
-void Commands::showRefusals(const QString& group, bool shown) {
-    for (const Command& command : all_) {
-        if (command.group != group || !command.refusal) continue;
-        if (isSettingUp_ && command.needsRun && !command.worksInSetUp) continue;
-        const QString why = shown ? command.refusal() : QString();
-        command.action->setEnabled(why.isEmpty());
-        command.action->setText(why.isEmpty() ? command.words : command.words + u" – "_s + why);
-    }
-}
-
-QAction* Commands::find(const QString& id) const {
-    for (const Command& command : all_) {
-        if (command.id == id) return command.action;
-    }
+const Command* Commands::entryFor(const QString& id) const {
+    for (const Command& command : all_)
+        if (command.id == id) return &command;
     return nullptr;
 }
 
+QAction* Commands::find(const QString& id) const {
+    const Command* found = entryFor(id);
+    return found ? found->action : nullptr;
+}
+
 QString Commands::keysOf(const QString& id) const {
-    for (const Command& command : all_) {
-        if (command.id == id) return command.keys;
-    }
-    return {};
+    const Command* found = entryFor(id);
+    return found ? found->keys : QString();
 }
 
 }  // namespace lockstep::window

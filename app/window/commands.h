@@ -1,62 +1,66 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Commands of a window, each with its words, its group and its keys: menu, key list and shortcuts
-// are one list.
+// The commands of a window as Qt actions, and when each is available.
 #pragma once
 
 #include <QAction>
 #include <QMenu>
 #include <QObject>
+#include <QPointer>
 #include <functional>
 #include <vector>
+
+#include "session/commands/commands.h"
 
 namespace lockstep::window {
 
 struct Command {
     QString id;     // "step"
-    QString group;  // "Run"
+    QString group;  // "Simulation"
     QAction* action = nullptr;
-    QString keys;   // as the list of keys shows them
-    QString words;  // "Step"
-    bool needsRun = false;
-    bool worksOverSheet = false;            // goes on while a sheet covers the run
-    std::function<QString()> refusal = {};  // why it cannot be done now; empty if it can
-    // What the menu has below it: filled whenever it is opened.
-    QString submenu = {};
-    std::function<void(QMenu&)> fillSubmenu = {};
-    // A lesson ignores a command's letter key unless this returns true.
+    QString keys;        // as the list of shortcuts shows them
+    QString words;       // "Step"
+    unsigned flags = 0;  // of session::CommandSpec
+    std::function<void()> work = {};
+    std::function<void(QMenu&)> fillList = {};  // instead of `work`, for a submenu
+    std::function<QString()> refusal = {};      // why it cannot be done now; empty if it can
+    std::function<bool()> isChecked = {};
+    // A lesson also accepts the command's letter key while this returns true.
     std::function<bool()> appliesInLesson = {};
-    bool worksInSetUp = false;  // although it needs a run
+    bool isAvailable = true;  // on this screen
+    QPointer<QAction> pageAction = {};
+
+    bool has(session::CommandSpec::Flag flag) const { return (flags & flag) != 0; }
+    QString whyNot() const { return isAvailable && refusal && !pageAction ? refusal() : QString(); }
 };
+
+// An action of a page, which does the work of these commands while that page is on screen.
+QAction* addPageAction(QWidget& page, const QString& label, const QStringList& ids);
 
 class Commands : public QObject {
 public:
     explicit Commands(QWidget* window) : QObject(window), window_(window) {}
 
+    // Both are null if the window has no such command.
+    const Command* entryFor(const QString& id) const;
     QAction* find(const QString& id) const;
-    QString keysOf(const QString& id) const;  // as the list of keys shows them
+    QString keysOf(const QString& id) const;
     const std::vector<Command>& all() const { return all_; }
-    // Without a run there is nothing to step, cut or save; what a sheet covers keeps still.
-    void enable(bool hasRun, bool isCovered, bool isSettingUp);
+    void enable(bool hasRun, bool isCovered, bool isSettingUp, const QWidget* page = nullptr);
     bool isIgnoredInLesson(const QKeySequence& keys) const;
 
 protected:
-    // What is added from here on belongs to it, and may need a run: grey on the start page.
+    // Adds the shared table's commands in its order, except those that `bindAll` gives no work.
+    void addFromTable(const std::function<void()>& bindAll);
+    Command& at(const char* id);
+    void bind(const char* id, std::function<void()> work);
+
+    // The commands that add() adds from here on belong to this group.
     void beginGroup(const QString& title, bool needsRun);
     QAction* add(const QString& id, const QString& words, const QStringList& keys,
                  std::function<void()> work);
-    void addSubmenu(const QString& title, std::function<void(QMenu&)> fill);
-    void refuse(const QStringList& ids, const std::function<QString()>& refusal);
-    void workOverSheet(const QStringList& ids);
     void workInSetUp(const QStringList& ids);
-    void allowInLesson(const QStringList& ids, const std::function<bool()>& applies);
-    // A menu of each group; what is grey says why.
-    QMenu* makeMenu(const std::function<bool()>& hasRun);
 
 private:
-    // Grey with its reason, as long as a menu shows the group. Not always: a key that does nothing
-    // would say nothing, while what it asks for answers in words.
-    void showRefusals(const QString& group, bool shown);
-
     QWidget* window_;
     QString group_;
     bool needsRun_ = false;

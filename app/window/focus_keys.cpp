@@ -72,6 +72,13 @@ bool wantsKey(const QWidget* widget, int key) {
     return false;
 }
 
+// Anywhere else, Copy takes the diagram.
+bool copiesText(const QObject* widget) {
+    if (const auto* label = qobject_cast<const QLabel*>(widget)) return label->hasSelectedText();
+    return qobject_cast<const QTextEdit*>(widget) || qobject_cast<const QPlainTextEdit*>(widget) ||
+           qobject_cast<const QAbstractItemView*>(widget);
+}
+
 // A control that was clicked has done its work, and the space bar plays again.
 bool leavesSpace(const QObject* clicked) {
     if (qobject_cast<const RangeSlider*>(clicked)) return true;
@@ -194,7 +201,8 @@ bool FocusKeys::eventFilter(QObject* watched, QEvent* event) {
         const bool plain = (key->modifiers() & ~Qt::KeypadModifier) == Qt::NoModifier;
         const bool plays = key->key() == Qt::Key_Space && !sheets_.current() &&
                            watched == clicked_ && leavesSpace(watched);
-        if (plain && !plays && wantsKey(static_cast<QWidget*>(watched), key->key())) {
+        const bool copies = key->matches(QKeySequence::Copy) && copiesText(watched);
+        if (copies || (plain && !plays && wantsKey(static_cast<QWidget*>(watched), key->key()))) {
             event->accept();
             return true;
         }

@@ -24,7 +24,6 @@
 #include "window/next/card.h"
 #include "window/panels/header_bar.h"
 #include "window/panels/narration_bar.h"
-#include "window/panels/set_up_bars.h"
 #include "window/panels/status_line.h"
 #include "window/presenting/presenting.h"
 #include "window/program/program_actions.h"
@@ -77,7 +76,9 @@ MainWindow::MainWindow(const Catalog& catalog, const figures::FigureCatalog& fig
          [this] { return author_->retrySaving(); },
          [this] { return figureScreens_->retrySaving(); }},
         {commands_->find(u"handIn"_s), commands_->find(u"exportProgress"_s)}, centralWidget());
-    static_cast<QBoxLayout*>(centralWidget()->layout())->insertWidget(1, saveWarning_);
+    notices_ = std::make_unique<NoticeArea>(
+        *pages_, *workspace_->stage().stage(),
+        std::vector<QWidget*>{saveWarning_, &lastRuns_->offer(), banner_}, look_);
     connectParts();
     connectLearning();
     connectCourses();
@@ -100,13 +101,13 @@ MainWindow::~MainWindow() = default;
 
 void MainWindow::build() {
     auto* centre = new QWidget(this);
-    header_ = new HeaderBar(session_, look_, centre);
+    header_ = new HeaderBar(session_, look_, *menuBar(), centre);
     pages_ = new QStackedWidget(centre);
     banner_ = new Banner(centre);
     startPage_ = new StartPage(catalog_, figures_, look_, pages_);
     workspace_ = new Workspace(session_, look_, figures_, forms_, pages_);
     header_->setStatus(&workspace_->status());
-    header_->setModeSwitch(makeModeSwitch(session_, workspace_->stage().input(), header_));
+    header_->setSetUpCheck([this] { return workspace_->stage().input().canSetUp(); });
     lessonPanel_ = new LessonPanel(session_, look_, workspace_);
     workspace_->setLessonPanel(lessonPanel_);
     trials_ = new Trials(session_, figures_, look_, lessonPanel_->page(), workspace_);
@@ -124,7 +125,7 @@ void MainWindow::build() {
         pages_->addWidget(page);
     }
     auto* layout = columnIn(centre);
-    addToBox(layout, {header_, banner_, {pages_, 1}});
+    addToBox(layout, {header_, {pages_, 1}});
     setCentralWidget(centre);
 
     files_ = std::make_unique<FileActions>(session_, settings_, *lessonPanel_, *banner_, this);
@@ -144,7 +145,6 @@ void MainWindow::build() {
         {session_, *lessonPanel_, *presenting_, *banner_, [this] { return author_->isEditing(); }},
         centre);
     layout->addWidget(liveLesson_);
-    workspace_->addNotice(lastRuns_->offer());
     auto* catchingUp = new CatchingUpNote(look_, pages_);
     catchingUp->follow(files_->opening());
     catchingUp->follow(lastRuns_->keeper().opening());
@@ -187,11 +187,9 @@ void MainWindow::buildFigureScreens() {
 
 void MainWindow::connectParts() {
     connect(header_->homeButton(), &QPushButton::clicked, this, &MainWindow::goHome);
-    connect(header_->findChild<QLabel*>(u"breadcrumb"_s), &QLabel::linkActivated, this,
-            &MainWindow::switchTopic);
-    connect(header_->presentButton(), &QPushButton::clicked, presenting_.get(), &Presenting::start);
-    connect(header_->exportButton(), &QPushButton::clicked, commands_->find(u"export"_s),
-            &QAction::trigger);
+    connect(&header_->chooser(), &ScenarioChooser::topicChosen, this, &MainWindow::switchTopic);
+    connect(&workspace_->status(), &StatusLine::overflowed, banner_,
+            [this](const QString& message) { banner_->inform(message); });
     connect(startPage_, &StartPage::learnAsked, this, [this] { showLessons(); });
     connect(learnPage_, &LearnPage::lessonAsked, this, &MainWindow::openLesson);
     connect(learnPage_, &LearnPage::reviewAsked, this, &MainWindow::showReview);
@@ -376,7 +374,7 @@ void MainWindow::moveFocus(int by) {
 void MainWindow::enableCommands() {
     // While an answer is tried out, the run behind it keeps still.
     commands_->enable(isInWorkspace() && !trials_->view(), sheet() && sheet()->isVisible(),
-                      session_.isSettingUp());
+                      session_.isSettingUp(), pages_->currentWidget());
 }
 
 void MainWindow::showLessons(const QString& topic, const QString& lesson) {
@@ -410,11 +408,11 @@ void MainWindow::play() {
 }
 
 // A lecture can have stops from several topics, so the editor stays open.
-void MainWindow::switchTopic() {
-    if (!author_->isEditing()) return play();
-    chooseTopic(tr("Choose a topic"), [this](const TopicInterface& topic) {
-        session_.run().tell(session_.sandbox().openTopic(topic, !look_.reducedMotion()));
-    });
+void MainWindow::switchTopic(const QString& id) {
+    const TopicInterface& topic = *catalog_.find(id.toStdString());
+    if (session_.isSettingUp()) session_.setUp().cancel();
+    if (!author_->isEditing()) return startTopic(topic);
+    session_.run().tell(session_.sandbox().openTopic(topic, !look_.reducedMotion()));
 }
 
 void MainWindow::newLecture() {

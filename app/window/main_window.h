@@ -18,6 +18,7 @@
 #include "window/runs/run_files.h"
 #include "window/session.h"
 #include "window/settings.h"
+#include "window/widgets/notice_area.h"
 #include "window/widgets/sheet.h"
 #include "window/window_commands.h"
 
@@ -121,7 +122,7 @@ private:
     // Call whenever a file or a run has been opened. A run appears in the plain sandbox, and the
     // lesson and the editor keep their work out of sight.
     void showOpened();
-    void switchTopic();
+    void switchTopic(const QString& id);
     void openLesson(const QString& id);
     void keepSettings();
 
@@ -150,6 +151,7 @@ private:
     std::unique_ptr<RowFiles> rows_;
     std::unique_ptr<LastRuns> lastRuns_;
     std::unique_ptr<WindowCommands> commands_;
+    std::unique_ptr<NoticeArea> notices_;
     std::unique_ptr<FocusKeys> focusKeys_;
     std::unique_ptr<Presenting> presenting_;
     std::unique_ptr<CourseActions> courses_;

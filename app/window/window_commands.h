@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the main window can be told to do, and by which keys; with its menu, and the sheets that
-// some of it opens.
+// Binds the shared command table to the main window's parts.
 #pragma once
 
 #include "figures/catalog.h"
@@ -63,14 +62,17 @@ Q_SIGNALS:
     void paneRequested(int direction);
 
 private:
-    void addRunCommands();
-    void addActCommands();
-    void addViewCommands();
-    void addLookCommands();
-    void addLessonCommands();
-    void addTeachCommands();
-    void addFileCommands();
-    void addHelpCommands();
+    void bindRunCommands();
+    void bindActCommands();
+    void bindViewCommands();
+    void bindLookCommands();
+    void bindLessonCommands();
+    void bindTeachCommands();
+    void bindFileCommands();
+    void bindHelpCommands();
+    void bindLists();
+    void addCheckMarks();
+    void refuse(std::initializer_list<const char*> ids, const std::function<QString()>& refusal);
     void addRefusals();
     void allowLessonKeys();
 

@@ -27,7 +27,6 @@
 #include "window/panels/transport_bar.h"
 #include "window/stage_view.h"
 #include "window/widgets/focus_return.h"
-#include "window/widgets/menu_button.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -52,61 +51,12 @@ private:
     const Look& look_;
 };
 
-// Keeps a notice over the narration. A lesson has none there, so it uses the diagram's lower edge.
-class NoticePlacer final : public QObject {
-public:
-    NoticePlacer(QWidget& notice, QWidget& narration, QWidget& diagram)
-        : QObject(&notice), notice_(notice), narration_(narration), diagram_(diagram) {
-        for (QWidget* widget : {&notice, &narration, &diagram})
-            widget->installEventFilter(this);
-    }
-
-    bool eventFilter(QObject*, QEvent* event) override {
-        const QEvent::Type type = event->type();
-        if (type != QEvent::Show && type != QEvent::Resize && type != QEvent::LayoutRequest)
-            return false;
-        if (notice_.isHidden()) return false;
-        const int covered = narration_.isVisible() ? narration_.height() : 0;
-        const int height = std::max(covered, notice_.heightForWidth(diagram_.width()));
-        const int bottom = diagram_.y() + diagram_.height() + covered;
-        notice_.setGeometry(0, bottom - height, diagram_.width(), height);
-        notice_.raise();
-        return false;
-    }
-
-private:
-    QWidget& notice_;
-    const QWidget& narration_;
-    const QWidget& diagram_;
-};
-
 QWidget* inOneColumn(std::initializer_list<QWidget*> parts, QWidget* parent) {
     auto* all = new QWidget(parent);
     auto* column = columnIn(all);
     for (QWidget* part : parts)
         column->addWidget(part);
     return all;
-}
-
-void fillPanelsMenu(QMenu& menu, Workspace& workspace, const Session& session) {
-    menu.clear();
-    const auto addSwitch = [&](const QString& label, bool isOn, const auto& toggle) {
-        QAction* entry = menu.addAction(label);
-        entry->setCheckable(true);
-        entry->setChecked(isOn);
-        QObject::connect(entry, &QAction::triggered, &workspace, toggle);
-    };
-    workspace.stage().addPanelActions(menu);
-    menu.addSeparator();
-    if (session.topic().network) {
-        addSwitch(Workspace::tr("Space-time diagram"), workspace.isSpaceTimeShown(),
-                  [&workspace](bool on) { workspace.setSpaceTimeShown(on); });
-    }
-    if (!session.topic().gauges.empty()) {
-        addSwitch(Workspace::tr("Show charts beside the diagram"),
-                  workspace.areChartsBesideDiagram(),
-                  [&workspace](bool on) { workspace.setChartsBesideDiagram(on); });
-    }
 }
 
 }  // namespace
@@ -125,7 +75,8 @@ Workspace::Workspace(Session& session, const Look& look, const figures::FigureCa
     columns_->setTitle(centre_, tr("Diagram"));
     columns_->setTitle(right_, tr("Rules and settings"));
     columns_->setWanted(left_, false);
-    columnIn(this)->addWidget(columns_);
+    columnIn(this)->addWidget(columns_, 1);
+    returnFocusAfterActions(*foot_, *stage_->stage());
     returnFocusAfterActions(*centre_, *stage_->stage());
     returnFocusAfterActions(*right_, *stage_->stage());
     returnFocusAfterActions(taskBar_->tools(), *stage_->stage(), FocusReturnFor::mouseOnly);
@@ -163,13 +114,15 @@ QWidget* Workspace::buildCentre(const figures::FigureCatalog& figures, FormView&
     centre_ = centre;
     // The main window moves this into its header.
     status_ = new StatusLine(session_, look_, centre);
-    QWidget* actionRow = buildActionRow(forms, centre);
+    actionBar_ = new ActionBar(session_, look_, forms, centre);
     setUpToolbar_ = new SetUpToolbar(session_, look_, centre);
     pictures_ = new QSplitter(Qt::Horizontal, centre);
     pictures_->setChildrenCollapsible(false);
     pictures_->setHandleWidth(1);
     stage_ = new StageView(session_, look_, figures, &forms, pictures_);
     stage_->setSandbox(true);
+    static_cast<QBoxLayout*>(stage_->layout())->insertWidget(0, actionBar_);
+    stage_->installEventFilter(this);
     connect(stage_->stage(), &stage::Stage::hintChanged, status_, &StatusLine::setHint);
     spaceTime_ = new SpaceTimeView(session_, look_, forms, *stage_->stage(), pictures_);
     spaceTime_->hide();
@@ -186,12 +139,15 @@ QWidget* Workspace::buildCentre(const figures::FigureCatalog& figures, FormView&
         return isLessonInView() && (taskBar_->takeMark(markId) || lesson_->takeClick(markId));
     });
     connect(status_->lessonButton(), &QPushButton::clicked, this, &Workspace::closeSandbox);
-    sandboxParts_ = {inOneColumn({actionRow, failure_}, centre)};
+    // Lasting messages go below the diagram, where they cover nothing and move no control.
+    QWidget* messages = inOneColumn({failure_}, centre);
+    QWidget* editorTools = inOneColumn({}, centre);
+    sandboxParts_ = {editorTools, messages};
     auto* column = columnIn(centre);
     column->addWidget(sandboxParts_.front());
     runParts_ = {buildFoot(figures, centre)};
     setUpFooter_ = new SetUpFooter(session_, look_, centre);
-    addToBox(column, {setUpToolbar_, {pictures_, 1}, foot_, setUpFooter_});
+    addToBox(column, {setUpToolbar_, {pictures_, 1}, messages, foot_, setUpFooter_});
     return centre;
 }
 
@@ -220,31 +176,28 @@ QWidget* Workspace::buildFoot(const figures::FigureCatalog& figures, QWidget* ce
     return foot;
 }
 
-QWidget* Workspace::buildActionRow(FormView& forms, QWidget* centre) {
-    auto* holder = new QWidget(centre);
-    actionBar_ = new ActionBar(session_, look_, forms, holder);
-    panelsButton_ = new MenuButton(tr("Panels"), look_, holder);
-    setRole(panelsButton_, "flat");
-    panelsButton_->setToolTip(tr("Choose what the diagram shows"));
-    connect(panelsButton_->menu(), &QMenu::aboutToShow, this,
-            [this] { fillPanelsMenu(*panelsButton_->menu(), *this, session_); });
-    addStop_ = makeButton(tr("Add stop"), "flat", holder);
-    addStop_->setToolTip(tr("Capture this moment as a stop in a lecture (Ctrl+Enter)"));
-    sidePanelButton_ = makeButton(tr("Scenario and settings"), "flat", holder);
-    sidePanelButton_->setCheckable(true);
-    sidePanelButton_->hide();
-    connect(sidePanelButton_, &QPushButton::clicked, this, &Workspace::setRightShown);
-    auto* row = rowIn(holder, {}, 6);
-    row->addWidget(actionBar_, 1);
-    row->addStretch(0);
-    for (QPushButton* button : {panelsButton_, addStop_, sidePanelButton_})
-        row->addWidget(button);
-    const auto applyLook = [this, row] {
-        row->setContentsMargins(look_.pixels(16), look_.air(8), look_.pixels(10), 0);
-    };
-    connect(&look_, &Look::changed, holder, applyLook);
-    applyLook();
-    return holder;
+bool Workspace::eventFilter(QObject*, QEvent* event) {
+    if (event->type() == QEvent::Resize) placeActions();
+    return false;
+}
+
+// The actions are a column while that leaves the diagram wide enough for its optional panels.
+void Workspace::placeActions() {
+    const bool isColumn = stage_->width() >= look_.pixels(1000);
+    static_cast<QBoxLayout*>(stage_->layout())
+        ->setDirection(isColumn ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    actionBar_->setVertical(isColumn);
+    actionBar_->setVisible(face_ == Face::sandbox && !session_.isSettingUp() && !showsImport());
+}
+
+// The sandbox's footer spans the window, unless the columns beside the diagram need the height.
+void Workspace::placeFoot() {
+    const bool spans = face_ == Face::sandbox && !editing_ && !leftWanted_ &&
+                       look_.height() == Look::Height::usual;
+    QWidget* holder = spans ? this : centre_;
+    if (foot_->parentWidget() == holder) return;
+    holder->layout()->addWidget(foot_);
+    foot_->setVisible(!session_.isSettingUp());
 }
 
 QWidget* Workspace::buildRight() {
@@ -305,9 +258,14 @@ void Workspace::showRunAlone() {
 void Workspace::setEditorPanes(const EditorPanes& panes) {
     editor_ = panes;
     static_cast<QVBoxLayout*>(layout())->insertWidget(0, panes.toolbar);
-    static_cast<QVBoxLayout*>(layout())->setStretchFactor(columns_, 1);
     left_->layout()->addWidget(panes.stops);
-    sandboxParts_.front()->layout()->addWidget(panes.aboveDiagram);
+    sidePanelButton_ = makeButton(tr("Settings"), "flat", centre_);
+    sidePanelButton_->setCheckable(true);
+    sidePanelButton_->hide();
+    connect(sidePanelButton_, &QPushButton::clicked, this, &Workspace::setRightShown);
+    auto* tools = rowIn(nullptr);
+    static_cast<QBoxLayout*>(sandboxParts_.front()->layout())->addLayout(tools);
+    addToBox(tools, {{panes.aboveDiagram, 1}, sidePanelButton_});
     foot_->layout()->addWidget(panes.belowTimeline);
     columns_->add(panes.inspector, Columns::Rank::side);
     columns_->setTitle(panes.inspector, tr("Stop"));
@@ -321,8 +279,7 @@ void Workspace::setEditing(bool editing) {
     for (QWidget* pane : {editor_.toolbar, editor_.stops, editor_.aboveDiagram,
                           editor_.belowTimeline, static_cast<QWidget*>(sidePanelButton_)})
         pane->setVisible(editing);
-    for (QWidget* part : std::initializer_list<QWidget*>{panelsButton_, addStop_, lesson_})
-        if (part) part->setVisible(!editing);
+    if (lesson_) lesson_->setVisible(!editing);
     columns_->setTitle(left_, editing ? tr("Stops") : tr("Lesson"));
     dragged_ = false;
     showColumns();
@@ -412,9 +369,14 @@ void Workspace::paintEvent(QPaintEvent*) {
     QPainter(this).fillRect(rect(), look_.color(Ink::ground));
 }
 
-void Workspace::addNotice(QWidget& notice) {
-    notice.setParent(centre_);
-    new NoticePlacer(notice, *narration_, *pictures_);
+void Workspace::fillPanelsMenu(QMenu& menu) {
+    stage_->addPanelActions(menu);
+    if (session_.topic().gauges.empty()) return;
+    menu.addSeparator();
+    QAction* entry = menu.addAction(tr("Show charts beside the diagram"));
+    entry->setCheckable(true);
+    entry->setChecked(chartsBeside_);
+    connect(entry, &QAction::triggered, this, &Workspace::setChartsBesideDiagram);
 }
 
 }  // namespace lockstep::window

@@ -76,7 +76,6 @@ public:
     void setEditing(bool editing);
     bool isEditing() const { return editing_; }
     void showInspector();
-    QPushButton* addStopButton() { return addStop_; }
 
     // An imported run opens with the diagram alone. The user's layout returns with the next run.
     bool showsImport() const { return layoutBeforeImport_.has_value(); }
@@ -119,12 +118,10 @@ public:
     StatePanel& state() { return right_->state(); }
     LogPanel& log() { return right_->log(); }
     SettingsPanel& settings() { return right_->settings(); }
-    QPushButton* panelsButton() { return panelsButton_; }
+    void fillPanelsMenu(QMenu& menu);
     NarrationBar& narration() { return *narration_; }
     TimelineStrip& strip() { return *strip_; }
     TransportBar& transport() { return *transport_; }
-    // Shows it over the narration, where it moves neither the diagram nor a control.
-    void addNotice(QWidget& notice);
     FailureBar& failure() { return *failure_; }
     StatusLine& status() { return *status_; }
     ActionBar& actionBar() { return *actionBar_; }
@@ -138,13 +135,15 @@ Q_SIGNALS:
     void faceChanged(lockstep::window::Workspace::Face face);
 
 protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
 
 private:
     QWidget* buildLeft();
     QWidget* buildCentre(const figures::FigureCatalog& figures, FormView& forms);
-    QWidget* buildActionRow(FormView& forms, QWidget* centre);
+    void placeActions();
+    void placeFoot();
     QWidget* buildRight();
     QWidget* buildFoot(const figures::FigureCatalog& figures, QWidget* centre);
     QWidget* buildLessonCode();
@@ -173,7 +172,6 @@ private:
     SpaceTimeView* spaceTime_ = nullptr;
     ChartsPanel* charts_ = nullptr;
     bool chartsBeside_ = false;
-    QPushButton* panelsButton_ = nullptr;
     NarrationBar* narration_ = nullptr;
     TimelineStrip* strip_ = nullptr;
     TransportBar* transport_ = nullptr;
@@ -206,7 +204,6 @@ private:
     EditorPanes editor_;
     bool editing_ = false;
     bool rightWantedBeforeEditing_ = true;
-    QPushButton* addStop_ = nullptr;
     QPushButton* sidePanelButton_ = nullptr;
     bool dragged_ = false;  // the columns have the widths that the user gave them
 };

@@ -8,6 +8,7 @@
 #include "window/panels/action_bar.h"
 #include "window/panels/charts_panel.h"
 #include "window/panels/code_panel.h"
+#include "window/panels/failure_bar.h"
 #include "window/panels/narration_bar.h"
 #include "window/panels/settings_panel.h"
 #include "window/panels/space_time_view.h"
@@ -43,7 +44,6 @@ void Workspace::applyImportLayout() {
     if (isImport == showsImport()) return;
     const Settings::Layout saved = userLayout();
     layoutBeforeImport_ = isImport ? std::optional(saved) : std::nullopt;
-    actionBar_->setVisible(!isImport);
     right_->setImported(isImport);
     setUserLayout(isImport ? Settings::Layout{false, false, static_cast<int>(Tab::log)} : saved);
 }
@@ -60,7 +60,7 @@ void Workspace::showColumns() {
     columns_->setWanted(right_, isRun && rightWanted_ && face_ == Face::sandbox);
     if (editor_.inspector)
         columns_->setWanted(editor_.inspector, isRun && editing_ && !rightWanted_);
-    sidePanelButton_->setChecked(rightWanted_);
+    if (sidePanelButton_) sidePanelButton_->setChecked(rightWanted_);
 }
 
 void Workspace::showSettings() {
@@ -177,6 +177,8 @@ void Workspace::resizeEvent(QResizeEvent* event) {
 
 // From 1366x768 up, the sandbox's diagram gets at least 60% of the window's area.
 void Workspace::layOut() {
+    placeActions();
+    placeFoot();
     const int total = width();
     const bool isLesson = face_ == Face::lesson;
     columns_->setMost(total < look_.pixels(640)                 ? 1
@@ -225,8 +227,11 @@ std::vector<QWidget*> Workspace::areas() {
     if (editing_) areas.push_back(editor_.toolbar);
     if (leftWanted_ || editing_) areas.push_back(left_);
     if (showsOnlyText()) return areas;
-    for (QWidget* area : std::initializer_list<QWidget*>{sandboxParts_.front(), pictures_})
+    for (QWidget* area :
+         std::initializer_list<QWidget*>{sandboxParts_.front(), actionBar_, stage_->stage(),
+                                         spaceTime_, failure_->parentWidget()})
         if (area->isVisibleTo(centre_)) areas.push_back(area);
+    if (chartsBeside_) areas.push_back(charts_);
     areas.push_back(foot_);
     if (rightWanted_ && face_ == Face::sandbox) areas.push_back(right_);
     if (editing_ && !rightWanted_) areas.push_back(editor_.inspector);

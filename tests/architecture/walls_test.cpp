@@ -203,7 +203,7 @@ TEST(Walls, TheWindowsDependenciesPointDown) {
     // The files and folders of app/window, from the bottom up.
     std::istringstream names(
         "call_later commands folder_lock look panel_choice quit_on_signal reach_thread "
-        "session settings widgets "
+        "session settings widgets menus "
         "forms diagram_input columns hand_in manual quiz grade stage_menu stage_view side_by_side "
         "lesson "
         "start_page learn teach "

@@ -59,7 +59,8 @@ protected:
     void addStopAt(Step wanted) {
         while (step() < wanted)
             ASSERT_TRUE(session().run().step());
-        click(author().isEditing() ? find(u"addStopHere"_s) : workspace().addStopButton());
+        author().isEditing() ? click(find(u"addStopHere"_s))
+                             : entry(barMenu(u"Teach"_s), u"Add this moment"_s)->trigger();
         settle();
     }
     void startLecture() {
@@ -457,11 +458,11 @@ TEST_F(LessonEditor, RefusesFilesThatAreNotLessons) {
     EXPECT_TRUE(author().files().isModified());
 }
 
-TEST_F(LessonEditor, AddStopFitsBesideEveryTopicsActionsAndCapturesIt) {
+TEST_F(LessonEditor, AddStopCapturesEveryTopic) {
     for (const auto& topic : catalog.topics()) {
         window->startTopic(*topic, false);
         settle();
-        EXPECT_TRUE(workspace().addStopButton()->isVisible());
+        EXPECT_TRUE(entry(barMenu(u"Teach"_s), u"Add this moment"_s)->isEnabled());
         const lesson::Sandbox& content = session().sandbox().content();
         for (const lesson::Sandbox::Button& action : content.actions) {
             if (action.isInMenu) continue;

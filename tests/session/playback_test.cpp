@@ -109,13 +109,6 @@ TEST(Speed, HasWords) {
     EXPECT_EQ(session::speedMeaning(10), "1 s of playback = 10 s");
 }
 
-TEST(Speed, ItsSliderIsLogarithmic) {
-    EXPECT_DOUBLE_EQ(session::speedToPlace(session::Playback::slowest), 0);
-    EXPECT_DOUBLE_EQ(session::speedToPlace(session::Playback::fastest), 1);
-    EXPECT_NEAR(session::speedToPlace(0.1), 0.5, 1e-9);
-    EXPECT_NEAR(session::placeToSpeed(0.5), 0.1, 1e-9);
-}
-
 TEST(Speed, GoesThroughTheUsualOnes) {
     const Catalog catalog = allTopics();
     session::Run run(catalog);

@@ -35,7 +35,7 @@ if(TARGET lockstep_window)
             lockstep_exporting Qt6::Test)
   lockstep_test(test_window_data images_test.cpp imported_runs_test.cpp released_data_test.cpp
     QT LIBS lockstep_window lockstep_lesson lockstep_catalog lockstep_script lockstep_publish Qt6::Test)
-  lockstep_test(test_window_editing copying_test.cpp editing_test.cpp
+  lockstep_test(test_window_editing copying_test.cpp editing_test.cpp shell_test.cpp
     QT LIBS lockstep_window lockstep_lesson lockstep_catalog Qt6::Test)
   lockstep_test(test_window_builder builder_test.cpp
     QT LIBS lockstep_window lockstep_lesson lockstep_catalog Qt6::Test)

@@ -301,11 +301,12 @@ TEST_F(Acting, TheFlawsButtonCountsTheBrokenRules) {
 
 TEST_F(Acting, TheHeaderReportsAViolationAndLeadsToIt) {
     QPushButton* summary = window->header().lights()->summaryButton();
-    EXPECT_TRUE(summary->text().endsWith(u"invariants hold"_s));
+    EXPECT_FALSE(summary->isVisible());
     flawsMenu()->actions().front()->trigger();  // leads without counting votes
     EXPECT_TRUE(session().timeline().world().flaws().has(0));
     ASSERT_EQ(session().act(u"timeout S1"_s), QString());
     ASSERT_EQ(session().act(u"timeout S2"_s), QString());
+    EXPECT_TRUE(summary->isVisible());
     EXPECT_TRUE(summary->text().endsWith(u"violated"_s));
     const Break violation = session().timeline().breaks().front();
     session().run().step();
@@ -315,14 +316,12 @@ TEST_F(Acting, TheHeaderReportsAViolationAndLeadsToIt) {
     listed->trigger();
     EXPECT_EQ(step(), violation.step);
     session().run().goTo(0);
-    EXPECT_TRUE(summary->text().endsWith(u"invariants hold"_s));
+    EXPECT_FALSE(summary->isVisible());
 }
 
 TEST_F(Acting, AnInvariantThatDoesNotApplySaysWhy) {
     enter("ring");
-    const auto first = [&] {
-        return menuOf(window->header().lights()->summaryButton())->actions().front();
-    };
+    const auto first = [&] { return barMenu(u"Simulation"_s, u"Invariants"_s)->actions().front(); };
     ASSERT_EQ(session().act(u"hash md5-ketama"_s), QString());
     EXPECT_TRUE(first()->text().endsWith(u"holds"_s));
     ASSERT_EQ(session().act(u"weight S1 3"_s), QString());

@@ -54,7 +54,7 @@ TEST_F(ChartsBeside, ThePanelsMenuMovesThemBesideTheDiagram) {
     open("breaker");
     settle();
     const int width = workspace().stage().width();
-    entry(menuOf(workspace().panelsButton()), u"Show charts"_s)->trigger();
+    entry(panelsMenu(), u"Show charts"_s)->trigger();
     settle();
     EXPECT_TRUE(workspace().areChartsShown());
     EXPECT_LT(workspace().stage().width(), width);

@@ -46,8 +46,8 @@ protected:
 TEST_F(Copying, AnyPanelButTheLastCanBeTurnedOffAndStaysOffInASlide) {
     enterWithLog();
     EXPECT_TRUE(copied().contains("\"follower"));
-    entry(menuOf(workspace().panelsButton()), u"Cluster"_s)->trigger();
-    EXPECT_FALSE(entry(menuOf(workspace().panelsButton()), u"Logs"_s)->isEnabled());
+    entry(panelsMenu(), u"Cluster"_s)->trigger();
+    EXPECT_FALSE(entry(panelsMenu(), u"Logs"_s)->isEnabled());
     EXPECT_FALSE(copied().contains("\"follower"));
     const QByteArray slide = exported(u"logs.html"_s);
     EXPECT_TRUE(slide.contains(">S5<"));

@@ -13,6 +13,7 @@
 #include "window/real_input.h"
 #include "window/review/page.h"
 #include "window/widgets/choice_box.h"
+#include "window/widgets/dial_editor.h"
 
 namespace lockstep::testing {
 namespace {
@@ -72,8 +73,8 @@ TEST_F(HiddenScreens, ARecentRunDoesNotOpenInsideTheEditor) {
 TEST_F(HiddenScreens, TheEditorStaysOpenWhenItSwitchesTopics) {
     enter();
     press(Qt::Key_Return, Qt::ControlModifier);
-    Q_EMIT window->header().findChild<QLabel*>(u"breadcrumb"_s)->linkActivated({});
-    chooseTopic("paxos");
+    entry(entry(menuOf(&window->header().chooser()), u"Switch topic"_s)->menu(), u"Paxos"_s)
+        ->trigger();
     EXPECT_EQ(session().topic().id, "paxos");
     EXPECT_TRUE(window->author().isEditing());
 }
@@ -143,7 +144,10 @@ TEST_F(KeyboardFocus, EnterBelongsToTheServersField) {
 }
 
 TEST_F(KeyboardFocus, DigitsBelongToAFocusedList) {
-    workspace().sidePanel().scenarios().setFocus();
+    enter("balance");
+    auto* list = workspace().settings().editor(u"policy"_s)->findChild<QComboBox*>();
+    list->setFocus();
+    ASSERT_TRUE(list->hasFocus());
     typeText("2");
     EXPECT_EQ(form(), nullptr);
 }

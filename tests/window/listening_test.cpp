@@ -237,7 +237,7 @@ TEST_F(Listening, SlidersSayWhatTheyAreAndWhereTheyStand) {
     slider->setFocus();
     press(Qt::Key_Right);
     EXPECT_GT(told->valueInterface()->currentValue().toDouble(), before);
-    EXPECT_EQ(tree(workspace().transport().speedSlider())->role(), QAccessible::Slider);
+    EXPECT_EQ(tree(workspace().transport().speedButton())->role(), QAccessible::ButtonMenu);
 }
 
 TEST_F(Listening, ATextThatBeginsWithALinkLetsTheKeyboardGoBack) {

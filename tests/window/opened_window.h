@@ -5,6 +5,7 @@
 #include <gmock/gmock.h>
 
 #include <QApplication>
+#include <QMenuBar>
 #include <QTemporaryDir>
 #include <QTest>
 #include <cstdlib>
@@ -85,16 +86,25 @@ protected:
         return {};
     }
     // The entry of a menu that begins with these words; null if there is none.
-    static QAction* entry(QMenu* menu, const QString& words) {
+    static QAction* entry(QWidget* menu, const QString& words) {
         for (QAction* action : menu->actions()) {
             if (action->text().remove(u'&').startsWith(words)) return action;
         }
         return nullptr;
     }
     // A button's menu, filled as if it had been opened.
-    static QMenu* menuOf(QPushButton* button) {
-        Q_EMIT button->menu()->aboutToShow();
-        return button->menu();
+    static QMenu* menuOf(QPushButton* button) { return filled(button->menu()); }
+    static QMenu* filled(QMenu* menu) {
+        Q_EMIT menu->aboutToShow();
+        return menu;
+    }
+    // A menu of the menu bar, or one of its submenus.
+    QMenu* barMenu(const QString& title, const QString& submenu = {}) {
+        QMenu* menu = filled(entry(window->menuBar(), title)->menu());
+        return submenu.isEmpty() ? menu : filled(entry(menu, submenu)->menu());
+    }
+    QMenu* panelsMenu() {
+        return barMenu(QStringLiteral("View"), QStringLiteral("Diagram panels"));
     }
     QMenu* flawsMenu() { return menuOf(workspace().actionBar().flawsButton()); }
     // The open menu, popup or in-place field, or null.

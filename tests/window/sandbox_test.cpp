@@ -6,11 +6,11 @@
 #include "session/sandbox/sandbox_visibility.h"
 #include "window/opened_window.h"
 #include "window/panels/code_panel.h"
+#include "window/panels/header_bar.h"
 #include "window/panels/rules_panel.h"
 #include "window/panels/settings_panel.h"
 #include "window/panels/status_line.h"
 #include "window/runs/last_runs.h"
-#include "window/widgets/choice_box.h"
 #include "window/widgets/dial_editor.h"
 #include "window/widgets/entry_button.h"
 
@@ -88,24 +88,25 @@ TEST_F(Sandbox, ThePanelsMenuBringsBackAPanelThatDoesNotFit) {
                                       [](const auto& panel) { return !panel.isShown; });
     ASSERT_NE(missing, panels.end());
     const std::size_t marks = stage.stage()->figure()->marks.size();
-    menuOf(workspace().panelsButton())->actions().at(missing - panels.begin())->trigger();
+    panelsMenu()->actions().at(missing - panels.begin())->trigger();
     EXPECT_GT(stage.stage()->figure()->marks.size(), marks);
-    entry(menuOf(workspace().panelsButton()), u"Reset"_s)->trigger();
+    entry(panelsMenu(), u"Reset"_s)->trigger();
     EXPECT_EQ(stage.stage()->figure()->marks.size(), marks);
 }
 
 TEST_F(Sandbox, AScenarioPlaysUnlessMotionIsReduced) {
     startSample();
     EXPECT_FALSE(session().playback().isPlaying());
-    EXPECT_TRUE(side().scenarios().isVisible());
-    EXPECT_EQ(side().scenarios().currentText(), u"One proposer"_s);
+    QPushButton& chooser = window->header().chooser();
+    EXPECT_TRUE(chooser.isVisible());
+    EXPECT_TRUE(chooser.text().endsWith(u"One proposer"_s));
     window->look().setReducedMotion(false);
-    QTest::keyClick(&side().scenarios(), Qt::Key_Down);
-    EXPECT_EQ(side().description(), u"A majority is enough."_s);
+    menuOf(&chooser)->actions().at(1)->trigger();
+    EXPECT_EQ(workspace().status().findChild<QLabel*>()->text(), u"A majority is enough."_s);
     EXPECT_TRUE(session().playback().isPlaying());
     // Without processing events, because this short scenario would play to its end.
     window->startTopic(*catalog.find("paxos"));
-    EXPECT_EQ(side().scenarios().currentText(), u"One proposer"_s);
+    EXPECT_TRUE(chooser.text().endsWith(u"One proposer"_s));
     EXPECT_TRUE(session().playback().isPlaying());
 }
 

@@ -92,7 +92,10 @@ TEST_F(Stepping, SpacePlaysAndPausesAndTheSpeedHasKeys) {
     EXPECT_GT(session().playback().speed(), speed);
     type('-');
     EXPECT_DOUBLE_EQ(session().playback().speed(), speed);
-    workspace().transport().speedSlider()->setValue(0);
+    entry(menuOf(workspace().transport().speedButton()), u"2×"_s)->trigger();
+    EXPECT_DOUBLE_EQ(session().playback().speed(), 2 * speed);
+    click(buttonIn(&workspace(), u"Steady"_s));
+    menuOf(workspace().transport().speedButton())->actions().front()->trigger();
     EXPECT_DOUBLE_EQ(session().playback().speed(), session::Playback::slowest);
 }
 

@@ -431,12 +431,4 @@ std::string speedMeaning(double speed) {
     return text::message("1 s of playback = {duration}", {{"duration", toText(rounded)}});
 }
 
-double speedToPlace(double speed) {
-    return std::log(speed / Playback::slowest) / std::log(Playback::fastest / Playback::slowest);
-}
-
-double placeToSpeed(double place) {
-    return Playback::slowest * std::pow(Playback::fastest / Playback::slowest, place);
-}
-
 }  // namespace lockstep::session

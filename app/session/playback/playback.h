@@ -137,8 +137,4 @@ private:
 std::string speedText(double speed);     // "1/50", "1", "2.5"
 std::string speedMeaning(double speed);  // "1 s here = 20 ms"
 
-// Converts between a speed and a slider position from 0 to 1, on a log scale.
-double speedToPlace(double speed);
-double placeToSpeed(double place);
-
 }  // namespace lockstep::session

@@ -21,9 +21,7 @@ namespace lockstep::window {
 
 using authoring::Document;
 
-Author::Author(const Parts& parts) : parts_(parts) {
-    connect(parts_.workspace.addStopButton(), &QPushButton::clicked, this, &Author::addStop);
-}
+Author::Author(const Parts& parts) : parts_(parts) {}
 
 Author::~Author() = default;
 
@@ -148,6 +146,10 @@ void Author::offerRecovery() {
 }
 
 // --- The open document --------------------------------------------------------------------------
+
+void Author::undo() { editor_->undo(); }
+
+void Author::redo() { editor_->redo(); }
 
 void Author::save() { files_->save(); }
 

@@ -74,6 +74,8 @@ public:
     bool isEditing() const;
 
     // --- These require hasDocument().
+    void undo();
+    void redo();
     void save();
     void saveAs();
     void present();

@@ -27,7 +27,6 @@ Preview::Preview(const Author::Parts& parts, std::shared_ptr<const session::Shel
     setAttribute(Qt::WA_DeleteOnClose);
     Workspace* workspace = workspace_.get();
     workspace->setLessonPanel(panel_);
-    workspace->addStopButton()->hide();
     new Trials(session_, parts.figures, parts.look, panel_->page(), workspace);
     auto* column = columnIn(this);
     column->addWidget(buildBar());

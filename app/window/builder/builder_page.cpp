@@ -12,6 +12,7 @@
 #include "window/builder/figure_preview.h"
 #include "window/builder/frames_panel.h"
 #include "window/call_later.h"
+#include "window/commands.h"
 #include "window/settings.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/picture_menu.h"
@@ -25,8 +26,7 @@ namespace {
 
 // A click leaves the keyboard on the timeline or the preview.
 QPushButton* buttonFor(QAction* command, const char* role, QWidget* parent) {
-    QPushButton* button = makeButton(command->text(), role, parent,
-                                     command->shortcut().toString(QKeySequence::NativeText));
+    QPushButton* button = makeButton(command->text(), role, parent, command->toolTip());
     button->setFocusPolicy(Qt::TabFocus);
     QObject::connect(button, &QPushButton::clicked, command, &QAction::trigger);
     return button;
@@ -76,10 +76,9 @@ BuilderPage::~BuilderPage() { delete widget(); }
 
 std::vector<QWidget*> BuilderPage::areas() const { return {preview_, frames_, side_}; }
 
-QAction* BuilderPage::addCommand(const QString& name, const QStringList& keys,
+QAction* BuilderPage::addCommand(const QString& name, const QStringList& ids,
                                  const std::function<void()>& work) {
-    QAction* command = addAction(name);
-    command->setShortcuts(QKeySequence::listFromString(keys.join(u"; "_s)));
+    QAction* command = addPageAction(*this, name, ids);
     connect(command, &QAction::triggered, this, work);
     return command;
 }
@@ -94,13 +93,12 @@ QWidget* BuilderPage::buildPreview(QWidget* parent) {
     QLabel* heading = makeLabel(tr("PREVIEW"), "caps", area);
     heading->setContentsMargins(0, 0, 12, 0);
     QWidget* solution = buildSolutionSwitch(area);
-    undo_ = buttonFor(addCommand(tr("Undo"), {u"Ctrl+Z"_s}, [this] { controller_.undo(); }), "link",
+    undo_ = buttonFor(addCommand(tr("Undo"), {u"undo"_s}, [this] { controller_.undo(); }), "link",
                       area);
-    redo_ = buttonFor(
-        addCommand(tr("Redo"), {u"Ctrl+Shift+Z"_s, u"Ctrl+Y"_s}, [this] { controller_.redo(); }),
-        "link", area);
+    redo_ = buttonFor(addCommand(tr("Redo"), {u"redo"_s}, [this] { controller_.redo(); }), "link",
+                      area);
     QAction* save =
-        addCommand(tr("Save for editing"), {u"Ctrl+S"_s}, [this] { files_.saveEditable(); });
+        addCommand(tr("Save for editing"), {u"save"_s}, [this] { files_.saveEditable(); });
     auto* row = rowIn(nullptr);
     addToBox(row, {heading, solution, {status_, 1}, undo_, redo_, buttonFor(save, "link", area)});
     preview_ = new FigurePreview(controller_, look_, area);
@@ -146,11 +144,11 @@ void BuilderPage::buildSide(QWidget* parent) {
     keepFocusInSight(area, 24);
     auto* footer = new QWidget(side_);
     setRole(footer, "footer");
-    QAction* copying = addCommand(tr("Copy"), {u"Ctrl+C"_s, u"Ctrl+Shift+C"_s}, [this] { copy(); });
-    QAction* saving = addCommand(tr("Save…"), {u"Ctrl+E"_s, u"Ctrl+Shift+S"_s}, [this] {
+    QAction* copying = addCommand(tr("Copy"), {u"copyImage"_s}, [this] { copy(); });
+    QAction* saving = addCommand(tr("Save…"), {u"export"_s, u"saveAs"_s}, [this] {
         files_.chooseAndSave(options_->formats()->currentData().toString());
     });
-    QAction* closing = addCommand(tr("Close"), {u"Ctrl+W"_s}, [this] { Q_EMIT closeRequested(); });
+    QAction* closing = addCommand(tr("Close"), {u"close"_s}, [this] { Q_EMIT closeRequested(); });
     addToBox(rowIn(footer, {15, 13, 23, 13}, 8), {buttonFor(closing, "flat", footer),
                                                   {buttonFor(saving, nullptr, footer), 1},
                                                   {buttonFor(copying, "primary", footer), 1}});

@@ -38,7 +38,7 @@ Q_SIGNALS:
     void closeRequested();
 
 private:
-    QAction* addCommand(const QString& name, const QStringList& keys,
+    QAction* addCommand(const QString& name, const QStringList& ids,
                         const std::function<void()>& work);
     QWidget* buildPreview(QWidget* parent);
     QWidget* buildSolutionSwitch(QWidget* parent);

@@ -139,7 +139,7 @@ void FigureScreens::makeFigure() {
             &FigureScreens::resumeWithRun);
     connect(menu->addAction(tr("Start a new figure")), &QAction::triggered, this,
             &FigureScreens::startFromView);
-    menu->popup(parts_.header.mapToGlobal(parts_.header.figureButton()->geometry().bottomLeft()));
+    menu->popup(parts_.header.mapToGlobal(parts_.header.exportButton()->geometry().bottomLeft()));
 }
 
 std::optional<builder::Document> FigureScreens::copyRunOnScreen() {

@@ -9,6 +9,7 @@
 #include "session/sandbox/sandbox_visibility.h"
 #include "window/forms/form_view.h"
 #include "window/panels/explore_page.h"
+#include "window/widgets/command_button.h"
 #include "window/widgets/menu_button.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
@@ -19,35 +20,65 @@ namespace {
 
 QPoint pointBelow(const QWidget& widget) { return widget.mapToGlobal(QPoint(0, widget.height())); }
 
-// Flaws change only the built-in code, not the user's program.
-bool offersFlaws(const Session& session) {
-    return !session.topic().flaws.empty() && !nodes::usesOwnProgram(session.timeline()) &&
-           !session::hidesFlaws(session.lesson().view());
-}
-
 }  // namespace
 
 ActionBar::ActionBar(Session& session, const Look& look, FormView& forms, QWidget* parent)
     : QWidget(parent),
       session_(session),
+      look_(look),
       forms_(forms),
-      flaws_(new MenuButton(tr("Break a rule"), look, this)),
+      flaws_(new MenuButton(commandButtonLabel("flaws"), look, this)),
       more_(new MenuButton(tr("More"), look, this)) {
     setAccessibleName(tr("Actions"));
+    setRole(this, "actions");
     auto* row = rowIn(this, {}, 6);
     row->setSizeConstraint(QLayout::SetNoConstraint);
     addToBox(row, {flaws_, more_, flexibleSpace});
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     flaws_->setToolTip(tr("Turn on a flaw to see why the protocol needs that rule"));
     more_->setToolTip(tr("More actions"));
-    connect(flaws_->menu(), &QMenu::aboutToShow, this, [this] { fillFlaws(*flaws_->menu()); });
-    connect(more_->menu(), &QMenu::aboutToShow, this, &ActionBar::fillMore);
+    fillWhenShown(*flaws_->menu(), [this](QMenu& menu) { fillFlaws(menu); });
+    fillWhenShown(*more_->menu(), [this](QMenu& menu) { fillMore(menu); });
+    pauseWhileOpen(*more_->menu());
     connect(&session_, &Session::runChanged, this, &ActionBar::rebuild);
     connect(&session_, &Session::askingChanged, this, &ActionBar::fit);
     connect(&session_, &Session::moved, this, &ActionBar::refresh);
 }
 
-QSize ActionBar::minimumSizeHint() const { return {0, sizeHint().height()}; }
+QSize ActionBar::minimumSizeHint() const { return {0, isVertical_ ? 0 : sizeHint().height()}; }
+
+void ActionBar::setVertical(bool isVertical) {
+    isVertical_ = isVertical;
+    auto* box = static_cast<QBoxLayout*>(layout());
+    box->setDirection(isVertical ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    box->setSpacing(look_.pixels(6));
+    box->setContentsMargins(look_.pixels(16), look_.air(isVertical ? 16 : 8), 0, 0);
+    // The column's width is fixed, so that a new label does not move the diagram.
+    const int columnWidth = look_.pixels(184);
+    setMinimumWidth(isVertical ? columnWidth : 0);
+    setMaximumWidth(isVertical ? columnWidth : QWIDGETSIZE_MAX);
+    isVertical ? setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored)
+               : setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    fit();
+}
+
+void ActionBar::addLeadingButton(QPushButton* button) {
+    leading_ = button;
+    static_cast<QBoxLayout*>(layout())->insertWidget(0, button);
+    setTabOrder(tabStopBefore(buttons_.empty() ? flaws_ : buttons_.front()), button);
+}
+
+// Flaws change only the built-in code, not the user's program.
+bool ActionBar::offersFlaws() const {
+    return !session_.topic().flaws.empty() && !nodes::usesOwnProgram(session_.timeline()) &&
+           !session::hidesFlaws(session_.lesson().view());
+}
+
+// Otherwise the leader could change, or a message arrive, while the user reads the entries.
+void ActionBar::pauseWhileOpen(QMenu& menu) {
+    connect(&menu, &QMenu::aboutToShow, this, [this] { session_.sandbox().openMenu(); });
+    connect(&menu, &QMenu::aboutToHide, this, [this] { session_.sandbox().closeMenu(); });
+}
 
 // Buttons know their new size only some time after the look has changed.
 bool ActionBar::event(QEvent* event) {
@@ -62,22 +93,25 @@ bool ActionBar::applies(std::size_t action) const {
 
 // The bar never wraps. Buttons that do not fit move to the More menu.
 void ActionBar::fit() {
-    int room = width() - more_->sizeHint().width();
+    const auto lengthOf = [this](QSize area) { return isVertical_ ? area.height() : area.width(); };
+    int room = lengthOf(size().shrunkBy(layout()->contentsMargins())) - lengthOf(more_->sizeHint());
+    if (leading_ && !leading_->isHidden())
+        room -= lengthOf(leading_->sizeHint()) + layout()->spacing();
     const auto showIfRoom = [&](QPushButton* button) {
-        room -= button->sizeHint().width() + layout()->spacing();
+        room -= lengthOf(button->sizeHint()) + layout()->spacing();
         button->setVisible(room >= 0);
     };
-    if (builtFor_ && offersFlaws(session_)) {
-        showIfRoom(flaws_);
-    } else {
-        flaws_->hide();
-    }
     for (std::size_t i = 0; i < buttons_.size(); ++i) {
         if (applicable_[i]) {
             showIfRoom(buttons_[i]);
         } else {
             buttons_[i]->hide();
         }
+    }
+    if (builtFor_ && offersFlaws()) {
+        showIfRoom(flaws_);
+    } else {
+        flaws_->hide();
     }
 }
 
@@ -95,7 +129,7 @@ void ActionBar::rebuild() {
         auto* button = new QPushButton(withoutKey(QString::fromStdString(actions_[i].label)), this);
         button->setToolTip(QString::fromStdString(actions_[i].tooltip));
         connect(button, &QPushButton::clicked, this, [this, i] { trigger(i); });
-        static_cast<QHBoxLayout*>(layout())->insertWidget(static_cast<int>(i), button);
+        static_cast<QBoxLayout*>(layout())->insertWidget(layout()->indexOf(flaws_), button);
         setTabOrder(buttons_.empty() ? tabStopBefore(flaws_) : buttons_.back(), button);
         buttons_.push_back(button);
         applicable_.push_back(applies(i));
@@ -123,7 +157,7 @@ void ActionBar::refresh() {
 
 void ActionBar::trigger(std::size_t index) {
     const std::vector<Offer> offers = session::offersFor(actions_[index], session_.timeline());
-    if (!actions_[index].needsTarget) {
+    if (session::actsAtOnce(actions_[index], offers)) {
         Q_EMIT aboutToAct();
         return forms_.perform(offers.front(), pointBelow(*buttons_[index]));
     }
@@ -131,6 +165,7 @@ void ActionBar::trigger(std::size_t index) {
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setAccessibleName(buttons_[index]->text());
     addTargets(*menu, offers, *buttons_[index]);
+    pauseWhileOpen(*menu);
     menu->popup(pointBelow(*buttons_[index]));
     if (QAction* first = menu->actions().front(); first->isEnabled()) menu->setActiveAction(first);
 }
@@ -140,9 +175,7 @@ void ActionBar::addTargets(QMenu& menu, const std::vector<Offer>& offers, const 
     if (offers.empty()) menu.addAction(tr("None available right now"))->setEnabled(false);
 }
 
-void ActionBar::fillFlaws(QMenu& menu) {
-    menu.clear();
-    const FlawSet flaws = session_.timeline().world().flaws();
+void ActionBar::addFlaws(QMenu& menu) {
     std::size_t index = 0;
     for (const session::SandboxView::Flaw& flaw : session_.sandbox().view().flaws) {
         QAction* entry = menu.addAction(withoutKey(QString::fromUtf8(flaw.spec->title)));
@@ -155,37 +188,45 @@ void ActionBar::fillFlaws(QMenu& menu) {
                 [this, index] { session_.run().tell(session_.sandbox().toggleFlaw(index)); });
         ++index;
     }
+}
+
+void ActionBar::fillFlaws(QMenu& menu) {
+    addFlaws(menu);
+    const FlawSet flaws = session_.timeline().world().flaws();
     if (!ExplorePage::refusal(session_).isEmpty()) return;
     menu.addSeparator();
-    QAction* search = menu.addAction(tr("Find a violation…"));
+    QAction* search = menu.addAction(commandButtonLabel("search"));
     search->setToolTip(tr("Search for the shortest run that violates an invariant"));
     connect(search, &QAction::triggered, this,
             [this, atOnce = flaws.bits() != 0] { Q_EMIT searchRequested(atOnce); });
 }
 
-void ActionBar::fillMore() {
-    QMenu& menu = *more_->menu();
-    qDeleteAll(menu.findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
-    menu.clear();
+void ActionBar::addEntries(QMenu& menu, bool includesButtons) {
     for (std::size_t i = 0; i < actions_.size(); ++i) {
-        if (!applies(i) || (i < buttons_.size() && !buttons_[i]->isHidden())) continue;
-        const std::vector<Offer> offers = session::offersFor(actions_[i], session_.timeline());
-        if (actions_[i].needsTarget) {
+        const bool hasButton = i < buttons_.size() && !buttons_[i]->isHidden();
+        if (!applies(i) || (hasButton && !includesButtons)) continue;
+        std::vector<Offer> offers = session::offersFor(actions_[i], session_.timeline());
+        if (!session::actsAtOnce(actions_[i], offers)) {
             QMenu* targets = menu.addMenu(withoutKey(QString::fromStdString(actions_[i].label)));
             targets->menuAction()->setToolTip(QString::fromStdString(actions_[i].tooltip));
             targets->setEnabled(!offers.empty());
             addTargets(*targets, offers, *more_);
         } else {
+            offers.front().label = session::buttonOffer(actions_[i], session_.timeline()).label;
             forms_.addOffers(menu, offers, pointBelow(*more_));
         }
     }
-    if (flaws_->isHidden() && offersFlaws(session_)) {
-        QMenu* flaws = menu.addMenu(tr("Break a rule"));
+}
+
+void ActionBar::fillMore(QMenu& menu) {
+    addEntries(menu, false);
+    if (flaws_->isHidden() && offersFlaws()) {
+        QMenu* flaws = menu.addMenu(commandButtonLabel("flaws"));
         flaws->setToolTipsVisible(true);
         fillFlaws(*flaws);
     }
     menu.addSeparator();
-    connect(menu.addAction(tr("Type an action…")), &QAction::triggered, this,
+    connect(menu.addAction(commandButtonLabel("type")), &QAction::triggered, this,
             &ActionBar::commandLineRequested);
 }
 

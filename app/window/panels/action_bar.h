@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The row of buttons above the sandbox's diagram: the topic's main actions, Break a rule, and More.
+// The buttons at the diagram's upper left: the topic's main actions, Break a rule, and More.
 #pragma once
 
 #include <QMenu>
@@ -26,6 +26,15 @@ public:
     QPushButton* flawsButton() { return flaws_; }
     QPushButton* moreButton() { return more_; }
     QSize minimumSizeHint() const override;
+    // A column beside the diagram, or else a row above it.
+    void setVertical(bool isVertical);
+    // Adds a button before the topic's own. The caller shows and hides it.
+    void addLeadingButton(QPushButton* button);
+
+    bool offersFlaws() const;
+    void addFlaws(QMenu& menu);
+    // Adds the actions that have no button on screen, or all of them.
+    void addEntries(QMenu& menu, bool includesButtons);
 
 Q_SIGNALS:
     void aboutToAct();  // a button without a menu was pressed
@@ -39,20 +48,24 @@ protected:
 private:
     bool applies(std::size_t action) const;
     void fit();
+    void pauseWhileOpen(QMenu& menu);
     void rebuild();
     void refresh();
     void trigger(std::size_t index);
     void addTargets(QMenu& menu, const std::vector<Offer>& offers, const QWidget& anchor);
     void fillFlaws(QMenu& menu);
-    void fillMore();
+    void fillMore(QMenu& menu);
 
     Session& session_;
+    const Look& look_;
     FormView& forms_;
     std::vector<session::SandboxAction> actions_;
     std::vector<QPushButton*> buttons_;  // for the main actions, which come first in actions_
     std::vector<bool> applicable_;       // for each button, as of the last refresh
     QPushButton* flaws_;
     QPushButton* more_;
+    QPushButton* leading_ = nullptr;
+    bool isVertical_ = false;
     const TopicInfo* builtFor_ = nullptr;
 };
 

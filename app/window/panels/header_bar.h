@@ -1,78 +1,28 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The window's header: where the user is, whether the invariants hold, and the main menu.
+// The window's header: where the user is, the mode, and the Present and Export buttons.
 #pragma once
 
-#include <QAbstractButton>
 #include <QLabel>
+#include <QMenuBar>
 #include <QPushButton>
 #include <QToolButton>
 #include <QWidget>
-#include <vector>
+#include <functional>
+#include <utility>
 
 #include "window/look.h"
+#include "window/panels/invariant_lights.h"
+#include "window/panels/scenario_chooser.h"
 #include "window/session.h"
 
 namespace lockstep::window {
-
-// Names a violated invariant in a lesson. Clicking it goes to the violation.
-class InvariantLight final : public QAbstractButton {
-    Q_OBJECT
-
-public:
-    InvariantLight(const Look& look, const InvariantSpec& invariant, QWidget* parent);
-
-    // Null while the invariant holds.
-    void setViolation(const Break* violation);
-    bool isBroken() const { return isBroken_; }
-    Step brokenAt() const { return step_; }
-    QSize sizeHint() const override;
-    QSize minimumSizeHint() const override;
-
-protected:
-    void paintEvent(QPaintEvent* event) override;
-
-private:
-    const Look& look_;
-    const InvariantSpec& invariant_;
-    bool isBroken_ = false;
-    Step step_ = 0;
-};
-
-// The sandbox shows one summary button, whose menu lists every invariant. A lesson shows only the
-// invariants that are violated.
-class InvariantLights final : public QWidget {
-    Q_OBJECT
-
-public:
-    enum class Mode { hidden, violations, icon, summary };
-
-    InvariantLights(Session& session, const Look& look, QWidget* parent = nullptr);
-
-    const std::vector<InvariantLight*>& lights() const { return lights_; }
-    QPushButton* summaryButton() { return summary_; }
-    void setMode(Mode mode);
-
-private:
-    void rebuild();
-    void refresh();
-    void showLights();
-    void applyLook();
-    void fillMenu();
-    void listProblems(QMenu& menu);
-
-    Session& session_;
-    const Look& look_;
-    Mode mode_ = Mode::hidden;
-    std::vector<InvariantLight*> lights_;
-    QPushButton* summary_;
-    bool showsViolation_ = false;
-};
 
 class HeaderBar final : public QWidget {
     Q_OBJECT
 
 public:
-    HeaderBar(Session& session, const Look& look, QWidget* parent = nullptr);
+    // In a very short window, a button in the header takes the place of the menu bar.
+    HeaderBar(Session& session, const Look& look, QMenuBar& menuBar, QWidget* parent);
 
     // On the start page there is no run to show.
     void setRunShown(bool shown);
@@ -84,17 +34,23 @@ public:
     void setSubtitle(const QString& subtitle);
     // Shows this widget in the middle of the header while the sandbox is open.
     void setStatus(QWidget* status);
-    void setModeSwitch(QWidget* modeSwitch);
+    // Tells the mode switch whether the run on screen has a Set up mode.
+    void setSetUpCheck(std::function<bool()> canSetUp) { canSetUp_ = std::move(canSetUp); }
+    void openMenuBar();
+    QMenuBar& menuBar() { return menuBar_; }
+    ScenarioChooser& chooser() { return *chooser_; }
     // The breadcrumb of a page that shows no run.
     void setTrail(const QStringList& trail);
     // While a figure's run is being edited, the figure button leads back to it.
     void setFigureWaiting(bool isWaiting);
-    QPushButton* figureButton() { return figure_; }
     InvariantLights* lights() { return lights_; }
     QToolButton* menuButton() { return menu_; }
     QPushButton* presentButton() { return present_; }
     QPushButton* exportButton() { return export_; }
     QPushButton* homeButton() { return home_; }
+
+Q_SIGNALS:
+    void commandRequested(const QString& id);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -104,10 +60,15 @@ private:
     void refresh();
     void applyLook();
     void fit();
+    QWidget* buildModeSwitch();
+    void requestOnClick(QPushButton* button, const QString& id);
     void showCrumbs(const QStringList& parentsHtml, const QString& page);
 
     Session& session_;
     const Look& look_;
+    QMenuBar& menuBar_;
+    std::function<bool()> canSetUp_;
+    QString place_;
     bool plain_ = false;
     bool editing_ = false;
     bool runShown_ = true;
@@ -116,8 +77,9 @@ private:
     QPushButton* home_;
     QLabel* crumbs_;
     QLabel* subtitle_;
+    ScenarioChooser* chooser_;
+    QWidget* modeSwitch_;
     QWidget* status_;
-    QWidget* modeSwitch_ = nullptr;
     InvariantLights* lights_;
     QPushButton* present_;
     QPushButton* figure_;

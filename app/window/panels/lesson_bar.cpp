@@ -6,6 +6,7 @@
 #include "window/call_later.h"
 #include "window/lesson/footer.h"
 #include "window/panels/narration_bar.h"
+#include "window/widgets/command_button.h"
 #include "window/widgets/icons.h"
 #include "window/widgets/roles.h"
 
@@ -31,10 +32,10 @@ LessonBar::LessonBar(Session& session, const Look& look, QWidget* parent)
     parts_->setSizeConstraint(QLayout::SetNoConstraint);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     narration_->setPlain(true);
-    back_->setToolTip(tr("Step back (←)"));
+    back_->setToolTip(commandTooltip("back"));
     back_->setAccessibleName(tr("Step back"));
     step_->setAccessibleName(tr("Step"));
-    play_->setToolTip(tr("Play or pause (Space)"));
+    play_->setToolTip(commandTooltip("play"));
     sandbox_->setToolTip(tr("Open this simulation in the sandbox (O)"));
     message_->setAccessibleName(tr("Message"));
     addToBox(parts_, {{narration_, 1}, {message_, 1}, buttons_});
@@ -89,7 +90,7 @@ void LessonBar::refresh() {
     play_->setEnabled(playing || (canStep && !isAsking));
     back_->setEnabled(session_.timeline().step() > 0);
     step_->setEnabled(canStep || isAsking);
-    step_->setToolTip(step_->isEnabled() ? tr("Step forward (→)")
+    step_->setToolTip(step_->isEnabled() ? commandTooltip("step")
                                          : tr("No more events are scheduled"));
 }
 

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "window/widgets/announce.h"
-#include "window/widgets/roles.h"
+#include "window/widgets/command_button.h"
 
 namespace lockstep::window {
 
@@ -18,8 +18,7 @@ NarrationBar::NarrationBar(Session& session, const Look& look, double enlargemen
       session_(session),
       look_(look),
       enlargement_(enlargement),
-      why_(makeButton(tr("Why?"), "link", this)) {
-    why_->setToolTip(tr("Replay the events that led to this (Y)"));
+      why_(makeCommandButton("why", "link", this)) {
     why_->hide();
     connect(why_, &QPushButton::clicked, this,
             [this] { session_.playback().explain(session_.lesson().view()); });
@@ -55,7 +54,7 @@ int NarrationBar::leastHeight() const {
     // A sentence and two lines of why, or the other way round.
     if (plain_) return look_.pixels(73);
     if (enlargement_ > 1) return look_.pixels(78 * enlargement_);
-    return look_.pixels(width() < look_.pixels(720) ? 60 : 45);
+    return look_.pixels(width() < look_.pixels(720) ? 63 : 48);
 }
 
 QSize NarrationBar::sizeHint() const { return {200, std::max(leastHeight(), minimumHeight())}; }
@@ -105,7 +104,10 @@ void NarrationBar::resizeEvent(QResizeEvent* event) {
     applyLook();
 }
 
-QFont NarrationBar::largeFont() const { return look_.words(15 * enlargement_, QFont::DemiBold); }
+QFont NarrationBar::largeFont() const {
+    const bool isRoomy = isCompact() && look_.height() == Look::Height::usual;
+    return look_.words(isRoomy ? 18 : 15 * enlargement_, QFont::DemiBold);
+}
 
 QFont NarrationBar::smallFont() const { return look_.words(12.5 * enlargement_); }
 

@@ -3,8 +3,8 @@
 
 #include <QPainter>
 
-#include "window/diagram_input.h"
 #include "window/widgets/announce.h"
+#include "window/widgets/command_button.h"
 #include "window/widgets/icons.h"
 #include "window/widgets/menu_button.h"
 #include "window/widgets/plain_text.h"
@@ -23,42 +23,13 @@ bool hasFoundRun(const session::SetUpView& view) {
 
 }  // namespace
 
-QWidget* makeModeSwitch(Session& session, DiagramInput& input, QWidget* parent) {
-    auto* frame = new QFrame(parent);
-    setRole(frame, "segments");
-    frame->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    auto* setUp = makeButton(QObject::tr("Set up"), "segment", frame,
-                             QObject::tr("Edit the starting state (T)"));
-    auto* run =
-        makeButton(QObject::tr("Run"), "segment", frame, QObject::tr("Run the simulation (T)"));
-    addToBox(rowIn(frame, {2, 2, 2, 2}), {setUp, run});
-    const auto refresh = [&session, &input, setUp, run] {
-        setUp->setEnabled(input.canSetUp());
-        setUp->setChecked(session.isSettingUp());
-        run->setChecked(!session.isSettingUp());
-    };
-    for (QPushButton* button : {setUp, run}) {
-        button->setCheckable(true);
-        button->setFocusPolicy(Qt::TabFocus);
-        QObject::connect(button, &QPushButton::clicked, &input, [&input, refresh](bool isChosen) {
-            if (isChosen) input.toggleSetUp();
-            refresh();
-        });
-    }
-    for (const auto signal : {&Session::setUpChanged, &Session::runChanged, &Session::lessonChanged,
-                              &Session::askingChanged})
-        QObject::connect(&session, signal, &input, refresh);
-    refresh();
-    return frame;
-}
-
 SetUpToolbar::SetUpToolbar(Session& session, const Look& look, QWidget* parent)
     : QWidget(parent),
       session_(session),
       look_(look),
       hint_(plainLabel({}, "muted", nullptr, this)),
-      undo_(makeButton(tr("Undo"), nullptr, this, tr("Undo (Ctrl+Z)"))),
-      redo_(makeButton(tr("Redo"), nullptr, this, tr("Redo (Ctrl+Shift+Z)"))),
+      undo_(makeCommandButton("undo", nullptr, this)),
+      redo_(makeCommandButton("redo", nullptr, this)),
       examples_(new MenuButton(tr("Start from an example"), look, this)) {
     setAccessibleName(tr("Set up"));
     addToBox(rowIn(this), {{hint_, 1}, undo_, redo_, examples_});

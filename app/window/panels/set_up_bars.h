@@ -13,11 +13,6 @@
 
 namespace lockstep::window {
 
-class DiagramInput;
-
-// "Set up | Run"
-QWidget* makeModeSwitch(Session& session, DiagramInput& input, QWidget* parent);
-
 // The hint, Undo and the examples. Both bars are visible only during Set up.
 class SetUpToolbar final : public QWidget {
 public:

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The sandbox's side panel: the scenario chooser, the tabs, and the settings.
+// The sandbox's side panel: the tabs and the settings.
 #pragma once
 
 #include <QLabel>
@@ -11,7 +11,6 @@
 
 namespace lockstep::window {
 
-class ChoiceBox;
 class CodePanel;
 class LogPanel;
 class RulesPanel;
@@ -32,14 +31,12 @@ public:
     void chooseTab(Tab tab);
     Tab currentTab() const { return static_cast<Tab>(tabs_->currentIndex()); }
     void showSettings();
-    // An imported run has no scenarios, rules, code or settings.
+    // An imported run has no rules, code or settings.
     void setImported(bool imported);
     // Puts the charts into their tab. Null hides the tab.
     void setCharts(QWidget* charts);
 
     QTabWidget* tabs() { return tabs_; }
-    ChoiceBox& scenarios() { return *scenarios_; }
-    QString description() const { return description_->text(); }
     RulesPanel& rules() { return *rules_; }
     CodePanel& code() { return *code_; }
     StatePanel& state() { return *state_; }
@@ -50,19 +47,12 @@ Q_SIGNALS:
     void tabChanged();
 
 private:
-    void buildScenarioChooser();
-    void showScenario();
-    void openScenario(int index);
     void applyLook();
     void updateTabs();
     bool isAvailable(Tab tab) const;
 
     Session& session_;
     const Look& look_;
-    QWidget* scenarioBox_ = nullptr;
-    QLabel* scenarioLabel_ = nullptr;
-    ChoiceBox* scenarios_ = nullptr;
-    QLabel* description_ = nullptr;
     QTabWidget* tabs_ = nullptr;
     RulesPanel* rules_ = nullptr;
     CodePanel* code_ = nullptr;
@@ -72,7 +62,6 @@ private:
     QWidget* settingsPage_ = nullptr;
     QWidget* settingsBox_ = nullptr;
     SettingsPanel* settings_ = nullptr;
-    const TopicInfo* listedFor_ = nullptr;
     Tab chosen_ = Tab::rules;
     bool hasCharts_ = false;
     bool isImported_ = false;

@@ -4,6 +4,7 @@
 #include <QMenu>
 #include <algorithm>
 
+#include "window/widgets/command_button.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 
@@ -30,7 +31,7 @@ StatusLine::StatusLine(Session& session, const Look& look, QWidget* parent)
     branch_->setPopupMode(QToolButton::InstantPopup);
     setRole(branch_, "link");
     branch_->setAccessibleName(tr("Branches"));
-    branch_->setToolTip(tr("Switch branches (B)"));
+    branch_->setToolTip(commandTooltip("branches"));
     branch_->setMenu(new QMenu(branch_));
     connect(branch_->menu(), &QMenu::aboutToShow, this, &StatusLine::fillBranches);
     addToBox(rowIn(this, {12, 0, 0, 0}, 4), {text_, way_, flexibleSpace, branch_, lesson_});
@@ -64,6 +65,7 @@ void StatusLine::say(const QString& sentence) {
     offerReplay();
     write(sentence);
     passing_.start();
+    if (isVisible() && text_->text().isEmpty()) Q_EMIT overflowed(sentence);
 }
 
 void StatusLine::setHint(const QString& hint) {
@@ -117,10 +119,16 @@ void StatusLine::refresh() {
     write(text);
 }
 
-// What has no room ends in dots, and the tooltip has all of it.
+// Without a status or a hint, it describes the scenario. Text that does not fit is left out.
 void StatusLine::write(const QString& status) {
     words_ = status;
-    const QString& sentence = status.isEmpty() && way_->isHidden() ? hint_ : status;
+    QString sentence = status.isEmpty() && way_->isHidden() ? hint_ : status;
+    const session::SandboxController& sandbox = session_.sandbox();
+    if (sentence.isEmpty() && session_.hasRun() && !session_.isSettingUp() &&
+        sandbox.isUnchangedScenario(session_.timeline())) {
+        if (const auto index = sandbox.scenario())
+            sentence = QString::fromStdString(sandbox.content().scenarios[*index].description);
+    }
     text_->setToolTip(sentence);
     const QMargins margins = layout()->contentsMargins();
     int room = width() - margins.left() - margins.right() - layout()->spacing();
@@ -129,17 +137,12 @@ void StatusLine::write(const QString& status) {
     }
     // The header has room for two lines.
     const QFontMetrics metrics = text_->fontMetrics();
-    QString shown;
-    room = std::max(80, room);
     if (metrics.horizontalAdvance(sentence) > room && height() >= 2 * metrics.height()) {
         const qsizetype fitting = metrics.elidedText(sentence, Qt::ElideRight, room).size() - 1;
-        const qsizetype space = std::max(sentence.lastIndexOf(u' ', fitting), qsizetype{0});
-        shown = sentence.left(space) + u'\n' +
-                metrics.elidedText(sentence.mid(space).trimmed(), Qt::ElideRight, room);
-    } else {
-        shown = metrics.elidedText(sentence, Qt::ElideRight, room);
+        if (const qsizetype space = sentence.lastIndexOf(u' ', fitting); space > 0)
+            sentence[space] = u'\n';
     }
-    text_->setText(shown);
+    text_->setText(metrics.size(0, sentence).width() <= room ? sentence : QString());
 }
 
 void StatusLine::resizeEvent(QResizeEvent* event) {

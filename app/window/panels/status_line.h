@@ -32,6 +32,10 @@ public:
     // What can be done under the pointer. It shows while there is nothing else to say.
     void setHint(const QString& hint);
 
+Q_SIGNALS:
+    // A message is too long for the header.
+    void overflowed(const QString& message);
+
 protected:
     void resizeEvent(QResizeEvent* event) override;
 

@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The sandbox's playback row: step and play buttons, the timeline, the position and the speed.
+// The sandbox's playback row: step and play buttons, the timeline, the pace and the speed.
 #pragma once
 
-#include <QLabel>
 #include <QPushButton>
-#include <QSlider>
-#include <QToolButton>
 #include <QWidget>
 
 #include "window/look.h"
@@ -19,41 +16,31 @@ class TransportBar final : public QWidget {
 public:
     TransportBar(Session& session, const Look& look, QWidget* timeline, QWidget* parent);
 
-    // A switch of the window's, with what it says where there is room.
-    void addSwitch(QAction* action, const QString& words);
-
     QPushButton* playButton() { return play_; }
     QPushButton* stepButton() { return step_; }
     QPushButton* backButton() { return back_; }
-    QToolButton* nextButton() { return next_; }
-    QSlider* speedSlider() { return speed_; }
+    QPushButton* nextButton() { return next_; }
+    QPushButton* speedButton() { return speed_; }
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void build(QWidget* timeline);
     void fit();
-    void layOut();
-    void showPlace();
     void showPlayback();
+    void addSpeeds(QMenu& menu);
 
     Session& session_;
     const Look& look_;
-    QToolButton* previous_;
     QPushButton* back_;
     QPushButton* play_;
     QPushButton* step_;
-    QToolButton* next_;
-    QToolButton* switch_ = nullptr;
-    QString switchWords_;
-    QToolButton* pace_;
-    QSlider* speed_;
-    QLabel* speedText_;
-    QLabel* place_;
-    bool snug_ = false;
-    bool compact_ = false;
-    bool tight_ = false;  // as narrow as the stage gets
+    QPushButton* next_;
+    QPushButton* guided_;
+    QPushButton* steady_;
+    QWidget* pace_;
+    QPushButton* speed_;
+    bool hasLabels_ = true;
 };
 
 }  // namespace lockstep::window

@@ -96,8 +96,7 @@ void ProgramActions::buildBar() {
     runButton_->setObjectName(u"runProgramButton"_s);
     runButton_->setToolTip(tr("Use your own code for the nodes"));
     setRole(runButton_, "primary");
-    insertBefore(workspace_.actionBar(), runButton_);
-    QWidget::setTabOrder(tabStopBefore(workspace_.actionBar().flawsButton()), runButton_);
+    workspace_.actionBar().addLeadingButton(runButton_);
     runButton_->hide();
     connect(runButton_, &QPushButton::clicked, this, [this] { openDialog(ProgramAction::run); });
 
@@ -122,7 +121,7 @@ void ProgramActions::buildBar() {
     status_->setMinimumWidth(1);  // a long path must not widen the window
     auto* row = rowIn(bar_, {}, 4);
     row->addWidget(status_, 1);
-    QWidget* previous = workspace_.addStopButton();
+    QWidget* previous = workspace_.actionBar().moreButton();
     const auto addButton = [&](const QString& title, const QString& tip, auto work) {
         auto* button = makeButton(title, "link", bar_);
         button->setToolTip(tip);

@@ -89,6 +89,16 @@ public:
                     *painter, color,
                     {{0.12, 0.25, 0.88, 0.25}, {0.12, 0.5, 0.88, 0.5}, {0.12, 0.75, 0.88, 0.75}});
                 break;
+            case Sign::home:
+                painter->drawPolygon(QPolygonF({{0.5, 0.06}, {0.98, 0.52}, {0.02, 0.52}}));
+                painter->drawRect(QRectF(0.17, 0.46, 0.66, 0.18));
+                for (const double left : {0.17, 0.6})
+                    painter->drawRect(QRectF(left, 0.5, 0.23, 0.42));
+                break;
+            case Sign::milestone:
+                painter->drawPolygon(
+                    QPolygonF({{0.5, 0.12}, {0.88, 0.5}, {0.5, 0.88}, {0.12, 0.5}}));
+                break;
             case Sign::chevron:
                 paintLines(*painter, color, {{0.22, 0.38, 0.5, 0.66}, {0.5, 0.66, 0.78, 0.38}});
                 break;

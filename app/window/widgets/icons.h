@@ -19,6 +19,8 @@ enum class Sign {
     toPrevious,
     toNext,
     menu,
+    home,
+    milestone,
     chevron,
     chevronRight,
     cross,

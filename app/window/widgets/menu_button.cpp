@@ -1,12 +1,34 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/widgets/menu_button.h"
 
+#include <QActionGroup>
 #include <QStyleOptionButton>
 #include <QStylePainter>
+#include <utility>
 
 #include "window/widgets/icons.h"
 
 namespace lockstep::window {
+
+void fillWhenShown(QMenu& menu, std::function<void(QMenu&)> fill) {
+    menu.setToolTipsVisible(true);
+    QObject::connect(&menu, &QMenu::aboutToShow, &menu, [&menu, addEntries = std::move(fill)] {
+        qDeleteAll(menu.findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
+        menu.clear();
+        addEntries(menu);
+    });
+}
+
+QAction* addAlternative(QMenu& menu, const QString& label, bool isCurrent,
+                        const std::function<void()>& choose) {
+    auto* group = menu.findChild<QActionGroup*>({}, Qt::FindDirectChildrenOnly);
+    QAction* entry = menu.addAction(label);
+    entry->setActionGroup(group ? group : new QActionGroup(&menu));
+    entry->setCheckable(true);
+    entry->setChecked(isCurrent);
+    QObject::connect(entry, &QAction::triggered, &menu, choose);
+    return entry;
+}
 
 MenuButton::MenuButton(const QString& label, const Look& look, QWidget* parent)
     : QPushButton(label, parent), look_(look) {

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The header's button that names the topic and scenario, and switches to others.
+#pragma once
+
+#include "window/session.h"
+#include "window/widgets/menu_button.h"
+
+namespace lockstep::window {
+
+class ScenarioChooser final : public MenuButton {
+    Q_OBJECT
+
+public:
+    ScenarioChooser(Session& session, const Look& look, QWidget* parent);
+
+    // `place` names a run that is not a scenario. A compact button shows only the topic.
+    void refresh(const QString& place, bool isCompact);
+    void addScenarios(QMenu& menu);
+    // Opens the current scenario again. Any other run goes back to its start.
+    void restart();
+
+Q_SIGNALS:
+    void topicChosen(const QString& id);
+
+private:
+    void fill(QMenu& menu);
+    void open(std::size_t scenario);
+
+    Session& session_;
+    const Look& look_;
+};
+
+}  // namespace lockstep::window

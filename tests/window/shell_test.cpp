@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The menu bar, the command search, one-click actions, and what banners leave alone.
+#include <QTreeWidget>
+#include <set>
+
+#include "script/action_text.h"
+#include "window/opened_window.h"
+#include "window/panels/failure_bar.h"
+#include "window/panels/header_bar.h"
+#include "window/panels/narration_bar.h"
+#include "window/panels/status_line.h"
+#include "window/panels/transport_bar.h"
+#include "window/widgets/banner.h"
+
+namespace lockstep::testing {
+namespace {
+
+using namespace Qt::StringLiterals;
+
+class Shell : public OpenedWindow {
+protected:
+    std::string lastAction() {
+        const Timeline& run = session().timeline();
+        return toText(run.actionAt(step()), run.topic().info(), run.setup());
+    }
+    // Returns the menu that the button opens, if any.
+    QMenu* pressAction(const char* verb) {
+        click(workspace().actionBar().button(verb));
+        return qobject_cast<QMenu*>(QApplication::activePopupWidget());
+    }
+    void searchFor(const QString& query) {
+        key(Qt::Key_K, Qt::ControlModifier);
+        QTest::keyClicks(QApplication::focusWidget(), query);
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
+        settle();
+    }
+    QRect placeOf(const QWidget& widget) {
+        return {widget.mapTo(window.get(), QPoint()), widget.size()};
+    }
+};
+
+TEST_F(Shell, EveryCommandHasAMenuEntryAndKeysOfItsOwn) {
+    enter();
+    std::set<std::string> keys;
+    for (const session::CommandSection& section : session::commandSections()) {
+        QMenu* menu = barMenu(QString::fromUtf8(section.menu), QString::fromUtf8(section.submenu));
+        for (const session::CommandSpec& spec : section.commands) {
+            for (const std::string& name : spec.keyList())
+                EXPECT_TRUE(keys.insert(name).second) << name;
+            if (spec.has(session::CommandSpec::isUnlisted)) continue;
+            EXPECT_EQ(entry(menu, QString::fromUtf8(spec.label)) != nullptr,
+                      window->commands().find(QString::fromUtf8(spec.id)) != nullptr)
+                << spec.id;
+        }
+    }
+}
+
+TEST_F(Shell, TheSearchRunsCommandsActionsAndScenarios) {
+    searchFor(u"dark mode"_s);
+    EXPECT_TRUE(window->look().theme().isDark());
+    enter();
+    searchFor(u"STEP"_s);
+    EXPECT_EQ(step(), 1U);
+    searchFor(u"crash s4"_s);
+    EXPECT_EQ(fact("S4.role"), "down");
+    searchFor(u"split vote"_s);
+    EXPECT_TRUE(window->header().chooser().text().endsWith(u"Split vote"_s));
+    searchFor(u"<b>zzz"_s);
+    ASSERT_NE(window->sheet(), nullptr);
+    EXPECT_EQ(window->sheet()->findChild<QTreeWidget*>()->topLevelItem(0)->text(0),
+              u"No results for “<b>zzz”."_s);
+}
+
+TEST_F(Shell, OneClickSendsTheNextCommandToTheLeader) {
+    enter();
+    EXPECT_EQ(pressAction("request"), nullptr);
+    EXPECT_EQ(step(), 0U);
+    EXPECT_TRUE(workspace().status().text().contains(u"no leader"_s));
+    const std::string name = leader().toStdString();
+    for (const char* command : {" x=1", " x=2"}) {
+        EXPECT_EQ(pressAction("request"), nullptr);
+        EXPECT_EQ(lastAction(), "request " + name + command);
+    }
+    entry(menuOf(workspace().actionBar().moreButton()), u"Send a command…"_s)
+        ->menu()
+        ->actions()
+        .front()
+        ->trigger();
+    EXPECT_NE(form(), nullptr);
+}
+
+TEST_F(Shell, TheLeaderComesFirstAndTwoLeadersAreAChoice) {
+    enter();
+    const QString name = leader();
+    QMenu* targets = pressAction("crash");
+    ASSERT_NE(targets, nullptr);
+    EXPECT_EQ(targets->actions().front()->text().remove(u'&'), name + u" (leader)"_s);
+    targets->close();
+    ASSERT_NE(targets = pressAction("partition"), nullptr);
+    targets->actions().front()->trigger();
+    targets->close();
+    session().run().advance(std::chrono::seconds(2), 10'000);
+    ASSERT_NE(targets = pressAction("request"), nullptr);
+    EXPECT_EQ(targets->actions().size(), 2);
+}
+
+TEST_F(Shell, QuickActionsTakeTurnsWithoutAForm) {
+    enter("paxos");
+    for (const char* line : {"propose P1 x", "propose P2 y"}) {
+        pressAction("propose");
+        EXPECT_EQ(lastAction(), line);
+    }
+    window->startTopic(*catalog.find("ring"));
+    std::set<std::string> lines;
+    for (const char* verb : {"add", "add", "trace", "trace", "trace"}) {
+        EXPECT_EQ(pressAction(verb), nullptr);
+        ASSERT_EQ(form(), nullptr);
+        EXPECT_TRUE(lines.insert(lastAction()).second) << lastAction();
+    }
+}
+
+TEST_F(Shell, NextMilestoneFastForwardsToWhereItWouldJump) {
+    enter();
+    std::vector<Step> stops;
+    while (fact("leaders") == "none" && session().run().nextMilestone())
+        stops.push_back(step());
+    enter();
+    session::Playback& playback = session().playback();
+    bool hasPlayed = false;
+    for (const Step stop : stops) {
+        playback.skipToMilestone(true);
+        hasPlayed |= playback.isPlaying();
+        for (int frame = 0; frame < 40; ++frame)
+            playback.tick(0.02);
+        EXPECT_EQ(step(), stop);
+        EXPECT_FALSE(playback.isPlaying());
+    }
+    EXPECT_TRUE(hasPlayed);
+}
+
+TEST_F(Shell, BannersMoveAndCoverNeitherControlsNorNarration) {
+    for (const QSize size : {QSize(1366, 768), QSize(1024, 768)}) {
+        window->resize(size);
+        enter();
+        const std::vector<const QWidget*> parts{
+            &workspace().narration(), &workspace().transport(), &workspace().sidePanel(),
+            workspace().actionBar().button("crash"), window->header().exportButton()};
+        std::vector<QRect> before;
+        for (const QWidget* part : parts)
+            before.push_back(placeOf(*part));
+        for (const QString& line : {u"flaw counts-no-votes on"_s, u"timeout S1"_s, u"timeout S2"_s})
+            ASSERT_EQ(session().act(line), QString());
+        window->banner().complain(u"A long message. "_s.repeated(20));
+        settle();
+        ASSERT_TRUE(workspace().failure().isVisible());
+        for (std::size_t i = 0; i < parts.size(); ++i) {
+            EXPECT_EQ(placeOf(*parts[i]), before[i]) << i;
+            EXPECT_FALSE(placeOf(window->banner()).intersects(before[i])) << i;
+        }
+    }
+}
+
+}  // namespace
+}  // namespace lockstep::testing
