@@ -45,9 +45,9 @@ std::string keyLabel(std::string key) {
 }
 
 int commandScore(std::string_view query, std::string_view label, std::string_view context) {
-    const std::string name = ' ' + caseFolded(label);
-    const std::string others = ' ' + caseFolded(context);
-    const std::string wanted = caseFolded(query);
+    const std::string name = ' ' + unicode::caseFolded(label);
+    const std::string others = ' ' + unicode::caseFolded(context);
+    const std::string wanted = unicode::caseFolded(query);
     int score = name == ' ' + wanted ? 3 : name.starts_with(' ' + wanted) ? 2 : 1;
     for (const std::string& word : splitAtSpaces(wanted)) {
         if (name.find(' ' + word) != std::string::npos) {
