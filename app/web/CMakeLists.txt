@@ -33,12 +33,13 @@ target_link_libraries(lockstep_web PUBLIC
 set_target_properties(lockstep_web PROPERTIES UNITY_BUILD_BATCH_SIZE 6)
 lockstep_enable_exceptions(lockstep_web)
 
+add_subdirectory(codec)
 add_executable(engine EXCLUDE_FROM_ALL engine/main.cpp engine/student.cpp)
-target_link_libraries(engine PRIVATE lockstep_web)
+target_link_libraries(engine PRIVATE lockstep_web lockstep_web_codec)
 if(EMSCRIPTEN OR NOT LOCKSTEP_CORE_ONLY)
   add_subdirectory(teaching)
   add_executable(teaching EXCLUDE_FROM_ALL engine/main.cpp)
-  target_link_libraries(teaching PRIVATE lockstep_web_teaching)
+  target_link_libraries(teaching PRIVATE lockstep_web_teaching lockstep_web_codec)
 endif()
 
 if(EMSCRIPTEN)

@@ -1,23 +1,30 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Run from the top of the repository; see ./run.
 import eslint from '@eslint/js';
-import { defineConfig } from 'eslint/config';
+import { defineConfig, globalIgnores } from 'eslint/config';
 import typescript from 'typescript-eslint';
 
-export default defineConfig(eslint.configs.recommended, typescript.configs.strictTypeChecked, {
-    languageOptions: {
-        parserOptions: {
-            project: [
-                'app/web/tsconfig.json',
-                'app/web/offline/tsconfig.json',
-                'tests/web/tsconfig.json',
-            ],
-            tsconfigRootDir: process.cwd(),
+const generated = globalIgnores(['app/web/src/messages.ts']);
+
+export default defineConfig(
+    generated,
+    eslint.configs.recommended,
+    typescript.configs.strictTypeChecked,
+    {
+        languageOptions: {
+            parserOptions: {
+                project: [
+                    'app/web/tsconfig.json',
+                    'app/web/offline/tsconfig.json',
+                    'tests/web/tsconfig.json',
+                ],
+                tsconfigRootDir: process.cwd(),
+            },
+        },
+        rules: {
+            // The type checker finds undefined names.
+            'no-undef': 'off',
+            '@typescript-eslint/restrict-template-expressions': ['error', { allowNumber: true }],
         },
     },
-    rules: {
-        // The type checker finds undefined names.
-        'no-undef': 'off',
-        '@typescript-eslint/restrict-template-expressions': ['error', { allowNumber: true }],
-    },
-});
+);

@@ -2,14 +2,10 @@
 // The WebAssembly build must give the same bytes as the native one.
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
-import type createModule from 'lockstep-engine';
-import type { Reply } from '../../app/web/src/protocol';
+import { startEngine } from './support/engine';
 import { expect, test } from './support/fixtures';
 import { program, root } from './support/programs';
 import { recordFailingRun } from './support/saved_run';
-import { serve } from './support/server';
-
-declare const Module: typeof createModule;
 
 /** The topic's golden scripts, and its sandbox scenarios followed by a dump of every fact. */
 function scriptsOf(topic: string): string[] {
@@ -24,40 +20,21 @@ function scriptsOf(topic: string): string[] {
 }
 
 test('every topic’s scripts have the native transcripts', async ({ page }) => {
-    const site = await serve(`${root}/build/web/app/web`);
-    await page.route(site.url, (route) =>
-        route.fulfill({
-            contentType: 'text/html',
-            body: '<link rel="icon" href="data:,"><script src="engine.js"></script>',
-        }),
-    );
-    await page.goto(site.url);
-    const engine = await page.evaluateHandle(async () => {
-        const code = await WebAssembly.compile(await (await fetch('engine.wasm')).arrayBuffer());
-        return Module({
-            instantiateWasm: (imports, done) =>
-                void WebAssembly.instantiate(code, imports).then(done),
-        });
-    });
+    const call = await startEngine(page);
     for (const topic of readdirSync(`${root}/core/topics`)) {
         const scripts = scriptsOf(topic);
         expect(scripts.length, topic).toBeGreaterThan(2);
         // A saved run finds each recorded output by a hash, which must be the same on both sides.
         if (topic === 'maelstrom') scripts.push(readFileSync(recordFailingRun(), 'utf8'));
         for (const script of scripts) {
-            const reply = await engine.evaluate(
-                (module, json) =>
-                    module.UTF8ToString(module._call(module.stringToNewUTF8(json), 0)),
-                JSON.stringify({ call: 'transcript', script }),
-            );
+            const reply = await call({ call: 'transcript', script });
             const native = spawnSync(program, ['run', '-'], {
                 input: script,
                 encoding: 'utf8',
                 maxBuffer: 1 << 28,
             }).stdout;
             expect(native, script).not.toBe('');
-            expect.soft((JSON.parse(reply) as Reply).result, script).toBe(native);
+            expect.soft(reply.result, script).toBe(native);
         }
     }
-    site.close();
 });

@@ -58,20 +58,23 @@ bool ComparisonScreen::tick(double seconds) {
     return false;
 }
 
-Json ComparisonScreen::view() const {
-    Json sides = Json::array();
+msg::Comparison ComparisonScreen::view() const {
+    std::vector<msg::ComparisonSide> sides;
     for (std::size_t index = 0; index < 2; ++index) {
         const session::ComparisonRun::Side& side = runs_.side(index);
         sides.push_back(
-            {{"title", side.title},
-             {"heading", side.heading},
-             {"settings", side.settings},
-             {"narration", session::narrate(side.trial.run->moment(), Citations::omit).what}});
+            {.title = side.title,
+             .heading = side.heading,
+             .settings = side.settings,
+             .narration = session::narrate(side.trial.run->moment(), Citations::omit).what});
     }
-    return {
-        {"question", runs_.question()}, {"remark", runs_.remark()}, {"sides", sides},
-        {"difference", difference_},    {"frame", frame_},          {"frames", runs_.frameCount()},
-        {"isPlaying", isPlaying_}};
+    return {.question = runs_.question(),
+            .remark = runs_.remark(),
+            .sides = std::move(sides),
+            .difference = difference_,
+            .frame = frame_,
+            .frames = runs_.frameCount(),
+            .isPlaying = isPlaying_};
 }
 
 }  // namespace lockstep::web

@@ -11,7 +11,7 @@ class ComparisonScreen {
 public:
     ComparisonScreen(Context& context, session::ComparisonRun runs);
 
-    Json view() const;
+    msg::Comparison view() const;
     std::vector<Stage*> stages() { return {&left_, &right_}; }
     bool isPlaying() const { return isPlaying_; }
     bool tick(double seconds);

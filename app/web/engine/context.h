@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What all screens share. app/web/src/protocol.ts describes the JSON that they read and write.
+// What all screens share.
 #pragma once
 
 #include <array>
 #include <functional>
 #include <map>
 #include <memory>
-#include <nlohmann/json.hpp>
 #include <string>
 #include <vector>
 
@@ -16,14 +15,10 @@
 #include "lesson/review.h"
 #include "session/library/shelf.h"
 #include "theme/palette.h"
+#include "web/codec/handlers.h"
+#include "web/messages/reply.h"
 
 namespace lockstep::web {
-
-using Json = nlohmann::json;
-
-// A query returns its result. A command changes the screen, whose view is then sent again.
-using Queries = std::map<std::string, std::function<Json(const Json& request)>>;
-using Commands = std::map<std::string, std::function<void(const Json& request)>>;
 
 struct Context {
     Catalog catalog = allTopics();
@@ -69,7 +64,7 @@ public:
     Screen& operator=(const Screen&) = delete;
     virtual ~Screen() = default;
 
-    virtual Json view() = 0;
+    virtual msg::ViewUpdate view() = 0;
     virtual std::vector<Stage*> stages() = 0;
     virtual bool isAnimating() const = 0;
     // Moves on by this much real time. Returns true if the view has changed.

@@ -28,13 +28,13 @@ bool listsLesson(const session::ShelfLessons& lessons, const std::string& id) {
 
 // `lockstep publish` gives each pack, and each folder of other lessons, a directory of its own.
 // Returns the errors.
-Json addPublished(const Json& request, Context& context) {
+std::vector<std::string> addPublished(const request::AddPublished& request, Context& context) {
     namespace fs = std::filesystem;
-    const fs::path root = request.at("folder").get<std::string>();
-    if (!request.value("hasNotes", true)) context.shelf.markNotesRemoved();
-    Json errors = Json::array();
+    const fs::path root = request.folder;
+    if (!request.hasNotes) context.shelf.markNotesRemoved();
+    std::vector<std::string> errors;
     std::set<fs::path> packFolders;
-    for (const std::string key : request.at("courses")) {
+    for (const std::string& key : request.courses) {
         if (!fs::exists(root / key)) {
             if (context.shelf.findCourse(key)) context.publishedCourses.push_back(key);
             continue;
@@ -46,7 +46,7 @@ Json addPublished(const Json& request, Context& context) {
             errors.push_back(error);
     }
     std::vector<std::string> paths;
-    for (const std::string path : request.at("files")) {
+    for (const std::string& path : request.files) {
         if (lesson::hasLessonEnding(path) && !packFolders.contains(*fs::path(path).begin()))
             paths.push_back((root / path).string());
     }
@@ -60,12 +60,14 @@ Json addPublished(const Json& request, Context& context) {
     return errors;
 }
 
-// For {course: KEY} or {lesson: ID}. The widest scope comes first.
-std::vector<HandInScope> handInScopes(const Json& request, const Context& context) {
+// The widest scope comes first.
+std::vector<HandInScope> handInScopes(const msg::HandInTarget& target, const Context& context) {
     const session::LessonShelf& shelf = context.shelf;
-    const auto single = shelf.find(request.value("lesson", ""));
+    const auto* byLesson = std::get_if<msg::LessonId>(&target);
+    const auto* byCourse = std::get_if<msg::CourseKey>(&target);
+    const auto single = shelf.find(byLesson ? byLesson->lesson : "");
     const session::ShelfCourse* course =
-        single ? courseFor(*single, context) : shelf.findCourse(request.value("course", ""));
+        single ? courseFor(*single, context) : shelf.findCourse(byCourse ? byCourse->course : "");
     std::vector<HandInScope> scopes;
     if (course && (!single || listsLesson(course->lessons, single->lesson.meta.id))) {
         scopes.push_back({text::message("Whole course: {name}", {{"name", course->name()}}),
@@ -107,41 +109,37 @@ std::string describeWork(const std::vector<grading::LessonWork>& lessons) {
     return lines;
 }
 
-Json resultsFile(const Json& request, const Context& context) {
-    const grading::Student student{grading::singleLine(request.at("name").get<std::string>()),
-                                   grading::singleLine(request.at("id").get<std::string>())};
+msg::FileOrFailure resultsFile(const request::ResultsFile& request, const Context& context) {
+    const grading::Student student{grading::singleLine(request.name),
+                                   grading::singleLine(request.id)};
     const std::string error = grading::checkStudent(student);
-    if (!error.empty()) return {{"error", error}};
-    const std::size_t index = request.at("scope");
-    const HandInScope scope = handInScopes(request, context).at(index);
+    if (!error.empty()) return msg::Failure{error};
+    const std::size_t index = request.scope;
+    const HandInScope scope = handInScopes(request.target, context).at(index);
     const std::string results = grading::writeResults(
-        {student, scope.title, request.at("savedAt"), workOn(scope.lessons, context.shelf)});
+        {student, scope.title, request.savedAt, workOn(scope.lessons, context.shelf)});
     if (const std::string problem = grading::checkResults(results); !problem.empty())
-        return {{"error", problem}};
-    return {{"name", grading::resultsFileName(student, scope.title)}, {"text", results}};
+        return msg::Failure{problem};
+    return msg::TextFile{.name = grading::resultsFileName(student, scope.title), .text = results};
 }
 
 }  // namespace
 
 void addCourseworkQueries(Queries& queries, Context& context) {
-    queries["addPublished"] = [&context](const Json& request) {
-        return addPublished(request, context);
-    };
-    queries["setLearner"] = [&context](const Json& request) {
-        context.shelf.setLearner(request.at("token").get<std::string>());
-        return Json();
-    };
-    queries["handInScopes"] = [&context](const Json& request) {
-        Json scopes = Json::array();
-        for (const HandInScope& scope : handInScopes(request, context)) {
-            scopes.push_back({{"label", scope.label},
-                              {"summary", describeWork(workOn(scope.lessons, context.shelf))}});
+    queries.on<request::AddPublished>(
+        [&context](const auto& request) { return addPublished(request, context); });
+    queries.on<request::SetLearner>(
+        [&context](const auto& request) { context.shelf.setLearner(request.token); });
+    queries.on<request::HandInScopes>([&context](const auto& request) {
+        std::vector<msg::HandInScope> scopes;
+        for (const HandInScope& scope : handInScopes(request.target, context)) {
+            scopes.push_back({.label = scope.label,
+                              .summary = describeWork(workOn(scope.lessons, context.shelf))});
         }
         return scopes;
-    };
-    queries["resultsFile"] = [&context](const Json& request) {
-        return resultsFile(request, context);
-    };
+    });
+    queries.on<request::ResultsFile>(
+        [&context](const auto& request) { return resultsFile(request, context); });
 }
 
 const session::ShelfCourse* courseFor(const session::ShelfLesson& lesson, const Context& context) {

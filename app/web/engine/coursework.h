@@ -8,6 +8,7 @@
 #include "grading/results_file.h"
 #include "practice/question.h"
 #include "web/engine/context.h"
+#include "web/messages/coursework.h"
 
 namespace lockstep::web {
 

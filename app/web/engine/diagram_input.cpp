@@ -22,10 +22,10 @@ const char* cssCursor(figures::Cursor cursor) {
     return "default";
 }
 
-drawing::Point pointOf(const Json& pointer) { return {pointer.at("x"), pointer.at("y")}; }
+drawing::Point pointOf(const msg::Pointer& pointer) { return {pointer.x, pointer.y}; }
 
-session::DiagramController::Hover hoverAt(const Stage& stage, const Json& pointer) {
-    return stage.diagram.hover(pointOf(pointer), pointer.at("slop"));
+session::DiagramController::Hover hoverAt(const Stage& stage, const msg::Pointer& pointer) {
+    return stage.diagram.hover(pointOf(pointer), pointer.slop);
 }
 
 void clickItem(Stage& stage, const std::string& item, std::optional<drawing::Point> at) {
@@ -33,78 +33,71 @@ void clickItem(Stage& stage, const std::string& item, std::optional<drawing::Poi
 }
 
 void addPointerRequests(DiagramRequests& requests) {
-    requests.queries["hover"] = [](Stage& stage, const Json& request) -> Json {
+    requests.queries.on<request::Hover>([](Stage& stage, const auto& request) {
         session::DiagramController::Hover hover;
-        if (request.contains("at")) hover = hoverAt(stage, request.at("at"));
+        if (request.at) hover = hoverAt(stage, *request.at);
         stage.hover(hover.item, hover.cursor != figures::Cursor::arrow);
-        return {{"cursor", cssCursor(hover.cursor)}, {"hint", hover.hint}};
-    };
-    requests.queries["press"] = [](Stage& stage, const Json& request) -> Json {
+        return msg::Hover{.cursor = cssCursor(hover.cursor), .hint = hover.hint};
+    });
+    requests.queries.on<request::Press>([](Stage& stage, const auto& request) {
         // A moving message is picked where it was when the pointer came down.
         const std::string item = hoverAt(stage, request).item;
         stage.hover(item, false);
-        return {{"canDrag", stage.diagram.press(pointOf(request), request.at("slop"))},
-                {"item", item}};
-    };
-    requests.queries["move"] = [](Stage& stage, const Json& request) -> Json {
+        return msg::Press{.canDrag = stage.diagram.press(pointOf(request), request.slop),
+                          .item = item};
+    });
+    requests.queries.on<request::Move>([](Stage& stage, const auto& request) {
         stage.diagram.move(pointOf(request));
         return stage.diagram.isDragging();
-    };
-    requests.commands["release"] = [](Stage& stage, const Json& request) {
+    });
+    requests.commands.on<request::Release>([](Stage& stage, const auto& request) {
         const drawing::Point at = pointOf(request);
         if (stage.diagram.release(at))
             stage.hover({}, false);
         else
             clickItem(stage, stage.hoveredItem(), at);
-    };
-    requests.commands["cancelDrag"] = [](Stage& stage, const Json&) { stage.diagram.cancelDrag(); };
-    requests.commands["menuAt"] = [](Stage& stage, const Json& request) {
+    });
+    requests.commands.on<request::CancelDrag>([](Stage& stage) { stage.diagram.cancelDrag(); });
+    requests.commands.on<request::MenuAt>([](Stage& stage, const auto& request) {
         stage.diagram.cancelDrag();
         stage.diagram.openMenu(hoverAt(stage, request).item, pointOf(request));
-    };
+    });
 }
 
 void addKeyboardRequests(DiagramRequests& requests) {
-    requests.queries["items"] = [](Stage& stage, const Json&) {
-        Json items = Json::array();
+    requests.queries.on<request::Items>([](Stage& stage) {
+        std::vector<msg::Item> items;
         for (const drawing::Mark* mark : stage.diagram.focusableMarks())
-            items.push_back({{"id", mark->id.key()}, {"label", mark->description.text}});
+            items.push_back({.id = mark->id.key(), .label = mark->description.text});
         return items;
-    };
-    requests.queries["focus"] = [](Stage& stage, const Json& request) {
-        stage.focus(request.at("id"));
-        return Json();
-    };
-    requests.commands["clickItem"] = [](Stage& stage, const Json& request) {
-        clickItem(stage, request.at("id"), std::nullopt);
-    };
-    requests.commands["itemMenu"] = [](Stage& stage, const Json& request) {
-        stage.diagram.openMenu(request.at("id"));
-    };
-    requests.commands["renameItem"] = [](Stage& stage, const Json& request) {
-        const std::string item = request.at("id");
+    });
+    requests.queries.on<request::Focus>(
+        [](Stage& stage, const auto& request) { stage.focus(request.id); });
+    requests.commands.on<request::ClickItem>(
+        [](Stage& stage, const auto& request) { clickItem(stage, request.id, std::nullopt); });
+    requests.commands.on<request::ItemMenu>(
+        [](Stage& stage, const auto& request) { stage.diagram.openMenu(request.id); });
+    requests.commands.on<request::RenameItem>([](Stage& stage, const auto& request) {
+        const std::string& item = request.id;
         stage.diagram.isCell(item) ? stage.diagram.editCell(item) : stage.diagram.rename(item);
-    };
-    requests.commands["editCell"] = [](Stage& stage, const Json& request) {
-        stage.diagram.editCell(request.at("id"));
-    };
+    });
+    requests.commands.on<request::EditCell>(
+        [](Stage& stage, const auto& request) { stage.diagram.editCell(request.id); });
 }
 
 void addFormRequests(DiagramRequests& requests) {
-    requests.commands["setField"] = [](Stage& stage, const Json& request) {
+    requests.commands.on<request::SetField>([](Stage& stage, const auto& request) {
         // A field can report a change while it is being removed from the page.
         const session::OpenForm* open = stage.diagram.form();
-        if (!open || open->id != request.at("form").get<std::size_t>()) return;
-        stage.diagram.setField(request.at("index"), request.at("value"), request.at("isDragging"));
-    };
-    requests.commands["submitForm"] = [](Stage& stage, const Json&) { stage.diagram.submitForm(); };
-    requests.commands["submitAndMove"] = [](Stage& stage, const Json& request) {
-        stage.diagram.submitAndMove(request.at("direction"));
-    };
-    requests.commands["pressButton"] = [](Stage& stage, const Json& request) {
-        stage.diagram.pressButton(request.at("index"));
-    };
-    requests.commands["closeForm"] = [](Stage& stage, const Json&) { stage.diagram.closeForm(); };
+        if (!open || open->id != request.form) return;
+        stage.diagram.setField(request.index, request.value, request.isDragging);
+    });
+    requests.commands.on<request::SubmitForm>([](Stage& stage) { stage.diagram.submitForm(); });
+    requests.commands.on<request::SubmitAndMove>(
+        [](Stage& stage, const auto& request) { stage.diagram.submitAndMove(request.direction); });
+    requests.commands.on<request::PressButton>(
+        [](Stage& stage, const auto& request) { stage.diagram.pressButton(request.index); });
+    requests.commands.on<request::CloseForm>([](Stage& stage) { stage.diagram.closeForm(); });
 }
 
 }  // namespace

@@ -7,8 +7,8 @@
 namespace lockstep::web {
 
 struct DiagramRequests {
-    std::map<std::string, Json (*)(Stage&, const Json& request)> queries;
-    std::map<std::string, void (*)(Stage&, const Json& request)> commands;
+    Handlers<false, Stage&> queries;
+    Handlers<true, Stage&> commands;
 };
 
 DiagramRequests diagramRequests();

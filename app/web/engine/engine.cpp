@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "web/engine/engine.h"
 
+#include <nlohmann/json.hpp>
+
 #include "base/message.h"
 #include "kernel/characters.h"
 #include "script/recording.h"
@@ -19,14 +21,14 @@ namespace lockstep::web {
 namespace {
 
 // The page uses these as CSS variables, so that it has the desktop's colors.
-Json colorsOf(theme::Palette palette) {
+std::map<std::string, std::string> colorsOf(theme::Palette palette) {
     using drawing::Ink;
     std::vector<Ink> inks{Ink::ground,   Ink::panel,     Ink::line,   Ink::text, Ink::muted,
                           Ink::follower, Ink::candidate, Ink::leader, Ink::down, Ink::request,
                           Ink::yes,      Ink::no,        Ink::accent, Ink::lit};
     for (unsigned index = 0; index < Ink::seriesCount; ++index)
         inks.push_back(Ink::series(index));
-    Json colors;
+    std::map<std::string, std::string> colors;
     for (const Ink ink : inks)
         for (const Ink tone : {ink, ink.soft(), ink.on()})
             colors[drawing::nameOf(tone)] = palette.rgba(tone).hex();
@@ -42,67 +44,64 @@ Engine::Engine() {
     addSetupQueries();
     addOpenCommands();
     addRunFileRequests();
-    queries_["exportProgress"] = [this](const Json&) -> Json {
-        return {{"name", session::archiveFileName},
-                {"text", session::exportProgress(context_.shelf)}};
-    };
-    queries_["importProgress"] = [this](const Json& request) -> Json {
-        const std::string archive = request.at("text");
-        const session::ImportResult result = session::importProgress(context_.shelf, archive);
+    queries_.on<request::ExportProgress>([this] {
+        return msg::TextFile{.name = session::archiveFileName,
+                             .text = session::exportProgress(context_.shelf)};
+    });
+    queries_.on<request::ImportProgress>([this](const auto& request) {
         context_.hasSaved = true;
-        return {{"succeeded", result.succeeded}, {"message", result.message}};
-    };
-    queries_["transcript"] = [this](const Json& request) -> Json {
-        return transcriptOf(request.at("script"), context_.catalog);
-    };
-    queries_["answerReach"] = [this](const Json& request) {
+        return session::importProgress(context_.shelf, request.text);
+    });
+    queries_.on<request::Transcript>(
+        [this](const auto& request) { return transcriptOf(request.script, context_.catalog); });
+    queries_.on<request::AnswerReach>([this](const auto& request) {
         return searchForState(request, context_.catalog, reporter_);
-    };
-    queries_["findViolation"] = [this](const Json& request) {
+    });
+    queries_.on<request::FindViolation>([this](const auto& request) {
         return searchForViolation(request, context_.catalog, reporter_);
-    };
+    });
     extendEngine({context_, commands_, queries_, screen_, error_, library_});
 }
 
 void Engine::addSetupQueries() {
-    queries_["look"] = [this](const Json& request) {
-        const std::string name = request.at("theme");
+    queries_.on<request::Look>([this](const auto& request) {
+        const std::string& name = request.theme;
         context_.palette.kind = name == "dark"        ? theme::Kind::dark
                                 : name == "projector" ? theme::Kind::projector
                                                       : theme::Kind::light;
-        context_.reducesMotion = request.at("reducesMotion");
-        context_.isPhone = request.at("isPhone");
+        context_.reducesMotion = request.reducesMotion;
+        context_.isPhone = request.isPhone;
         redrawDiagrams();
         return colorsOf(context_.palette);
-    };
-    queries_["resize"] = [this](const Json& request) {
-        const std::size_t slot = request.at("slot");
-        context_.viewports.at(slot) = {request.at("width"), request.at("height")};
+    });
+    queries_.on<request::Resize>([this](const auto& request) {
+        const std::size_t slot = request.slot;
+        context_.viewports.at(slot) = {request.width, request.height};
         redrawDiagrams();
-        return Json();
-    };
-    queries_["isScreenRequest"] = [this](const Json& request) -> Json {
-        const std::string name = request.at("name");
-        return name == "tick" || name == "resize" || name == "panel" ||
-               input_.commands.contains(name) || input_.queries.contains(name) ||
+    });
+    queries_.on<request::IsScreenRequest>([this](const auto& request) {
+        const std::string& name = request.name;
+        return name == requestName<request::Tick>() || name == requestName<request::Resize>() ||
+               name == requestName<request::Panel>() || input_.commands.contains(name) ||
+               input_.queries.contains(name) ||
                (screen_ && (screen_->commands.contains(name) || screen_->queries.contains(name)));
-    };
-    queries_["panel"] = [this](const Json& request) {
+    });
+    queries_.on<request::Panel>([this](const auto& request) {
         for (Stage* stage : screen_ ? screen_->stages() : std::vector<Stage*>())
-            stage->preferPanel(request.at("name"));
-        return Json();
-    };
+            stage->preferPanel(request.name);
+    });
 }
 
 void Engine::addOpenCommands() {
-    commands_["close"] = [](const Json&) {};
-    commands_["openLesson"] = [this](const Json& request) { error_ = openLesson(request); };
-    commands_["openReview"] = [this](const Json& request) {
-        screen_ = std::make_unique<ReviewScreen>(context_, request.at("isPractice").get<bool>());
-    };
-    commands_["openPractice"] = [this](const Json& request) {
-        const std::string key = request.at("course");
-        const std::uint32_t seed = request.at("seed");
+    commands_.on<request::Close>([] {});
+    commands_.on<request::OpenLesson>(
+        [this](const auto& request) { error_ = openLesson(request); });
+    commands_.on<request::OpenReview>([this](const auto& request) {
+        screen_ = std::make_unique<ReviewScreen>(context_, request.isPractice);
+    });
+    commands_.on<request::OpenPractice>([this](const auto& request) {
+        const std::string& key = request.course;
+        const std::uint32_t seed = request.seed;
         auto practice = std::make_unique<PracticeScreen>(context_, key);
         if (practice->start(seed)) {
             screen_ = std::move(practice);
@@ -111,60 +110,59 @@ void Engine::addOpenCommands() {
         } else {
             error_ = "There is no course with this name.";
         }
-    };
-    commands_["openRole"] = [this](const Json& request) {
+    });
+    commands_.on<request::OpenRole>([this](const auto& request) {
         auto role = std::make_unique<RoleScreen>(context_);
-        if (role->start(request.at("role"), request.at("seed").get<std::uint32_t>())) {
+        if (role->start(request.role, request.seed)) {
             screen_ = std::move(role);
         } else {
             error_ = "There is no role with this name.";
         }
-    };
-    commands_["openSandbox"] = [this](const Json& request) {
+    });
+    commands_.on<request::OpenSandbox>([this](const auto& request) {
         auto sandbox = std::make_unique<SandboxScreen>(context_);
-        if (request.contains("script")) {
-            error_ = sandbox->openScript(request.at("script"));
-        } else if (!request.value("resumes", false) || !sandbox->resumeTopic(request.at("topic"))) {
-            error_ = sandbox->openTopic(request.at("topic"), request.at("scenario"));
+        if (request.script) {
+            error_ = sandbox->openScript(*request.script);
+        } else if (!request.resumes || !sandbox->resumeTopic(request.topic)) {
+            error_ = sandbox->openTopic(request.topic, request.scenario);
         }
         if (!error_.empty()) return;
-        if (request.value("isSetUp", false)) sandbox->setUp().openAtStart();
-        sandbox->setUp().restore(request.value("draft", ""));
+        if (request.isSetUp) sandbox->setUp().openAtStart();
+        sandbox->setUp().restore(request.draft);
         screen_ = std::move(sandbox);
-    };
+    });
 }
 
 // Loading and showing are separate, so that a bad file leaves the current screen as it is.
 void Engine::addRunFileRequests() {
-    queries_["loadRunFile"] = [this](const Json& request) -> Json {
+    queries_.on<request::LoadRunFile>([this](const auto& request) {
         std::string error;
-        auto run = playRunFile(request.at("path"), request.at("name"), context_.catalog, error);
+        auto run = playRunFile(request.path, request.name, context_.catalog, error);
         if (!run) return error;
-        run->isChanged = request.value("isChanged", false);
+        run->isChanged = request.isChanged;
         runFile_ = std::move(run);
-        return "";
-    };
-    queries_["runFile"] = [this](const Json&) -> Json {
-        if (!runFile_) return nullptr;
-        return {{"name", runFile_->fileName},
-                {"script", script::writeSession(*runFile_->timeline)},
-                {"isChanged", runFile_->isChanged}};
-    };
-    commands_["openRunFile"] = [this](const Json& request) {
+        return std::string();
+    });
+    queries_.on<request::RunFile>([this]() -> Nullable<msg::RunFile> {
+        if (!runFile_) return std::nullopt;
+        return msg::RunFile{.name = runFile_->fileName,
+                            .script = script::writeSession(*runFile_->timeline),
+                            .isChanged = runFile_->isChanged};
+    });
+    commands_.on<request::OpenRunFile>([this](const auto& request) {
         if (!runFile_) return;
         auto sandbox = std::make_unique<SandboxScreen>(context_);
         sandbox->openRun(runFile_);
-        sandbox->setUp().restore(request.value("draft", ""));
+        sandbox->setUp().restore(request.draft);
         screen_ = std::move(sandbox);
-    };
+    });
 }
 
-std::string Engine::openLesson(const Json& request) {
-    const std::string id = request.at("id");
+std::string Engine::openLesson(const request::OpenLesson& request) {
+    const std::string& id = request.id;
     const auto found = context_.shelf.find(id);
     if (!found) return text::message("There is no lesson named {id}.", {{"id", shown(id)}});
-    std::optional<std::size_t> page;
-    if (request.contains("page")) page = request.at("page").get<std::size_t>();
+    const std::optional<std::size_t> page = request.page;
     if (page >= found->lesson.pages.size()) {
         return text::message("This lesson has no page {page}. Its last page is {last}.",
                              {{"page", *page + 1}, {"last", found->lesson.pages.size()}});
@@ -187,17 +185,20 @@ Stage* Engine::findStage(std::size_t slot) {
     return nullptr;
 }
 
-bool Engine::dispatch(const Json& request, Json& reply) {
-    const std::string name = request.at("call");
-    if (name == "tick") {
+bool Engine::dispatch(const Json& request, msg::Reply& reply) {
+    const auto envelope = decode<msg::Envelope>(request);
+    const std::string& name = envelope.call;
+    context_.today = envelope.today.value_or(context_.today);
+    if (name == requestName<request::Tick>()) {
         if (!screen_) return false;
+        const double seconds = decode<request::Tick>(request).seconds;
         bool hasSettled = false;
         for (Stage* stage : screen_->stages()) {
             if (stage->playback.isPlaying() || !stage->playback.isAnimating()) continue;
-            stage->playback.tick(request.at("seconds"));
+            stage->playback.tick(seconds);
             hasSettled = hasSettled || !stage->playback.isAnimating();
         }
-        return screen_->tick(request.at("seconds")) || hasSettled;
+        return screen_->tick(seconds) || hasSettled;
     }
     if (commands_.contains(name)) {
         screen_.reset();
@@ -210,54 +211,51 @@ bool Engine::dispatch(const Json& request, Json& reply) {
         return true;
     }
     // An event can arrive just after its diagram has closed.
-    Stage* stage = findStage(request.value("slot", 0U));
+    Stage* stage = findStage(envelope.slot);
     if (input_.commands.contains(name)) {
         if (stage) input_.commands.at(name)(*stage, request);
         return true;
     }
     if (input_.queries.contains(name)) {
-        reply["result"] = stage ? input_.queries.at(name)(*stage, request) : Json();
+        reply.result = stage ? input_.queries.at(name)(*stage, request) : RawJson();
         return false;
     }
     const bool isOfScreen = screen_ && screen_->queries.contains(name);
-    reply["result"] = (isOfScreen ? screen_->queries : queries_).at(name)(request);
+    reply.result = (isOfScreen ? screen_->queries : queries_).at(name)(request);
     return false;
 }
 
-void Engine::addDiagrams(Json& reply) {
-    Json& diagrams = reply["diagrams"] = Json::array();
-    reply["isAnimating"] = screen_ && screen_->isAnimating();
+void Engine::addDiagrams(msg::Reply& reply) {
+    reply.isAnimating = screen_ && screen_->isAnimating();
     if (!screen_) return;
     for (Stage* stage : screen_->stages()) {
-        if (stage->playback.isAnimating()) reply["isAnimating"] = true;
-        Json& diagram = diagrams.emplace_back();
-        diagram["slot"] = stage->slot();
-        diagram["time"] = stage->run.shownTime().count();
-        diagram["figure"] = stage->takeFigure();
-        diagram["rings"] = stage->takeRings();
+        if (stage->playback.isAnimating()) reply.isAnimating = true;
+        msg::DiagramUpdate& diagram = reply.diagrams.emplace_back();
+        diagram.slot = stage->slot();
+        diagram.time = stage->run.shownTime().count();
+        diagram.figure = stage->takeFigure();
+        diagram.rings = stage->takeRings();
         const session::OpenForm* form = stage->diagram.form();
-        if (form && reply.contains("view")) reply["form"] = formJson(*form);
+        if (form && reply.view) reply.form = formMessage(*form);
     }
 }
 
 std::string Engine::call(const char* request, const Reporter& reporter) {
     reporter_ = reporter;
-    Json reply;
+    msg::Reply reply{};
     try {
-        const Json parsed = Json::parse(request);
-        context_.today = parsed.value("today", context_.today);
-        if (dispatch(parsed, reply)) {
-            reply["view"] = screen_ ? screen_->view() : Json{{"kind", "none"}, {"error", error_}};
-        }
+        if (dispatch(Json::parse(request), reply))
+            reply.view = screen_ ? screen_->view() : msg::NoView{error_};
         addDiagrams(reply);
     } catch (const std::exception& failure) {
-        reply = {{"failure", failure.what()}};
+        reply = {};
+        reply.failure = failure.what();
     }
-    reply["notice"] = std::exchange(context_.notice, {});
+    reply.notice = std::exchange(context_.notice, {});
     const bool hasSavedDraft = std::exchange(context_.hasSavedDraft, false);
-    reply["isOnlyDraft"] = hasSavedDraft && !context_.hasSaved;
-    reply["hasSaved"] = std::exchange(context_.hasSaved, false) || hasSavedDraft;
-    return reply.dump(-1, ' ', false, Json::error_handler_t::replace);
+    reply.isOnlyDraft = hasSavedDraft && !context_.hasSaved;
+    reply.hasSaved = std::exchange(context_.hasSaved, false) || hasSavedDraft;
+    return encode(reply).text;
 }
 
 }  // namespace lockstep::web

@@ -25,12 +25,12 @@ private:
     void addOpenCommands();
     void addRunFileRequests();
     // Returns true if the view has changed.
-    bool dispatch(const Json& request, Json& reply);
+    bool dispatch(const Json& request, msg::Reply& reply);
     // Null if the screen has no such diagram.
     Stage* findStage(std::size_t slot);
-    void addDiagrams(Json& reply);
+    void addDiagrams(msg::Reply& reply);
     void redrawDiagrams();
-    std::string openLesson(const Json& request);
+    std::string openLesson(const request::OpenLesson& request);
 
     Context context_;
     Library library_{context_};

@@ -7,15 +7,18 @@ namespace lockstep::web {
 
 namespace {
 
-Json fieldJson(const figures::FormField& field) {
-    constexpr std::array kinds{"text", "number", "choice", "toggle", "slider"};
-    Json choices = Json::array();
+msg::FormField fieldMessage(const figures::FormField& field) {
+    std::vector<msg::Choice> choices;
     for (const figures::FormField::Choice& choice : field.choices)
-        choices.push_back({{"value", choice.value}, {"label", choice.label}});
-    return {{"label", field.label},       {"kind", kinds.at(static_cast<std::size_t>(field.kind))},
-            {"value", field.value},       {"choices", choices},
-            {"min", field.min},           {"max", field.max},
-            {"decimals", field.decimals}, {"unit", field.unit}};
+        choices.push_back({.value = choice.value, .label = choice.label});
+    return {.label = field.label,
+            .kind = field.kind,
+            .value = field.value,
+            .choices = std::move(choices),
+            .min = field.min,
+            .max = field.max,
+            .decimals = field.decimals,
+            .unit = field.unit};
 }
 
 figures::Response targetMenu(const Stage& stage, const session::TargetPicker& picker) {
@@ -36,26 +39,28 @@ figures::Response targetMenu(const Stage& stage, const session::TargetPicker& pi
 
 }  // namespace
 
-Json formJson(const session::OpenForm& open) {
-    constexpr std::array styles{"popup", "inPlace", "live"};
+msg::Form formMessage(const session::OpenForm& open) {
     const figures::Form& form = open.form;
-    Json fields = Json::array();
+    std::vector<msg::FormField> fields;
     for (const figures::FormField& field : form.fields)
-        fields.push_back(fieldJson(field));
-    Json buttons = Json::array();
+        fields.push_back(fieldMessage(field));
+    std::vector<msg::FormButton> buttons;
     for (const figures::Form::Button& button : form.buttons)
-        buttons.push_back({{"label", button.label},
-                           {"refusal", button.refusal},
-                           {"startsGroup", button.startsGroup}});
-    Json json{{"id", open.id},           {"item", open.item},
-              {"title", form.title},     {"style", styles.at(static_cast<std::size_t>(form.style))},
-              {"fields", fields},        {"buttons", buttons},
-              {"details", form.details}, {"submitLabel", form.submit ? form.submitLabel : ""},
-              {"error", open.error}};
-    json["isBlank"] = open.isBlank;
-    json["takesOnlyDigits"] = open.takesOnlyDigits;
-    if (const auto& box = open.anchor) json["anchor"] = {box->x, box->y, box->width, box->height};
-    return json;
+        buttons.push_back(
+            {.label = button.label, .refusal = button.refusal, .startsGroup = button.startsGroup});
+    msg::Form shown{.id = open.id,
+                    .item = open.item,
+                    .title = form.title,
+                    .style = form.style,
+                    .fields = std::move(fields),
+                    .buttons = std::move(buttons),
+                    .details = form.details,
+                    .submitLabel = form.submit ? form.submitLabel : "",
+                    .error = open.error};
+    shown.isBlank = open.isBlank;
+    shown.takesOnlyDigits = open.takesOnlyDigits;
+    if (const auto& box = open.anchor) shown.anchor = {box->x, box->y, box->width, box->height};
+    return shown;
 }
 
 void askForTarget(Stage& stage, const session::TargetPicker& picker) {

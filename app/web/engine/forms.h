@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The JSON of the open form, and the menus that ask for an action's target.
+// The open form, and the menus that ask for an action's target.
 #pragma once
 
 #include "session/task/target_picker.h"
@@ -7,7 +7,7 @@
 
 namespace lockstep::web {
 
-Json formJson(const session::OpenForm& open);
+msg::Form formMessage(const session::OpenForm& open);
 
 // These act at once if there is nothing to choose.
 void askForTarget(Stage& stage, const session::TargetPicker& picker);

@@ -29,61 +29,59 @@ LessonPage::LessonPage(Context& shared)
     page_.changed.subscribe([this](auto change) { showChange(change); });
     page_.draftSaved.subscribe([this] { context.hasSavedDraft = true; });
     page_.itemHighlighted.subscribe([this](const std::string& item) { stage_.highlight({item}); });
-    queries["term"] = [this](const Json& request) {
-        const std::string word = request.at("word");
+    queries.on<request::Term>([this](const auto& request) {
+        const std::string& word = request.word;
         const lesson::Term* term = page_.lesson() ? page_.lesson()->findTerm(word) : nullptr;
-        return term ? termJson(*term) : Json();
-    };
+        return term ? std::optional(termMessage(*term)) : std::nullopt;
+    });
 }
 
 void LessonPage::addTaskCommands() {
-    commands["pick"] = [this](const Json& request) { page_.pick(request.at("index")); };
-    commands["type"] = [this](const Json& request) { page_.type(request.at("text")); };
-    commands["setValue"] = [this](const Json& request) {
-        page_.setValue(request.at("item"), request.at("value"));
-    };
-    commands["editBlank"] = [this](const Json& request) { page_.editBlank(request.at("item")); };
-    commands["toggleSheet"] = [this](const Json&) { page_.toggleSheet(); };
-    commands["hint"] = [this](const Json&) { page_.showHint(); };
-    commands["reveal"] = [this](const Json&) { page_.reveal(); };
-    commands["tryAgain"] = [this](const Json&) { page_.tryAgain(); };
-    commands["note"] = [this](const Json& request) { page_.setNote(request.at("text")); };
-    commands["tool"] = [this](const Json& request) {
-        const lesson::Tool tool = page_.task().tools().at(request.at("index"));
+    commands.on<request::Pick>([this](const auto& request) { page_.pick(request.index); });
+    commands.on<request::Type>([this](const auto& request) { page_.type(request.text); });
+    commands.on<request::SetValue>(
+        [this](const auto& request) { page_.setValue(request.item, request.value); });
+    commands.on<request::EditBlank>([this](const auto& request) { page_.editBlank(request.item); });
+    commands.on<request::ToggleSheet>([this] { page_.toggleSheet(); });
+    commands.on<request::Hint>([this] { page_.showHint(); });
+    commands.on<request::Reveal>([this] { page_.reveal(); });
+    commands.on<request::TryAgain>([this] { page_.tryAgain(); });
+    commands.on<request::Note>([this](const auto& request) { page_.setNote(request.text); });
+    commands.on<request::Tool>([this](const auto& request) {
+        const lesson::Tool tool = page_.task().tools().at(request.index);
         if (const auto picker = page_.useTool(tool)) askForTarget(stage_, *picker);
-    };
-    commands["rewind"] = [this](const Json&) { page_.rewind(); };
-    for (const char* name : {"typeSetting", "slideSetting"}) {
-        commands[name] = [this, command = commands[name]](const Json& request) {
+    });
+    commands.on<request::Rewind>([this] { page_.rewind(); });
+    for (Commands::Handler* handler : {&commands.handlerOf<request::TypeSetting>(),
+                                       &commands.handlerOf<request::SlideSetting>()}) {
+        *handler = [this, command = *handler](const Json& request) {
             page_.finishTool();
-            command(request);
+            return command(request);
         };
     }
 }
 
 void LessonPage::addFlowCommands() {
-    commands["primary"] = [this](const Json&) { page_.pressPrimary(); };
-    commands["secondary"] = [this](const Json&) {
+    commands.on<request::Primary>([this] { page_.pressPrimary(); });
+    commands.on<request::Secondary>([this] {
         if (auto runs = page_.pressSecondary())
             comparison_ = std::make_unique<ComparisonScreen>(context, std::move(*runs));
-    };
-    commands["skip"] = [this](const Json&) { page_.advance(); };
-    commands["back"] = [this](const Json&) { page_.goBack(); };
-    commands["return"] = [this](const Json&) { stage_.flow.returnToPage(); };
-    commands["replay"] = [this](const Json&) { page_.replay(); };
-    commands["link"] = [this](const Json& request) {
-        const bool acts = request.at("scheme") == "do:";
-        page_.followLink(acts ? lesson::LinkKind::act : lesson::LinkKind::show,
-                         request.at("target"));
-    };
-    commands["playComparison"] = [this](const Json&) { comparison_->togglePlaying(); };
-    commands["seekComparison"] = [this](const Json& request) {
-        comparison_->seek(request.at("frame"));
-    };
-    commands["closeComparison"] = [this](const Json&) {
+    });
+    commands.on<request::Skip>([this] { page_.advance(); });
+    commands.on<request::Back>([this] { page_.goBack(); });
+    commands.on<request::Return>([this] { stage_.flow.returnToPage(); });
+    commands.on<request::Replay>([this] { page_.replay(); });
+    commands.on<request::Link>([this](const auto& request) {
+        const bool acts = request.scheme == "do:";
+        page_.followLink(acts ? lesson::LinkKind::act : lesson::LinkKind::show, request.target);
+    });
+    commands.on<request::PlayComparison>([this] { comparison_->togglePlaying(); });
+    commands.on<request::SeekComparison>(
+        [this](const auto& request) { comparison_->seek(request.frame); });
+    commands.on<request::CloseComparison>([this] {
         comparison_.reset();
         stage_.redraw();
-    };
+    });
 }
 
 void LessonPage::showChange(session::PageController::Change change) {
@@ -130,42 +128,45 @@ bool LessonPage::takeClick(const std::string& markId) {
     return true;
 }
 
-Json LessonPage::pageView() {
+msg::Page LessonPage::pageView() {
     page_.tick(0);  // an outcome without steps is over at once
     const session::PageView shown = page_.view();
     const bool isWatching = page_.isWatching() && page_.isHere();
-    Json view{{"visit", shown.screenId},
-              {"heading", shown.heading},
-              {"errors", shown.errors},
-              {"text", richText(shown.text)},
-              {"primary", shown.footer.primary},
-              {"isPrimaryEnabled", shown.footer.isEnabled && !page_.ignoresContinue()},
-              {"secondary", shown.footer.secondary},
-              {"busyLabel", shown.footer.busyLabel},
-              {"canSkip", shown.footer.canSkip},
-              {"canGoBack", shown.footer.canGoBack},
-              {"isWatching", isWatching},
-              {"canReplay", shown.canReplay && !isWatching},
-              {"hasLeft", stage_.flow.hasLeft()}};
+    msg::Page view{.visit = shown.screenId,
+                   .heading = shown.heading,
+                   .errors = shown.errors,
+                   .text = richText(shown.text),
+                   .primary = shown.footer.primary,
+                   .isPrimaryEnabled = shown.footer.isEnabled && !page_.ignoresContinue(),
+                   .secondary = shown.footer.secondary,
+                   .busyLabel = shown.footer.busyLabel,
+                   .canSkip = shown.footer.canSkip,
+                   .canGoBack = shown.footer.canGoBack,
+                   .isWatching = isWatching,
+                   .canReplay = shown.canReplay && !isWatching,
+                   .hasLeft = stage_.flow.hasLeft()};
     const session::PageScreens* screens = page_.screens();
     if (!screens) return view;
     const bool hasDiagram = lesson::showsDiagram(screens->view().layout) || stage_.flow.hasLeft();
-    if (hasDiagram) view["stage"] = stage_.view();
-    if (page_.screen() == PageScreen::goal || stage_.flow.hasLeft()) setUp_.addTo(view);
+    if (hasDiagram) view.stage = stage_.view();
+    if (page_.screen() == PageScreen::goal || stage_.flow.hasLeft()) {
+        view.canSetUp = setUp_.isAvailable();
+        view.setUp = setUp_.view();
+    }
     const lesson::Page& written = page_.lesson()->lesson.pages[page_.taskKey().first];
-    view["share"] = static_cast<double>(screens->section() + 1) /
-                    static_cast<double>(session::sectionsOf(written).size());
-    if (comparison_) view["comparison"] = comparison_->view();
+    view.share = static_cast<double>(screens->section() + 1) /
+                 static_cast<double>(session::sectionsOf(written).size());
+    if (comparison_) view.comparison = comparison_->view();
     if (page_.screen() == PageScreen::text) {
         // The question that the narration waits for is still to come.
-        if (stage_.flow.isAsking()) view["stage"]["what"] = view["stage"]["why"] = "";
+        if (stage_.flow.isAsking() && view.stage) view.stage->what = view.stage->why = "";
     } else if (page_.screen() == PageScreen::goal) {
-        view["goal"] = goalCard(*screens, page_.task());
+        view.goal = goalCard(*screens, page_.task());
     } else if (shown.card == session::PageView::Card::feedback) {
-        view["feedback"] = feedbackCard(*screens, page_.task());
-        if (page_.task().isNodeDecision()) view["feedback"]["sheetToggle"] = shown.sheetToggle;
+        view.feedback = feedbackCard(*screens, page_.task());
+        if (page_.task().isNodeDecision()) view.feedback->sheetToggle = shown.sheetToggle;
     } else if (screens->question()) {
-        view["question"] = questionCard(*screens, page_.task());
+        view.question = questionCard(*screens, page_.task());
     }
     return view;
 }

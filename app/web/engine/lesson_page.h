@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The requests and the JSON of a session::PageController, for lessons, review and practice.
+// The requests and the view of a session::PageController, for lessons, review and practice.
 #pragma once
 
 #include <memory>
@@ -7,6 +7,7 @@
 #include "session/lesson/page_controller.h"
 #include "web/engine/comparison_screen.h"
 #include "web/engine/set_up.h"
+#include "web/messages/library.h"
 
 namespace lockstep::web {
 
@@ -21,7 +22,7 @@ protected:
 
     session::PageController& page() { return page_; }
     SetUpMode& setUp() { return setUp_; }
-    Json pageView();
+    msg::Page pageView();
 
     Context& context;
 

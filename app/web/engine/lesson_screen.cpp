@@ -10,13 +10,14 @@ namespace lockstep::web {
 
 namespace {
 
-Json taskJson(lesson::PieceKey place) { return {{"page", place.first}, {"piece", place.second}}; }
+msg::Task taskMessage(lesson::PieceKey place) {
+    return {.page = place.first, .piece = place.second};
+}
 
-Json taskListJson(const std::vector<session::MissedTask>& tasks) {
-    Json list = Json::array();
+std::vector<msg::MissedTask> taskListMessage(const std::vector<session::MissedTask>& tasks) {
+    std::vector<msg::MissedTask> list;
     for (const session::MissedTask& task : tasks)
-        list.push_back(
-            {{"task", taskJson(task.place)}, {"text", task.text}, {"detail", task.detail}});
+        list.push_back({.task = taskMessage(task.place), .text = task.text, .detail = task.detail});
     return list;
 }
 
@@ -29,101 +30,98 @@ LessonScreen::LessonScreen(Context& shared, std::shared_ptr<const session::Shelf
         context.hasSaved = true;
         context.lastLesson = shelfLesson_->lesson.meta.id;
     });
-    commands["openTask"] = [this](const Json& request) {
-        controller_.openTask(lesson::PieceKey(request.at("page"), request.at("piece")));
-    };
-    commands["showReport"] = [this](const Json&) { controller_.showReport(); };
-    commands["redoMistakes"] = [this](const Json&) { controller_.redoMistakes(); };
-    commands["lastPage"] = [this](const Json&) { controller_.openLastScreen(); };
-    queries["bookmark"] = [this](const Json&) -> Json {
+    commands.on<request::OpenTask>([this](const auto& request) {
+        controller_.openTask(lesson::PieceKey(request.page, request.piece));
+    });
+    commands.on<request::ShowReport>([this] { controller_.showReport(); });
+    commands.on<request::RedoMistakes>([this] { controller_.redoMistakes(); });
+    commands.on<request::LastPage>([this] { controller_.openLastScreen(); });
+    queries.on<request::Bookmark>([this] {
         const session::Bookmark place = page().bookmark();
-        return {{"section", place.section},
-                {"atTask", place.atTask},
-                {"isOnlySection", place.isOnlySection},
-                {"attempt", place.attempt},
-                {"draft", setUp().draftScript()}};
-    };
-    queries["reportFile"] = [this](const Json& request) -> Json {
+        return msg::LessonBookmark{.section = place.section,
+                                   .atTask = place.atTask,
+                                   .isOnlySection = place.isOnlySection,
+                                   .attempt = place.attempt,
+                                   .draft = setUp().draftScript()};
+    });
+    queries.on<request::ReportFile>([this](const auto& request) {
         const lesson::Lesson& played = shelfLesson_->lesson;
-        return session::toMarkdown({played.meta, request.at("name"), request.at("date"),
+        return session::toMarkdown({played.meta, request.name, request.date,
                                     lesson::resultsOf(played, shelfLesson_->outline,
                                                       controller_.progress(), context.catalog)});
-    };
+    });
 }
 
-void LessonScreen::start(const Json& request) {
-    if (request.value("atEnd", false)) return controller_.finish();
-    const std::size_t number = request.value("page", controller_.progress().page);
-    if (const Json place = request.value("bookmark", Json()); place.is_object()) {
+void LessonScreen::start(const request::OpenLesson& request) {
+    if (request.atEnd) return controller_.finish();
+    const std::size_t number = request.page.value_or(controller_.progress().page);
+    if (request.bookmark) {
+        const msg::LessonBookmark& place = *request.bookmark;
         controller_.openPage(number,
-                             {place.value("section", 0U), place.value("atTask", false),
-                              place.value("isOnlySection", false), place.value("attempt", "")});
-        const std::string draft = place.value("draft", "");
+                             {place.section, place.atTask, place.isOnlySection, place.attempt});
+        const std::string& draft = place.draft;
         if (!draft.empty()) page().skipAnimation();
         return setUp().restore(draft);
     }
     number == controller_.progress().page ? controller_.resume() : controller_.openPage(number);
 }
 
-Json LessonScreen::gradedPageView() {
-    Json view = pageView();
-    if (!view.contains("question")) return view;
+msg::Page LessonScreen::gradedPageView() {
+    msg::Page view = pageView();
+    if (!view.question) return view;
     const std::size_t points =
         session::pointsAtStake(*shelfLesson_, controller_.progress(), page().taskKey());
-    if (const auto warning = forfeitWarning(session::RevealingAction::showAnswer, points)) {
-        view["question"]["forfeit"] = {{"question", warning->question},
-                                       {"details", warning->details},
-                                       {"confirmLabel", warning->confirmLabel}};
-    }
+    view.question->forfeit = forfeitWarning(session::RevealingAction::showAnswer, points);
     return view;
 }
 
-Json LessonScreen::unfinishedView() const {
+msg::Unfinished LessonScreen::unfinishedView() const {
     const lesson::Lesson& played = shelfLesson_->lesson;
     const session::Unfinished left =
         session::describeUnfinished(played, session::openTasks(played, controller_.progress()));
-    Json pages = Json::array();
+    std::vector<msg::UnfinishedPage> pages;
     for (const session::Unfinished::Page& open : left.pages)
         pages.push_back(
-            {{"task", taskJson(open.firstTask)}, {"title", open.title}, {"tasks", open.tasks}});
-    return {{"summary", left.summary}, {"first", taskJson(left.firstQuestion)}, {"pages", pages}};
+            {.task = taskMessage(open.firstTask), .title = open.title, .tasks = open.tasks});
+    return {.summary = left.summary,
+            .first = taskMessage(left.firstQuestion),
+            .pages = std::move(pages)};
 }
 
-Json LessonScreen::reportView() const {
+msg::Report LessonScreen::reportView() const {
     const lesson::Results results = lesson::resultsOf(shelfLesson_->lesson, shelfLesson_->outline,
                                                       controller_.progress(), context.catalog);
-    Json report{{"isDone", controller_.progress().done},
-                {"takeaways", shelfLesson_->lesson.meta.remember},
-                {"score", session::scoreOf(results)},
-                {"firstTry", session::firstTryOf(results)},
-                {"canRedo", !controller_.mistakes().empty()},
-                {"missed", taskListJson(session::missedTasks(results))},
-                {"retiredHeading", session::retiredHeading},
-                {"retired", taskListJson(session::retiredTasks(results))}};
+    msg::Report report{.isDone = controller_.progress().done,
+                       .takeaways = shelfLesson_->lesson.meta.remember,
+                       .score = session::scoreOf(results),
+                       .firstTry = session::firstTryOf(results),
+                       .canRedo = !controller_.mistakes().empty(),
+                       .missed = taskListMessage(session::missedTasks(results)),
+                       .retiredHeading = session::retiredHeading,
+                       .retired = taskListMessage(session::retiredTasks(results))};
     const session::ShelfCourse* course = courseFor(*shelfLesson_, context);
     if (const session::ShelfLesson* next =
             context.shelf.lessonAfter(*shelfLesson_, course ? course->key() : std::string()))
-        report["next"] = {{"id", next->lesson.meta.id}, {"title", next->lesson.meta.title}};
+        report.next = {.id = next->lesson.meta.id, .title = next->lesson.meta.title};
     return report;
 }
 
-Json LessonScreen::view() {
+msg::ViewUpdate LessonScreen::view() {
     const lesson::Meta& meta = shelfLesson_->lesson.meta;
-    Json view{{"kind", "lesson"},
-              {"id", meta.id},
-              {"title", meta.title},
-              {"number", controller_.view().page + 1},
-              {"pages", shelfLesson_->lesson.pages.size()}};
+    msg::LessonView view{.id = meta.id,
+                         .title = meta.title,
+                         .number = controller_.view().page + 1,
+                         .pages = shelfLesson_->lesson.pages.size()};
     if (const session::ShelfCourse* course = courseFor(*shelfLesson_, context)) {
-        view["course"] = {{"topic", course->key()},
-                          {"name", course->name()},
-                          {"hasSummary", !course->course.summary.empty()}};
+        view.course = {.topic = course->key(),
+                       .name = course->name(),
+                       .hasSummary = !course->course.summary.empty()};
     }
     using Part = session::LessonView::Part;
     switch (controller_.view().part) {
-        case Part::page: view["page"] = gradedPageView(); break;
-        case Part::unfinished: view["unfinished"] = unfinishedView(); break;
-        case Part::report: view["report"] = reportView(); break;
+        case Part::page: view.page = gradedPageView(); break;
+        case Part::unfinished: view.unfinished = unfinishedView(); break;
+        case Part::report: view.report = reportView(); break;
     }
     return view;
 }

@@ -15,13 +15,13 @@ public:
     ~LessonScreen() override { page().simulation().playback.pause(); }
 
     // Continues where the learner left off, unless the request names a page or the end.
-    void start(const Json& request);
-    Json view() override;
+    void start(const request::OpenLesson& request);
+    msg::ViewUpdate view() override;
 
 private:
-    Json gradedPageView();
-    Json unfinishedView() const;
-    Json reportView() const;
+    msg::Page gradedPageView();
+    msg::Unfinished unfinishedView() const;
+    msg::Report reportView() const;
 
     std::shared_ptr<const session::ShelfLesson> shelfLesson_;
     session::LessonController controller_;

@@ -21,39 +21,39 @@ namespace lockstep::web {
 
 namespace {
 
-Json misconceptionsJson() {
-    Json list = Json::array();
+std::vector<msg::Misconception> misconceptionsMessage() {
+    std::vector<msg::Misconception> list;
     for (const lesson::Misconception& one : lesson::embeddedMisconceptions()) {
         std::vector<lesson::Node> text = one.text;
         text.insert(text.end(), one.after.begin(), one.after.end());
-        list.push_back({{"id", one.id},
-                        {"belief", one.belief},
-                        {"text", richText(text)},
-                        {"script", one.script.text}});
+        list.push_back({.id = one.id,
+                        .belief = one.belief,
+                        .text = richText(text),
+                        .script = one.script.text});
     }
     return list;
 }
 
-Json summaryDiagramJson(const Context& context, const Json& request) {
-    const session::ShelfCourse* course =
-        context.shelf.findCourse(request.at("topic").get<std::string>());
-    if (!course) return nullptr;
-    const drawing::Figure figure = slides::summaryDiagram(
-        course->course, context.catalog, context.figures,
-        std::min(slides::summaryDiagramWidth, request.at("width").get<double>()));
-    if (figure.marks.empty()) return nullptr;
-    return {{"marks", marksOf(figure, request.at("isPrinted").get<bool>()
-                                          ? theme::Palette{theme::Kind::print}
-                                          : context.palette)},
-            {"width", figure.size.width},
-            {"height", figure.size.height},
-            {"caption", figure.title},
-            {"description", figure.description.text}};
+Nullable<msg::SummaryDiagram> summaryDiagramMessage(const Context& context,
+                                                    const request::SummaryDiagram& request) {
+    const session::ShelfCourse* course = context.shelf.findCourse(request.topic);
+    if (!course) return std::nullopt;
+    const drawing::Figure figure =
+        slides::summaryDiagram(course->course, context.catalog, context.figures,
+                               std::min(slides::summaryDiagramWidth, request.width));
+    if (figure.marks.empty()) return std::nullopt;
+    return msg::SummaryDiagram{
+        .marks = marksOf(figure,
+                         request.isPrinted ? theme::Palette{theme::Kind::print} : context.palette),
+        .width = figure.size.width,
+        .height = figure.size.height,
+        .caption = figure.title,
+        .description = figure.description.text};
 }
 
-Json ruleCode(const std::string& link) {
+Nullable<msg::RuleCode> ruleCode(const std::string& link) {
     const EmbeddedFile source = sourceOfRule(link);
-    if (source.path.empty()) return nullptr;
+    if (source.path.empty()) return std::nullopt;
     // The module embeds only the rules' names, and the page downloads their code.
     const std::string rules =
         io::readFile("/built-in/" + std::string(source.path), script::longestText).bytes;
@@ -61,109 +61,105 @@ Json ruleCode(const std::string& link) {
     for (const session::RuleLine& line :
          session::folded(session::ruleNamed(source.path, rules, link.substr(link.find('#') + 1))))
         code += line.text + '\n';
-    return {{"path", source.path}, {"code", code}};
+    return msg::RuleCode{.path = std::string(source.path), .code = code};
 }
 
 }  // namespace
 
 void Library::addQueries(Queries& queries) {
-    queries["overview"] = [this](const Json& request) { return overview(request.at("isPackage")); };
-    queries["course"] = [this](const Json& request) { return course(request.at("topic")); };
-    queries["roles"] = [this](const Json& request) -> Json {
-        const session::ShelfCourse* shown = context_.shelf.findCourse(request.at("course"));
-        Json roles = Json::array();
-        for (const session::RoleOffer& offer : session::offerRoles(context_.shelf, shown))
-            roles.push_back(
-                {{"key", offer.key}, {"title", offer.title}, {"progress", offer.progress}});
-        return {{"introduction", session::rolesIntroduction}, {"roles", roles}};
-    };
-    queries["summaryDiagram"] = [this](const Json& request) {
-        return summaryDiagramJson(context_, request);
-    };
-    queries["topics"] = [this](const Json&) { return topics(); };
-    queries["search"] = [this](const Json& request) { return search(request.at("text")); };
-    queries["misconceptions"] = [](const Json&) { return misconceptionsJson(); };
-    queries["code"] = [](const Json& request) { return ruleCode(request.at("link")); };
-    queries["term"] = [this](const Json& request) {
-        const lesson::Term* term =
-            context_.shelf.glossary().find(request.at("word").get<std::string>());
-        return term ? termJson(*term) : Json();
-    };
-    queries["glossary"] = [this](const Json&) {
+    queries.on<request::Overview>(
+        [this](const auto& request) { return overview(request.isPackage); });
+    queries.on<request::Course>([this](const auto& request) { return course(request.topic); });
+    queries.on<request::Roles>([this](const auto& request) {
+        const session::ShelfCourse* shown = context_.shelf.findCourse(request.course);
+        return msg::Roles{.introduction = session::rolesIntroduction,
+                          .roles = session::offerRoles(context_.shelf, shown)};
+    });
+    queries.on<request::SummaryDiagram>(
+        [this](const auto& request) { return summaryDiagramMessage(context_, request); });
+    queries.on<request::Topics>([this] { return topics(); });
+    queries.on<request::Search>([this](const auto& request) { return search(request.text); });
+    queries.on<request::Misconceptions>([] { return misconceptionsMessage(); });
+    queries.on<request::Code>([](const auto& request) { return ruleCode(request.link); });
+    queries.on<request::Term>([this](const auto& request) {
+        const lesson::Term* term = context_.shelf.glossary().find(request.word);
+        return term ? std::optional(termMessage(*term)) : std::nullopt;
+    });
+    queries.on<request::Glossary>([this] {
         const lesson::Glossary& all = context_.shelf.glossary();
-        Json terms = Json::array();
+        std::vector<msg::Term> terms;
         for (const std::string& word : all.words())
-            terms.push_back(termJson(*all.find(word)));
+            terms.push_back(termMessage(*all.find(word)));
         return terms;
-    };
+    });
 }
 
-Json Library::emblem(const std::string& topic) const {
+std::vector<std::string> Library::emblem(const std::string& topic) const {
     drawing::Figure figure;
     const figures::TopicFigures* drawn = context_.figures.find(topic);
     if (drawn && drawn->emblem) drawn->emblem(figure.marks.emplace_back());
     return marksOf(figure, context_.palette);
 }
 
-Json Library::lessonCard(const session::ShelfLesson& listed) const {
+msg::LessonCard Library::lessonCard(const session::ShelfLesson& listed) const {
     const std::string& id = listed.lesson.meta.id;
     // On a first visit, its pages may not have been downloaded yet.
     const auto complete = context_.shelf.find(id);
     const session::ShelfLesson* found = complete ? complete.get() : &listed;
     const lesson::Progress progress = context_.shelf.progressOf(*found);
     const lesson::Meta& meta = found->lesson.meta;
-    return {{"id", id},
-            {"title", meta.title},
-            {"subtitle", meta.subtitle},
-            {"terms", meta.terms},
-            {"line", session::lineOf(*found, progress)},
-            {"needs", session::needsOf(*found, context_.shelf)},
-            {"share", session::shareDone(*found, progress)}};
+    return {.id = id,
+            .title = meta.title,
+            .subtitle = meta.subtitle,
+            .terms = meta.terms,
+            .line = session::lineOf(*found, progress),
+            .needs = session::needsOf(*found, context_.shelf),
+            .share = session::shareDone(*found, progress)};
 }
 
-Json Library::lessonCards(const session::ShelfLessons& lessons) const {
-    Json cards = Json::array();
+std::vector<msg::LessonCard> Library::lessonCards(const session::ShelfLessons& lessons) const {
+    std::vector<msg::LessonCard> cards;
     for (const auto& lesson : lessons)
         cards.push_back(lessonCard(*lesson));
     return cards;
 }
 
-Json Library::courseCard(const session::ShelfCourse& course) const {
+msg::TopicCard Library::courseCard(const session::ShelfCourse& course) const {
     const session::CourseProgress progress = session::progressIn(course, context_.shelf);
     // A pack has no emblem of its own, so it borrows its first lesson's.
     const session::ShelfLessons& listed = course.lessons.empty() ? course.lectures : course.lessons;
     const std::string description = course.description();
-    return {{"topic", course.key()},
-            {"name", course.name()},
-            {"description", description.empty() ? course.course.problem : description},
-            {"line", session::lineOf(course, progress.done)},
-            {"share", progress.share},
-            {"emblem", emblem(listed.empty() ? course.key() : listed.front()->lesson.meta.topic)}};
+    return {.topic = course.key(),
+            .name = course.name(),
+            .description = description.empty() ? course.course.problem : description,
+            .line = session::lineOf(course, progress.done),
+            .share = progress.share,
+            .emblem = emblem(listed.empty() ? course.key() : listed.front()->lesson.meta.topic)};
 }
 
-Json Library::nextLesson(const session::ShelfLessons& lessons) const {
+Nullable<msg::NextLesson> Library::nextLesson(const session::ShelfLessons& lessons) const {
     const session::WayOn next = session::findWayOn(context_.shelf, lessons);
-    if (!next.lesson) return nullptr;
-    return {{"lesson", lessonCard(*next.lesson)},
-            {"emblem", emblem(next.lesson->lesson.meta.topic)},
-            {"isBeginning", next.isBeginning}};
+    if (!next.lesson) return std::nullopt;
+    return msg::NextLesson{.lesson = lessonCard(*next.lesson),
+                           .emblem = emblem(next.lesson->lesson.meta.topic),
+                           .isBeginning = next.isBeginning};
 }
 
 // A SCORM package lists only its own lessons, because progress in others would not be saved.
-Json Library::overview(bool isPackage) {
+msg::Overview Library::overview(bool isPackage) {
     const session::LessonShelf& shelf = context_.shelf;
     context_.visitedCourse.clear();
-    Json groups = Json::array();
+    std::vector<msg::TopicGroup> groups;
     for (const lesson::TopicGroup& group :
          lesson::groupTopics(context_.catalog, lesson::embeddedCourses())) {
-        Json cards = Json::array();
+        std::vector<msg::TopicCard> cards;
         for (const TopicInterface* topic : group.topics) {
             const session::ShelfCourse* course = shelf.findCourse(topic->info().id);
             if (course && !course->pack) cards.push_back(courseCard(*course));
         }
-        if (!cards.empty()) groups.push_back({{"name", group.name}, {"cards", cards}});
+        if (!cards.empty()) groups.push_back({.name = group.name, .cards = std::move(cards)});
     }
-    Json courses = Json::array();
+    std::vector<msg::TopicCard> courses;
     for (const std::string& key : context_.publishedCourses)
         courses.push_back(courseCard(*shelf.findCourse(key)));
     session::ShelfLessons assigned = publishedLessons(context_);
@@ -171,73 +167,74 @@ Json Library::overview(bool isPackage) {
     std::erase_if(assigned, [&](const auto& one) {
         return one->lesson.meta.isLecture && courseFor(*one, context_);
     });
-    Json next = nextLesson(assigned);
+    Nullable<msg::NextLesson> next = nextLesson(assigned);
     const bool staysInPackage = isPackage && !assigned.empty();
-    Json page{{"groups", staysInPackage ? Json::array() : groups},
-              {"published",
-               {{"key", ownLessonsKey},
-                {"name", ownLessonsName},
-                {"courses", courses},
-                {"lessons", lessonCards(shelf.added())},
-                {"canPractice", !context_.ownPractice.empty()}}},
-              {"next", next.is_null() && !staysInPackage ? nextLesson(shelf.lessons()) : next}};
+    if (staysInPackage) groups.clear();
+    msg::Overview page{.groups = std::move(groups),
+                       .published = {.key = ownLessonsKey,
+                                     .name = ownLessonsName,
+                                     .courses = std::move(courses),
+                                     .lessons = lessonCards(shelf.added()),
+                                     .canPractice = !context_.ownPractice.empty()},
+                       .next = !next && !staysInPackage ? nextLesson(shelf.lessons()) : next};
 
     session::ReviewSchedule schedule(shelf);
     context_.hasSaved = schedule.notice(context_.today);
     const std::size_t due = schedule.questions(context_.today).size();
     if (due > 0 || schedule.canPractice()) {
         const session::ReviewText text = session::describeDue(due);
-        page["review"] = {{"title", text.title}, {"detail", text.detail}, {"isDue", due > 0}};
+        page.review = {.title = text.title, .detail = text.detail, .isDue = due > 0};
     }
     return page;
 }
 
-Json Library::course(const std::string& key) {
+Nullable<msg::Course> Library::course(const std::string& key) {
     const session::ShelfCourse* course = context_.shelf.findCourse(key);
-    if (!course) return nullptr;
+    if (!course) return std::nullopt;
     context_.visitedCourse = key;
-    Json summary = Json::array();
+    std::vector<msg::SummarySection> summary;
     for (const lesson::SummarySection& section : course->course.summary)
-        summary.push_back({{"heading", section.heading}, {"text", richText(section.text)}});
-    Json otherTopics = Json::array();
+        summary.push_back({.heading = section.heading, .text = richText(section.text)});
+    std::vector<msg::Titled> otherTopics;
     for (const std::string& id : course->course.otherTopics) {
         if (const TopicInterface* topic = context_.catalog.find(id))
-            otherTopics.push_back({{"id", id}, {"title", topic->info().title}});
+            otherTopics.push_back({.id = id, .title = topic->info().title});
     }
-    return {{"name", course->name()},
-            {"description", course->description()},
-            {"problem", course->course.problem},
-            {"outcomes", course->course.able},
-            {"line", session::lineOf(*course, session::progressIn(*course, context_.shelf).done)},
-            {"next", nextLesson(course->lessons)},
-            {"lessons", lessonCards(course->lessons)},
-            {"lectures", course->pack ? lessonCards(course->lectures) : Json::array()},
-            {"hasSandbox", !course->pack},
-            {"otherTopics", otherTopics},
-            {"canPractice", !practiceQuestions(key, context_).empty()},
-            {"summary", summary}};
+    return msg::Course{
+        .name = course->name(),
+        .description = course->description(),
+        .problem = course->course.problem,
+        .outcomes = course->course.able,
+        .line = session::lineOf(*course, session::progressIn(*course, context_.shelf).done),
+        .next = nextLesson(course->lessons),
+        .lessons = lessonCards(course->lessons),
+        .lectures = course->pack ? lessonCards(course->lectures) : std::vector<msg::LessonCard>(),
+        .hasSandbox = !course->pack,
+        .otherTopics = std::move(otherTopics),
+        .canPractice = !practiceQuestions(key, context_).empty(),
+        .summary = std::move(summary)};
 }
 
-Json Library::topics() const {
-    Json groups = Json::array();
+std::vector<msg::TopicGroup> Library::topics() const {
+    std::vector<msg::TopicGroup> groups;
     for (const lesson::TopicGroup& group :
          lesson::groupTopics(context_.catalog, lesson::embeddedCourses())) {
-        Json cards = Json::array();
+        std::vector<msg::TopicCard> cards;
         for (const TopicInterface* topic : group.topics) {
             const TopicInfo& info = topic->info();
-            cards.push_back({{"topic", info.id},
-                             {"name", info.title},
-                             {"description", info.summary},
-                             {"line", ""},
-                             {"share", 0},
-                             {"emblem", emblem(info.id)}});
+            cards.push_back({.topic = info.id,
+                             .name = info.title,
+                             .description = info.summary,
+                             .line = "",
+                             .share = 0,
+                             .emblem = emblem(info.id)});
         }
-        groups.push_back({{"name", group.name}, {"cards", cards}});
+        groups.push_back({.name = group.name, .cards = std::move(cards)});
     }
     return groups;
 }
 
-Json Library::search(const std::string& query) const {
+msg::SearchResults Library::search(const std::string& query) const {
     const session::LessonShelf& shelf = context_.shelf;
     lesson::SearchResults results = shelf.searchIndex().find(query);
     // Lectures are on the Teach page. Students find only those that a teacher has published.
@@ -248,7 +245,7 @@ Json Library::search(const std::string& query) const {
                std::none_of(published.begin(), published.end(),
                             [&](const auto& one) { return one->lesson.meta.id == hit.id; });
     });
-    Json hits = Json::array();
+    std::vector<msg::SearchHit> hits;
     for (const lesson::SearchHit& hit : results.hits) {
         if (hits.size() == session::maxSearchResults) break;
         const bool isCourse = hit.kind == lesson::SearchKind::course;
@@ -256,17 +253,17 @@ Json Library::search(const std::string& query) const {
         const session::ShelfCourse* course =
             found ? shelf.courseOf(found->lesson) : shelf.findCourse(hit.id);
         hits.push_back(
-            {{"id", hit.id},
-             {"isCourse", isCourse},
-             {"title", found ? found->lesson.meta.title : course->course.title},
-             {"line", found ? (course ? course->name() + " · " : "") + session::durationOf(*found)
-                            : session::lineOf(*course, 0)},
-             {"excerpt", session::excerptPieces(hit)}});
+            {.id = hit.id,
+             .isCourse = isCourse,
+             .title = found ? found->lesson.meta.title : course->course.title,
+             .line = found ? (course ? course->name() + " · " : "") + session::durationOf(*found)
+                           : session::lineOf(*course, 0),
+             .excerpt = session::excerptPieces(hit)});
     }
-    return {{"term", results.term ? termJson(*results.term) : Json()},
-            {"hits", hits},
-            {"total", results.hits.size()},
-            {"suggestion", results.suggestion}};
+    return {.term = results.term ? std::optional(termMessage(*results.term)) : std::nullopt,
+            .hits = std::move(hits),
+            .total = results.hits.size(),
+            .suggestion = results.suggestion};
 }
 
 }  // namespace lockstep::web

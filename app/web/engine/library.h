@@ -3,6 +3,7 @@
 #pragma once
 
 #include "web/engine/context.h"
+#include "web/messages/library.h"
 
 namespace lockstep::web {
 
@@ -11,17 +12,17 @@ public:
     explicit Library(Context& context) : context_(context) {}
 
     void addQueries(Queries& queries);
-    Json emblem(const std::string& topic) const;
+    std::vector<std::string> emblem(const std::string& topic) const;
 
 private:
-    Json overview(bool isPackage);
-    Json course(const std::string& key);
-    Json topics() const;
-    Json search(const std::string& query) const;
-    Json courseCard(const session::ShelfCourse& course) const;
-    Json lessonCards(const session::ShelfLessons& lessons) const;
-    Json lessonCard(const session::ShelfLesson& listed) const;
-    Json nextLesson(const session::ShelfLessons& lessons) const;
+    msg::Overview overview(bool isPackage);
+    Nullable<msg::Course> course(const std::string& key);
+    std::vector<msg::TopicGroup> topics() const;
+    msg::SearchResults search(const std::string& query) const;
+    msg::TopicCard courseCard(const session::ShelfCourse& course) const;
+    std::vector<msg::LessonCard> lessonCards(const session::ShelfLessons& lessons) const;
+    msg::LessonCard lessonCard(const session::ShelfLesson& listed) const;
+    Nullable<msg::NextLesson> nextLesson(const session::ShelfLessons& lessons) const;
 
     Context& context_;
 };

@@ -10,35 +10,33 @@ namespace {
 using lesson::Math;
 using lesson::MathKind;
 
-Json mathElement(const char* tag, const std::vector<Math>& children,
-                 const std::string& content = {}) {
-    Json element;
-    element["tag"] = tag;
-    element["text"] = content;
-    element["children"] = Json::array();
+msg::MathNode mathElement(const char* tag, const std::vector<Math>& children,
+                          const std::string& content = {}) {
+    msg::MathNode element{tag, content};
     for (const Math& child : children)
-        element["children"].push_back(mathMl(child));
+        element.children.push_back(mathMl(child));
     return element;
 }
 
-Json withMathAttribute(Json element, const char* name, const std::string& value) {
-    element["attributes"][name] = value;
+msg::MathNode withMathAttribute(msg::MathNode element, const char* name, const std::string& value) {
+    if (!element.attributes) element.attributes.emplace();
+    (*element.attributes)[name] = value;
     return element;
 }
 
-Json scriptsElement(const std::vector<Math>& parts) {
+msg::MathNode scriptsElement(const std::vector<Math>& parts) {
     const bool isStacked = takesLimits(parts[0]);
     if (parts[2].empty()) return mathElement(isStacked ? "munder" : "msub", {parts[0], parts[1]});
     if (parts[1].empty()) return mathElement(isStacked ? "mover" : "msup", {parts[0], parts[2]});
     return mathElement(isStacked ? "munderover" : "msubsup", parts);
 }
 
-Json tableElement(const Math& table) {
-    Json element = withMathAttribute(mathElement("mtable", {}), "data-align", table.text);
+msg::MathNode tableElement(const Math& table) {
+    msg::MathNode element = withMathAttribute(mathElement("mtable", {}), "data-align", table.text);
     for (const Math& line : table.children) {
-        Json& row = element["children"].emplace_back(mathElement("mtr", {}));
+        msg::MathNode& row = element.children.emplace_back(mathElement("mtr", {}));
         for (const Math& cell : line.children)
-            row["children"].push_back(mathElement("mtd", {cell}));
+            row.children.push_back(mathElement("mtd", {cell}));
     }
     return element;
 }
@@ -52,24 +50,23 @@ std::string withFixedSpaces(const std::string& content) {
 }
 
 // A browser adds spaces around operators, but not around names such as log.
-Json rowElement(const std::vector<Math>& items) {
+msg::MathNode rowElement(const std::vector<Math>& items) {
     const auto isOperator = [](const Math& math) {
         return math.kind >= MathKind::largeOperator && math.kind <= MathKind::punctuation;
     };
-    Json row = mathElement("mrow", {});
+    msg::MathNode row = mathElement("mrow", {});
     for (std::size_t i = 0; i < items.size(); ++i) {
         if (i > 0 && needsSpace(items[i - 1], items[i]) && !isOperator(items[i - 1]) &&
             !isOperator(items[i]))
-            row["children"].push_back(
-                withMathAttribute(mathElement("mspace", {}), "width", "0.17em"));
-        row["children"].push_back(mathMl(items[i]));
+            row.children.push_back(withMathAttribute(mathElement("mspace", {}), "width", "0.17em"));
+        row.children.push_back(mathMl(items[i]));
     }
     return row;
 }
 
 }  // namespace
 
-Json mathMl(const Math& math) {
+msg::MathNode mathMl(const Math& math) {
     const std::vector<Math>& parts = math.children;
     if (math.empty()) return mathElement("mrow", {});
     switch (math.kind) {
@@ -84,9 +81,9 @@ Json mathMl(const Math& math) {
         case MathKind::fenced: return mathElement("mrow", parts);
         case MathKind::fraction: return mathElement("mfrac", parts);
         case MathKind::binomial: {
-            Json row = mathElement("mrow", {{MathKind::open, "("}, {}, {MathKind::close, ")"}});
-            row["children"][1] =
-                withMathAttribute(mathElement("mfrac", parts), "linethickness", "0");
+            msg::MathNode row =
+                mathElement("mrow", {{MathKind::open, "("}, {}, {MathKind::close, ")"}});
+            row.children[1] = withMathAttribute(mathElement("mfrac", parts), "linethickness", "0");
             return row;
         }
         case MathKind::root: return mathElement(parts[1].empty() ? "msqrt" : "mroot", parts);

@@ -7,6 +7,6 @@
 
 namespace lockstep::web {
 
-Json mathMl(const lesson::Math& math);
+msg::MathNode mathMl(const lesson::Math& math);
 
 }  // namespace lockstep::web

@@ -12,34 +12,32 @@ ReviewScreen::ReviewScreen(Context& shared, bool isPractice)
       schedule_(shared.shelf),
       controller_(page(), schedule_, [&shared] { return shared.today; }) {
     schedule_.saved.subscribe([this] { context.hasSaved = true; });
-    commands["practice"] = [this](const Json&) { controller_.start(true); };
+    commands.on<request::Practice>([this] { controller_.start(true); });
     // The page formats the date, in the learner's own calendar.
-    queries["reviewEnd"] = [this](const Json& request) -> Json {
-        const session::ReviewText text = session::describeEnd(
-            controller_.score().correct, controller_.view().count, request.at("nextDate"));
-        return {{"title", text.title}, {"detail", text.detail}};
-    };
+    queries.on<request::ReviewEnd>([this](const auto& request) {
+        return session::describeEnd(controller_.score().correct, controller_.view().count,
+                                    request.nextDate);
+    });
     controller_.start(isPractice);
 }
 
-Json ReviewScreen::view() {
+msg::ViewUpdate ReviewScreen::view() {
     const session::ReviewView review = controller_.view();
-    Json view{{"kind", "review"}, {"number", review.number}, {"count", review.count}};
+    msg::ReviewView view{.number = review.number, .count = review.count};
     if (review.hasEnded) {
-        view["end"] = {{"nextDay", review.nextDay}, {"canPractice", review.canPractice}};
+        view.end = {.nextDay = review.nextDay, .canPractice = review.canPractice};
         return view;
     }
-    view["page"] = pageView();
-    view["page"]["heading"] = review.heading.title;
-    view["page"]["origin"] = review.heading.detail;
+    view.page = pageView();
+    view.page->heading = review.heading.title;
+    view.page->origin = review.heading.detail;
     return view;
 }
 
 PracticeScreen::PracticeScreen(Context& shared, std::string key)
     : LessonPage(shared), key_(std::move(key)), controller_(page(), shared.shelf) {
-    commands["includeUnopened"] = [this](const Json& request) {
-        controller_.setIncludesUnopened(request.at("isIncluded"));
-    };
+    commands.on<request::IncludeUnopened>(
+        [this](const auto& request) { controller_.setIncludesUnopened(request.isIncluded); });
     controller_.advanced.subscribe([this] {
         if (controller_.view().hasEnded)
             context.tell("There are no other practice questions in this course.");
@@ -51,15 +49,15 @@ bool PracticeScreen::start(std::uint64_t seed) {
                              seed);
 }
 
-Json PracticeScreen::view() {
-    Json view{{"kind", "practice"}, {"page", pageView()}};
+msg::ViewUpdate PracticeScreen::view() {
+    msg::PracticeView view{.page = pageView()};
     const session::PracticeView shown = controller_.view();
-    view["tally"] = shown.score;
-    if (shown.hasUnopened) view["includesUnopened"] = shown.includesUnopened;
-    view["page"]["heading"] = shown.title;
-    view["page"]["origin"] = shown.relatedLesson;
+    view.tally = shown.score;
+    if (shown.hasUnopened) view.includesUnopened = shown.includesUnopened;
+    view.page.heading = shown.title;
+    view.page.origin = shown.relatedLesson;
     if (const session::ShelfCourse* course = context.shelf.findCourse(key_))
-        view["course"] = {{"topic", key_}, {"name", course->name()}};
+        view.course = {.topic = key_, .name = course->name()};
     return view;
 }
 
@@ -67,21 +65,20 @@ RoleScreen::RoleScreen(Context& shared) : LessonPage(shared), controller_(page()
     controller_.saved.subscribe([this] { context.hasSaved = true; });
 }
 
-Json RoleScreen::view() {
-    constexpr std::array statuses{"wrong", "unseen", "right"};
-    Json view{{"kind", "role"}, {"page", pageView()}};
+msg::ViewUpdate RoleScreen::view() {
+    msg::RoleView view{.page = pageView()};
     const exercises::Role& role = controller_.role();
     const session::RoleView shown = controller_.view();
-    view["title"] = role.title;
-    view["tally"] = shown.score;
-    view["progress"] = shown.progress;
+    view.title = role.title;
+    view.tally = shown.score;
+    view.progress = shown.progress;
     const std::string course = lesson::courseOf(role.topic);
-    view["course"] = {{"topic", course}, {"name", context.shelf.findCourse(course)->name()}};
+    view.course = {.topic = course, .name = context.shelf.findCourse(course)->name()};
     for (std::size_t at = 0; at < role.rules.size(); ++at) {
-        view["rules"].push_back({{"title", role.rules[at].title},
-                                 {"lesson", role.rules[at].lesson},
-                                 {"status", statuses[static_cast<std::size_t>(shown.statuses[at])]},
-                                 {"tag", session::describeRuleStatus(shown.statuses[at])}});
+        view.rules.push_back({.title = role.rules[at].title,
+                              .lesson = role.rules[at].lesson,
+                              .status = static_cast<msg::RuleStatus>(shown.statuses[at]),
+                              .tag = session::describeRuleStatus(shown.statuses[at])});
     }
     return view;
 }

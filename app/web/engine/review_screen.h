@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The JSON of a review, of unlimited practice and of "You are the node".
+// The views of a review, of unlimited practice and of "You are the node".
 #pragma once
 
 #include <cstdint>
@@ -15,7 +15,7 @@ class ReviewScreen final : public LessonPage {
 public:
     ReviewScreen(Context& shared, bool isPractice);
 
-    Json view() override;
+    msg::ViewUpdate view() override;
 
 private:
     session::ReviewSchedule schedule_;
@@ -29,7 +29,7 @@ public:
 
     // Returns false if there is no question to ask.
     bool start(std::uint64_t seed);
-    Json view() override;
+    msg::ViewUpdate view() override;
 
 private:
     std::string key_;
@@ -41,7 +41,7 @@ public:
     explicit RoleScreen(Context& shared);
 
     bool start(const std::string& key, std::uint64_t seed) { return controller_.start(key, seed); }
-    Json view() override;
+    msg::ViewUpdate view() override;
 
 private:
     session::RoleController controller_;

@@ -6,8 +6,8 @@
 namespace lockstep::web {
 
 // A lesson's text as a tree. The page builds elements from it, and never parses it as HTML.
-Json richText(const std::vector<lesson::Node>& nodes);
+std::vector<msg::TextNode> richText(const std::vector<lesson::Node>& nodes);
 
-Json termJson(const lesson::Term& term);
+msg::Term termMessage(const lesson::Term& term);
 
 }  // namespace lockstep::web

@@ -14,115 +14,116 @@ namespace {
 
 constexpr std::size_t chartColumns = 100;
 
-Json chartJson(const figures::Chart& chart) {
-    Json lines = Json::array();
+msg::Chart chartMessage(const figures::Chart& chart) {
+    std::vector<msg::ChartLine> lines;
     for (const figures::ChartLine& line : chart.lines) {
-        Json points = Json::array();
+        std::vector<std::pair<double, double>> points;
         for (const figures::ChartPoint& point : line.points)
             points.push_back({point.time, point.value});
         lines.push_back(
-            {{"name", line.server.empty() || line.name == line.server || line.gauge.empty()
-                          ? line.name
-                          : line.gauge + ": " + line.server},
-             {"ink", drawing::nameOf(line.ink)},
-             {"now", line.now},
-             {"isDots", line.dots},
-             {"points", points}});
+            {.name = line.server.empty() || line.name == line.server || line.gauge.empty()
+                         ? line.name
+                         : line.gauge + ": " + line.server,
+             .ink = drawing::nameOf(line.ink),
+             .now = line.now,
+             .isDots = line.dots,
+             .points = std::move(points)});
     }
-    Json bands = Json::array();
+    std::vector<msg::ChartBand> bands;
     for (const figures::ChartBand& band : chart.bands) {
-        bands.push_back({{"name", band.name},
-                         {"ink", drawing::nameOf(band.ink.soft())},
-                         {"from", band.from},
-                         {"until", band.until}});
+        bands.push_back({.name = band.name,
+                         .ink = drawing::nameOf(band.ink.soft()),
+                         .from = band.from,
+                         .until = band.until});
     }
-    return {{"title", chart.title},
-            {"unit", chart.unit},
-            {"isBars", chart.bars},
-            {"across", chart.across},
-            {"isLogarithmic", chart.logarithmic},
-            {"from", chart.from},
-            {"until", chart.until},
-            {"present", chart.present},
-            {"least", chart.least},
-            {"most", chart.most},
-            {"lines", lines},
-            {"bands", bands}};
+    return {.title = chart.title,
+            .unit = chart.unit,
+            .isBars = chart.bars,
+            .across = chart.across,
+            .isLogarithmic = chart.logarithmic,
+            .from = chart.from,
+            .until = chart.until,
+            .present = chart.present,
+            .least = chart.least,
+            .most = chart.most,
+            .lines = std::move(lines),
+            .bands = std::move(bands)};
 }
 
 }  // namespace
 
-Json rulesPanel(const Stage& stage) {
+std::vector<msg::Rule> rulesPanel(const Stage& stage) {
     const lesson::Sandbox& content = stage.sandbox.content();
-    Json rules = Json::array();
+    std::vector<msg::Rule> rules;
     for (const lesson::Sandbox::Rule& rule : content.rules) {
-        Json lines = Json::array();
+        std::vector<msg::RuleLine> lines;
         for (const lesson::Sandbox::Line& line : rule.lines)
-            lines.push_back({{"text", line.text},
-                             {"isStruckOut", session::isStruckOut(line, stage.timeline())}});
-        rules.push_back({{"title", rule.title}, {"code", rule.code.name}, {"lines", lines}});
-        if (!session::isRuleShown(rule, stage.timeline())) rules.back()["isHidden"] = true;
+            lines.push_back(
+                {.text = line.text, .isStruckOut = session::isStruckOut(line, stage.timeline())});
+        rules.push_back({.title = rule.title, .code = rule.code.name, .lines = std::move(lines)});
+        if (!session::isRuleShown(rule, stage.timeline())) rules.back().isHidden = true;
     }
     return rules;
 }
 
-Json activeRuleLines(const Stage& stage) {
-    Json lines = Json::array();
+std::vector<msg::ActiveLine> activeRuleLines(const Stage& stage) {
+    std::vector<msg::ActiveLine> lines;
     for (const session::ActiveLine& active :
          session::activeLines(stage.sandbox.content(), stage.timeline()))
-        lines.push_back({{"rule", active.rule},
-                         {"line", active.line},
-                         {"actor", active.actor},
-                         {"values", active.values}});
+        lines.push_back({.rule = active.rule,
+                         .line = active.line,
+                         .actor = active.actor,
+                         .values = active.values});
     return lines;
 }
 
-Json settingsPanel(const Stage& stage, const session::SettingList& list) {
+msg::Settings settingsPanel(const Stage& stage, const session::SettingList& list) {
     using session::SettingGroup;
-    Json panel{{"main", Json::array()}, {"advanced", Json::array()}};
+    msg::Settings panel;
     for (const session::SettingRow& row : list.rows) {
         const SettingGroup group = row.groupAt(stage.timeline());
         if (group == SettingGroup::hidden) continue;
-        panel[group == SettingGroup::main ? "main" : "advanced"].push_back(settingJson(
-            row.dial, row.text, stage.timeline(), stage.sandbox.noteOnSetting(row.dial)));
+        (group == SettingGroup::main ? panel.main : panel.advanced)
+            .push_back(settingMessage(row.dial, row.text, stage.timeline(),
+                                      stage.sandbox.noteOnSetting(row.dial)));
     }
     const Scenario& scenario = stage.timeline().setup().scenario;
-    panel["seed"] = std::to_string(scenario.seed);
+    panel.seed = std::to_string(scenario.seed);
     if (list.serverCount != SettingGroup::hidden) {
-        panel["servers"] = {{"count", stage.sandbox.serverCount()},
-                            {"fewest", stage.topic().fewestServers},
-                            {"most", stage.topic().mostServers}};
+        panel.servers = {.count = stage.sandbox.serverCount(),
+                         .fewest = stage.topic().fewestServers,
+                         .most = stage.topic().mostServers};
     }
     return panel;
 }
 
-Json invariantsPanel(const Stage& stage) {
+std::vector<msg::Invariant> invariantsPanel(const Stage& stage) {
     const Timeline& timeline = stage.timeline();
     const std::vector<Break> violations = timeline.breaks();
-    Json invariants = Json::array();
+    std::vector<msg::Invariant> invariants;
     for (const InvariantSpec& spec : stage.topic().invariants) {
         const std::size_t index = invariants.size();
-        Json invariant{{"title", spec.title}, {"claim", spec.claim}, {"source", spec.source}};
+        msg::Invariant invariant{.title = spec.title, .claim = spec.claim, .source = spec.source};
         const auto found =
             std::find_if(violations.begin(), violations.end(), [&](const Break& one) {
                 return one.invariant == static_cast<int>(index) && one.step <= timeline.step();
             });
         if (found != violations.end()) {
-            invariant["violation"] = {{"step", found->step}, {"explanation", found->explanation}};
+            invariant.violation = {.step = found->step, .explanation = found->explanation};
         } else if (const char* reason = timeline.whyNotMade(index)) {
-            invariant["exemption"] = reason;
+            invariant.exemption = reason;
         }
         invariants.push_back(std::move(invariant));
     }
     return invariants;
 }
 
-Json chartsPanel(const Stage& stage) {
-    Json charts = Json::array();
+std::vector<msg::Chart> chartsPanel(const Stage& stage) {
+    std::vector<msg::Chart> charts;
     for (const figures::ChartSpec& spec :
          figures::chartsOf(stage.topic(), stage.topicFigures().charts)) {
         const figures::Chart chart = figures::chartOf(stage.timeline(), spec, chartColumns);
-        if (!chart.lines.empty()) charts.push_back(chartJson(chart));
+        if (!chart.lines.empty()) charts.push_back(chartMessage(chart));
     }
     return charts;
 }

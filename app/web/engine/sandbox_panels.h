@@ -7,10 +7,10 @@
 
 namespace lockstep::web {
 
-Json rulesPanel(const Stage& stage);
-Json activeRuleLines(const Stage& stage);
-Json settingsPanel(const Stage& stage, const session::SettingList& list);
-Json invariantsPanel(const Stage& stage);
-Json chartsPanel(const Stage& stage);
+std::vector<msg::Rule> rulesPanel(const Stage& stage);
+std::vector<msg::ActiveLine> activeRuleLines(const Stage& stage);
+msg::Settings settingsPanel(const Stage& stage, const session::SettingList& list);
+std::vector<msg::Invariant> invariantsPanel(const Stage& stage);
+std::vector<msg::Chart> chartsPanel(const Stage& stage);
 
 }  // namespace lockstep::web

@@ -29,7 +29,8 @@ SandboxScreen::SandboxScreen(Context& context)
         opened_.reset();
         context_.runs[stage_.topic().id].latest = stage_.run.sharedTimeline();
         sentControls_.clear();
-        if (tab_ == "rules" && stage_.sandbox.content().rules.empty()) tab_ = "invariants";
+        if (tab_ == msg::Tab::rules && stage_.sandbox.content().rules.empty())
+            tab_ = msg::Tab::invariants;
     });
     stage_.flow.runLeft.subscribe([this](const session::LeftRun& left) {
         if (session::Autosave::isWorthKeeping(left) &&
@@ -39,59 +40,56 @@ SandboxScreen::SandboxScreen(Context& context)
     stage_.run.acted.subscribe([this] {
         if (opened_) opened_->isChanged = true;
     });
-    commands["tab"] = [this](const Json& request) { tab_ = request.at("name"); };
-    commands["action"] = [this](const Json& request) {
-        askForTarget(stage_, stage_.sandbox.view().buttons.at(request.at("index")).action);
-    };
-    queries["searchOptions"] = [this](const Json&) { return searchOptions(); };
+    commands.on<request::Tab>([this](const auto& request) { tab_ = request.name; });
+    commands.on<request::Action>([this](const auto& request) {
+        askForTarget(stage_, stage_.sandbox.view().buttons.at(request.index).action);
+    });
+    queries.on<request::SearchOptions>([this] { return searchOptions(); });
 }
 
 void SandboxScreen::addRunCommands() {
-    commands["flaw"] = [this](const Json& request) {
-        context_.tell(stage_.sandbox.toggleFlaw(request.at("index")));
-    };
-    commands["restoreRules"] = [this](const Json&) { stage_.run.restoreRules(); };
-    commands["previousRun"] = [this](const Json&) {
+    commands.on<request::Flaw>(
+        [this](const auto& request) { context_.tell(stage_.sandbox.toggleFlaw(request.index)); });
+    commands.on<request::RestoreRules>([this] { stage_.run.restoreRules(); });
+    commands.on<request::PreviousRun>([this] {
         if (auto previous = previousRun()) stage_.run.adopt(std::move(previous), {});
-    };
-    commands["servers"] = [this](const Json& request) {
+    });
+    commands.on<request::Servers>([this](const auto& request) {
         context_.tell(stage_.sandbox.changeServerCount(std::clamp<int>(
-            request.at("count"), stage_.topic().fewestServers, stage_.topic().mostServers)));
-    };
-    commands["seed"] = [this](const Json& request) {
-        context_.tell(stage_.sandbox.changeSeed(request.at("text").get<std::string>()));
-    };
-    commands["branch"] = [this](const Json& request) {
-        const int branch = request.at("index");
-        stage_.run.goTo(branch,
-                        stage_.timeline().branches().at(static_cast<std::size_t>(branch)).tip);
-    };
+            request.count, stage_.topic().fewestServers, stage_.topic().mostServers)));
+    });
+    commands.on<request::Seed>(
+        [this](const auto& request) { context_.tell(stage_.sandbox.changeSeed(request.text)); });
+    commands.on<request::Branch>([this](const auto& request) {
+        stage_.run.goTo(static_cast<int>(request.index),
+                        stage_.timeline().branches().at(request.index).tip);
+    });
 }
 
-Json SandboxScreen::searchOptions() {
+Nullable<msg::SearchOptions> SandboxScreen::searchOptions() {
     const TopicInfo& topic = stage_.topic();
     const explorer::Explorable* found = context_.catalog.findExplorable(topic.id);
-    if (!found) return nullptr;
+    if (!found) return std::nullopt;
     const explorer::Explorable& explorable = *found;
     const explorer::Trial* trial =
         session::trialFor(explorable, topic, stage_.timeline().world().flaws());
-    Json limits = Json::array();
+    std::vector<msg::SearchLimit> limits;
     for (const session::SearchLimit& limit : session::searchLimits(explorable, topic, trial)) {
-        limits.push_back({{"kind", limit.kind},
-                          {"label", session::labelFromName(limit.kind)},
-                          {"count", limit.count}});
+        limits.push_back({.kind = limit.kind,
+                          .label = session::labelFromName(limit.kind),
+                          .count = limit.count});
     }
     std::string error;
     const auto start = session::startSearch(
         stage_.run,
         {stage_.timeline().world().flaws(), session::searchServers(explorable, topic).usual},
         error);
-    return {{"limits", limits},
-            {"largestLimit", session::largestSearchLimit},
-            {"note", !error.empty() ? error
-                     : trial        ? trial->begins
-                                    : ""},
-            {"script", start ? script::writeRecording(*start) : ""}};
+    return msg::SearchOptions{.limits = std::move(limits),
+                              .largestLimit = session::largestSearchLimit,
+                              .note = !error.empty() ? error
+                                      : trial        ? trial->begins
+                                                     : "",
+                              .script = start ? script::writeRecording(*start) : ""};
 }
 
 std::string SandboxScreen::openTopic(const std::string& id, std::size_t scenario) {
@@ -130,11 +128,11 @@ void SandboxScreen::openRun(std::shared_ptr<OpenedRun> opened) {
     stage_.run.adopt(opened->timeline, {});
     opened_ = std::move(opened);
     context_.tell(opened_->warning);
-    if (stage_.timeline().brokenSoFar() > 0) tab_ = "invariants";
+    if (stage_.timeline().brokenSoFar() > 0) tab_ = msg::Tab::invariants;
 }
 
 // These are most of the view and rarely change, so the page keeps the ones that it has.
-void SandboxScreen::addControls(Json& view) {
+std::optional<msg::SandboxControls> SandboxScreen::changedControls() {
     const session::SandboxView controls = stage_.sandbox.view();
     const lesson::Sandbox& content = stage_.sandbox.content();
     const Timeline& timeline = stage_.timeline();
@@ -155,73 +153,77 @@ void SandboxScreen::addControls(Json& view) {
     for (const lesson::Sandbox::Rule& rule : content.rules)
         state.emplace_back(session::isRuleShown(rule, timeline) ? "shown" : "hidden");
     state.push_back(std::to_string(timeline.world().flaws().bits()));
-    if (state == sentControls_) return;
+    if (state == sentControls_) return std::nullopt;
     sentControls_ = std::move(state);
-    view["allRules"] = rulesPanel(stage_);
-    Json& scenarios = view["scenarios"] = Json::array();
+    msg::SandboxControls view{};
+    view.allRules = rulesPanel(stage_);
     for (const lesson::Sandbox::Example& example : content.scenarios)
-        scenarios.push_back({{"name", example.name}, {"description", example.description}});
-    Json& actions = view["actions"] = Json::array();
+        view.scenarios.push_back({.name = example.name, .description = example.description});
     for (const std::size_t index : shownActions) {
         const session::SandboxView::Button& button = controls.buttons[index];
-        actions.push_back({{"index", index},
-                           {"label", button.label},
-                           {"help", button.action.tooltip},
-                           {"refusal", button.refusal},
-                           {"isMain", button.action.isMain}});
+        view.actions.push_back({.index = index,
+                                .label = button.label,
+                                .help = button.action.tooltip,
+                                .refusal = button.refusal,
+                                .isMain = button.action.isMain});
     }
-    Json flaws = Json::array();
+    std::vector<msg::Flaw> flaws;
     for (const std::size_t index : shownFlaws) {
         const session::SandboxView::Flaw& flaw = controls.flaws[index];
-        flaws.push_back({{"index", index},
-                         {"title", flaw.spec->title},
-                         {"summary", flaw.spec->summary},
-                         {"isOn", flaw.isOn}});
+        flaws.push_back({.index = index,
+                         .title = flaw.spec->title,
+                         .summary = flaw.spec->summary,
+                         .isOn = flaw.isOn});
     }
-    view["flaws"] = {{"label", controls.flawsLabel},
-                     {"list", std::move(flaws)},
-                     {"canSearch", context_.catalog.findExplorable(stage_.topic().id) != nullptr}};
+    view.flaws = {.label = controls.flawsLabel,
+                  .list = std::move(flaws),
+                  .canSearch = context_.catalog.findExplorable(stage_.topic().id) != nullptr};
+    return view;
 }
 
 // The first violation so far, or how many invariants hold.
-Json SandboxScreen::statusView() const {
+msg::SandboxStatus SandboxScreen::statusView() const {
+    if (stage_.setUp.isOpen()) {
+        const session::SetUpView draft = stage_.setUp.view();
+        return {.text = draft.status, .isViolated = draft.problems > 0};
+    }
     const Timeline& timeline = stage_.timeline();
     if (timeline.brokenSoFar() == 0)
-        return {{"text", session::describeInvariants(timeline)}, {"isViolated", false}};
+        return {.text = session::describeInvariants(timeline), .isViolated = false};
     const Break first = session::firstViolation(timeline).value();
     const char* title = stage_.topic().invariants[static_cast<std::size_t>(first.invariant)].title;
-    return {{"text", text::message("Violated: {invariant}", {{"invariant", title}})},
-            {"isViolated", true},
-            {"canRestore", tab_ == "invariants" && session::hasFlaws(timeline, first.step)}};
+    return {.text = text::message("Violated: {invariant}", {{"invariant", title}}),
+            .isViolated = true,
+            .canRestore = tab_ == msg::Tab::invariants && session::hasFlaws(timeline, first.step)};
 }
 
-Json SandboxScreen::view() {
+msg::SandboxUpdate SandboxScreen::update() {
     const Timeline& timeline = stage_.timeline();
-    Json branches = Json::array();
+    std::vector<std::string> branches;
     for (const BranchInfo& branch : timeline.branches())
         branches.push_back(branch.name);
-    Json view{
-        {"kind", "sandbox"},
-        {"topic", stage_.topic().id},
-        {"title", stage_.topic().title},
-        {"isUnchanged", stage_.sandbox.isUnchangedScenario(timeline)},
-        {"isAsOpened", opened_ && !opened_->isChanged},
-        {"hasPreviousRun", previousRun() != nullptr},
-        {"fileName", opened_ ? opened_->fileName : std::string()},
-        {"stage", stage_.view()},
-        {"status", statusView()},
-        {"branches", branches},
-        {"branch", timeline.branch()},
-        {"hasRules", !stage_.sandbox.content().rules.empty()},
-        {"hasCharts", !figures::chartsOf(stage_.topic(), stage_.topicFigures().charts).empty()},
-        {"tab", tab_}};
-    addControls(view);
-    setUp_.addTo(view);
-    if (const auto scenario = stage_.sandbox.scenario()) view["scenario"] = *scenario;
-    if (tab_ == "rules") view["activeLines"] = activeRuleLines(stage_);
-    if (tab_ == "settings") view["settings"] = settingsPanel(stage_, settings_);
-    if (tab_ == "invariants") view["invariants"] = invariantsPanel(stage_);
-    if (tab_ == "charts") view["charts"] = chartsPanel(stage_);
+    msg::SandboxUpdate view{
+        .topic = stage_.topic().id,
+        .title = stage_.topic().title,
+        .isUnchanged = stage_.sandbox.isUnchangedScenario(timeline),
+        .isAsOpened = opened_ && !opened_->isChanged,
+        .hasPreviousRun = previousRun() != nullptr,
+        .fileName = opened_ ? opened_->fileName : std::string(),
+        .stage = stage_.view(),
+        .status = statusView(),
+        .branches = std::move(branches),
+        .branch = timeline.branch(),
+        .hasRules = !stage_.sandbox.content().rules.empty(),
+        .hasCharts = !figures::chartsOf(stage_.topic(), stage_.topicFigures().charts).empty(),
+        .tab = tab_,
+        .canSetUp = setUp_.isAvailable(),
+        .setUp = setUp_.view(),
+        .scenario = stage_.sandbox.scenario(),
+        .controls = changedControls()};
+    if (tab_ == msg::Tab::rules) view.activeLines = activeRuleLines(stage_);
+    if (tab_ == msg::Tab::settings) view.settings = settingsPanel(stage_, settings_);
+    if (tab_ == msg::Tab::invariants) view.invariants = invariantsPanel(stage_);
+    if (tab_ == msg::Tab::charts) view.charts = chartsPanel(stage_);
     return view;
 }
 

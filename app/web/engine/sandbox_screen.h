@@ -20,7 +20,10 @@ public:
     bool resumeTopic(const std::string& id);
     SetUpMode& setUp() { return setUp_; }
 
-    Json view() override;
+    void showTab(msg::Tab tab) { tab_ = tab; }
+
+    msg::SandboxUpdate update();
+    msg::ViewUpdate view() override { return update(); }
     std::vector<Stage*> stages() override { return {&stage_}; }
     bool isAnimating() const override { return stage_.playback.isPlaying(); }
     bool tick(double seconds) override { return stage_.tick(seconds); }
@@ -28,9 +31,9 @@ public:
 private:
     void addRunCommands();
     std::shared_ptr<Timeline> previousRun() const;
-    Json searchOptions();
-    void addControls(Json& view);
-    Json statusView() const;
+    Nullable<msg::SearchOptions> searchOptions();
+    std::optional<msg::SandboxControls> changedControls();
+    msg::SandboxStatus statusView() const;
 
     Context& context_;
     Stage stage_;
@@ -38,7 +41,7 @@ private:
     std::vector<std::string> sentControls_;
     session::SettingList settings_;
     std::shared_ptr<OpenedRun> opened_;  // null once another run has replaced it
-    std::string tab_ = "rules";
+    msg::Tab tab_ = msg::Tab::rules;
 };
 
 }  // namespace lockstep::web

@@ -40,44 +40,43 @@ bool isAttempted(const lesson::AskedMark& task, const lesson::Progress& progress
 }
 
 // The fields of cmi.interactions.N for a task's first attempt.
-Json interactionOf(const grading::LessonWork& work, std::size_t index) {
+msg::ScormInteraction interactionOf(const grading::LessonWork& work, std::size_t index) {
     const lesson::AskedMark& task = work.outline.asked[index];
     const std::string id = scormIdentifier(work.outline.lesson + ':' +
                                            (task.id.empty() ? std::to_string(index + 1) : task.id));
-    if (task.isGoal) return {{"id", id}, {"type", "performance"}, {"result", "correct"}};
+    if (task.isGoal) return {.id = id, .type = "performance", .result = "correct"};
     const lesson::Attempts attempts = work.progress.attemptsAt(task.place);
     const char* type = task.kind == lesson::AskKind::number  ? "numeric"
                        : task.choices.empty()                ? "fill-in"
                        : task.kind == lesson::AskKind::order ? "sequencing"
                                                              : "choice";
-    if (attempts.wasRevealed) return {{"id", id}, {"type", type}, {"result", "neutral"}};
+    if (attempts.wasRevealed) return {.id = id, .type = type, .result = "neutral"};
     const std::string& given = attempts.first.given;
-    return {
-        {"id", id},
-        {"type", type},
-        {"student_response", scormIdentifier(task.choices.empty() ? given : choiceLetters(given))},
-        {"result", attempts.isRightFirstTry() ? "correct" : "wrong"}};
+    return {.id = id,
+            .type = type,
+            .response = scormIdentifier(task.choices.empty() ? given : choiceLetters(given)),
+            .result = attempts.isRightFirstTry() ? "correct" : "wrong"};
 }
 
 }  // namespace
 
 void ScormSession::addQueries(Queries& queries) {
-    queries["scormResume"] = [this](const Json& request) { return resume(request); };
-    queries["scormReport"] = [this](const Json&) { return report(); };
+    queries.on<request::ScormResume>([this](const auto& request) { return resume(request); });
+    queries.on<request::ScormReport>([this] { return report(); });
 }
 
 // Returns null if the platform's data cannot be read.
-Json ScormSession::resume(const Json& request) {
+Nullable<msg::ScormStart> ScormSession::resume(const request::ScormResume& request) {
     const session::LessonShelf& shelf = context_.shelf;
     lessons_ = publishedLessons(context_);
     if (lessons_.empty()) lessons_ = shelf.lessons();
     for (auto& listed : lessons_)
         listed = shelf.find(listed->lesson.meta.id);
     std::vector<grading::LessonWork> lessons = workOn(lessons_, shelf);
-    const std::string data = request.at("suspendData");
-    if (!decodeSuspendData(data, lessons)) return nullptr;
+    const std::string& data = request.suspendData;
+    if (!decodeSuspendData(data, lessons)) return std::nullopt;
 
-    const std::string location = request.at("location");
+    const std::string& location = request.location;
     for (std::size_t at = 0; at < lessons.size(); ++at) {
         grading::LessonWork& work = lessons[at];
         const std::string drafts = decodeDrafts(data, work.outline.lesson);
@@ -100,19 +99,19 @@ Json ScormSession::resume(const Json& request) {
     return startOf(context_.lastLesson);
 }
 
-Json ScormSession::startOf(const std::string& location) const {
+msg::ScormStart ScormSession::startOf(const std::string& location) const {
     const session::LessonShelf& shelf = context_.shelf;
     if (const auto last = lessons_.size() == 1 ? lessons_.front() : shelf.find(location)) {
         // A lesson is done once its questions are answered, which can be before its last page.
         const lesson::Progress progress = shelf.progressOf(*last);
-        if (!progress.done || progress.page > 0) return {{"lesson", last->lesson.meta.id}};
+        if (!progress.done || progress.page > 0) return {.lesson = last->lesson.meta.id};
     }
     if (context_.publishedCourses.size() == 1 && shelf.added().empty())
-        return {{"course", context_.publishedCourses.front()}};
-    return Json::object();
+        return {.course = context_.publishedCourses.front()};
+    return {};
 }
 
-Json ScormSession::report() {
+msg::ScormReport ScormSession::report() {
     const std::vector<grading::LessonWork> lessons = workOn(lessons_, context_.shelf);
     const bool hasOnlyLectures = std::all_of(lessons_.begin(), lessons_.end(), [](const auto& one) {
         return one->lesson.meta.isLecture;
@@ -121,7 +120,7 @@ Json ScormSession::report() {
     bool isComplete = true;
     std::string current;
     DraftFiles drafts;
-    Json interactions = Json::array();
+    std::vector<msg::ScormInteraction> interactions;
     for (std::size_t at = 0; at < lessons.size(); ++at) {
         const grading::LessonWork& work = lessons[at];
         if (work.outline.lesson == context_.lastLesson) current = context_.lastLesson;
@@ -141,18 +140,18 @@ Json ScormSession::report() {
     }
     const std::string percentage = text::decimal(100 * score.fraction());
     return {
-        {"suspendData", encodeSuspendData(lessons, current, drafts)},
-        {"location", scormIdentifier(current)},
-        {"isComplete", isComplete},
-        {"score", score.attempted > 0 ? percentage : ""},
-        {"interactions", interactions},
-        {"summary", score.possible == 0
-                        ? "Your progress is saved in your learning platform."
-                        : text::message("Your score so far is {percentage}% ({score} of "
-                                        "{points}). Only your first attempt at a question counts.",
-                                        {{"percentage", percentage},
-                                         {"score", score.firstTry},
-                                         {"points", text::count(score.possible, "point")}})}};
+        .suspendData = encodeSuspendData(lessons, current, drafts),
+        .location = scormIdentifier(current),
+        .isComplete = isComplete,
+        .score = score.attempted > 0 ? percentage : "",
+        .interactions = std::move(interactions),
+        .summary = score.possible == 0
+                       ? "Your progress is saved in your learning platform."
+                       : text::message("Your score so far is {percentage}% ({score} of "
+                                       "{points}). Only your first attempt at a question counts.",
+                                       {{"percentage", percentage},
+                                        {"score", score.firstTry},
+                                        {"points", text::count(score.possible, "point")}})};
 }
 
 }  // namespace lockstep::web

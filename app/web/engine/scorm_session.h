@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "web/engine/context.h"
+#include "web/messages/coursework.h"
 
 namespace lockstep::web {
 
@@ -17,9 +18,9 @@ public:
     void addQueries(Queries& queries);
 
 private:
-    Json resume(const Json& request);
-    Json report();
-    Json startOf(const std::string& location) const;
+    Nullable<msg::ScormStart> resume(const request::ScormResume& request);
+    msg::ScormReport report();
+    msg::ScormStart startOf(const std::string& location) const;
 
     Context& context_;
     // The package's lessons and lectures, with their pages.

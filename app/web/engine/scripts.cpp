@@ -99,17 +99,18 @@ std::string transcriptOf(const std::string& source, const Catalog& catalog) {
     return output;
 }
 
-Json searchForViolation(const Json& request, const Catalog& catalog,
-                        const std::function<void(const std::string&)>& reportProgress) {
+msg::ViolationResult searchForViolation(
+    const request::FindViolation& request, const Catalog& catalog,
+    const std::function<void(const std::string&)>& reportProgress) {
     std::string error;
-    const auto start = playUntrusted(request.at("script"), catalog, error);
-    if (!start) return {{"message", error}};
+    const auto start = playUntrusted(request.script, catalog, error);
+    if (!start) return {.message = error};
     const explorer::Explorable* found = catalog.findExplorable(start->topic().info().id);
-    if (!found) return {{"message", "This topic does not support searching."}};
+    if (!found) return {.message = "This topic does not support searching."};
     const explorer::Explorable& explorable = *found;
     explorer::Bounds bounds;
-    for (const Json& limit : request.at("limits"))
-        bounds.budgets.push_back({limit.at("kind"), limit.at("count")});
+    for (const msg::SearchLimit& limit : request.limits)
+        bounds.budgets.push_back({limit.kind, limit.count});
     bounds.states = session::defaultSearchStates;
     bounds.memory = searchMemory;
     bounds.threads = 1;
@@ -119,11 +120,11 @@ Json searchForViolation(const Json& request, const Catalog& catalog,
         reportProgress(session::describeProgress(progress, bounds.order));
     };
     const explorer::Result result = explorable.prepare(start->world(), bounds)->run(watch);
-    Json outcome{{"message", session::describeResult(result, *start)}};
+    msg::ViolationResult outcome{.message = session::describeResult(result, *start)};
     if (result.verdict != explorer::Verdict::found) return outcome;
     error = session::playViolation(result, *start);
-    if (!error.empty()) return {{"message", error}};
-    outcome["script"] = script::writeRecording(*start);
+    if (!error.empty()) return {.message = error};
+    outcome.script = script::writeRecording(*start);
     return outcome;
 }
 

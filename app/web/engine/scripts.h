@@ -29,7 +29,8 @@ std::shared_ptr<OpenedRun> playRunFile(const std::string& path, const std::strin
 std::string transcriptOf(const std::string& source, const Catalog& catalog);
 
 // Searches from the end of the request's script. This blocks, so it is called in a worker.
-Json searchForViolation(const Json& request, const Catalog& catalog,
-                        const std::function<void(const std::string&)>& reportProgress);
+msg::ViolationResult searchForViolation(
+    const request::FindViolation& request, const Catalog& catalog,
+    const std::function<void(const std::string&)>& reportProgress);
 
 }  // namespace lockstep::web

@@ -11,24 +11,6 @@ namespace lockstep::web {
 
 namespace {
 
-constexpr std::array reachVerdicts{"yes", "no", "notFound"};
-
-Json reachAnswerJson(const session::ReachAnswer& answer) {
-    return {{"verdict", reachVerdicts.at(static_cast<std::size_t>(answer.verdict))},
-            {"title", answer.title},
-            {"explanation", answer.explanation},
-            {"script", answer.script}};
-}
-
-session::ReachAnswer readReachAnswer(const Json& json) {
-    using Verdict = session::ReachAnswer::Verdict;
-    session::ReachAnswer answer{Verdict::notFound, json.at("title"), json.at("explanation"),
-                                json.at("script")};
-    for (std::size_t i = 0; i < reachVerdicts.size(); ++i)
-        if (json.at("verdict") == reachVerdicts[i]) answer.verdict = static_cast<Verdict>(i);
-    return answer;
-}
-
 session::DraftStorage draftStorage(Context& context) {
     const std::string prefix = (context.shelf.progressFolder() / "draft.").string();
     return {[prefix](const std::string& topic) {
@@ -45,22 +27,22 @@ SetUpMode::SetUpMode(Context& context, Stage& stage, Screen& screen) : stage_(st
     Commands& commands = screen.commands;
     session::SetUpController& setUp = stage.setUp;
     setUp.storage = draftStorage(context);
-    commands["openSetUp"] = [this](const Json&) { stage_.setUp.open(stage_.topicFigures()); };
-    commands["cancelSetUp"] = [&setUp](const Json&) { setUp.cancel(); };
-    commands["switchToRun"] = [&setUp](const Json&) { setUp.switchToRun(); };
-    commands["runFromHere"] = [&setUp](const Json&) { setUp.runFromHere(); };
-    commands["startFrom"] = [&setUp](const Json& request) { setUp.startFrom(request.at("index")); };
-    commands["redo"] = [&setUp](const Json&) { setUp.redo(); };
-    commands["ask"] = [this](const Json&) { question_ = stage_.setUp.ask(); };
-    commands["finishSearch"] = [&setUp](const Json& request) {
-        setUp.finishSearch(readReachAnswer(request));
-    };
-    commands["cancelSearch"] = [&setUp](const Json&) { setUp.cancelSearch(); };
-    commands["showFoundRun"] = [&setUp](const Json&) { setUp.showFoundRun(); };
-    screen.queries["script"] = [&stage](const Json& request) -> Json {
-        return script::writeSession(request.contains("ignoresDraft") ? stage.timeline()
-                                                                     : stage.shownTimeline());
-    };
+    commands.on<request::OpenSetUp>([this] { stage_.setUp.open(stage_.topicFigures()); });
+    commands.on<request::CancelSetUp>([&setUp] { setUp.cancel(); });
+    commands.on<request::SwitchToRun>([&setUp] { setUp.switchToRun(); });
+    commands.on<request::RunFromHere>([&setUp] { setUp.runFromHere(); });
+    commands.on<request::StartFrom>(
+        [&setUp](const auto& request) { setUp.startFrom(request.index); });
+    commands.on<request::Redo>([&setUp] { setUp.redo(); });
+    commands.on<request::Ask>([this] { question_ = stage_.setUp.ask(); });
+    commands.on<request::FinishSearch>(
+        [&setUp](const auto& request) { setUp.finishSearch(request); });
+    commands.on<request::CancelSearch>([&setUp] { setUp.cancelSearch(); });
+    commands.on<request::ShowFoundRun>([&setUp] { setUp.showFoundRun(); });
+    screen.queries.on<request::Script>([&stage](const auto& request) {
+        return script::writeSession(request.ignoresDraft ? stage.timeline()
+                                                         : stage.shownTimeline());
+    });
 }
 
 void SetUpMode::openAtStart() { openWith(stage_.run.presentScenario()); }
@@ -83,31 +65,30 @@ void SetUpMode::openWith(const Scenario& draft) {
     stage_.run.tell(stage_.setUp.apply({{}, [&](Scenario& header) { header = draft; }}));
 }
 
-void SetUpMode::addTo(Json& view) const {
-    view["canSetUp"] = stage_.setUp.isOpen() || stage_.setUp.canOpen(stage_.topicFigures());
-    if (!stage_.setUp.isOpen()) return;
-    const session::SetUpView shown = stage_.setUp.view();
-    Json json{{"hint", shown.hint},
-              {"examples", shown.examples},
-              {"canUndo", shown.canUndo},
-              {"canRedo", shown.canRedo},
-              {"canAsk", shown.canAsk}};
-    if (shown.isSearching && question_)
-        json["question"] = {{"header", question_->header}, {"expression", question_->expression}};
-    if (shown.answer) json["answer"] = reachAnswerJson(*shown.answer);
-    view["setUp"] = std::move(json);
-    view["status"] = {{"text", shown.status}, {"isViolated", shown.problems > 0}};
+bool SetUpMode::isAvailable() const {
+    return stage_.setUp.isOpen() || stage_.setUp.canOpen(stage_.topicFigures());
 }
 
-Json searchForState(const Json& question, const Catalog& catalog,
-                    const std::function<void(const std::string&)>& reportProgress) {
+std::optional<msg::SetUp> SetUpMode::view() const {
+    if (!stage_.setUp.isOpen()) return std::nullopt;
+    const session::SetUpView shown = stage_.setUp.view();
+    return msg::SetUp{.hint = shown.hint,
+                      .examples = shown.examples,
+                      .canUndo = shown.canUndo,
+                      .canRedo = shown.canRedo,
+                      .canAsk = shown.canAsk,
+                      .question = shown.isSearching ? question_ : std::nullopt,
+                      .answer = shown.answer};
+}
+
+msg::ReachAnswer searchForState(const msg::ReachQuestion& question, const Catalog& catalog,
+                                const std::function<void(const std::string&)>& reportProgress) {
     // The page cancels by terminating the worker.
     const auto progress = [&](const std::string& line) {
         reportProgress(line);
         return true;
     };
-    return reachAnswerJson(session::answerReach({question.at("header"), question.at("expression")},
-                                                catalog, progress));
+    return session::answerReach(question, catalog, progress);
 }
 
 }  // namespace lockstep::web

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The requests and the JSON of a session::SetUpController.
+// The requests and the view of a session::SetUpController.
 #pragma once
 
 #include <optional>
@@ -18,8 +18,8 @@ public:
     std::string draftScript() const;
     // Opens Set up with a script's header. Ignores one that is damaged or is about another topic.
     void restore(const std::string& draft);
-    // Adds to the view of the sandbox or of a lesson's page.
-    void addTo(Json& view) const;
+    bool isAvailable() const;
+    std::optional<msg::SetUp> view() const;
 
 private:
     // Does nothing for a run that cannot be set up.
@@ -30,7 +30,7 @@ private:
 };
 
 // Answers "Can this happen?". This blocks, so it is called in a worker.
-Json searchForState(const Json& question, const Catalog& catalog,
-                    const std::function<void(const std::string&)>& reportProgress);
+msg::ReachAnswer searchForState(const msg::ReachQuestion& question, const Catalog& catalog,
+                                const std::function<void(const std::string&)>& reportProgress);
 
 }  // namespace lockstep::web

@@ -8,8 +8,8 @@
 namespace lockstep::web {
 
 // A goal shows no note, because the learner may have to find the value of a single server.
-Json settingJson(std::size_t dial, const session::SettingText& text, const Timeline& timeline,
-                 const std::string& note = {});
+msg::Setting settingMessage(std::size_t dial, const session::SettingText& text,
+                            const Timeline& timeline, const std::string& note = {});
 
 // Adds the commands that change a setting, and a query for the error in the last typed value.
 void addSettingCommands(Screen& screen, Context& context, Stage& stage);

@@ -49,16 +49,14 @@ drawing::Mark outlineAround(const drawing::Mark& mark, bool isFocus) {
     return outline;
 }
 
-}  // namespace
-
-Json marksOf(const drawing::Figure& figure, theme::Palette palette,
-             const drawing::Figure& previous) {
+std::vector<msg::Mark> marksSince(const drawing::Figure& figure, theme::Palette palette,
+                                  const drawing::Figure& previous) {
     std::unordered_map<std::string_view, std::pair<const drawing::Mark*, std::size_t>> known;
     std::size_t position = 0;
     for (const std::size_t index : drawing::paintingOrder(previous))
         known[previous.marks[index].id.key()] = {&previous.marks[index], position++};
     exporting::SvgParts parts(palette, {});
-    Json marks = Json::array();
+    std::vector<msg::Mark> marks;
     for (const std::size_t index : drawing::paintingOrder(figure)) {
         const drawing::Mark& mark = figure.marks[index];
         const auto found = known.extract(mark.id.key());
@@ -67,9 +65,21 @@ Json marksOf(const drawing::Figure& figure, theme::Palette palette,
             continue;
         }
         const auto [was, at] = found.mapped();
-        marks.push_back(
-            *was == mark ? Json(at) : Json::array({at, exporting::animatedMark(mark, parts, was)}));
+        if (*was == mark)
+            marks.emplace_back(at);
+        else
+            marks.emplace_back(std::pair(at, exporting::animatedMark(mark, parts, was)));
     }
+    return marks;
+}
+
+}  // namespace
+
+std::vector<std::string> marksOf(const drawing::Figure& figure, theme::Palette palette) {
+    exporting::SvgParts parts(palette, {});
+    std::vector<std::string> marks;
+    for (const std::size_t index : drawing::paintingOrder(figure))
+        marks.push_back(exporting::animatedMark(figure.marks[index], parts));
     return marks;
 }
 
@@ -98,15 +108,15 @@ Stage::Stage(Context& context, std::size_t slot)
 }
 
 void Stage::addCommands(Commands& commands) {
-    commands["play"] = [this](const Json&) { playback.toggle(); };
-    commands["step"] = [this](const Json&) { run.step(); };
-    commands["stepBack"] = [this](const Json&) { run.back(); };
-    commands["undo"] = [this](const Json&) { diagram.undo(); };
-    commands["seek"] = [this](const Json& request) { run.goTo(request.at("step").get<Step>()); };
-    commands["faster"] = [this](const Json&) { playback.faster(); };
-    commands["slower"] = [this](const Json&) { playback.slower(); };
-    commands["pace"] = [this](const Json&) { playback.togglePace(); };
-    commands["explain"] = [this](const Json&) { playback.explain(flow.view()); };
+    commands.on<request::Play>([this] { playback.toggle(); });
+    commands.on<request::Step>([this] { run.step(); });
+    commands.on<request::StepBack>([this] { run.back(); });
+    commands.on<request::Undo>([this] { diagram.undo(); });
+    commands.on<request::Seek>([this](const auto& request) { run.goTo(request.step); });
+    commands.on<request::Faster>([this] { playback.faster(); });
+    commands.on<request::Slower>([this] { playback.slower(); });
+    commands.on<request::Pace>([this] { playback.togglePace(); });
+    commands.on<request::Explain>([this] { playback.explain(flow.view()); });
 }
 
 bool Stage::tick(double seconds) {
@@ -118,24 +128,24 @@ bool Stage::tick(double seconds) {
            (isStale_ && playback.animation().steps.empty());
 }
 
-Json Stage::view() const {
+msg::Stage Stage::view() const {
     const session::Narration narration = playback.narration(flow.view(), flow.isOpen());
-    return {{"what", narration.what},
-            {"why", narration.why},
-            {"ink", drawing::nameOf(session::inkOf(narration))},
-            {"step", timeline().step()},
-            {"steps", timeline().stepCount()},
-            {"flawedSteps", session::flawedSteps(timeline())},
-            {"time", toShortText(timeline().time())},
-            {"showsSheet", flow.showsSheet()},
-            {"takesAnswers", diagram.takesAnswers()},
-            {"canStep", run.canStep()},
-            {"canUndo", diagram.canUndo()},
-            {"isPlaying", playback.isPlaying()},
-            {"canExplain", !flow.isOpen() && playback.canExplain({})},
-            {"pace", playback.paceLabel()},
-            {"speed", playback.speedLabel()},
-            {"speedMeaning", playback.speedHint()}};
+    return {.what = narration.what,
+            .why = narration.why,
+            .ink = drawing::nameOf(session::inkOf(narration)),
+            .step = timeline().step(),
+            .steps = timeline().stepCount(),
+            .flawedSteps = session::flawedSteps(timeline()),
+            .time = toShortText(timeline().time()),
+            .showsSheet = flow.showsSheet(),
+            .takesAnswers = diagram.takesAnswers(),
+            .canStep = run.canStep(),
+            .canUndo = diagram.canUndo(),
+            .isPlaying = playback.isPlaying(),
+            .canExplain = !flow.isOpen() && playback.canExplain({}),
+            .pace = playback.paceLabel(),
+            .speed = playback.speedLabel(),
+            .speedMeaning = playback.speedHint()};
 }
 
 void Stage::highlight(std::vector<std::string> items) {
@@ -162,7 +172,7 @@ void Stage::focus(const std::string& item) {
     pointAt(item);
 }
 
-Json Stage::takeRings() {
+Nullable<std::vector<std::string>> Stage::takeRings() {
     std::vector<drawing::Mark> rings;
     const auto add = [&](const std::string& item, bool isFocus) {
         if (const auto* mark = item.empty() ? nullptr : drawing::findMark(*figure_, item))
@@ -170,10 +180,10 @@ Json Stage::takeRings() {
     };
     if (hasHoverRing_) add(hovered_, false);
     add(focused_, true);
-    if (rings == rings_) return nullptr;
+    if (rings == rings_) return std::nullopt;
     rings_ = std::move(rings);
     exporting::SvgParts parts(palette(), {});
-    Json markup = Json::array();
+    std::vector<std::string> markup;
     for (const drawing::Mark& outline : rings_)
         markup.push_back(exporting::animatedMark(outline, parts));
     return markup;
@@ -241,20 +251,22 @@ drawing::Figure Stage::buildFigure(drawing::Size pixels) const {
     return figures::buildFigure(topicFigures(), timeline().moment(), figureView(pixels));
 }
 
-Json Stage::panelsJson(const figures::Diagram& drawn, const figures::View& view) const {
+std::vector<msg::Panel> Stage::panelsMessage(const figures::Diagram& drawn,
+                                             const figures::View& view) const {
     const std::vector<std::string> shown = figures::panelsShown(drawn, view);
-    Json panels = Json::array();
+    std::vector<msg::Panel> panels;
     for (const std::string& name : panelNames(drawn)) {
-        panels.push_back({{"name", name},
-                          {"label", figures::panelTitle(name)},
-                          {"isShown", std::count(shown.begin(), shown.end(), name) > 0}});
+        panels.push_back({.name = name,
+                          .label = figures::panelTitle(name),
+                          .isShown = std::count(shown.begin(), shown.end(), name) > 0});
     }
     return panels;
 }
 
-Json Stage::takeFigure() {
+Nullable<msg::Figure> Stage::takeFigure() {
     const drawing::Size pixels = slideArea_.value_or(context_.viewports[slot_]);
-    if (!isStale_ || !run.hasTimeline() || pixels.width < 1 || pixels.height < 1) return nullptr;
+    if (!isStale_ || !run.hasTimeline() || pixels.width < 1 || pixels.height < 1)
+        return std::nullopt;
     isStale_ = false;
     figures::View view = figureView(pixels);
     if (!setUp.isOpen()) view.state.animation = playback.animation();
@@ -264,17 +276,17 @@ Json Stage::takeFigure() {
     figures::TopicFigures listed = topicFigures();
     listed.diagram = [this, view](const Moment& moment, const figures::ViewState& state) {
         figures::Diagram drawn = topicFigures().diagram(moment, state);
-        panels_ = panelsJson(drawn, view);
+        panels_ = panelsMessage(drawn, view);
         return drawn;
     };
-    if (view.work) panels_ = Json::array();  // unless the topic is drawn as well
+    if (view.work) panels_.clear();  // unless the topic is drawn as well
     const auto previous = std::exchange(figure_, diagram.build(listed, view));
-    return {{"width", figure_->size.width},
-            {"height", figure_->size.height},
-            {"description", figure_->description.text},
-            {"slides", std::exchange(slides_, false) && !diagram.isDragging()},
-            {"marks", marksOf(*figure_, palette(), *previous)},
-            {"panels", setUp.isOpen() ? Json::array() : panels_}};
+    return msg::Figure{.width = figure_->size.width,
+                       .height = figure_->size.height,
+                       .description = figure_->description.text,
+                       .slides = std::exchange(slides_, false) && !diagram.isDragging(),
+                       .marks = marksSince(*figure_, palette(), *previous),
+                       .panels = setUp.isOpen() ? std::vector<msg::Panel>() : panels_};
 }
 
 }  // namespace lockstep::web

@@ -12,10 +12,8 @@
 
 namespace lockstep::web {
 
-// The markup of a figure's marks, in painting order. A mark that is the same as in the previous
-// figure is given by its position there, and a changed one by that and its changed parts.
-Json marksOf(const drawing::Figure& figure, theme::Palette palette,
-             const drawing::Figure& previous = {});
+// The markup of a figure's marks, in painting order.
+std::vector<std::string> marksOf(const drawing::Figure& figure, theme::Palette palette);
 
 class Stage : public session::Simulation {
 public:
@@ -33,7 +31,7 @@ public:
     // Returns true if a step was played or the playback stopped.
     bool tick(double seconds);
     // The narration and the position in the run.
-    Json view() const;
+    msg::Stage view() const;
 
     void highlight(std::vector<std::string> items);
     void hover(const std::string& item, bool hasRing);
@@ -52,9 +50,9 @@ public:
     // Sends every mark again, for a page that has none of them or that has changed its theme.
     void redraw();
     // The figure if it has changed since the last call, or null.
-    Json takeFigure();
+    Nullable<msg::Figure> takeFigure();
     // The same for the markup of the hover and focus rings.
-    Json takeRings();
+    Nullable<std::vector<std::string>> takeRings();
     const drawing::Figure& figure() const { return *figure_; }
     figures::View figureView(drawing::Size pixels) const;
     drawing::Figure buildFigure(drawing::Size pixels) const;
@@ -66,7 +64,8 @@ private:
     // A space-time diagram highlights what happened before the event that the user points at.
     void pointAt(const std::string& item);
     std::vector<std::string> panelNames(const figures::Diagram& drawn) const;
-    Json panelsJson(const figures::Diagram& drawn, const figures::View& view) const;
+    std::vector<msg::Panel> panelsMessage(const figures::Diagram& drawn,
+                                          const figures::View& view) const;
 
     Context& context_;
     std::size_t slot_;
@@ -77,7 +76,7 @@ private:
     std::string focused_;
     drawing::ItemId pointedItem_;
     std::vector<drawing::Mark> rings_;
-    Json panels_ = Json::array();
+    std::vector<msg::Panel> panels_;
     std::string preferredPanel_;
     const TopicInfo* pacedTopic_ = nullptr;
     mutable session::LessonFlow::PlayedPage measuredPage_;

@@ -7,8 +7,8 @@
 
 namespace lockstep::web {
 
-Json questionCard(const session::PageScreens& screens, const session::TaskState& task);
-Json feedbackCard(const session::PageScreens& screens, const session::TaskState& task);
-Json goalCard(const session::PageScreens& screens, const session::TaskState& task);
+msg::Question questionCard(const session::PageScreens& screens, const session::TaskState& task);
+msg::Feedback feedbackCard(const session::PageScreens& screens, const session::TaskState& task);
+msg::Goal goalCard(const session::PageScreens& screens, const session::TaskState& task);
 
 }  // namespace lockstep::web

@@ -3,7 +3,7 @@
 import type { VNode } from 'preact';
 import { fromBase64, toBase64, transform } from './bytes';
 import { holdRun, readHeldRun } from './held_runs';
-import type { Command } from './protocol';
+import type { Command, LessonBookmark } from './protocol';
 
 const MAX_LINK_LENGTH = 64_000;
 const MAX_SCRIPT_BYTES = 1_000_000;
@@ -103,7 +103,12 @@ function lessonCommand(id: string, page: string | null): Command {
     if (page === null) return { call: 'openLesson', id };
     return page === 'report'
         ? { call: 'openLesson', id, atEnd: true }
-        : { call: 'openLesson', id, page: toIndex(page), bookmark: history.state };
+        : {
+              call: 'openLesson',
+              id,
+              page: toIndex(page),
+              bookmark: history.state as LessonBookmark,
+          };
 }
 
 /** The history entry of a draft holds a link to the run that Cancel returns to. */

@@ -190,7 +190,7 @@ export class ScormStorage implements ProgressStorage {
     private addInteraction({ id, ...fields }: ScormReport['interactions'][number]) {
         const index = this.channel.get('cmi.interactions._count');
         if (!index) return;
-        const { type, result, student_response } = fields;
+        const { type, result, response: student_response } = fields;
         // The platform checks the response against the type, so the order matters.
         for (const [field, value] of Object.entries({ id, type, student_response, result }))
             if (value !== undefined) this.channel.set(`cmi.interactions.${index}.${field}`, value);

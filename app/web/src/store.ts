@@ -8,7 +8,7 @@ import { fromBase64 } from './bytes';
 import { allCourses, installCourses } from './courses';
 import { createFile, type Engine, type EngineCode } from './engine';
 import { cacheTeaching } from './offline';
-import type { Command, DiagramUpdate, Form, Queries, Reply, View } from './protocol';
+import type { Command, DiagramUpdate, Form, Queries, Reply, View, ViewUpdate } from './protocol';
 import { links } from './routes';
 import { onRetrySucceeded } from './saved_items';
 import type { ScormStorage } from './scorm';
@@ -42,13 +42,13 @@ const narrowScreen = matchMedia('(max-width: 899px)');
 export const prefersStill = matchMedia('(prefers-reduced-motion: reduce)');
 
 /** The engine leaves parts out of a sandbox's view while they stay the same. */
-export function completeView(next: View, previous: View): View {
+export function completeView(next: ViewUpdate, previous?: View): View {
     if (next.kind !== 'sandbox') return next;
-    const isPartial = previous.kind === 'sandbox' && !Object.hasOwn(next, 'actions');
-    const { scenarios, actions, flaws, allRules } = isPartial ? previous : next;
-    const view = { ...next, scenarios, actions, flaws, allRules };
+    const controls = next.controls ?? (previous?.kind === 'sandbox' && previous.controls);
+    if (!controls) throw new Error("A sandbox's first view must have its controls.");
+    const view = { ...next, ...controls, controls };
     if (!next.activeLines) return view;
-    const rules = [...allRules];
+    const rules = [...controls.allRules];
     for (const active of next.activeLines) {
         const rule = rules[active.rule];
         if (!rule) continue;
@@ -261,8 +261,8 @@ export class Store {
         if (reply.view) this.view = completeView(reply.view, this.view);
         if (reply.view) this.form = reply.form ?? null;
         if (reply.notice) this.notice = { text: reply.notice };
-        for (const update of reply.diagrams ?? []) this.diagrams.get(update.slot)?.update(update);
-        this.isAnimating = reply.isAnimating ?? false;
+        for (const update of reply.diagrams) this.diagrams.get(update.slot)?.update(update);
+        this.isAnimating = reply.isAnimating;
         if (!this.frame && (this.isAnimating || this.paint(performance.now()))) {
             this.lastFrameTime = performance.now();
             this.frame = requestAnimationFrame(this.animate);
@@ -280,7 +280,7 @@ export class Store {
         const now = performance.now();
         const seconds = Math.min((now - this.lastFrameTime) / 1000, LONGEST_FRAME_SECONDS);
         this.lastFrameTime = now;
-        if (this.isAnimating) this.call({ call: 'tick', seconds });
+        if (this.isAnimating) this.call({ call: 'tick', seconds } satisfies Command);
         const needsFrame = this.paint(now);
         this.frame = this.isAnimating || needsFrame ? requestAnimationFrame(this.animate) : 0;
     };

@@ -32,10 +32,11 @@ std::optional<publish::ScreenView> screenViewOf(const Extension& engine) {
         stage.run.shownTime(), isSetUp);
 }
 
-Json exportOptionsJson(const std::vector<publish::ExportOption>& options) {
-    Json list = Json::array();
+std::vector<msg::ExportOption> exportOptionsMessage(
+    const std::vector<publish::ExportOption>& options) {
+    std::vector<msg::ExportOption> list;
     for (const auto& [value, label] : options)
-        list.push_back({{"value", value}, {"label", label}});
+        list.push_back({.value = value, .label = label});
     return list;
 }
 
@@ -43,33 +44,32 @@ class ExportSession {
 public:
     explicit ExportSession(Extension engine) : engine_(engine) {}
 
-    Json begin(const Json& request) {
-        end(request);
-        if (const std::string error = open(request); !error.empty()) return {{"error", error}};
+    request::BeginExport::Result begin(const request::BeginExport& request) {
+        end();
+        if (const std::string error = open(request); !error.empty()) return msg::Failure{error};
         using publish::Extent;
         const bool isScreen = source_->screen().has_value();
         const Extent extent = isScreen ? Extent::moment : Extent::stops;
         const publish::ExportChoices defaults;
-        return {{"title", source_->title()},
-                {"fileName", source_->fileName()},
-                {"extents", exportOptionsJson(extentOptions(*source_))},
-                {"themes", exportOptionsJson(publish::themeOptions())},
-                {"choices",
-                 {{"extent", extent},
-                  {"format", isScreen ? "svg" : "pptx"},
-                  {"size", sizeOptions(*source_, defaults).front().value},
-                  {"theme", defaults.theme},
-                  {"from", defaults.from},
-                  {"to", source_->lastStep().value_or(0)},
-                  {"text", defaults.text},
-                  {"tables", defaults.tables},
-                  {"crop", defaults.crop},
-                  {"transparent", false},
-                  {"notes", defaults.notes},
-                  {"notesPages", defaults.notesPages}}}};
+        return msg::ExportForm{.title = source_->title(),
+                               .fileName = source_->fileName(),
+                               .extents = exportOptionsMessage(extentOptions(*source_)),
+                               .themes = exportOptionsMessage(publish::themeOptions()),
+                               .choices = {.extent = static_cast<int>(extent),
+                                           .format = isScreen ? "svg" : "pptx",
+                                           .size = sizeOptions(*source_, defaults).front().value,
+                                           .theme = static_cast<int>(defaults.theme),
+                                           .from = defaults.from,
+                                           .to = source_->lastStep().value_or(0),
+                                           .text = defaults.text,
+                                           .tables = defaults.tables,
+                                           .crop = defaults.crop,
+                                           .transparent = false,
+                                           .notes = defaults.notes,
+                                           .notesPages = defaults.notesPages}};
     }
 
-    Json preview(const Json& request) {
+    msg::ExportPreview preview(const msg::ExportChoices& request) {
         publish::ExportSource& source = source_.value();
         const publish::ExportChoices choices = choicesOf(request);
         const publish::ExportFields fields = fieldsFor(source, choices);
@@ -77,16 +77,15 @@ public:
         const std::string error = chosen.empty()     ? publish::noSlidesChosen
                                   : choices.isDeck() ? slides::checkSlideCount(chosen.size())
                                                      : "";
-        Json result{{"error", error},
-                    {"sizes", exportOptionsJson(sizeOptions(source, choices))},
-                    {"canCopy", !choices.isDeck()},
-                    {"fields",
-                     {{"range", fields.range},
-                      {"size", fields.size},
-                      {"tables", fields.tables},
-                      {"transparent", exporting::isPicture(choices.format)},
-                      {"notes", fields.notes && hasNotes_},
-                      {"notesPages", fields.notesPages && hasNotes_}}}};
+        msg::ExportPreview result{.error = error,
+                                  .sizes = exportOptionsMessage(sizeOptions(source, choices)),
+                                  .canCopy = !choices.isDeck(),
+                                  .fields = {.range = fields.range,
+                                             .size = fields.size,
+                                             .tables = fields.tables,
+                                             .transparent = exporting::isPicture(choices.format),
+                                             .notes = fields.notes && hasNotes_,
+                                             .notesPages = fields.notesPages && hasNotes_}};
         if (!error.empty()) return result;
         const publish::Plan plan = planFor(source, choices);
         drawing::Figure figure =
@@ -96,36 +95,33 @@ public:
                               source.figuresFor(choices.extent, engine_.context.figures),
                               slides::undecodedBitmap);
         if (plan.notesPages) figure = exporting::notesPage(figure, chosen.front().notes);
-        result["svg"] =
-            exporting::svgDocument(figure, {plan.theme}, {}, 1,
-                                   isPicture(plan.format) && request.at("transparent").get<bool>());
-        result["caption"] = describeSize(figure, plan.format, lookFor(plan, chosen.size()));
+        result.svg = exporting::svgDocument(figure, {plan.theme}, {}, 1,
+                                            isPicture(plan.format) && request.transparent);
+        result.caption = describeSize(figure, plan.format, lookFor(plan, chosen.size()));
         return result;
     }
 
     // Requires choices whose preview has no error.
-    Json start(const Json& request) {
-        job_.emplace(source_.value(), choicesOf(request), engine_.context.figures,
-                     request.at("format").get<std::string>(),
-                     request.at("transparent").get<bool>());
-        return {{"images", job_->imagesToConvert()}, {"isArchive", job_->isArchive()}};
+    msg::ExportStart start(const msg::ExportChoices& request) {
+        job_.emplace(source_.value(), choicesOf(request), engine_.context.figures, request.format,
+                     request.transparent);
+        return {.images = job_->imagesToConvert(), .isArchive = job_->isArchive()};
     }
 
-    Json step(const Json&) { return job_.value().step(); }
+    msg::ExportStep step() { return job_.value().step(); }
 
-    Json end(const Json&) {
+    void end() {
         job_.reset();
         source_.reset();
-        return {};
     }
 
 private:
     // Returns an error message, which is empty on success.
-    std::string open(const Json& request) {
+    std::string open(const request::BeginExport& request) {
         const Context& context = engine_.context;
         hasNotes_ = context.shelf.hasNotes();
-        if (request.contains("lesson")) {
-            const std::string id = request.at("lesson");
+        if (const auto* named = std::get_if<msg::LessonId>(&request.source)) {
+            const std::string& id = named->lesson;
             const auto found = context.shelf.find(id);
             if (!found) return text::message("There is no lesson named {id}.", {{"id", shown(id)}});
             source_.emplace(context.catalog, std::nullopt, found->lesson);
@@ -140,20 +136,20 @@ private:
         return {};
     }
 
-    publish::ExportChoices choicesOf(const Json& request) const {
-        const int size = request.at("size");
-        return {.extent = request.at("extent"),
-                .format = exportFormatNamed(request.at("format")),
+    publish::ExportChoices choicesOf(const msg::ExportChoices& request) const {
+        const int size = request.size;
+        return {.extent = static_cast<publish::Extent>(request.extent),
+                .format = exportFormatNamed(request.format),
                 .use = size == publish::screenSize ? std::nullopt
                                                    : std::optional(static_cast<slides::Use>(size)),
-                .theme = request.at("theme"),
-                .from = request.at("from"),
-                .to = request.at("to"),
-                .text = request.at("text"),
-                .tables = request.at("tables"),
-                .crop = request.at("crop"),
-                .notes = hasNotes_ && request.at("notes").get<bool>(),
-                .notesPages = hasNotes_ && request.at("notesPages").get<bool>()};
+                .theme = static_cast<theme::Kind>(request.theme),
+                .from = request.from,
+                .to = request.to,
+                .text = request.text,
+                .tables = request.tables,
+                .crop = request.crop,
+                .notes = hasNotes_ && request.notes,
+                .notesPages = hasNotes_ && request.notesPages};
     }
 
     Extension engine_;
@@ -166,14 +162,15 @@ private:
 
 void addExports(Extension engine) {
     const auto session = std::make_shared<ExportSession>(engine);
-    const auto add = [&](const char* name, Json (ExportSession::*query)(const Json&)) {
-        engine.queries[name] = [=](const Json& request) { return (*session.*query)(request); };
-    };
-    add("beginExport", &ExportSession::begin);
-    add("previewExport", &ExportSession::preview);
-    add("startExport", &ExportSession::start);
-    add("continueExport", &ExportSession::step);
-    add("endExport", &ExportSession::end);
+    Queries& queries = engine.queries;
+    queries.on<request::BeginExport>(
+        [session](const auto& request) { return session->begin(request); });
+    queries.on<request::PreviewExport>(
+        [session](const auto& request) { return session->preview(request); });
+    queries.on<request::StartExport>(
+        [session](const auto& request) { return session->start(request); });
+    queries.on<request::ContinueExport>([session] { return session->step(); });
+    queries.on<request::EndExport>([session] { session->end(); });
     addExportFileQueries(engine.queries);
 }
 

@@ -39,17 +39,16 @@ std::string pngChunk(const char* type, const std::string& data) {
 }
 
 // A canvas writes no description, and no resolution, which decides the size in a document.
-std::string withPngMetadata(std::string png, const Json& raster) {
+std::string withPngMetadata(std::string png, const msg::Raster& raster) {
     constexpr std::size_t headerLength = 33;  // the signature and the IHDR chunk
-    const std::string dotsPerMeter = pngNumber(static_cast<std::uint64_t>(
-        std::lround(96 * raster.at("pixelRatio").get<double>() / 0.0254)));
-    const auto textChunk = [&](const char* keyword, const char* field) {
-        return pngChunk("iTXt",
-                        keyword + std::string(5, '\0') + raster.at(field).get<std::string>());
+    const std::string dotsPerMeter =
+        pngNumber(static_cast<std::uint64_t>(std::lround(96 * raster.pixelRatio / 0.0254)));
+    const auto textChunk = [](const char* keyword, const std::string& value) {
+        return pngChunk("iTXt", keyword + std::string(5, '\0') + value);
     };
     return png.insert(headerLength, pngChunk("pHYs", dotsPerMeter + dotsPerMeter + '\1') +
-                                        textChunk("Title", "title") +
-                                        textChunk("Description", "description"));
+                                        textChunk("Title", raster.title) +
+                                        textChunk("Description", raster.description));
 }
 
 }  // namespace
@@ -78,16 +77,15 @@ std::string takeExportFile(const std::string& path) {
 }
 
 void addExportFileQueries(Queries& queries) {
-    queries["describePng"] = [](const Json& request) -> Json {
-        return writeExportFile(
-            withPngMetadata(takeExportFile(request.at("path")), request.at("raster")));
-    };
-    queries["zipFiles"] = [](const Json& request) -> Json {
+    queries.on<request::DescribePng>([](const auto& request) {
+        return writeExportFile(withPngMetadata(takeExportFile(request.path), request.raster));
+    });
+    queries.on<request::ZipFiles>([](const auto& request) {
         std::vector<exporting::ZipEntry> entries;
-        for (const Json& file : request.at("files"))
-            entries.push_back({file.at("name"), takeExportFile(file.at("path"))});
+        for (const msg::NamedPath& file : request.files)
+            entries.push_back({file.name, takeExportFile(file.path)});
         return writeExportFile(exporting::zipped(entries).value_or(""));
-    };
+    });
 }
 
 exporting::SvgHooks ExportFiles::hooks() {
@@ -116,46 +114,44 @@ void ExportFiles::addPicture(const drawing::Figure& figure, const std::string& b
         return addPptx(writer, baseName);
     }
     const bool isPng = format == exporting::Format::png;
-    Json& file = files_.emplace_back();
-    file["name"] = baseName + (isPng ? ".png" : ".svg");
-    file["type"] = "image/svg+xml";
-    file["path"] = writeExportFile(
+    msg::ExportedFile& file = files_.emplace_back();
+    file.name = baseName + (isPng ? ".png" : ".svg");
+    file.type = "image/svg+xml";
+    file.path = writeExportFile(
         svgDocument(figure, options_.palette, hooks(), scale, options_.transparent));
     if (!isPng) return;
-    file["raster"] = {
-        {"width", std::lround(figure.size.width * scale)},
-        {"height", std::lround(figure.size.height * scale)},
-        {"background",
-         options_.transparent ? "transparent" : options_.palette.rgba(drawing::Ink::ground).hex()},
-        {"pixelRatio", options_.scale},
-        {"title", figure.title},
-        {"description", figure.description.text}};
+    file.raster = {.width = std::lround(figure.size.width * scale),
+                   .height = std::lround(figure.size.height * scale),
+                   .background = options_.transparent
+                                     ? "transparent"
+                                     : options_.palette.rgba(drawing::Ink::ground).hex(),
+                   .pixelRatio = options_.scale,
+                   .title = figure.title,
+                   .description = figure.description.text};
 }
 
 void ExportFiles::addPptx(exporting::PptxWriter& writer, const std::string& baseName) {
     files_.push_back(
-        {{"name", baseName + ".pptx"},
-         {"type", "application/vnd.openxmlformats-officedocument.presentationml.presentation"},
-         {"path", writeExportFile(writer.finish())}});
+        {.name = baseName + ".pptx",
+         .type = "application/vnd.openxmlformats-officedocument.presentationml.presentation",
+         .path = writeExportFile(writer.finish())});
 }
 
-Json ExportFiles::take() { return {{"files", std::exchange(files_, Json::array())}}; }
+msg::Exported ExportFiles::take() { return {.files = std::exchange(files_, {})}; }
 
-Json exportDocument(const builder::Document& document, const figures::TopicFigures& topic,
-                    const std::string& baseName, const Json& request) {
-    const std::string format = request.at("format");
+msg::Exported exportDocument(const builder::Document& document, const figures::TopicFigures& topic,
+                             const std::string& baseName, const std::string& format) {
     const auto pictures = publish::picturesOf(document, topic, exportFormatNamed(format));
     if (format == "clipboard")
-        return exportFigure(pictures.figure, document.theme, baseName, request);
+        return exportFigure(pictures.figure, document.theme, baseName, format);
     ExportFiles files({format, {document.theme}, pictures.scale});
     files.addPicture(pictures.figure, baseName);
     if (pictures.solution) files.addPicture(*pictures.solution, baseName + publish::solutionSuffix);
     return files.take();
 }
 
-Json exportFigure(const drawing::Figure& figure, theme::Kind theme, const std::string& baseName,
-                  const Json& request) {
-    const std::string format = request.at("format");
+msg::Exported exportFigure(const drawing::Figure& figure, theme::Kind theme,
+                           const std::string& baseName, const std::string& format) {
     const bool isBitmap = exportFormatNamed(format) == exporting::Format::png;
     ExportFiles files({format, {theme}, isBitmap ? publish::resolutionFor(figure) : 1});
     files.addPicture(figure, baseName);

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Writes exports to the module's file system, for the page to download, copy or print.
-// src/teach/export/protocol.ts describes the JSON.
 #pragma once
 
 #include "builder/compose.h"
@@ -8,14 +7,15 @@
 #include "exporting/pptx.h"
 #include "svg/writer.h"
 #include "web/engine/context.h"
+#include "web/messages/export.h"
 
 namespace lockstep::web {
 
-// These return an `Exported` in the request's format. A worksheet gives two files.
-Json exportDocument(const builder::Document& document, const figures::TopicFigures& topic,
-                    const std::string& baseName, const Json& request);
-Json exportFigure(const drawing::Figure& figure, theme::Kind theme, const std::string& baseName,
-                  const Json& request);
+// A worksheet gives two files.
+msg::Exported exportDocument(const builder::Document& document, const figures::TopicFigures& topic,
+                             const std::string& baseName, const std::string& format);
+msg::Exported exportFigure(const drawing::Figure& figure, theme::Kind theme,
+                           const std::string& baseName, const std::string& format);
 
 // The format that the page calls by this name.
 exporting::Format exportFormatNamed(const std::string& name);
@@ -42,14 +42,14 @@ public:
     // The page turns the SVG into a PNG or a printed page, if that is the format.
     void addPicture(const drawing::Figure& figure, const std::string& baseName);
     void addPptx(exporting::PptxWriter& writer, const std::string& baseName);
-    // The files that have been added since the last call, as an `Exported`.
-    Json take();
+    // The files that have been added since the last call.
+    msg::Exported take();
 
 private:
     exporting::SvgHooks hooks();
 
     Options options_;
-    Json files_ = Json::array();
+    std::vector<msg::ExportedFile> files_;
     std::map<std::string, exporting::OutlineFont> fonts_;
 };
 

@@ -24,8 +24,8 @@ ExportJob::ExportJob(publish::ExportSource& source, const publish::ExportChoices
     if (choices.isAsOnScreen()) picture_ = screenFigure(*source.screen(), choices);
 }
 
-Json ExportJob::imagesToConvert() {
-    Json images = Json::array();
+std::vector<msg::ExportImage> ExportJob::imagesToConvert() {
+    std::vector<msg::ExportImage> images;
     const auto add = [&](const std::string& file) {
         if (imagePaths_.contains(&file)) return;
         const auto bitmap = slides::undecodedBitmap(file);
@@ -34,10 +34,8 @@ Json ExportJob::imagesToConvert() {
         const auto [width, height] = bitmap->size;
         if (bitmap->format == "png" && std::max(width, height) < slides::maxImageSide) return;
         const std::string& path = imagePaths_[&file] = writeExportFile(file);
-        images.push_back({{"path", path},
-                          {"type", "image/" + bitmap->format},
-                          {"width", width},
-                          {"height", height}});
+        images.push_back(
+            {.path = path, .type = "image/" + bitmap->format, .width = width, .height = height});
     };
     for (const slides::Slide& slide : slides_)
         for (const slides::Block& block : slide.blocks)
@@ -82,12 +80,10 @@ bool ExportJob::advance() {
     return false;
 }
 
-Json ExportJob::step() {
+msg::ExportStep ExportJob::step() {
     const bool isDone = advance();
-    Json result = files_.take();
-    result["isDone"] = isDone;
-    result["progress"] = deck_ ? deck_->progress() : 1;
-    return result;
+    return {
+        .files = files_.take().files, .progress = deck_ ? deck_->progress() : 1, .isDone = isDone};
 }
 
 }  // namespace lockstep::web

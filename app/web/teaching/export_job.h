@@ -18,9 +18,8 @@ public:
     // Whether the files should be downloaded as one archive.
     bool isArchive() const { return plan_.isNumbered; }
     // Writes the images that the page must turn upright and scale down before the first step.
-    Json imagesToConvert();
-    // Returns an `ExportStep`.
-    Json step();
+    std::vector<msg::ExportImage> imagesToConvert();
+    msg::ExportStep step();
 
 private:
     std::shared_ptr<const drawing::Bitmap> decode(const std::string& file) const;

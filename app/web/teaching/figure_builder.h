@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The actions and the view of the figure builder; see src/teach/figures/protocol.ts.
+// The actions and the view of the figure builder.
 #pragma once
 
 #include "builder/branch_timeline.h"
 #include "builder/preview_input.h"
 #include "web/engine/context.h"
+#include "web/messages/figures.h"
 
 namespace lockstep::web {
 
@@ -15,18 +16,18 @@ public:
 
     builder::BuilderController& controller() { return controller_; }
     // Returns the view, without the content if that has not changed.
-    Json act(const Json& request);
-    Json targetUnder(const Json& point) const;
+    msg::BuilderUpdate act(const Json& request);
+    Nullable<msg::FigureTarget> targetUnder(const msg::Point& point) const;
 
 private:
     void addOptionActions();
     void addPreviewActions();
     void addTimelineActions();
     void addPopupActions();
-    Json contentView() const;
-    Json optionsView() const;
-    Json timelineView();
-    Json popupView() const;
+    msg::FigureContent contentView() const;
+    msg::FigureOptions optionsView() const;
+    msg::FigureTimeline timelineView();
+    Nullable<msg::Popup> popupView() const;
 
     Context& context_;
     builder::BuilderController controller_;

@@ -6,7 +6,7 @@
 
 namespace lockstep::web {
 
-Json stillPicture(const drawing::Figure& figure, theme::Palette palette) {
+msg::StillPicture stillPicture(const drawing::Figure& figure, theme::Palette palette) {
     exporting::SvgParts parts(palette, {});
     std::string markup;
     for (const std::size_t index : paintingOrder(figure)) {
@@ -16,12 +16,12 @@ Json stillPicture(const drawing::Figure& figure, theme::Palette palette) {
             markup += parts.elementOf(part);
         markup += "</g>";
     }
-    return {{"width", figure.size.width},
-            {"height", figure.size.height},
-            {"markup", markup},
-            {"description", figure.description.text},
-            {"background", palette.rgba(drawing::Ink::ground).hex()},
-            {"accent", palette.rgba(drawing::Ink::accent).hex()}};
+    return {.width = figure.size.width,
+            .height = figure.size.height,
+            .markup = markup,
+            .description = figure.description.text,
+            .background = palette.rgba(drawing::Ink::ground).hex(),
+            .accent = palette.rgba(drawing::Ink::accent).hex()};
 }
 
 }  // namespace lockstep::web

@@ -45,27 +45,29 @@ std::optional<builder::Document> figureOfScreen(Screen* screen, std::string& err
     return document;
 }
 
-std::optional<builder::Document> figureOfSource(const Extension& engine, const Json& source,
+std::optional<builder::Document> figureOfSource(const Extension& engine,
+                                                const msg::FigureSource& source,
                                                 std::string& error) {
     constexpr std::chrono::seconds replayLimit{20};
     const Catalog& catalog = engine.context.catalog;
-    if (source.contains("screen")) return figureOfScreen(engine.screen.get(), error);
-    if (source.contains("script")) {
-        const auto run = playUntrusted(source.at("script"), catalog, error);
+    if (std::holds_alternative<msg::OnScreen>(source))
+        return figureOfScreen(engine.screen.get(), error);
+    if (const auto* linked = std::get_if<msg::RunScript>(&source)) {
+        const auto run = playUntrusted(linked->script, catalog, error);
         return run ? figureOfRun(*run, error) : std::nullopt;
     }
-    if (source.contains("id")) {
-        const std::string id = source.at("id");
+    if (const auto* standard = std::get_if<msg::Id>(&source)) {
+        const std::string& id = standard->id;
         if (const auto* entry = builder::findFigure(id))
             return openDocument(*entry, catalog, error);
         error = text::message("There is no figure named {id}.", {{"id", shown(id)}});
         return std::nullopt;
     }
-    const std::string contents =
-        source.contains("path")
-            ? io::readFile(source.at("path").get<std::string>(), script::longestText + 1).bytes
-            : source.at("text").get<std::string>();
-    return builder::openDocument(contents, source.at("name"), catalog, error, replayLimit);
+    if (const auto* saved = std::get_if<msg::TextFile>(&source))
+        return builder::openDocument(saved->text, saved->name, catalog, error, replayLimit);
+    const auto& file = std::get<msg::NamedPath>(source);
+    return builder::openDocument(io::readFile(file.path, script::longestText + 1).bytes, file.name,
+                                 catalog, error, replayLimit);
 }
 
 const figures::TopicFigures& topicOfFigure(const Context& context,
@@ -73,97 +75,95 @@ const figures::TopicFigures& topicOfFigure(const Context& context,
     return *context.figures.find(document.run->topic().info().id);
 }
 
-Json galleryJson(const Catalog& catalog, const Json& request) {
+msg::Gallery galleryMessage(const Catalog& catalog, const request::Gallery& request) {
     std::vector<builder::GalleryEntry> saved;
-    for (const Json& figure : request.at("saved"))
-        saved.push_back(
-            builder::savedEntry(figure.at("name"), figure.at("text").get<std::string>()));
-    const auto view =
-        galleryView(catalog, request.at("text"), saved, request.at("topic").get<std::string>());
-    Json groups = Json::array();
+    for (const msg::TextFile& figure : request.saved)
+        saved.push_back(builder::savedEntry(figure.name, figure.text));
+    const auto view = galleryView(catalog, request.text, saved, request.topic);
+    std::vector<msg::GalleryGroup> groups;
     for (const builder::GalleryView::Group& group : view.groups) {
-        Json entries = Json::array();
+        std::vector<msg::Titled> entries;
         for (const builder::GalleryEntry* entry : group.entries)
-            entries.push_back({{"id", entry->id}, {"title", entry->title}});
-        groups.push_back({{"heading", group.heading}, {"entries", entries}});
+            entries.push_back({.id = entry->id, .title = entry->title});
+        groups.push_back({.heading = group.heading, .entries = std::move(entries)});
     }
-    Json topics = Json::array();
+    std::vector<msg::Titled> topics;
     for (const builder::GalleryView::Group& group : builder::galleryView(catalog, {}, {}).groups)
-        topics.push_back({{"id", group.entries.front()->topic}, {"title", group.heading}});
-    return {{"saved", view.saved},
-            {"groups", groups},
-            {"topics", topics},
-            {"note", view.note},
-            {"newFigureHint", builder::newFigureHint},
-            {"hasExactResults", view.hasExactResults}};
+        topics.push_back({.id = group.entries.front()->topic, .title = group.heading});
+    return {.saved = view.saved,
+            .groups = std::move(groups),
+            .topics = std::move(topics),
+            .note = view.note,
+            .newFigureHint = builder::newFigureHint,
+            .hasExactResults = view.hasExactResults};
 }
 
 void addGalleryQueries(const Extension& engine) {
-    engine.queries["gallery"] = [engine](const Json& request) {
-        return galleryJson(engine.context.catalog, request);
-    };
-    engine.queries["thumbnail"] = [engine](const Json& request) -> Json {
+    engine.queries.on<request::Gallery>(
+        [engine](const auto& request) { return galleryMessage(engine.context.catalog, request); });
+    engine.queries.on<request::Thumbnail>([engine](const auto& request) -> msg::Thumbnail {
         std::string error;
-        const auto document = figureOfSource(engine, request.at("source"), error);
-        if (!document) return {{"error", error}};
+        const auto document = figureOfSource(engine, request.source, error);
+        if (!document) return msg::Failure{error};
         return stillPicture(compose(*document, topicOfFigure(engine.context, *document)).figure,
                             {document->theme});
-    };
-    engine.queries["exportFromGallery"] = [engine](const Json& request) -> Json {
+    });
+    engine.queries.on<request::ExportFromGallery>([engine](const auto& request) {
         std::string error;
-        const auto document = figureOfSource(engine, request.at("source"), error);
-        if (!document) return {{"error", error}, {"files", Json::array()}};
+        const auto document = figureOfSource(engine, request.source, error);
+        if (!document) return msg::Exported{};
         return exportDocument(*document, topicOfFigure(engine.context, *document),
-                              fileBaseName(*document), request);
-    };
-    engine.queries["newFigureRun"] = [engine](const Json& request) -> Json {
-        const TopicInterface* topic =
-            engine.context.catalog.find(request.at("topic").get<std::string>());
-        session::Simulation simulation(engine.context.catalog);
-        if (!topic || !simulation.sandbox.openTopic(*topic, false).empty()) return nullptr;
-        const Timeline& run = simulation.run.timeline();
-        return {{"script", script::writeSession(run)}, {"isSetUp", builder::startsInSetUp(run)}};
-    };
+                              fileBaseName(*document), request.format);
+    });
+    engine.queries.on<request::NewFigureRun>(
+        [engine](const auto& request) -> Nullable<msg::SandboxRun> {
+            const TopicInterface* topic = engine.context.catalog.find(request.topic);
+            session::Simulation simulation(engine.context.catalog);
+            if (!topic || !simulation.sandbox.openTopic(*topic, false).empty()) return std::nullopt;
+            const Timeline& run = simulation.run.timeline();
+            return msg::SandboxRun{.script = script::writeSession(run),
+                                   .isSetUp = builder::startsInSetUp(run)};
+        });
 }
 
 // These require an open figure.
 void addOpenFigureQueries(const Extension& engine, const SharedBuilder& open) {
     Queries& queries = engine.queries;
-    queries["builder"] = [open](const Json& request) { return open->value().act(request); };
-    queries["figureTarget"] = [open](const Json& request) {
-        return open->value().targetUnder(request);
+    queries.handlerOf<request::Builder>() = [open](const Json& request) {
+        return encode<request::Builder::Result>(open->value().act(request));
     };
-    queries["figureText"] = [open](const Json&) -> Json {
-        return writeDocument(open->value().controller().document());
-    };
-    queries["exportFromBuilder"] = [open](const Json& request) {
+    queries.on<request::FigureTarget>(
+        [open](const auto& request) { return open->value().targetUnder(request); });
+    queries.on<request::FigureText>(
+        [open] { return writeDocument(open->value().controller().document()); });
+    queries.on<request::ExportFromBuilder>([open](const auto& request) {
         const builder::BuilderController& controller = open->value().controller();
-        const std::string name = request.at("name");
+        const std::string& name = request.name;
         // A copy is what the preview shows, but a download has both a worksheet and its solution.
-        if (request.at("format") == "clipboard")
+        if (request.format == "clipboard")
             return exportFigure(controller.composition().figure, controller.document().theme, name,
-                                request);
-        return exportDocument(controller.document(), controller.topic(), name, request);
-    };
-    queries["figureRun"] = [open, engine](const Json&) -> Json {
+                                request.format);
+        return exportDocument(controller.document(), controller.topic(), name, request.format);
+    });
+    queries.on<request::FigureRun>([open, engine]() -> Nullable<msg::SandboxRun> {
         const builder::BuilderController& controller = open->value().controller();
         const auto run = runToEdit(controller.document(), controller.selected());
         if (run)
-            return {{"script", script::writeSession(*run)},
-                    {"isSetUp", builder::isEditedInSetUp(*run)}};
+            return msg::SandboxRun{.script = script::writeSession(*run),
+                                   .isSetUp = builder::isEditedInSetUp(*run)};
         engine.context.tell(builder::runNotCopiedMessage);
-        return nullptr;
-    };
-    queries["replaceFigureRun"] = [open, engine](const Json& request) -> Json {
+        return std::nullopt;
+    });
+    queries.on<request::ReplaceFigureRun>([open, engine](const auto& request) -> std::string {
         builder::BuilderController& controller = open->value().controller();
         std::string error;
-        const auto edited = figureOfSource(engine, request.at("source"), error);
+        const auto edited = figureOfSource(engine, request.source, error);
         if (!edited) return error;
         if (&edited->run->topic() != &controller.document().run->topic())
             return "This run is about a different topic than the figure.";
         controller.replaceRun(edited->run);
         return error;
-    };
+    });
 }
 
 }  // namespace
@@ -171,12 +171,12 @@ void addOpenFigureQueries(const Extension& engine, const SharedBuilder& open) {
 void addFigures(Extension engine) {
     const auto open = std::make_shared<std::optional<FigureBuilder>>();
     // After an error, the figure that was open stays as it is.
-    engine.queries["loadFigure"] = [engine, open](const Json& request) -> Json {
+    engine.queries.on<request::LoadFigure>([engine, open](const auto& request) {
         std::string error;
-        if (const auto document = figureOfSource(engine, request.at("source"), error))
+        if (const auto document = figureOfSource(engine, request.source, error))
             open->emplace(engine.context, *document);
         return error;
-    };
+    });
     addGalleryQueries(engine);
     addOpenFigureQueries(engine, open);
 }

@@ -9,6 +9,7 @@
 #include "session/library/shelf_text.h"
 #include "session/practice/role_controller.h"
 #include "web/engine/coursework.h"
+#include "web/messages/materials.h"
 #include "web/teaching/teaching.h"
 
 namespace lockstep::web {
@@ -34,33 +35,33 @@ public:
     void add(const std::string& key, const std::string& name, const session::ShelfLessons& all,
              const std::vector<session::RoleOffer>& roles = {}) {
         if (all.empty() || !keys_.insert(key).second) return;
-        Json lectures = Json::array();
-        Json lessons = Json::array();
-        Json polls = Json::array();
+        std::vector<msg::Material> lectures;
+        std::vector<msg::Material> lessons;
+        std::vector<msg::Poll> polls;
         for (const auto& listed : all) {
             const session::ShelfLesson& shown = replacementOf(*listed);
             const lesson::Meta& meta = shown.lesson.meta;
             if (!matches(name + ' ' + keywordsOf(meta))) continue;
             (meta.isLecture ? lectures : lessons)
-                .push_back({{"id", meta.id},
-                            {"title", meta.title},
-                            {"subtitle", meta.subtitle},
-                            {"duration", session::durationOf(shown)}});
+                .push_back({.id = meta.id,
+                            .title = meta.title,
+                            .subtitle = meta.subtitle,
+                            .duration = session::durationOf(shown)});
         }
         for (const session::RoleOffer& role : roles) {
             if (matches(name + " polls you are the node " + role.title))
-                polls.push_back({{"key", role.key}, {"title", role.title}});
+                polls.push_back({.key = role.key, .title = role.title});
         }
         if (lectures.empty() && lessons.empty() && polls.empty()) return;
-        sections_.push_back({{"key", key},
-                             {"name", name},
-                             {"emblem", library_.emblem(all.front()->lesson.meta.topic)},
-                             {"lectures", lectures},
-                             {"lessons", lessons},
-                             {"polls", polls}});
+        sections_.push_back({.key = key,
+                             .name = name,
+                             .emblem = library_.emblem(all.front()->lesson.meta.topic),
+                             .lectures = std::move(lectures),
+                             .lessons = std::move(lessons),
+                             .polls = std::move(polls)});
     }
 
-    const Json& sections() const { return sections_; }
+    const std::vector<msg::MaterialSection>& sections() const { return sections_; }
 
 private:
     static std::string keywordsOf(const lesson::Meta& meta) {
@@ -90,11 +91,11 @@ private:
     const Library& library_;
     std::vector<std::string> words_;
     std::set<std::string> keys_;
-    Json sections_ = Json::array();
+    std::vector<msg::MaterialSection> sections_;
 };
 
 // The teacher's own material comes first, and then the built-in courses as on the Learn page.
-Json listMaterials(Extension engine, const std::string& filter) {
+std::vector<msg::MaterialSection> listMaterials(Extension engine, const std::string& filter) {
     const session::LessonShelf& shelf = engine.context.shelf;
     MaterialList list(engine, filter);
     const auto addByKey = [&](const std::string& key) {
@@ -118,9 +119,8 @@ Json listMaterials(Extension engine, const std::string& filter) {
 }  // namespace
 
 void addMaterials(Extension engine) {
-    engine.queries["materials"] = [engine](const Json& request) {
-        return listMaterials(engine, request.at("filter"));
-    };
+    engine.queries.on<request::Materials>(
+        [engine](const auto& request) { return listMaterials(engine, request.filter); });
 }
 
 }  // namespace lockstep::web

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Opens the user's lessons and course packs. src/teach/files/protocol.ts describes the requests.
+// Opens the user's lessons and course packs.
 #include <algorithm>
 #include <filesystem>
 #include <memory>
@@ -14,6 +14,7 @@
 #include "session/library/shelf_text.h"
 #include "slides/diagram_check.h"
 #include "web/engine/stage.h"
+#include "web/messages/materials.h"
 #include "web/teaching/export_files.h"
 #include "web/teaching/teaching.h"
 
@@ -22,16 +23,10 @@ namespace {
 
 constexpr const char* selectionFolder = "/selected-files";
 
-Json filesToCopyJson(const Json& request) {
-    std::vector<packs::SelectedFile> selection;
-    for (const Json& file : request.at("files"))
-        selection.push_back(
-            {file.at("path").get<std::string>(), file.at("size").get<std::uint64_t>()});
+msg::FilesToCopy filesToCopyMessage(const request::FilesToCopy& request) {
     std::string error;
-    Json files = Json::array();
-    for (const packs::SelectedFile& file : packs::filesToCopy(selection, selectionFolder, error))
-        files.push_back({{"path", file.path}, {"size", file.size}});
-    return {{"files", files}, {"error", error}};
+    auto files = packs::filesToCopy(request.files, selectionFolder, error);
+    return {.files = std::move(files), .error = error};
 }
 
 std::string describeOwnCourse(const session::ShelfCourse& course) {
@@ -46,82 +41,80 @@ std::string describeOwnLesson(const session::ShelfLesson& entry) {
            session::durationOf(entry);
 }
 
-Json ownFileJson(const packs::OpenedFile& file, const session::LessonShelf& shelf) {
+msg::OwnFile ownFileMessage(const packs::OpenedFile& file, const session::LessonShelf& shelf) {
     using Kind = packs::OpenedFile::Kind;
     const bool isCourse = file.kind == Kind::course;
-    return {{"key", file.key()},
-            {"kind", isCourse                     ? "course"
-                     : file.kind == Kind::lecture ? "lecture"
-                                                  : "lesson"},
-            {"id", file.id},
-            {"title", file.title},
-            {"line", isCourse ? describeOwnCourse(*shelf.findCourse(file.id))
-                              : describeOwnLesson(*shelf.find(file.id))},
-            {"warning", file.warning},
-            {"removalQuestion", packs::removalQuestion(file.title)}};
+    return {.key = file.key(),
+            .kind = file.kind,
+            .id = file.id,
+            .title = file.title,
+            .line = isCourse ? describeOwnCourse(*shelf.findCourse(file.id))
+                             : describeOwnLesson(*shelf.find(file.id)),
+            .warning = file.warning,
+            .removalQuestion = packs::removalQuestion(file.title)};
 }
 
-Json openResultJson(const packs::OpenResult& result, const session::LessonShelf& shelf) {
-    Json opened = Json::array();
+msg::OpenResult openResultMessage(const packs::OpenResult& result,
+                                  const session::LessonShelf& shelf) {
+    std::vector<msg::OpenedFile> opened;
     for (const packs::OpenedFile& file : result.opened) {
-        Json& entry = opened.emplace_back(ownFileJson(file, shelf));
-        entry["folder"] = file.folder.string();
+        msg::OpenedFile& entry =
+            opened.emplace_back(msg::OpenedFile{ownFileMessage(file, shelf), file.folder.string()});
         for (const auto& copy : std::filesystem::recursive_directory_iterator(file.folder)) {
             if (copy.is_regular_file())
-                entry["paths"].push_back(copy.path().lexically_relative(file.folder).string());
+                entry.paths.push_back(copy.path().lexically_relative(file.folder).string());
         }
     }
-    return {{"opened", opened},
-            {"errors", result.errors},
-            {"advice", result.advice},
-            {"notice", result.notice}};
+    return {.opened = std::move(opened),
+            .errors = result.errors,
+            .advice = result.advice,
+            .notice = result.notice};
 }
 
 // A starter for each topic of a built-in course, followed by copies of the course's lectures.
-Json lectureTemplatesJson(const Context& context) {
-    Json groups = Json::array();
+std::vector<msg::TemplateGroup> lectureTemplatesMessage(const Context& context) {
+    std::vector<msg::TemplateGroup> groups;
     for (const session::ShelfCourse& course : context.shelf.courses()) {
         if (course.pack) continue;
-        Json options = Json::array();
-        options.push_back(
-            {{"id", course.key()}, {"label", course.name() + ": starter with a poll"}});
+        std::vector<msg::Item> options;
+        options.push_back({.id = course.key(), .label = course.name() + ": starter with a poll"});
         for (const std::string& id : course.course.otherTopics) {
             if (const TopicInterface* topic = context.catalog.find(id))
                 options.push_back(
-                    {{"id", id}, {"label", topic->info().title + ": starter with a poll"}});
+                    {.id = id, .label = topic->info().title + ": starter with a poll"});
         }
         for (const auto& lecture : course.lectures) {
             const lesson::Meta& meta = lecture->lesson.meta;
-            options.push_back({{"id", meta.id}, {"label", "Copy of “" + meta.title + "”"}});
+            options.push_back({.id = meta.id, .label = "Copy of “" + meta.title + "”"});
         }
-        groups.push_back({{"name", course.name()}, {"options", options}});
+        groups.push_back({.name = course.name(), .options = std::move(options)});
     }
     return groups;
 }
 
-Json newLectureJson(const Json& request) {
-    const std::string id = request.at("id");
+msg::FileOrFailure newLectureMessage(const std::string& id) {
     const bool isCopy = id.find('/') != std::string::npos;
     std::string name = "my-" + id + ".md";
     std::replace(name.begin(), name.end(), '/', '-');
     std::string error;
     const auto path = packs::writeTemplate(
         {packs::TemplateKind::lecture, "/new/" + name, isCopy ? "" : id, isCopy ? id : ""}, error);
-    if (!path) return {{"error", error}};
-    return {{"name", name}, {"text", takeExportFile(*path)}};
+    if (!path) return msg::Failure{error};
+    return msg::TextFile{.name = name, .text = takeExportFile(*path)};
 }
 
-Json lectureOfRunJson(const Timeline& run, const Catalog& catalog) {
+msg::FileOrFailure lectureOfRunMessage(const Timeline& run, const Catalog& catalog) {
     std::string error;
     const std::string lecture = authoring::lectureOfRun(run, catalog, error);
-    if (!error.empty()) return {{"error", error}};
-    return {{"name", "my-" + run.topic().info().id + "-run.md"}, {"text", lecture}};
+    if (!error.empty()) return msg::Failure{error};
+    return msg::TextFile{.name = "my-" + run.topic().info().id + "-run.md", .text = lecture};
 }
 
-Json topicReferenceJson(const TopicInfo& topic) {
-    Json actions = Json::array();
-    const auto add = [](Json& list, const std::string& name, const std::string& meaning) {
-        list.push_back({{"name", name}, {"meaning", meaning}});
+msg::TopicReference topicReferenceMessage(const TopicInfo& topic) {
+    std::vector<msg::Definition> actions;
+    const auto add = [](std::vector<msg::Definition>& list, const std::string& name,
+                        const std::string& meaning) {
+        list.push_back({.name = name, .meaning = meaning});
     };
     for (const VerbSpec& verb : topic.verbs)
         if (!verb.unlisted) add(actions, verb.name + (' ' + verb.arguments), verb.summary);
@@ -134,18 +127,19 @@ Json topicReferenceJson(const TopicInfo& topic) {
                 text::join(topic.messageKinds, ", ") + '.');
         add(actions, "partition S1 S2 | S3, heal", "Splits or restores the network.");
     }
-    Json facts = Json::array();
+    std::vector<msg::Definition> facts;
     for (const FactSpec& fact : topic.facts)
         add(facts, fact.name, fact.meaning.text());
-    return {{"actions", actions}, {"facts", facts}};
+    return {.actions = std::move(actions), .facts = std::move(facts)};
 }
 
 // What `lockstep check` reports about the lessons, errors first.
-Json checkOwnFileJson(const packs::OpenedFile& file, const Context& context) {
+std::vector<std::string> checkOwnFileMessage(const packs::OpenedFile& file,
+                                             const Context& context) {
     const lesson::CheckResult result = lesson::check(
         {file.folder.string()}, slides::checkOptions(false, context.catalog, context.figures),
         context.catalog);
-    Json lines = Json::array();
+    std::vector<std::string> lines;
     for (const auto* problems : {&result.faults, &result.warnings}) {
         for (lesson::FileFault problem : *problems) {
             problem.fault.message.insert(0, problems == &result.faults ? "error: " : "warning: ");
@@ -161,44 +155,41 @@ void addOwnFiles(Extension extension) {
     session::LessonShelf& shelf = extension.context.shelf;
     const auto files = std::make_shared<packs::OpenedFiles>(shelf, "/opened");
     Queries& queries = extension.queries;
-    queries["clearSelection"] = [](const Json&) -> Json {
+    queries.on<request::ClearSelection>([] {
         std::error_code ignored;
         std::filesystem::remove_all(selectionFolder, ignored);
         return selectionFolder;
-    };
-    queries["lectureTemplates"] = [extension](const Json&) {
-        return lectureTemplatesJson(extension.context);
-    };
-    queries["newLecture"] = [extension](const Json& request) {
-        if (request.contains("id")) return newLectureJson(request);
-        return lectureOfRunJson(extension.screen->stages().at(0)->shownTimeline(),
-                                extension.context.catalog);
-    };
-    queries["topicReference"] = [extension](const Json& request) {
-        const std::string id = request.at("id");
+    });
+    queries.on<request::LectureTemplates>(
+        [extension] { return lectureTemplatesMessage(extension.context); });
+    queries.on<request::NewLecture>([extension](const auto& request) {
+        if (request.id) return newLectureMessage(*request.id);
+        return lectureOfRunMessage(extension.screen->stages().at(0)->shownTimeline(),
+                                   extension.context.catalog);
+    });
+    queries.on<request::TopicReference>([extension](const auto& request) {
+        const std::string& id = request.id;
         const auto lecture = lesson::embeddedLessonFile(id);
         const TopicInterface* topic = extension.context.catalog.find(
             lecture ? lesson::readLesson(*lecture).lesson.meta.topic : id);
-        return topic ? topicReferenceJson(topic->info()) : Json();
-    };
-    queries["checkOwnFile"] = [files, extension](const Json& request) {
-        const auto found = files->byKey().find(request.at("key").get<std::string>());
-        if (found == files->byKey().end()) return Json::array();
-        return checkOwnFileJson(found->second, extension.context);
-    };
-    queries["filesToCopy"] = filesToCopyJson;
-    queries["openSelection"] = [files, &shelf](const Json&) {
-        return openResultJson(files->open(selectionFolder), shelf);
-    };
-    queries["ownFiles"] = [files, &shelf](const Json&) {
-        Json list = Json::array();
+        return topic ? std::optional(topicReferenceMessage(topic->info())) : std::nullopt;
+    });
+    queries.on<request::CheckOwnFile>([files, extension](const auto& request) {
+        const auto found = files->byKey().find(request.key);
+        if (found == files->byKey().end()) return std::vector<std::string>();
+        return checkOwnFileMessage(found->second, extension.context);
+    });
+    queries.on<request::FilesToCopy>(filesToCopyMessage);
+    queries.on<request::OpenSelection>(
+        [files, &shelf] { return openResultMessage(files->open(selectionFolder), shelf); });
+    queries.on<request::OwnFiles>([files, &shelf] {
+        std::vector<msg::OwnFile> list;
         for (const auto& [key, file] : files->byKey())
-            list.push_back(ownFileJson(file, shelf));
+            list.push_back(ownFileMessage(file, shelf));
         return list;
-    };
-    queries["removeOwnFile"] = [files](const Json& request) -> Json {
-        return files->remove(request.at("key"));
-    };
+    });
+    queries.on<request::RemoveOwnFile>(
+        [files](const auto& request) { return files->remove(request.key); });
 }
 
 }  // namespace lockstep::web

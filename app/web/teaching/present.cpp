@@ -22,12 +22,12 @@ constexpr Step maxBookmarkedSteps = 5000;
 // What a link names, and what the presenter had done with it before a reload.
 class PresentationSource {
 public:
-    PresentationSource(Context& context, const Json& request)
+    PresentationSource(Context& context, const request::OpenPresentation& request)
         : context_(context),
           request_(request),
-          saved_(request.value("bookmark", Json::object())),
+          saved_(request.bookmark),
           sandbox_(std::make_unique<SandboxScreen>(context)),
-          seed_(saved_.value("seed", request.value("seed", 0U))) {}
+          seed_(saved_.seed.value_or(request.seed)) {}
 
     // Returns null and sets `error` if there is nothing to present.
     std::unique_ptr<Screen> open(std::string& error);
@@ -40,14 +40,15 @@ private:
     void addBookmarkQuery(PresentScreen& screen) const;
 
     Context& context_;
-    const Json& request_;
-    Json saved_;
+    const request::OpenPresentation& request_;
+    msg::PresentationBookmark saved_;
     std::unique_ptr<SandboxScreen> sandbox_;
     unsigned seed_;
     session::Presentation presentation_;
     std::shared_ptr<const session::ShelfLesson> lesson_;
     // The votes that chose each part of a poll. With the seed, they give the same slides again.
-    std::shared_ptr<Json> pollHistory_ = std::make_shared<Json>(Json::array());
+    using PollHistory = std::vector<std::vector<int>>;
+    std::shared_ptr<PollHistory> pollHistory_ = std::make_shared<PollHistory>();
 };
 
 std::string PresentationSource::loadLesson(const std::string& id) {
@@ -72,17 +73,19 @@ std::string PresentationSource::loadPoll(const std::string& key) {
             history->push_back(votes);
             return more(votes);
         };
-        for (const Json& votes : saved_.value("poll", Json::array()))
-            presentation_.append(presentation_.more(votes.get<std::vector<int>>()));
+        for (const std::vector<int>& votes : saved_.poll)
+            presentation_.append(presentation_.more(votes));
         return {};
     }
     return "There is no role with this name.";
 }
 
 std::string PresentationSource::loadRun() {
-    const Json& from = saved_.contains("script") ? saved_ : request_;
-    std::string error = from.contains("script") ? sandbox_->openScript(from.at("script"))
-                                                : sandbox_->openTopic(from.at("topic"), 0);
+    const auto* linked = std::get_if<msg::RunScript>(&request_.source);
+    std::string error = saved_.script ? sandbox_->openScript(*saved_.script)
+                        : linked
+                            ? sandbox_->openScript(linked->script)
+                            : sandbox_->openTopic(std::get<msg::TopicId>(request_.source).topic, 0);
     if (!error.empty()) return error;
     Stage& stage = *sandbox_->stages().front();
     stage.playback.pause();
@@ -95,42 +98,39 @@ std::string PresentationSource::loadRun() {
 }
 
 void PresentationSource::restoreProgress() {
-    presentation_.minutes = saved_.value("minutes", presentation_.minutes);
-    presentation_.start.seconds = saved_.value("seconds", 0);
-    const Json questions = saved_.value("votes", Json::object());
-    for (const auto& question : questions.items()) {
-        session::Votes& votes = presentation_.start.votes[question.key()];
-        votes.round = question.value().at("round");
-        votes.choice = question.value().at("choice");
-        for (std::size_t round = 0; round < votes.rounds.size(); ++round) {
-            for (const Json& count : question.value().at("counts").at(round))
-                votes.rounds[round].push_back(count.is_null() ? std::nullopt
-                                                              : std::optional(count.get<int>()));
-        }
+    presentation_.minutes = saved_.minutes.value_or(presentation_.minutes);
+    presentation_.start.seconds = saved_.seconds;
+    for (const auto& [question, saved] : saved_.votes) {
+        session::Votes& votes = presentation_.start.votes[question];
+        votes.round = saved.round;
+        votes.choice = saved.choice;
+        for (std::size_t round = 0; round < votes.rounds.size(); ++round)
+            votes.rounds[round] = saved.counts.at(round);
         if (votes.isAny()) presentation_.isResumed = true;
     }
 }
 
 void PresentationSource::addBookmarkQuery(PresentScreen& screen) const {
-    screen.queries["bookmark"] = [&screen, seed = seed_, history = pollHistory_](const Json&) {
-        const session::PresentationProgress progress = screen.player().progress();
-        Json bookmark{{"seed", seed},
-                      {"poll", *history},
-                      {"seconds", progress.seconds},
-                      {"minutes", screen.player().presentation().minutes}};
-        for (const auto& [question, votes] : progress.votes)
-            bookmark["votes"][question] = votesJson(votes);
-        const Timeline& run = screen.stages().front()->timeline();
-        if (!screen.player().hasStops() && run.stepCount() <= maxBookmarkedSteps)
-            bookmark["script"] = script::writeSession(run);
-        return bookmark;
-    };
+    screen.queries.on<request::PresentationBookmark>(
+        [&screen, seed = seed_, history = pollHistory_] {
+            const session::PresentationProgress progress = screen.player().progress();
+            msg::PresentationBookmark bookmark{.seed = seed,
+                                               .poll = *history,
+                                               .seconds = progress.seconds,
+                                               .minutes = screen.player().presentation().minutes};
+            for (const auto& [question, votes] : progress.votes)
+                bookmark.votes[question] = votesMessage(votes);
+            const Timeline& run = screen.stages().front()->timeline();
+            if (!screen.player().hasStops() && run.stepCount() <= maxBookmarkedSteps)
+                bookmark.script = script::writeSession(run);
+            return bookmark;
+        });
 }
 
 std::unique_ptr<Screen> PresentationSource::open(std::string& error) {
-    error = request_.contains("lesson") ? loadLesson(request_.at("lesson"))
-            : request_.contains("role") ? loadPoll(request_.at("role"))
-                                        : loadRun();
+    const auto* byLesson = std::get_if<msg::LessonId>(&request_.source);
+    const auto* byRole = std::get_if<msg::RoleKey>(&request_.source);
+    error = byLesson ? loadLesson(byLesson->lesson) : byRole ? loadPoll(byRole->role) : loadRun();
     if (!error.empty()) return nullptr;
     restoreProgress();
     presentation_.endMessage = "End of presentation.";
@@ -138,43 +138,41 @@ std::unique_ptr<Screen> PresentationSource::open(std::string& error) {
         context_.tell(openingHint(presentation_, session::FrontEnd::browser));
     auto screen = std::make_unique<PresentScreen>(context_, std::move(sandbox_),
                                                   std::move(presentation_), lesson_);
-    screen->goToSlide(request_.value("slide", 0U));
+    screen->goToSlide(request_.slide);
     addBookmarkQuery(*screen);
     return screen;
 }
 
-Json presentationCommandFor(const Json& request) {
+Nullable<msg::KeyCommand> presentationCommandFor(const request::PresentationKey& request) {
     using session::PresentationKey;
-    const std::string key = request.at("key");
+    const std::string& key = request.key;
     // A key that means nothing else during a "what if" keeps its meaning from the slide.
-    for (const bool isOnSlide : {request.at("isOnSlide").get<bool>(), true}) {
+    for (const bool isOnSlide : {request.isOnSlide, true}) {
         for (const auto& group : presentationKeys(session::FrontEnd::browser, isOnSlide)) {
             for (const PresentationKey& command : group.commands) {
                 if (std::count(command.keys.begin(), command.keys.end(), key) == 0) continue;
-                return {{"id", command.id},
-                        {"digit", command.digit},
-                        {"repeats", command.has(PresentationKey::repeats)},
-                        {"worksInSetUp", command.has(PresentationKey::worksInSetUp)}};
+                return msg::KeyCommand{.id = command.id,
+                                       .digit = command.digit,
+                                       .repeats = command.has(PresentationKey::repeats),
+                                       .worksInSetUp = command.has(PresentationKey::worksInSetUp)};
             }
         }
     }
-    return nullptr;
+    return std::nullopt;
 }
 
-Json presentationKeyList(const Json& request) {
-    auto groups = presentationKeys(session::FrontEnd::browser, request.at("isOnSlide"));
+std::vector<msg::KeyGroup> presentationKeyList(const request::PresentationKeys& request) {
+    auto groups = presentationKeys(session::FrontEnd::browser, request.isOnSlide);
     groups.push_back(session::numberKeys());
-    Json list = Json::array();
+    std::vector<msg::KeyGroup> list;
     for (const session::PresentationKeyGroup& group : groups) {
-        Json rows = Json::array();
+        std::vector<msg::KeyHelp> rows;
         for (const session::PresentationKey& command : group.commands) {
-            if (command.digit < 0)
-                rows.push_back({{"label", command.label}, {"keys", command.keys}});
+            if (command.digit < 0) rows.push_back({.label = command.label, .keys = command.keys});
             if (command.id == "server1")
-                rows.push_back(
-                    {{"label", "Actions for a server"}, {"keys", Json::array({"Ctrl+1 … 9"})}});
+                rows.push_back({.label = "Actions for a server", .keys = {"Ctrl+1 … 9"}});
         }
-        list.push_back({{"title", group.title}, {"commands", rows}});
+        list.push_back({.title = group.title, .commands = std::move(rows)});
     }
     return list;
 }
@@ -183,30 +181,23 @@ Json presentationKeyList(const Json& request) {
 
 void addPresenting(Extension extension) {
     Context& context = extension.context;
-    extension.openers["openPresentation"] = [extension](const Json& request) {
+    extension.openers.on<request::OpenPresentation>([extension](const auto& request) {
         extension.screen = PresentationSource(extension.context, request).open(extension.error);
-    };
-    extension.queries["presentationKey"] = presentationCommandFor;
-    extension.queries["presentationKeys"] = presentationKeyList;
-    extension.queries["forfeitWarning"] = [&context](const Json& request) -> Json {
-        using session::RevealingAction;
-        const auto found = context.shelf.find(request.at("lesson").get<std::string>());
-        if (!found) return nullptr;
-        const auto warning =
-            forfeitWarning(request.at("action") == "present" ? RevealingAction::present
-                                                             : RevealingAction::exportSlides,
-                           session::pointsAtStake(*found, context.shelf.progressOf(*found)));
-        if (!warning) return nullptr;
-        return {{"question", warning->question},
-                {"details", warning->details},
-                {"confirmLabel", warning->confirmLabel}};
-    };
-    extension.queries["recordRevealed"] = [&context](const Json& request) {
-        if (const auto found = context.shelf.find(request.at("lesson").get<std::string>()))
+    });
+    extension.queries.on<request::PresentationKey>(presentationCommandFor);
+    extension.queries.on<request::PresentationKeys>(presentationKeyList);
+    extension.queries.on<request::ForfeitWarning>(
+        [&context](const auto& request) -> Nullable<msg::Forfeit> {
+            const auto found = context.shelf.find(request.lesson);
+            if (!found) return std::nullopt;
+            return session::forfeitWarning(
+                request.action, session::pointsAtStake(*found, context.shelf.progressOf(*found)));
+        });
+    extension.queries.on<request::RecordRevealed>([&context](const auto& request) {
+        if (const auto found = context.shelf.find(request.lesson))
             context.tell(session::recordRevealed(context.shelf, *found));
         context.hasSaved = true;
-        return Json();
-    };
+    });
 }
 
 }  // namespace lockstep::web

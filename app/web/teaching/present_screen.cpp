@@ -25,39 +25,37 @@ figures::Form typedActionForm() {
     return form;
 }
 
-Json predictionJson(const session::PredictionController& prediction) {
+msg::Prediction predictionMessage(const session::PredictionController& prediction) {
     using State = session::PredictionController::State;
     const bool isAnswered = prediction.state() == State::answered;
-    Json choices = Json::array();
+    std::vector<msg::PredictionChoice> choices;
     if (prediction.state() != State::idle) {
         for (const lesson::NextChoice& choice : prediction.question().choices) {
             const bool isGiven = prediction.given() == choices.size();
-            const char* result = choice.right ? "right" : isGiven ? "wrong" : "";
-            choices.push_back({{"text", choice.text}, {"result", isAnswered ? result : ""}});
+            choices.push_back({choice.text});
+            using Result = msg::PredictionResult;
+            if (isAnswered && (choice.right || isGiven))
+                choices.back().result = choice.right ? Result::right : Result::wrong;
         }
     }
     const session::PredictionText shown = prediction.text();
     const drawing::Rect area = slides::standardPlacement(drawing::slideSize).text;
-    return {{"area", {area.x, area.y, area.width, area.height}},
-            {"heading", shown.heading},
-            {"score", shown.score},
-            {"choices", choices},
-            {"hint", shown.hint},
-            {"verdict", shown.verdict},
-            {"explanation", shown.explanation},
-            {"button", shown.button}};
+    return {.area = {area.x, area.y, area.width, area.height},
+            .heading = shown.heading,
+            .score = shown.score,
+            .choices = std::move(choices),
+            .hint = shown.hint,
+            .verdict = shown.verdict,
+            .explanation = shown.explanation,
+            .button = shown.button};
 }
 
 }  // namespace
 
-Json votesJson(const session::Votes& votes) {
-    Json rounds = Json::array();
-    for (const session::Votes::Round& round : votes.rounds) {
-        Json& counts = rounds.emplace_back(Json::array());
-        for (const std::optional<int>& count : round)
-            counts.push_back(count ? Json(*count) : Json());
-    }
-    return {{"counts", rounds}, {"round", votes.round}, {"choice", votes.choice}};
+msg::Votes votesMessage(const session::Votes& votes) {
+    return {.counts = {votes.rounds.begin(), votes.rounds.end()},
+            .round = votes.round,
+            .choice = votes.choice};
 }
 
 PresentScreen::PresentScreen(Context& context, std::unique_ptr<SandboxScreen> sandbox,
@@ -73,7 +71,7 @@ PresentScreen::PresentScreen(Context& context, std::unique_ptr<SandboxScreen> sa
     commands = sandbox_->commands;
     queries = sandbox_->queries;
     // The run that a search finds would replace the presentation.
-    queries["searchOptions"] = [](const Json&) { return Json(); };
+    queries.on<request::SearchOptions>([] { return std::nullopt; });
     addRequests();
     player_.viewChanged.subscribe([this] { needsLayout_ = true; });
     prediction_.viewChanged.subscribe([this] { needsLayout_ = true; });
@@ -90,41 +88,32 @@ PresentScreen::PresentScreen(Context& context, std::unique_ptr<SandboxScreen> sa
 }
 
 void PresentScreen::addRequests() {
-    commands["present"] = [this](const Json& request) {
+    commands.on<request::Present>([this](const auto& request) {
         needsLayout_ = true;
         stage_.diagram.closeForm();
-        const int digit = request.value("digit", -1);
-        const std::string id = request.at("id");
+        const int digit = request.digit;
+        const std::string& id = request.id;
         if (!numbers_.takeCommand(id, digit)) digit > 0 ? openServerMenu(digit) : runCommand(id);
-    };
-    commands["goToSlide"] = [this](const Json& request) { goToSlide(request.at("number")); };
-    commands["setVotes"] = [this](const Json& request) {
-        const Json& count = request.at("count");
-        player_.setVotes(request.at("round"), request.at("choice"),
-                         count.is_null() ? std::nullopt : std::optional(count.get<int>()));
-    };
-    commands["selectVotes"] = [this](const Json& request) {
+    });
+    commands.on<request::GoToSlide>([this](const auto& request) { goToSlide(request.number); });
+    commands.on<request::SetVotes>([this](const auto& request) {
+        player_.setVotes(request.round, request.choice, request.count);
+    });
+    commands.on<request::SelectVotes>([this](const auto& request) {
         numbers_.cancel();
-        std::optional<std::size_t> round;
-        if (request.contains("round")) round = request.at("round").get<std::size_t>();
-        player_.selectVotes(request.at("choice").get<std::size_t>(), round);
-    };
-    commands["changeMinutes"] = [this](const Json& request) {
-        player_.changeMinutes(request.at("by"));
-    };
-    commands["presenterView"] = [this](const Json& request) {
-        hasPresenterView_ = request.at("isOpen");
+        player_.selectVotes(request.choice, request.round);
+    });
+    commands.on<request::ChangeMinutes>(
+        [this](const auto& request) { player_.changeMinutes(request.by); });
+    commands.on<request::PresenterView>([this](const auto& request) {
+        hasPresenterView_ = request.isOpen;
         stage_.redraw();
-    };
-    queries["slidePage"] = [this](const Json&) { return pictureOf(page_); };
-    queries["exportSlide"] = [this](const Json& request) { return exportSlide(request); };
-    queries["slideList"] = [this](const Json&) { return slideList(); };
-    queries["presenterDetails"] = [this](const Json&) { return presenterDetails(); };
-    queries["presentationTimer"] = [this](const Json&) -> Json {
-        const session::TimerView timer = player_.timer();
-        return {
-            {"elapsed", timer.elapsed}, {"remaining", timer.remaining}, {"isOver", timer.isOver}};
-    };
+    });
+    queries.on<request::SlidePage>([this] { return pictureOf(page_); });
+    queries.on<request::ExportSlide>([this](const auto& request) { return exportSlide(request); });
+    queries.on<request::SlideList>([this] { return slideList(); });
+    queries.on<request::PresenterDetails>([this] { return presenterDetails(); });
+    queries.on<request::PresentationTimer>([this] { return player_.timer(); });
 }
 
 void PresentScreen::goToSlide(std::size_t number) {
@@ -194,7 +183,7 @@ bool PresentScreen::runViewCommand(const std::string& id) {
     } else if (id == "whatIf" || id == "protocol") {
         showsPanel_ = !showsPanel_;
         const bool showsRules = id == "protocol" && !stage_.sandbox.content().rules.empty();
-        commands.at("tab")({{"name", showsRules ? "rules" : "settings"}});
+        sandbox_->showTab(showsRules ? msg::Tab::rules : msg::Tab::settings);
     } else {
         return false;
     }
@@ -290,91 +279,92 @@ std::optional<drawing::Rect> PresentScreen::diagramArea() const {
     return deck_.placement().diagram;
 }
 
-Json PresentScreen::exportSlide(const Json& request) const {
+msg::Exported PresentScreen::exportSlide(const request::ExportSlide& request) const {
     drawing::Figure slide = page_;
     if (const auto area = diagramArea()) {
         slides::addDiagram(slide, stage_.buildFigure(deck_.placement().diagramSize()), *area);
         slide.time = std::max<drawing::Time>(slide.time, stage_.run.shownTime().count());
     }
     const std::string number = deck_.number() > 0 ? "-" + std::to_string(deck_.number()) : "";
-    return exportFigure(slide, theme::Kind::projector, "slide" + number, request);
+    return exportFigure(slide, theme::Kind::projector, "slide" + number, request.format);
 }
 
-Json PresentScreen::pictureOf(const drawing::Figure& figure) const {
-    return {{"marks", marksOf(figure, stage_.palette())}, {"time", figure.time}};
+msg::SlidePicture PresentScreen::pictureOf(const drawing::Figure& figure) const {
+    return {.marks = marksOf(figure, stage_.palette()), .time = figure.time};
 }
 
-Json PresentScreen::slideList() const {
+msg::SlideList PresentScreen::slideList() const {
     const session::Presentation& shown = player_.presentation();
-    Json list = Json::array();
-    if (deck_.firstNumber() == 0) list.push_back({{"number", 0}, {"title", shown.title}});
+    msg::SlideList list;
+    if (deck_.firstNumber() == 0) list.push_back({.number = 0, .title = shown.title});
     for (std::size_t stop = 0; stop < shown.stops.size(); ++stop)
         list.push_back(
-            {{"number", deck_.numberOf(stop)}, {"title", session::listEntryOf(shown.stops[stop])}});
+            {.number = deck_.numberOf(stop), .title = session::listEntryOf(shown.stops[stop])});
     return list;
 }
 
-Json PresentScreen::presenterDetails() {
+msg::PresenterDetails PresentScreen::presenterDetails() {
     const lesson::Stop* stop = deck_.showsTitle() ? nullptr : player_.stop();
     const bool hasNotes = context_.shelf.hasNotes();
     const auto next = deck_.drawNext();
     // The shelf has already removed a published lesson's notes, but a poll generates its own.
-    return {{"notes", stop && (source_ || hasNotes) ? richText(stop->notes) : Json::array()},
-            {"placeholder", hasNotes ? "No notes for this slide."
-                                     : "This site was published without speaker notes."},
-            {"text", stop ? richText(stop->text) : Json::array()},
-            {"answer", deck_.answer()},
-            {"next", next ? pictureOf(*next) : Json()},
-            {"nextText",
-             deck_.showsTitle() ? lesson::headlineOf(*player_.stop()) : player_.describeNext()}};
+    return {.notes = stop && (source_ || hasNotes) ? richText(stop->notes)
+                                                   : std::vector<msg::TextNode>(),
+            .placeholder = hasNotes ? "No notes for this slide."
+                                    : "This site was published without speaker notes.",
+            .text = stop ? richText(stop->text) : std::vector<msg::TextNode>(),
+            .answer = deck_.answer(),
+            .next = next ? std::optional(pictureOf(*next)) : std::nullopt,
+            .nextText =
+                deck_.showsTitle() ? lesson::headlineOf(*player_.stop()) : player_.describeNext()};
 }
 
-Json PresentScreen::choicesJson() const {
-    Json list = Json::array();
+std::vector<msg::PollChoice> PresentScreen::choicesMessage() const {
+    std::vector<msg::PollChoice> list;
     if (showsLegend_) return list;
     for (const slides::NumberInput::Choice& choice : numbers_.choices()) {
         const drawing::Rect& area = choice.area;
-        list.push_back({{"index", choice.index},
-                        {"area", {area.x, area.y, area.width, area.height}},
-                        {"isSelected", choice.isSelected}});
+        list.push_back({.index = choice.index,
+                        .area = {area.x, area.y, area.width, area.height},
+                        .isSelected = choice.isSelected});
     }
     return list;
 }
 
-Json PresentScreen::view() {
+msg::ViewUpdate PresentScreen::view() {
     if (std::exchange(needsLayout_, false)) layOut();
     recordAnswer();
     const drawing::Size size = drawing::slideSize;
-    Json view{{"kind", "present"},
-              {"title", player_.presentation().title},
-              {"size", {size.width, size.height}},
-              {"ground", stage_.palette().rgba(drawing::Ink(drawing::Ink::ground)).hex()},
-              {"text", slides::plainText(deck_.slide().blocks)},
-              {"number", deck_.number()},
-              {"count", deck_.count()},
-              {"position", deck_.describePosition()},
-              {"state", player_.view().isBlack ? player_.describeState() : ""},
-              {"prompt", numbers_.prompt()},
-              {"choices", choicesJson()},
-              {"pageVersion", pageVersion_},
-              {"slideVersion", slideVersion_},
-              {"isBlack", player_.view().isBlack},
-              {"isExploring", player_.view().isExploring},
-              {"isAnimating", isAnimating()}};
+    msg::PresentView view{.title = player_.presentation().title,
+                          .size = {size.width, size.height},
+                          .ground = stage_.palette().rgba(drawing::Ink(drawing::Ink::ground)).hex(),
+                          .text = slides::plainText(deck_.slide().blocks),
+                          .number = deck_.number(),
+                          .count = deck_.count(),
+                          .position = deck_.describePosition(),
+                          .state = player_.view().isBlack ? player_.describeState() : "",
+                          .prompt = numbers_.prompt(),
+                          .choices = choicesMessage(),
+                          .pageVersion = pageVersion_,
+                          .slideVersion = slideVersion_,
+                          .isBlack = player_.view().isBlack,
+                          .isExploring = player_.view().isExploring,
+                          .isAnimating = isAnimating()};
     if (const auto area = diagramArea())
-        view["diagram"] = {area->x, area->y, area->width, area->height};
-    if (prediction_.isOn() && !showsLegend_) view["prediction"] = predictionJson(prediction_);
-    if (const session::Votes* poll = numbers_.votes()) view["votes"] = votesJson(*poll);
+        view.diagram = {area->x, area->y, area->width, area->height};
+    if (prediction_.isOn() && !showsLegend_) view.prediction = predictionMessage(prediction_);
+    if (const session::Votes* poll = numbers_.votes()) view.votes = votesMessage(*poll);
     if (!showsPanel_ && !stage_.setUp.isOpen()) return view;
     // The sandbox leaves out its controls while they stay the same.
-    Json latest = sandbox_->view();
-    for (const char* kept : {"actions", "flaws", "allRules"})
-        if (!latest.contains(kept)) latest[kept] = sandboxView_[kept];
-    latest["scenarios"] = latest["branches"] = Json::array();
-    latest["flaws"]["canSearch"] = false;
+    msg::SandboxUpdate latest = sandbox_->update();
+    if (latest.controls) sandboxControls_ = std::move(*latest.controls);
+    sandboxControls_.scenarios.clear();
+    sandboxControls_.flaws.canSearch = false;
+    latest.controls = sandboxControls_;
+    latest.branches.clear();
     // The repaired run would replace the slides.
-    if (player_.hasStops()) latest["status"]["canRestore"] = false;
-    view["sandbox"] = sandboxView_ = std::move(latest);
+    if (player_.hasStops()) latest.status.canRestore = false;
+    view.sandbox = std::move(latest);
     return view;
 }
 

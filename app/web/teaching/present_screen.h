@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A presentation in the browser. src/teach/present/protocol.ts describes its JSON.
+// A presentation in the browser.
 #pragma once
 
 #include <optional>
@@ -23,7 +23,7 @@ public:
     const session::PresentationController& player() const { return player_; }
     void goToSlide(std::size_t number);
 
-    Json view() override;
+    msg::ViewUpdate view() override;
     std::vector<Stage*> stages() override { return {&stage_}; }
     bool isAnimating() const override { return player_.view().isMoving || sandbox_->isAnimating(); }
     bool tick(double seconds) override;
@@ -42,13 +42,13 @@ private:
     void showDiagram();
     void layOut();
     void recordAnswer();
-    Json choicesJson() const;
+    std::vector<msg::PollChoice> choicesMessage() const;
     // Where the live diagram is, unless it is hidden.
     std::optional<drawing::Rect> diagramArea() const;
-    Json exportSlide(const Json& request) const;
-    Json pictureOf(const drawing::Figure& figure) const;
-    Json slideList() const;
-    Json presenterDetails();
+    msg::Exported exportSlide(const request::ExportSlide& request) const;
+    msg::SlidePicture pictureOf(const drawing::Figure& figure) const;
+    msg::SlideList slideList() const;
+    msg::PresenterDetails presenterDetails();
 
     Context& context_;
     std::unique_ptr<SandboxScreen> sandbox_;
@@ -60,7 +60,7 @@ private:
     slides::LiveDeck::Options options_;
     std::shared_ptr<const session::ShelfLesson> source_;
     std::set<lesson::PieceKey> recorded_;
-    Json sandboxView_ = Json::object();
+    msg::SandboxControls sandboxControls_{};
     drawing::Figure page_;
     // The page asks for pictures only when these change, since they can hold large images.
     int pageVersion_ = 0;
@@ -71,6 +71,6 @@ private:
     bool hasPresenterView_ = false;
 };
 
-Json votesJson(const session::Votes& votes);
+msg::Votes votesMessage(const session::Votes& votes);
 
 }  // namespace lockstep::web

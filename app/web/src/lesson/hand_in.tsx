@@ -8,7 +8,7 @@ import { useStore } from '../store';
 
 function HandInDialog({ target, onClose }: { target: HandInTarget; onClose: () => void }) {
     const store = useStore();
-    const scopes = useMemo(() => store.query('handInScopes', target), [store, store.revision]);
+    const scopes = useMemo(() => store.query('handInScopes', { target }), [store, store.revision]);
     const [scope, setScope] = useState(0);
     const [student, setStudent] = useState(store.storage.student);
     const [result, setResult] = useState({ isError: false, message: '' });
@@ -16,7 +16,7 @@ function HandInDialog({ target, onClose }: { target: HandInTarget; onClose: () =
     const helpId = useId();
     const save = () => {
         const savedAt = Math.floor(Date.now() / 1000);
-        const file = store.query('resultsFile', { ...target, ...student, scope, savedAt });
+        const file = store.query('resultsFile', { target, ...student, scope, savedAt });
         if ('error' in file) {
             setResult({ isError: true, message: file.error });
             nameField.current?.focus();

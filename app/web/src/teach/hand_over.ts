@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Moves the user's work from the student's engine to the teaching engine.
 import type { Engine } from '../engine';
-import type { Command, Queries, Reply, SandboxView } from '../protocol';
+import type { Command, QueryRequest, Reply, RunFile as Run, SandboxView } from '../protocol';
 import { PROGRESS_FOLDER } from '../storage';
 import type { Store } from '../store';
-
-type Run = NonNullable<Queries['runFile'][1]>;
 
 /** If the browser's storage is blocked or full, this is the only copy. */
 function copyProgress({ files: from }: Engine, { files: to }: Engine) {
@@ -23,7 +21,12 @@ function copyProgress({ files: from }: Engine, { files: to }: Engine) {
 function loadRun(engine: Engine, { name, script, isChanged }: Run): string {
     const path = '/handed-over';
     engine.files.writeFile(path, script);
-    const { result } = engine.call({ call: 'loadRunFile', path, name, isChanged });
+    const { result } = engine.call({
+        call: 'loadRunFile',
+        path,
+        name,
+        isChanged,
+    } satisfies QueryRequest);
     engine.files.unlink(path);
     return result as string;
 }
@@ -66,10 +69,10 @@ export class KeptScreen {
 
     call(request: { call: string; today: number }): Reply {
         const name = request.call;
-        const { result, isAnimating = false } = this.student.call({
+        const { result, isAnimating } = this.student.call({
             call: 'isScreenRequest',
             name,
-        });
+        } satisfies QueryRequest);
         if (result) return this.callScreen(request);
         if (name === 'openRunFile') this.moveRunFile();
         const reply = this.teaching.call(request);
@@ -99,7 +102,8 @@ export class KeptScreen {
     private moveRunFile() {
         if (this.hasMovedRunFile) return;
         this.hasMovedRunFile = true;
-        const run = this.student.call({ call: 'runFile' }).result as Run | null;
+        const run = this.student.call({ call: 'runFile' } satisfies QueryRequest)
+            .result as Run | null;
         if (run) loadRun(this.teaching, run);
     }
 }

@@ -67,7 +67,7 @@ export function ExportDialog({ form, onExported, onClose }: ExportDialogProps) {
             });
     };
     const save = () => {
-        start(choices.format, async (files, signal) => {
+        start(choices.format as Format, async (files, signal) => {
             if (prints) return printPages(await files, form.title, signal);
             await saveFiles(store, await files);
             onClose();

@@ -79,20 +79,20 @@ export function Fields({ form, choices, preview, isDisabled, onChange }: FieldsP
             {preview.fields.range && step('to', 'To step')}
             {select('size', 'Size', preview.sizes, preview.fields.size)}
             {select('theme', 'Theme', form.themes)}
-            {SWITCHES.filter(({ value }) => preview.fields[value] !== false).map(
-                ({ value, label }) => (
-                    <label key={value} class="row nowrap">
-                        <input
-                            type="checkbox"
-                            checked={choices[value]}
-                            onChange={() => {
-                                onChange({ [value]: !choices[value] });
-                            }}
-                        />
-                        {label}
-                    </label>
-                ),
-            )}
+            {SWITCHES.filter(
+                ({ value }) => ({ text: true, crop: true, ...preview.fields })[value],
+            ).map(({ value, label }) => (
+                <label key={value} class="row nowrap">
+                    <input
+                        type="checkbox"
+                        checked={choices[value]}
+                        onChange={() => {
+                            onChange({ [value]: !choices[value] });
+                        }}
+                    />
+                    {label}
+                </label>
+            ))}
         </fieldset>
     );
 }

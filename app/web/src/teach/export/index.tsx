@@ -14,7 +14,7 @@ let lastScreenChoices: Choices | undefined;
 export function openExport(store: Store, source: Source, format?: Format): void {
     closeOpenDialog?.();
     if (store.view.kind === 'sandbox' && store.view.stage.isPlaying) store.send({ call: 'play' });
-    const form = store.query('beginExport', source);
+    const form = store.query('beginExport', { source });
     if ('error' in form) {
         store.tell(form.error);
         return;

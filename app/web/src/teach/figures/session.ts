@@ -43,7 +43,8 @@ export class FigureSession {
         readonly store: Store,
         readonly origin: Origin,
     ) {
-        this.view = store.query('builder', { action: 'show' });
+        // The first update is complete.
+        this.view = store.query('builder', { action: 'show' }) as BuilderView;
         this.id = origin.id ?? newFigureId();
         this.savedText = readSaved(this.id)?.text;
         this.isKept = this.isSaved;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Draws thumbnails one at a time in a worker, because some figures replay thousands of steps.
 import { startWorker } from '../../assets';
+import type { QueryRequest } from '../../protocol';
 import type { Store } from '../../store';
 import type { WorkerReply, WorkerRequest } from '../../worker';
 import type { Source, Thumbnail } from './protocol';
@@ -54,7 +55,7 @@ export class Thumbnails {
                 worker.onerror = reject;
                 worker.postMessage({
                     code: this.store.code,
-                    request: { call: 'thumbnail', source },
+                    request: { call: 'thumbnail', source } satisfies QueryRequest,
                 } satisfies WorkerRequest);
             });
             if ('result' in reply) return reply.result as Thumbnail;

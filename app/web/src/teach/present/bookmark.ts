@@ -1,21 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The address bar holds the slide, and its history entry holds the votes. Neither needs storage.
 import { useLayoutEffect, useMemo } from 'preact/hooks';
+import type { PresentationBookmark } from '../../protocol';
 import { useStore } from '../../store';
 import type { PresentView } from './protocol';
 
 const TIMER_SAVE_MS = 5000;
 
 // A presenter who leaves and comes back by a link gets a new history entry.
-const bookmarks = new Map<string, object>();
+const bookmarks = new Map<string, PresentationBookmark>();
 
 const currentLink = () => location.hash.replace(/\?.*/, '');
 
 /** Null unless this history entry has been presented before, as after a reload. */
 export const entryBookmark = () =>
-    (history.state as { presentation?: object } | null)?.presentation ?? null;
+    (history.state as { presentation?: PresentationBookmark } | null)?.presentation ?? null;
 
-export const savedBookmark = () => bookmarks.get(currentLink()) ?? entryBookmark() ?? {};
+export const savedBookmark = () => bookmarks.get(currentLink()) ?? entryBookmark() ?? undefined;
 
 export function useBookmark(view: PresentView): void {
     const store = useStore();
@@ -24,7 +25,7 @@ export function useBookmark(view: PresentView): void {
     useLayoutEffect(() => {
         const save = () => {
             if (store.view.kind !== 'present' || currentLink() !== link) return;
-            const presentation = store.query('bookmark', {});
+            const presentation = store.query('presentationBookmark', {});
             bookmarks.set(link, presentation);
             try {
                 history.replaceState(

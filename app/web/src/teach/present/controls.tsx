@@ -3,7 +3,7 @@
 import type { ComponentProps } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { Icon, IconButton } from '../../components/icon';
-import type { SandboxView } from '../../protocol';
+import type { SandboxUpdate, SandboxView } from '../../protocol';
 import { SidePanel } from '../../sandbox/panels';
 import { Actions } from '../../sandbox/sandbox';
 import { completeView, useStore } from '../../store';
@@ -118,7 +118,8 @@ export function WhatIfBar({ show, run }: ControlProps) {
     );
 }
 
-export function WhatIfPanel({ sandbox, run }: { sandbox: SandboxView; run: Run }) {
+export function WhatIfPanel({ sandbox, run }: { sandbox: SandboxUpdate; run: Run }) {
+    const view = completeView(sandbox) as SandboxView;
     return (
         <aside class="what-if-panel" aria-label="Actions, flaws and settings">
             <div class="row nowrap">
@@ -126,15 +127,11 @@ export function WhatIfPanel({ sandbox, run }: { sandbox: SandboxView; run: Run }
                 <IconTool id="whatIf" icon="cross" label="Close the panel" run={run} />
             </div>
             <div class="actions" role="group" aria-label="Actions">
-                <Actions view={sandbox} isEmbedded={false} />
+                <Actions view={view} isEmbedded={false} />
                 {sandbox.canSetUp && <Tool id="setUp" label="Set up" run={run} />}
             </div>
             {sandbox.status.isViolated && <p class="bad small">{sandbox.status.text}</p>}
-            <SidePanel
-                view={completeView(sandbox, sandbox) as SandboxView}
-                isOpen
-                onOpenChange={() => undefined}
-            />
+            <SidePanel view={view} isOpen onOpenChange={() => undefined} />
         </aside>
     );
 }

@@ -21,7 +21,7 @@ function Presentation({ source, slide, onExit }: PresentProps & { onExit: () => 
     const { view, send } = useStore();
     useLayoutEffect(() => {
         const seed = Math.floor(Math.random() * 2 ** 32);
-        send({ call: 'openPresentation', ...source, slide, seed, bookmark: savedBookmark() });
+        send({ call: 'openPresentation', source, slide, seed, bookmark: savedBookmark() });
     }, [send, source, slide]);
     if (view.kind === 'present') return <Audience view={view} source={source} onExit={onExit} />;
     return view.kind === 'none' && view.error ? <Problem message={view.error} /> : null;

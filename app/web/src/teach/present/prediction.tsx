@@ -25,7 +25,7 @@ export function PredictionCard({ prediction, act }: { prediction: Prediction; ac
                 <button
                     key={index}
                     type="button"
-                    class={`predicted ${result}`}
+                    class={`predicted ${result ?? ''}`}
                     disabled={verdict !== ''}
                     onClick={() => {
                         act({ kind: 'command', id: 'digit', digit: index + 1 });

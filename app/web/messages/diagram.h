@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A diagram, its playback and its input.
+#pragma once
+
+#include "web/messages/text.h"
+
+namespace lockstep::web::msg {
+
+// x, y, width and height.
+using Area = std::array<double, 4>;
+
+// A new mark's markup, an unchanged mark's previous position, or both for a changed mark.
+using Mark = std::variant<std::string, std::size_t, std::pair<std::size_t, std::string>>;
+
+struct Panel {
+    std::string name;
+    std::string label;
+    bool isShown;
+};
+
+struct Figure {
+    double width;
+    double height;
+    std::string description;
+    bool slides;
+    std::vector<Mark> marks;
+    std::vector<Panel> panels;
+};
+
+// The figure and the markup of the hover and focus rings are null unless they have changed.
+struct DiagramUpdate {
+    std::size_t slot;
+    std::int64_t time;
+    Nullable<Figure> figure;
+    Nullable<std::vector<std::string>> rings;
+};
+
+struct Stage {
+    std::string what;
+    std::string why;
+    std::string ink;
+    std::size_t step;
+    std::size_t steps;
+    std::vector<std::uint32_t> flawedSteps;
+    std::string time;
+    bool showsSheet;
+    bool takesAnswers;  // blanks can be filled in, or items marked
+    bool canStep;
+    bool canUndo;
+    bool isPlaying;
+    bool canExplain;  // the causes of the headline can be replayed
+    std::string pace;
+    std::string speed;
+    std::string speedMeaning;
+};
+
+// In the figure's coordinates.
+struct Pointer {
+    double x;
+    double y;
+    double slop;  // how far from a mark still counts as touching it
+};
+
+struct Hover {
+    std::string cursor;
+    std::string hint;
+};
+
+struct Press {
+    bool canDrag;
+    std::string item;
+};
+
+}  // namespace lockstep::web::msg
+
+namespace lockstep::web::request {
+
+struct Play : Command {};
+struct Step : Command {};
+struct StepBack : Command {};
+struct Undo : Command {};
+struct Faster : Command {};
+struct Slower : Command {};
+struct Pace : Command {};
+struct Explain : Command {};
+struct Seek : Command {
+    std::uint32_t step;
+};
+struct Tick : Command {
+    double seconds;
+};
+struct Resize : Query<void> {
+    std::size_t slot;
+    double width;
+    double height;
+};
+struct Panel : Query<void> {
+    std::string name;
+};
+struct Hover : Query<Nullable<msg::Hover>> {
+    std::size_t slot;
+    std::optional<msg::Pointer> at;  // absent once the pointer has left the diagram
+};
+struct Press : Query<msg::Press>, msg::Pointer {};
+// The result is true once the press has become a drag.
+struct Move : Query<bool>, msg::Pointer {};
+struct Release : Command, msg::Pointer {};
+struct MenuAt : Command, msg::Pointer {};
+struct CancelDrag : Command {};
+struct Items : Query<std::vector<msg::Item>> {};
+struct Focus : Query<void>, msg::Id {};
+struct ClickItem : Command, msg::Id {};
+struct ItemMenu : Command, msg::Id {};
+struct RenameItem : Command, msg::Id {};
+struct EditCell : Command, msg::Id {};
+
+}  // namespace lockstep::web::request

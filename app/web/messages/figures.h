@@ -1,0 +1,252 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The gallery and the figure builder.
+#pragma once
+
+#include "web/messages/present.h"
+
+namespace lockstep::web::msg {
+
+// A standard figure, a figure file's text or bytes, a run, or the diagram on screen.
+using FigureSource = std::variant<Id, TextFile, NamedPath, RunScript, OnScreen>;
+
+struct Point {
+    double x;
+    double y;
+};
+
+struct Size {
+    double width;
+    double height;
+};
+
+struct KeyPress {
+    std::string key;
+    std::optional<bool> hasShift = {};
+    std::optional<bool> hasControl = {};
+};
+
+struct Toggle {
+    bool isOn;
+};
+
+struct StillPicture {
+    double width;
+    double height;
+    std::string markup;
+    std::string description;
+    std::string background;
+    std::string accent;
+};
+
+using Thumbnail = std::variant<StillPicture, Failure>;
+
+struct FigureTarget {
+    double x;
+    double y;
+    double width;
+    double height;
+    bool isText;
+    std::string description;
+    std::string placeholder;
+};
+
+struct PanelOption {
+    std::string name;
+    std::string label;
+    bool isOn;
+    bool isChart;
+};
+
+struct TextOption {
+    std::string label;
+    bool isOn;
+    bool isOffered;
+    bool isEnabled;
+};
+
+struct SizeOption {
+    std::string name;
+    std::string label;
+    bool isOn;
+};
+
+struct FigureOptions {
+    std::vector<PanelOption> panels;
+    std::vector<TextOption> texts;
+    std::vector<SizeOption> sizes;
+    std::string sizeNote;
+    bool isWorksheet;
+    std::string worksheetNote;
+    std::vector<std::string> themes;
+    int theme;
+};
+
+struct FigureContent {
+    std::string title;
+    std::string baseName;
+    std::string topic;
+    StillPicture picture;
+    Size paper;
+    bool isColumn;
+    std::vector<FigureTarget> prompts;  // the empty captions
+    std::string hint;
+    std::string warning;
+    std::string copiedMessage;
+    bool showsSolution;
+    bool canUndo;
+    bool canRedo;
+    bool isModified;
+    FigureOptions options;
+};
+
+struct TextField {
+    std::string label;
+    std::string value;
+    bool isLong;
+    std::string placeholder;
+    std::vector<Choice> choices;
+};
+
+struct TextForm {
+    std::string title;
+    std::vector<TextField> fields;
+    std::string hint;
+    bool isWide;
+};
+
+struct PopupEntry {
+    std::string label;
+    bool isEnabled;
+    bool startsGroup;
+};
+
+struct Popup {
+    std::vector<PopupEntry> menu;
+    Nullable<TextForm> form;
+    std::string error;
+    Nullable<FigureTarget> target;
+};
+
+struct FigureTimeline {
+    StillPicture picture;
+    std::string frame;
+    double frameY;
+    std::string pointerHint;
+    std::string keyboardHint;
+    bool canZoomIn;
+    bool canZoomOut;
+    bool isDragging;
+    bool isOverMarker;
+};
+
+// The selection and the content are absent if the page can keep them.
+struct BuilderUpdate {
+    FigureTimeline timeline;
+    Nullable<Popup> popup;
+    Nullable<FigureTarget> focused;
+    std::string message;
+    bool isHandled;  // false after a key that the builder does not use
+    std::optional<std::string> selection = {};
+    std::optional<FigureContent> content = {};
+};
+
+struct GalleryGroup {
+    std::string heading;
+    std::vector<Titled> entries;
+};
+
+struct Gallery {
+    std::vector<std::size_t> saved;  // indexes into the request's figures
+    std::vector<GalleryGroup> groups;
+    std::vector<Titled> topics;
+    std::string note;
+    std::string newFigureHint;
+    bool hasExactResults;
+};
+
+struct SandboxRun {
+    std::string script;
+    bool isSetUp;
+};
+
+}  // namespace lockstep::web::msg
+
+namespace lockstep::web::request {
+
+struct Gallery : Query<msg::Gallery> {
+    std::string text;
+    std::string topic;
+    std::vector<msg::TextFile> saved;
+};
+struct Thumbnail : Query<msg::Thumbnail> {
+    msg::FigureSource source;
+};
+// There are no files if the figure cannot be opened.
+struct ExportFromGallery : Query<msg::Exported> {
+    msg::FigureSource source;
+    std::string format;
+};
+struct NewFigureRun : Query<Nullable<msg::SandboxRun>>, msg::TopicId {};
+// These two return an error, which is empty on success.
+struct LoadFigure : Query<std::string> {
+    msg::FigureSource source;
+};
+struct ReplaceFigureRun : Query<std::string> {
+    msg::FigureSource source;
+};
+// It also has the fields of the builder_action that it names.
+struct Builder : Query<msg::BuilderUpdate> {
+    std::string action;
+};
+struct FigureTarget : Query<Nullable<msg::FigureTarget>>, msg::Point {};
+struct FigureText : Query<std::string> {};
+struct FigureRun : Query<Nullable<msg::SandboxRun>> {};
+struct ExportFromBuilder : Query<msg::Exported> {
+    std::string name;
+    std::string format;
+};
+
+}  // namespace lockstep::web::request
+
+namespace lockstep::web::builder_action {
+
+struct Show : Command {};
+struct Undo : Command {};
+struct Redo : Command {};
+struct Text : Command, msg::Index, msg::Toggle {};
+struct Worksheet : Command, msg::Toggle {};
+struct Solution : Command, msg::Toggle {};
+struct Size : Command, msg::Index {};
+struct Theme : Command, msg::Index {};
+struct Panel : Command, msg::Toggle {
+    std::string name;
+};
+struct Click : Command, msg::Point {};
+struct QuickClick : Command, msg::Point {};
+struct RightClick : Command, msg::Point {};
+struct FocusPreview : Command {};
+struct PreviewKey : Command, msg::KeyPress {};
+struct Resize : Command {
+    double width;
+};
+struct Press : Command, msg::Point {};
+struct Move : Command, msg::Point {};
+struct Release : Command {};
+struct Cancel : Command {};
+struct Wheel : Command, msg::Point {
+    double distance;
+    double factor;
+};
+struct TimelineKey : Command, msg::KeyPress {};
+struct MarkerMenu : Command, msg::Point {};
+struct FrameMenu : Command {};
+struct Settings : Command {};
+struct Rename : Command {};
+struct AltText : Command {};
+struct Dismiss : Command {};
+struct Choose : Command, msg::Index {};
+struct Submit : Command {
+    std::vector<std::string> values;
+};
+
+}  // namespace lockstep::web::builder_action

@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The sandbox, its side panel, and runs from files.
+#pragma once
+
+#include "web/messages/diagram.h"
+#include "web/messages/settings.h"
+
+namespace lockstep::web::msg {
+
+enum class Tab { rules, settings, invariants, charts };
+
+struct RuleLine {
+    std::string text;
+    bool isStruckOut;
+};
+
+struct Rule {
+    std::string title;
+    std::string code;
+    std::vector<RuleLine> lines;
+    bool isHidden = false;  // the rule does not apply under the current settings
+};
+
+struct ActiveLine {
+    std::size_t rule;
+    std::size_t line;
+    std::string actor;
+    std::string values;
+};
+
+struct ServerCount {
+    int count;
+    int fewest;
+    int most;
+};
+
+struct Settings {
+    std::vector<Setting> main;
+    std::vector<Setting> advanced;
+    std::string seed;
+    std::optional<ServerCount> servers = {};
+};
+
+struct Violation {
+    std::size_t step;
+    std::string explanation;
+};
+
+struct Invariant {
+    std::string title;
+    std::string claim;
+    std::string source;
+    std::optional<Violation> violation = {};
+    std::optional<std::string> exemption = {};
+};
+
+struct ChartLine {
+    std::string name;
+    std::string ink;
+    double now;
+    bool isDots;
+    std::vector<std::pair<double, double>> points;
+};
+
+struct ChartBand {
+    std::string name;
+    std::string ink;
+    double from;
+    double until;
+};
+
+struct Chart {
+    std::string title;
+    std::string unit;
+    bool isBars;
+    std::string across;
+    bool isLogarithmic;
+    double from;
+    double until;
+    double present;
+    double least;
+    double most;
+    std::vector<ChartLine> lines;
+    std::vector<ChartBand> bands;
+};
+
+struct Scenario {
+    std::string name;
+    std::string description;
+};
+
+struct ActionButton {
+    std::size_t index;
+    std::string label;
+    std::string help;
+    std::string refusal;
+    bool isMain;
+};
+
+struct Flaw {
+    std::size_t index;
+    std::string title;
+    std::string summary;
+    bool isOn;
+};
+
+struct Flaws {
+    std::string label;
+    std::vector<Flaw> list;
+    bool canSearch;
+};
+
+struct SandboxControls {
+    std::vector<Scenario> scenarios;
+    std::vector<ActionButton> actions;
+    Flaws flaws;
+    std::vector<Rule> allRules;
+};
+
+struct SandboxStatus {
+    std::string text;
+    bool isViolated;
+    bool canRestore = false;
+};
+
+struct SandboxUpdate {
+    static constexpr std::string_view kind = "sandbox";
+    std::string topic;
+    std::string title;
+    bool isUnchanged;      // the run is a scenario in which the user has not acted
+    bool isAsOpened;       // the run is from a link or a file, and the user has not acted in it
+    bool hasPreviousRun;   // the user has started over, and the run before that can be restored
+    std::string fileName;  // empty unless the run is from a file
+    Stage stage;
+    SandboxStatus status;
+    std::vector<std::string> branches;
+    int branch;
+    bool hasRules;
+    bool hasCharts;
+    Tab tab;
+    bool canSetUp;
+    std::optional<SetUp> setUp = {};
+    std::optional<std::size_t> scenario = {};
+    std::optional<SandboxControls> controls = {};  // absent while they stay the same
+    std::optional<std::vector<ActiveLine>> activeLines = {};
+    std::optional<Settings> settings = {};
+    std::optional<std::vector<Invariant>> invariants = {};
+    std::optional<std::vector<Chart>> charts = {};
+};
+
+struct SearchLimit {
+    std::string kind;
+    std::string label;
+    int count;
+};
+
+struct ViolationSearch {
+    std::string script;
+    std::vector<SearchLimit> limits;
+};
+
+struct SearchOptions {
+    std::vector<SearchLimit> limits;
+    int largestLimit;
+    std::string note;
+    std::string script;
+};
+
+struct ViolationResult {
+    std::string message;
+    std::optional<std::string> script = {};
+};
+
+struct RunFile {
+    std::string name;
+    std::string script;
+    bool isChanged;
+};
+
+}  // namespace lockstep::web::msg
+
+namespace lockstep::web::request {
+
+// Opens the script if there is one, or else the topic.
+struct OpenSandbox : Command {
+    std::optional<std::string> script;
+    std::string topic = {};
+    std::size_t scenario = 0;
+    bool resumes = false;
+    bool isSetUp = false;
+    std::string draft = {};
+};
+struct Tab : Command {
+    msg::Tab name;
+};
+struct Action : Command, msg::Index {};
+struct Flaw : Command, msg::Index {};
+struct Branch : Command, msg::Index {};
+struct RestoreRules : Command {};
+struct PreviousRun : Command {};
+struct Seed : Command, msg::Text {};
+struct Servers : Command {
+    int count;
+};
+// The result is null for a topic that cannot be searched.
+struct SearchOptions : Query<Nullable<msg::SearchOptions>> {};
+struct FindViolation : Query<msg::ViolationResult>, msg::ViolationSearch {};
+// The result is an error message, which is empty on success.
+struct LoadRunFile : Query<std::string> {
+    std::string path;
+    std::string name;
+    bool isChanged = false;
+};
+// The latest run from a file, with the user's changes.
+struct RunFile : Query<Nullable<msg::RunFile>> {};
+struct OpenRunFile : Command {
+    std::string draft = {};
+};
+struct Transcript : Query<std::string> {
+    std::string script;
+};
+
+}  // namespace lockstep::web::request
