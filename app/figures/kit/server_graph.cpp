@@ -13,10 +13,38 @@ constexpr int roleServerRadius = 31;  // enough for the role below the name
 constexpr int maxServerRadius = 40;
 constexpr double tallyGap = 6;
 
+// Moves a ring's nodes to the largest regular polygon within it, unless that would crowd them.
+void makeRingRegular(NodeGraph& graph) {
+    const std::size_t count = graph.nodes.size();
+    if (graph.shape != GraphShape::ring || !graph.groups.empty() || count < 3) return;
+    std::vector<Point> corners;
+    Rect ring;
+    Rect shape;
+    for (std::size_t i = 0; i < count; ++i) {
+        corners.push_back(onCircle({}, graph.area.height,
+                                   360.0 * static_cast<double>(i) / static_cast<double>(count)));
+        shape = united(shape, around(corners[i], {0.01, 0.01}));
+        ring = united(ring, around(graph.nodes[i].center, {0.01, 0.01}));
+    }
+    const double scale = std::min(ring.width / shape.width, ring.height / shape.height);
+    for (Point& corner : corners)
+        corner = ring.center() + (corner - shape.center()) * scale;
+    for (std::size_t i = 0; i < count; ++i) {
+        const std::size_t next = (i + 1) % count;
+        if (distance(corners[i], corners[next]) < 2 * graph.nodes[i].radius + graph.spacing ||
+            overlap(moved(graph.nodes[i].extent, corners[i]),
+                    moved(graph.nodes[next].extent, corners[next])))
+            return;
+    }
+    for (std::size_t i = 0; i < count; ++i)
+        graph.nodes[i].center = corners[i];
+}
+
 class LiveServerGraph {
 public:
-    LiveServerGraph(const ServerGraph& servers, const Setup& setup, const Rect& area)
-        : servers_(servers), names_(setup) {
+    LiveServerGraph(const ServerGraph& servers, const Setup& setup, const Rect& area,
+                    bool isRegular)
+        : isRegular_(isRegular), servers_(servers), names_(setup) {
         // The tallies get a place of their own, unless the servers would lose their roles for it.
         const Size card = tallySize(std::max(servers.reservedServers, servers.servers.size()));
         const bool isBeside = area.width - card.width > 1.15 * area.height;
@@ -147,6 +175,7 @@ private:
         for (; !fits && radius_ > minServerRadius; fits = tryRadius(reservesValues))
             --radius_;
         if (!fits) layOut(graph_);
+        if (fits && isRegular_) makeRingRegular(graph_);
         graph_.nodes.resize(servers_.servers.size());
         for (std::size_t i = 0; i < graph_.nodes.size(); ++i)
             setPlate(i, valueWidth(i));
@@ -267,6 +296,7 @@ private:
             .reveals = servers_.roleFact;
     }
 
+    bool isRegular_;
     const ServerGraph& servers_;
     Names names_;
     NodeGraph graph_;
@@ -321,7 +351,7 @@ Panel serverGraphPanel(const char* name, SharedServerGraph servers,
     return {name, std::move(livePlacements),
             [graph = std::move(servers), moment, reserves = view.isOpenEnded](Figure& figure,
                                                                               const Rect& area) {
-                LiveServerGraph live(*graph, moment.after->setup(), area);
+                LiveServerGraph live(*graph, moment.after->setup(), area, reserves);
                 if (reserves) live.reserveTallies(figure);
                 live.draw(figure, moment);
             }};

@@ -53,6 +53,15 @@ void addEmptyNote(Figure& figure, const Rect& area) {
         .label("words", note, {}, size::label, Weight::regular, Ink::muted);
 }
 
+// In the sandbox, the logs have their space from the start, and appear with the first entry.
+Panel liveLogsPanel(const Scene& scene, const ViewState& view) {
+    if (scene.room.last == 0 && !view.isOpenEnded)
+        return {"logs", {{Dock::bottom, {120, 20}}}, addEmptyNote, PanelKind::table};
+    Panel logs = tablePanel("logs", logTable(scene, true), view, PanelKind::table);
+    if (scene.room.last == 0) logs.draw = addEmptyNote;
+    return logs;
+}
+
 Diagram raftFrame(Panel cluster, const Scene& scene, const ViewState& view) {
     Diagram diagram{quietWords(scene.after),
                     describe(scene.after) + describeLogs(scene),
@@ -85,9 +94,7 @@ Diagram raftDiagram(const Moment& moment, const ViewState& view) {
     if (view.isFrame) return raftFrame(cluster, scene, view);
     return {quietWords(scene.after),
             describe(scene.after),
-            {cluster,
-             hasLogs ? tablePanel("logs", logTable(scene, true), view, PanelKind::table)
-                     : Panel{"logs", {{Dock::bottom, {120, 20}}}, addEmptyNote, PanelKind::table},
+            {cluster, liveLogsPanel(scene, view),
              stillServerGraphPanel("cluster", servers, moment, view),
              stillTablePanel("logs", logTable(scene, false), view), statesPanel(scene, view),
              electionQuorumsPanel(scene, view)}};
