@@ -14,6 +14,7 @@ constexpr CommandSpec fileSection[] = {
     {"recentFiles", "Recent files", "", isList},
     {"recentRuns", "Recent runs", "", isList},
     {"bringBack", "Restore previous run", "U", 0, "autosave"},
+    {"runProgram", "Run my program…", "", 0, "own code"},
     {"save", "Save", "Ctrl+S", runOrSetUp | startsGroup},
     {"saveAs", "Save as…", "Ctrl+Shift+S", runOrSetUp},
     {"export", "Save as image, slides or video…", "Ctrl+E", runOrSetUp | startsGroup,
@@ -123,7 +124,6 @@ constexpr CommandSpec analysisSection[] = {
     {"invariants", "Invariants", "", runOrSetUp | isList, "safety"},
     {"search", "Find a violation…", "E", needsRun, "counterexample model checker explore"},
     {"compare", "Compare runs…", "C", needsRun, "side by side", "Compare"},
-    {"runProgram", "Run my program…", "", startsGroup, "own code"},
 };
 constexpr CommandSpec learnSection[] = {
     {"lessons", "All lessons", "Ctrl+L", 0, "courses"},
