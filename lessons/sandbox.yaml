@@ -1,4 +1,4 @@
-# Settings that every topic with a network has. See resources/manual/writing-lessons.md for the format.
+# Settings and milestones that topics share. See resources/manual/writing-lessons.md for the format.
 settings:
   - name: latency
     label: Message delay

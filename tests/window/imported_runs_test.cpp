@@ -38,9 +38,10 @@ protected:
     // How many of the simulation's three panels are on screen.
     int simulationPanels() {
         const QTabWidget* tabs = workspace().tabs();
-        const bool offersCode =
-            tabs->isVisible() && tabs->isTabVisible(static_cast<int>(window::Workspace::Tab::code));
-        return workspace().settings().isVisible() + offersCode +
+        const bool offersRules =
+            tabs->isVisible() &&
+            tabs->isTabVisible(static_cast<int>(window::Workspace::Tab::rules));
+        return workspace().settings().isVisible() + offersRules +
                workspace().actionBar().isVisible();
     }
 };

@@ -7,6 +7,7 @@
 #include "window/opened_window.h"
 #include "window/panels/code_panel.h"
 #include "window/panels/header_bar.h"
+#include "window/panels/preset_row.h"
 #include "window/panels/rules_panel.h"
 #include "window/panels/settings_panel.h"
 #include "window/panels/status_line.h"
@@ -35,10 +36,22 @@ protected:
         const QSizeF diagram = workspace().stage().size();
         return diagram.width() * diagram.height() / window->width() / window->height();
     }
+    int sideControls() {
+        int count = 0;
+        for (const QWidget* part :
+             std::initializer_list<QWidget*>{side().tabs(), &side().settings()}) {
+            for (const QWidget* widget : part->findChildren<QWidget*>())
+                count += widget->isVisible() && !widget->focusProxy() &&
+                         (widget->focusPolicy() & Qt::TabFocus) != 0;
+        }
+        return count;
+    }
     int visibleSettings() {
         int count = workspace().settings().servers()->isVisible() ? 1 : 0;
         for (const auto* editor : workspace().settings().findChildren<window::DialEditor*>())
             count += editor->isVisible() ? 1 : 0;
+        for (const auto* row : workspace().settings().findChildren<window::PresetRow*>())
+            count += row->isVisible() ? 1 : 0;
         return count;
     }
 };
@@ -48,7 +61,8 @@ TEST_F(Sandbox, EveryTopicOpensWithALargeDiagramItsActionsAndAFewSettings) {
         SCOPED_TRACE(topic->info().id);
         start(topic->info().id);
         EXPECT_GE(diagramShare(), 0.6);
-        EXPECT_THAT(visibleSettings(), ::testing::AllOf(::testing::Ge(1), ::testing::Le(6)));
+        EXPECT_THAT(visibleSettings(), ::testing::AllOf(::testing::Ge(1), ::testing::Le(3)));
+        EXPECT_LE(sideControls(), 7);
         const lesson::Sandbox& content = session().sandbox().content();
         for (const lesson::Sandbox::Button& action : content.actions) {
             if (action.isInMenu) continue;
@@ -60,9 +74,12 @@ TEST_F(Sandbox, EveryTopicOpensWithALargeDiagramItsActionsAndAFewSettings) {
         }
         EXPECT_EQ(side().rules().isVisible(), !content.rules.empty());
         if (content.scenarios.empty()) continue;
+        side().rules().setShowsAll(true);
+        settle();
         for (const window::RuleBlock* rule : side().rules().blocks())
             EXPECT_TRUE(rule->isHidden() || rule->fitsWidth())
                 << rule->accessibleName().toStdString();
+        side().rules().setShowsAll(false);
         session().playback().play();
         for (int frame = 0; frame < 50; ++frame)
             session().playback().advance(0.1);
@@ -165,11 +182,36 @@ TEST_F(Sandbox, SettingsAppearWhenTheyHaveAnEffect) {
     EXPECT_GT(session().timeline().stepCount(), 0U) << "the scenario is replayed";
 }
 
+TEST_F(Sandbox, ACompactSettingOffersPresetsAndLeadsToItsField) {
+    start("raft");
+    auto* presets = side().settings().findChild<window::PresetRow*>()->findChild<QComboBox*>();
+    EXPECT_EQ(presets->currentText(), u"150–300 ms"_s);
+    QTest::keyClick(presets, Qt::Key_Down);
+    auto* field = side().settings().editor(u"election-timeout"_s)->findChild<QLineEdit*>();
+    EXPECT_EQ(field->text(), u"200..400 ms"_s);
+    QTest::keyClick(presets, Qt::Key_End);
+    settle();
+    EXPECT_EQ(QApplication::focusWidget(), field);
+}
+
+TEST_F(Sandbox, TheCodeOfTheCurrentRuleIsOneClickAwayAndLeavesNoTabBehind) {
+    startSample();
+    session().run().goTo(session().timeline().find("paxos.promised", 1));
+    EXPECT_TRUE(side().rules().card().accessibleDescription().contains(u"b = 1.P1"_s));
+    click(side().rules().codeButton());
+    EXPECT_EQ(workspace().code().ruleNames(), QStringList{u"promise"_s});
+    click(side().tabs()->currentWidget()->findChild<QPushButton*>());
+    EXPECT_TRUE(side().rules().card().isVisible());
+    EXPECT_FALSE(side().tabs()->isTabVisible(static_cast<int>(window::SidePanel::Tab::code)));
+}
+
 TEST_F(Sandbox, TheActiveRuleScrollsIntoViewAndLeadsToItsCode) {
     lesson::Sandbox content = samplePaxosSandbox();
     const lesson::Sandbox::Rule filler = content.rules.front();
     content.rules.insert(content.rules.begin(), 20, filler);
     startSample(std::move(content));
+    click(side().rules().allButton());
+    settle();
     window::RuleBlock* promise = side().rules().blocks().back();
     EXPECT_TRUE(promise->visibleRegion().isEmpty());
     session().run().goTo(session().timeline().find("paxos.promised", 1));
@@ -178,7 +220,7 @@ TEST_F(Sandbox, TheActiveRuleScrollsIntoViewAndLeadsToItsCode) {
     EXPECT_FALSE(side().rules().blocks().front()->isActive());
     EXPECT_EQ(promise->visibleRegion().boundingRect(), promise->rect());
     EXPECT_TRUE(promise->fitsWidth());
-    EXPECT_TRUE(side().rules().summary().endsWith(u": b = 1.P1"_s));
+    EXPECT_TRUE(promise->accessibleDescription().contains(u"b = 1.P1"_s));
     click(promise);
     EXPECT_TRUE(workspace().code().isVisible());
     EXPECT_EQ(workspace().code().ruleNames(), QStringList{u"promise"_s});

@@ -111,25 +111,27 @@ TEST_F(Stepping, SpaceOnAButtonPressesTheButton) {
 TEST_F(Stepping, TheStripScrubs) {
     elect();
     window::TimelineStrip& strip = workspace().strip();
-    const auto place = [&](double at) {
+    const Step started = strip.currentView().milestones.front().step;
+    const auto place = [&](Step at) {
         return QPoint(static_cast<int>(strip.placeOf(at)), strip.height() / 2);
     };
-    QTest::mousePress(&strip, Qt::LeftButton, Qt::NoModifier, place(2));
-    EXPECT_EQ(step(), 2u);
-    QTest::mouseMove(&strip, place(5));
-    EXPECT_EQ(step(), 5u);
-    QTest::mouseRelease(&strip, Qt::LeftButton, Qt::NoModifier, place(5));
+    QTest::mousePress(&strip, Qt::LeftButton, Qt::NoModifier, place(0));
+    EXPECT_EQ(step(), 0u);
+    QTest::mouseMove(&strip, place(started));
+    EXPECT_EQ(step(), started);
+    QTest::mouseRelease(&strip, Qt::LeftButton, Qt::NoModifier, place(started));
     EXPECT_TRUE(workspace().status().text().contains(u"earlier step"_s));
     click(workspace().status().wayButton());
     EXPECT_EQ(step(), session().timeline().stepCount());
 }
 
-TEST_F(Stepping, TheHandleNeverMovesBackAsTheRunGrows) {
+TEST_F(Stepping, TheHandleMovesBackOnlyWhenThePageTurns) {
     elect();
     const Step first = step();
     double place = 0;
     for (int i = 0; i < 120; ++i) {
         session().run().step();
+        if (workspace().strip().currentView().previousPage == step() - 1) place = 0;
         const double next = workspace().strip().placeOf(step());
         EXPECT_GE(next, place - 0.01) << "step " << step();
         place = next;
@@ -137,7 +139,16 @@ TEST_F(Stepping, TheHandleNeverMovesBackAsTheRunGrows) {
     EXPECT_EQ(step(), first + 120);
 }
 
-TEST_F(Stepping, ABandOfTheStripSaysWhatItMeans) {
+TEST_F(Stepping, ClickingAnUpcomingMilestoneGoesThere) {
+    window::TimelineStrip& strip = workspace().strip();
+    const Step target = strip.currentView().milestones.back().step;
+    ASSERT_GT(target, session().timeline().stepCount());
+    const QPoint nearby(static_cast<int>(strip.placeOf(target)) + 4, strip.height() / 2);
+    QTest::mouseClick(&strip, Qt::LeftButton, Qt::NoModifier, nearby);
+    EXPECT_EQ(step(), target);
+}
+
+TEST_F(Stepping, TheStripsTooltipNamesTheEra) {
     EXPECT_EQ(workspace().strip().eraLabel(3), u"term 3"_s);
     EXPECT_EQ(workspace().strip().eraLabel(0), QString());
     window->startTopic(*catalog.find("balance"));

@@ -3,7 +3,9 @@
 
 #include <QEvent>
 #include <QRandomGenerator>
+#include <algorithm>
 
+#include "window/panels/preset_row.h"
 #include "window/widgets/dial_editor.h"
 #include "window/widgets/icons.h"
 #include "window/widgets/roles.h"
@@ -16,9 +18,9 @@ SettingsPanel::SettingsPanel(Session& session, const Look& look, QWidget* parent
     : SessionPanel(session, look, parent),
       content_(new QWidget(this)),
       area_(makeScrollArea(content_, this)),
-      mainRows_(columnIn(nullptr, {}, 3)),
-      advancedRows_(columnIn(nullptr, {}, 3)),
-      advanced_(makeButton(tr("Advanced"), "disclosure", content_)),
+      mainRows_(columnIn(nullptr, {}, 6)),
+      advancedRows_(columnIn(nullptr, {}, 6)),
+      advanced_(makeButton(tr("More settings"), "disclosure", content_)),
       error_(makeLabel({}, "small", content_)) {
     setAccessibleName(tr("Settings"));
     auto* title = new QLabel(tr("Settings"), content_);
@@ -31,7 +33,7 @@ SettingsPanel::SettingsPanel(Session& session, const Look& look, QWidget* parent
 
     auto* heading = rowIn(nullptr);
     addToBox(heading, {{title, 1}, advanced_});
-    auto* column = columnIn(content_, {}, 3);
+    auto* column = columnIn(content_, {}, 6);
     addToBox(column, {heading, error_, mainRows_, advancedRows_, flexibleSpace});
     columnIn(this)->addWidget(area_);
     area_->setFocusPolicy(Qt::NoFocus);
@@ -82,7 +84,7 @@ void SettingsPanel::buildSeedRow() {
 }
 
 void SettingsPanel::applyLook() {
-    content_->layout()->setContentsMargins(look_.pixels(14), look_.pixels(6), look_.pixels(12),
+    content_->layout()->setContentsMargins(look_.pixels(16), look_.pixels(6), look_.pixels(12),
                                            look_.pixels(10));
     seed_->setFixedWidth(look_.pixels(84));
     advanced_->setIcon(iconFor(advanced_->isChecked() ? Sign::chevron : Sign::chevronRight, look_,
@@ -110,6 +112,8 @@ void SettingsPanel::rebuild() {
     builtFor_ = &session_.topic();
     qDeleteAll(editors_);
     editors_.clear();
+    qDeleteAll(presets_);
+    presets_.clear();
     const auto rowsFor = [this](SettingGroup group) {
         return group == SettingGroup::main ? mainRows_ : advancedRows_;
     };
@@ -118,13 +122,13 @@ void SettingsPanel::rebuild() {
         rows->removeWidget(seedRow_);
     }
     rowsFor(list_.serverCount)->addWidget(serversRow_);
-    isServerCountMain_ = list_.serverCount == SettingGroup::main;
     for (const session::SettingRow& row : list_.rows) {
         auto* editor = new DialEditor(look_, session_.sandbox(), *builtFor_, row.dial, row.text,
                                       DialEditor::Layout::row, content_);
         connect(editor, &DialEditor::faulty, this, &SettingsPanel::showError);
         rowsFor(row.group)->addWidget(editor);
         editors_.push_back(editor);
+        presets_.push_back(makePresets(row, editor));
     }
     advancedRows_->addWidget(seedRow_);
 
@@ -142,25 +146,44 @@ void SettingsPanel::rebuild() {
     }
 }
 
+PresetRow* SettingsPanel::makePresets(const session::SettingRow& row, DialEditor* fullEditor) {
+    if (row.group != SettingGroup::main || !session::hasPresets(fullEditor->dial())) return nullptr;
+    auto* presets = new PresetRow(session_, look_, row, content_);
+    mainRows_->addWidget(presets);
+    connect(presets, &PresetRow::failed, this, &SettingsPanel::showError);
+    const auto startTyping = [this, fullEditor] {
+        advanced_->setChecked(true);
+        fullEditor->findChild<QLineEdit*>()->setFocus(Qt::TabFocusReason);
+    };
+    connect(presets, &PresetRow::otherRequested, fullEditor, startTyping, Qt::QueuedConnection);
+    return presets;
+}
+
 void SettingsPanel::refresh() {
     if (isNewRun_) rebuild();
     error_->hide();
     const Timeline& timeline = session_.timeline();
     const bool showsAdvanced = advanced_->isChecked();
+    const session::CompactSettings compact = session::compactSettings(list_, timeline);
     const Scenario& scenario = timeline.setup().scenario;
     const QSignalBlocker quiet(servers_);
     servers_->setRange(session_.topic().fewestServers, session_.topic().mostServers);
     const auto serverCount = session_.sandbox().serverCount();
     if (servers_->value() != serverCount) servers_->setValue(serverCount);
     serversRow_->setVisible(list_.serverCount != SettingGroup::hidden &&
-                            (isServerCountMain_ || showsAdvanced));
+                            (compact.hasServerCount || showsAdvanced));
     seedRow_->setVisible(showsAdvanced);
     if (!seed_->hasFocus()) seed_->setText(QString::number(scenario.seed));
     for (std::size_t i = 0; i < editors_.size(); ++i) {
         const session::SettingRow& row = list_.rows[i];
         editors_[i]->show(timeline);
-        const bool isListed = row.group == SettingGroup::main || showsAdvanced;
-        editors_[i]->setVisible(isListed && row.groupAt(timeline) != SettingGroup::hidden);
+        const bool isCompact =
+            !showsAdvanced && std::count(compact.rows.begin(), compact.rows.end(), i) > 0;
+        editors_[i]->setVisible(showsAdvanced ? row.groupAt(timeline) != SettingGroup::hidden
+                                              : isCompact && !presets_[i]);
+        if (!presets_[i]) continue;
+        if (isCompact) presets_[i]->refresh();
+        presets_[i]->setVisible(isCompact);
     }
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The sandbox's settings: a few main ones, and the rest under Advanced. SandboxController decides
-// when a change applies.
+// The sandbox's settings: at most three, or all of them under "More settings". SandboxController
+// decides when a change applies.
 #pragma once
 
 #include <QLabel>
@@ -17,6 +17,7 @@
 namespace lockstep::window {
 
 class DialEditor;
+class PresetRow;
 
 class SettingsPanel final : public SessionPanel {
     Q_OBJECT
@@ -41,6 +42,7 @@ private:
     void buildSeedRow();
     void applyLook();
     void rebuild();
+    PresetRow* makePresets(const session::SettingRow& row, DialEditor* fullEditor);
     void refresh() override;
     void changeServers();
     void changeSeed();
@@ -60,9 +62,9 @@ private:
     QPushButton* newSeed_ = nullptr;
     session::SettingList list_;
     std::vector<DialEditor*> editors_;  // one for each row of list_
+    std::vector<PresetRow*> presets_;   // the same, but null for a row without presets
     const TopicInfo* builtFor_ = nullptr;
     bool isNewRun_ = true;
-    bool isServerCountMain_ = false;
 };
 
 }  // namespace lockstep::window

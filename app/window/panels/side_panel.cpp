@@ -21,13 +21,13 @@ SidePanel::SidePanel(Session& session, const Look& look, QWidget* parent)
     tabs_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     tabs_->tabBar()->setExpanding(false);
     rules_ = new RulesPanel(session_, look_, tabs_);
-    code_ = new CodePanel(session_, look_, tabs_);
+    QWidget* codePage = buildCodePage();
     state_ = new StatePanel(session_, look_, tabs_);
     log_ = new LogPanel(session_, look_, tabs_);
     chartsPage_ = new QWidget(tabs_);
     settingsPage_ = new QWidget(tabs_);
     tabs_->addTab(rules_, tr("Rules"));
-    tabs_->addTab(code_, tr("C++"));
+    tabs_->addTab(codePage, tr("C++"));
     tabs_->addTab(state_, tr("State"));
     tabs_->addTab(log_, tr("Log"));
     tabs_->addTab(chartsPage_, tr("Charts"));
@@ -42,12 +42,8 @@ SidePanel::SidePanel(Session& session, const Look& look, QWidget* parent)
     addToBox(columnIn(this), {{tabs_, 1}, settingsBox_});
 
     connect(tabs_, &QTabWidget::currentChanged, this, [this] {
-        chosen_ = currentTab();
+        chooseTab(currentTab());
         Q_EMIT tabChanged();
-    });
-    connect(rules_, &RulesPanel::codeRequested, this, [this](const QString& link) {
-        chooseTab(Tab::code);
-        code_->showRule(link);
     });
     connect(&session_, &Session::runChanged, this, &SidePanel::updateTabs);
     connect(&look_, &Look::changed, this, &SidePanel::applyLook);
@@ -56,7 +52,7 @@ SidePanel::SidePanel(Session& session, const Look& look, QWidget* parent)
 
 void SidePanel::applyLook() {
     const bool isShort = look_.height() != Look::Height::usual;
-    // The open Advanced section leaves the tabs this much, and scrolls instead.
+    // "More settings" leaves the tabs this much, and scrolls instead.
     tabs_->setMinimumHeight(look_.pixels(isShort ? 80 : 220));
     QWidget* holder = isShort ? settingsPage_ : settingsBox_;
     if (settings_->parentWidget() != holder) {
@@ -64,6 +60,25 @@ void SidePanel::applyLook() {
         settings_->show();
     }
     updateTabs();
+}
+
+QWidget* SidePanel::buildCodePage() {
+    auto* page = new QWidget(tabs_);
+    QPushButton* back = makeButton(tr("Back to the rules"), "link", page);
+    code_ = new CodePanel(session_, look_, page);
+    auto* links = rowIn(nullptr, {9, 0, 0, 2});
+    addToBox(links, {back, flexibleSpace});
+    addToBox(columnIn(page), {{code_, 1}, links});
+    connect(back, &QPushButton::clicked, this, [this, back] {
+        const bool hadFocus = back->hasFocus();
+        chooseTab(Tab::rules);
+        if (hadFocus) rules_->codeButton()->setFocus();
+    });
+    connect(rules_, &RulesPanel::codeRequested, this, [this](const QString& link) {
+        chooseTab(Tab::code);
+        if (!link.isEmpty()) code_->showRule(link);
+    });
+    return page;
 }
 
 bool SidePanel::isAvailable(Tab tab) const {
@@ -83,15 +98,22 @@ void SidePanel::updateTabs() {
     const Tab before = currentTab();
     {
         const QSignalBlocker quiet(tabs_);
-        for (int i = 0; i < tabs_->count(); ++i)
-            tabs_->setTabVisible(i, isAvailable(static_cast<Tab>(i)));
+        const bool listsCode = chosen_ == Tab::code || !isAvailable(Tab::rules);
+        for (int i = 0; i < tabs_->count(); ++i) {
+            const auto tab = static_cast<Tab>(i);
+            const bool isListed = isAvailable(tab) && (tab != Tab::code || listsCode);
+            // In Qt 6.4, a call that changes nothing cancels the pending layout of the tabs.
+            if (tabs_->isTabVisible(i) != isListed) tabs_->setTabVisible(i, isListed);
+        }
         for (const Tab tab : {chosen_, Tab::rules, isImported_ ? Tab::log : Tab::state}) {
             if (!isAvailable(tab)) continue;
             tabs_->setCurrentIndex(static_cast<int>(tab));
             break;
         }
     }
-    settingsBox_->setVisible(!isImported_ && settings_->parentWidget() == settingsBox_);
+    // The log has four controls of its own.
+    settingsBox_->setVisible(!isImported_ && currentTab() != Tab::log &&
+                             settings_->parentWidget() == settingsBox_);
     if (currentTab() != before) Q_EMIT tabChanged();
 }
 
@@ -102,6 +124,7 @@ void SidePanel::chooseTab(Tab tab) {
 
 void SidePanel::showSettings() {
     if (isAvailable(Tab::settings)) chooseTab(Tab::settings);
+    if (currentTab() == Tab::log) chooseTab(Tab::rules);
 }
 
 void SidePanel::setImported(bool imported) {

@@ -22,6 +22,7 @@ class SidePanel final : public QWidget {
 
 public:
     // In display order. Settings is a tab only in a short window, and is otherwise below the tabs.
+    // The C++ tab appears only while it is open.
     enum class Tab { rules, code, state, log, charts, settings };
 
     SidePanel(Session& session, const Look& look, QWidget* parent = nullptr);
@@ -49,6 +50,7 @@ Q_SIGNALS:
 private:
     void applyLook();
     void updateTabs();
+    QWidget* buildCodePage();
     bool isAvailable(Tab tab) const;
 
     Session& session_;

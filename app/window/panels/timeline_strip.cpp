@@ -11,8 +11,6 @@
 #include <utility>
 
 #include "builder/positions.h"
-#include "session/playback/narration.h"
-#include "window/widgets/icons.h"
 #include "window/widgets/plain_text.h"
 
 namespace lockstep::window {
@@ -21,53 +19,93 @@ using drawing::Ink;
 
 namespace {
 
-constexpr double smallestSpan = 24;
-constexpr double usedShare = 0.96;  // of the bar
-constexpr std::size_t mostLanes = 3;
+// Vertical positions are relative to the middle of the track.
+namespace strip_layout {
+constexpr double height = 56;
+constexpr double margin = 20;
+constexpr double trackY = 28;
+constexpr double labelBaseline = -16;
+constexpr double tickBaseline = 26;
+constexpr double firstLane = 7;
+constexpr double lanePitch = 3.5;
+constexpr double diamondRadius = 6;
+constexpr double handleRadius = 10;
+constexpr int delayMilliseconds = 50;
+}  // namespace strip_layout
+
 constexpr int flagSize = 19;
 constexpr int flagGap = 6;
+
+// The painter scales the strip, so its fonts have their sizes at 100%.
+QFont stripFont(const Look& look, int size, int weight) {
+    QFont font = look.words(size, weight);
+    font.setPixelSize(size);
+    font.setHintingPreference(QFont::PreferVerticalHinting);
+    return font;
+}
+
+double stripLaneY(std::size_t lane) {
+    return strip_layout::firstLane + strip_layout::lanePitch * static_cast<double>(lane);
+}
 
 }  // namespace
 
 TimelineStrip::TimelineStrip(Session& session, const Look& look,
                              const figures::FigureCatalog& figures, QWidget* parent)
-    : QAbstractSlider(parent), session_(session), look_(look), figures_(figures) {
+    : QAbstractSlider(parent),
+      session_(session),
+      look_(look),
+      figures_(figures),
+      model_(session.simulation()) {
     setOrientation(Qt::Horizontal);
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
+    setAttribute(Qt::WA_Hover);
     setAccessibleName(tr("Timeline"));
     setAccessibleDescription(
         tr("Shows the steps in this run. Use the Left and Right arrow keys to step, and Home or "
            "End to jump to the start or end."));
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
-    connect(&session_, &Session::historyChanged, this, &TimelineStrip::readHistory);
+    layoutTimer_.setSingleShot(true);
+    layoutTimer_.setInterval(strip_layout::delayMilliseconds);
+    connect(&layoutTimer_, &QTimer::timeout, this, &TimelineStrip::layOut);
+    // A question must not wait for the timer to hide its answer.
+    const auto hideAnswers = [this] {
+        if (isVisible() && model_.isLaidOut()) layOut();
+    };
+    connect(&session_, &Session::askingChanged, this, hideAnswers);
+    session_.run().askerChanged.subscribe(lifetime_, hideAnswers);
+    connect(&session_, &Session::lessonChanged, this, &TimelineStrip::follow);
+    connect(&session_, &Session::historyChanged, this, &TimelineStrip::follow);
     connect(&session_, &Session::moved, this, &TimelineStrip::follow);
-    connect(&session_, &Session::timeShown, this, [this] { update(); });
+    connect(&session_, &Session::timeShown, this, [this] {
+        // The page can end between two steps.
+        model_.handle() < trackWidth() ? update() : follow();
+    });
     connect(&look_, &Look::changed, this, [this] {
         setMinimumHeight(flags_ ? sizeHint().height() : 0);
         updateGeometry();
-        update();
+        follow();
     });
     connect(this, &QAbstractSlider::actionTriggered, this,
             [this] { session_.run().goTo(static_cast<Step>(std::max(0, sliderPosition()))); });
-    readHistory();
+    follow();
 }
 
 QSize TimelineStrip::sizeHint() const {
-    return {look_.pixels(flags_ ? 240 : 180), look_.pixels(flags_ ? 42 + flagSize : 42)};
+    return {look_.pixels(flags_ ? 240 : 180), look_.pixels(strip_layout::height)};
 }
 
 void TimelineStrip::setStopFlags(std::optional<std::vector<StopFlag>> flags) {
-    const bool hadFlags = flags_.has_value();
     flags_ = std::move(flags);
-    if (flags_ && !hadFlags) readHistory();
+    model_.setShowsWholeRun(flags_.has_value());
     if (flags_) {
         std::stable_sort(flags_->begin(), flags_->end(),
                          [](const StopFlag& a, const StopFlag& b) { return a.step < b.step; });
     }
     setMinimumHeight(flags_ ? sizeHint().height() : 0);
     updateGeometry();
-    update();
+    layOut();
 }
 
 // Flags that would overlap move apart, first to the right and then back from the right edge.
@@ -92,7 +130,7 @@ std::vector<QRectF> TimelineStrip::flagRects() const {
     return rects;
 }
 
-void TimelineStrip::paintFlags(QPainter& painter, const QRectF& bar) {
+void TimelineStrip::paintFlags(QPainter& painter) const {
     if (!flags_) return;
     const std::vector<QRectF> rects = flagRects();
     painter.setFont(look_.words(11, QFont::DemiBold));
@@ -100,7 +138,7 @@ void TimelineStrip::paintFlags(QPainter& painter, const QRectF& bar) {
         const StopFlag& flag = (*flags_)[i];
         painter.setPen(QPen(look_.color(flag.isSelected ? Ink::accent : Ink::line), 1.2));
         painter.drawLine(QPointF(rects[i].center().x(), rects[i].bottom()),
-                         QPointF(placeOf(flag.step), bar.top()));
+                         trackTransform().map(QPointF(model_.placeOf(flag.step), 0)));
         painter.setPen(QPen(look_.color(flag.isSelected ? Ink::accent : Ink::muted), 1.2));
         painter.setBrush(look_.color(flag.isSelected ? Ink::accent : Ink::panel));
         painter.drawRoundedRect(rects[i], 4, 4);
@@ -109,106 +147,46 @@ void TimelineStrip::paintFlags(QPainter& painter, const QRectF& bar) {
     }
 }
 
-void TimelineStrip::readHistory() {
-    if (!session_.hasRun()) return;
-    const Timeline& timeline = session_.timeline();
-    marks_ = timeline.marks();
-    flawedSteps_ = session::flawedSteps(timeline);
-    eras_ = timeline.eras();
-    breaks_ = timeline.breaks();
-    readLanes();
-    double longest = timeline.stepCount();
-    for (const Lane& lane : lanes_)
-        longest = std::max(longest, static_cast<double>(lane.to));
-    // A run that has filled the bar is compressed as it grows, so the handle never moves back.
-    if (longest > span_ * usedShare || longest < span_ * (flags_ ? 0.7 : 0.3))
-        span_ = std::max(smallestSpan, longest / usedShare);
-    follow();
-}
-
-// The other branches, each from where it parts from the way one is on.
-void TimelineStrip::readLanes() {
-    lanes_.clear();
-    const auto branches = session_.timeline().branches();
-    std::vector<Step> lastOnPath(branches.size(), 0);
-    std::vector<bool> onPath(branches.size(), false);
-    Step last = session_.timeline().stepCount();
-    for (int at = session_.timeline().branch(); at >= 0;) {
-        const auto index = static_cast<std::size_t>(at);
-        onPath[index] = true;
-        lastOnPath[index] = last;
-        last = branches[index].fork;
-        at = branches[index].parent;
-    }
-    for (std::size_t i = branches.size(); i-- > 0;) {
-        const Step from = onPath[i] ? lastOnPath[i] : branches[i].fork;
-        if (branches[i].tip <= from && onPath[i]) continue;
-        lanes_.push_back(
-            {static_cast<int>(i), from, branches[i].tip, QString::fromStdString(branches[i].name)});
-        if (lanes_.size() == mostLanes) break;
-    }
-}
-
 void TimelineStrip::follow() {
     if (!session_.hasRun()) return;
     const QSignalBlocker quiet(this);
     setRange(0, static_cast<int>(session_.timeline().stepCount()));
     setValue(static_cast<int>(session_.timeline().step()));
+    if (isVisible() && !layoutTimer_.isActive()) layoutTimer_.start();
     update();
 }
 
-QRectF TimelineStrip::barRect() const {
-    const double left = look_.pixels(12);
-    return {left, static_cast<double>(look_.pixels(flags_ ? 17 + flagSize : 17)),
-            width() - 2 * left, static_cast<double>(look_.pixels(9))};
-}
-
-QRectF TimelineStrip::laneRect(std::size_t lane) const {
-    const Lane& one = lanes_[lane];
-    const double top =
-        barRect().bottom() + look_.pixels(3) + static_cast<double>(lane) * look_.pixels(5);
-    return {placeOf(one.from), top, std::max(6.0, placeOf(one.to) - placeOf(one.from)),
-            static_cast<double>(look_.pixels(3))};
-}
-
-double TimelineStrip::placeOf(double step) const {
-    const QRectF bar = barRect();
-    return bar.left() + bar.width() * step / span_;
-}
-
-Step TimelineStrip::stepAt(double place) const {
-    const QRectF bar = barRect();
-    const double step = std::round((place - bar.left()) / bar.width() * span_);
-    const double most = session_.hasRun() ? session_.timeline().stepCount() : 0;
-    return static_cast<Step>(std::clamp(step, 0.0, most));
-}
-
-// Between two steps the handle moves on with the time shown.
-double TimelineStrip::handleStep() const {
-    const double step = session_.timeline().step();
-    const Time shown = session_.run().shownTime();
-    const Time here = session_.timeline().time();
-    if (shown <= here) return step;
-    const auto next = session_.run().nextTime();
-    if (!next || *next <= here) return step;
-    return step + std::min(1.0, static_cast<double>((shown - here).count()) /
-                                    static_cast<double>((*next - here).count()));
-}
-
-void TimelineStrip::paintEvent(QPaintEvent*) {
+void TimelineStrip::layOut() {
+    layoutTimer_.stop();
     if (!session_.hasRun()) return;
-    span_ = std::max(span_, handleStep() / usedShare);
-    QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    const QRectF bar = barRect();
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(look_.color(Ink::line.soft()));
-    painter.drawRoundedRect(bar, bar.height() / 2, bar.height() / 2);
-    paintFlags(painter, bar);
-    paintEras(painter, bar);
-    paintLanes(painter);
-    paintMarks(painter, bar);
-    paintHandle(painter, bar);
+    const QFontMetricsF metrics(stripFont(look_, 12, QFont::DemiBold));
+    model_.update(trackWidth(), [&](const std::string& label) {
+        return metrics.horizontalAdvance(QString::fromStdString(label));
+    });
+    update();
+}
+
+const session::TimelineView& TimelineStrip::currentView() {
+    layOut();
+    return model_.view();
+}
+
+QTransform TimelineStrip::trackTransform() const {
+    const double middle = std::min(strip_layout::trackY, height() / look_.scale() / 2);
+    return QTransform::fromScale(look_.scale(), look_.scale())
+        .translate(strip_layout::margin, middle);
+}
+
+bool TimelineStrip::hasRoomForText() const {
+    return height() >= look_.pixels(strip_layout::height - 4);
+}
+
+double TimelineStrip::trackWidth() const {
+    return std::max(1.0, width() / look_.scale() - 2 * strip_layout::margin);
+}
+
+double TimelineStrip::placeOf(Step step) const {
+    return trackTransform().map(QPointF(model_.placeOf(step), 0)).x();
 }
 
 QString TimelineStrip::eraLabel(std::uint32_t era) const {
@@ -216,127 +194,161 @@ QString TimelineStrip::eraLabel(std::uint32_t era) const {
     return QString::fromStdString(builder::eraLabel(topic, figures_.find(topic.id), era));
 }
 
-void TimelineStrip::paintEras(QPainter& painter, const QRectF& bar) {
-    const double tip = placeOf(session_.timeline().stepCount());
-    painter.setFont(look_.words(11, QFont::DemiBold));
-    double labelsEnd = 0;
-    for (std::size_t i = 0; i < eras_.size(); ++i) {
-        const double from = placeOf(eras_[i].step);
-        const double to = i + 1 < eras_.size() ? placeOf(eras_[i + 1].step) : tip;
-        const QRectF band(from, bar.top(), std::max(0.0, to - from), bar.height());
-        painter.setPen(Qt::NoPen);
-        painter.setBrush(look_.eraGround(eras_[i].era));
-        if (i == 0 || i + 1 == eras_.size()) {
-            painter.drawRoundedRect(band, bar.height() / 2, bar.height() / 2);
-        } else {
-            painter.drawRect(band);
-        }
-        if (i > 0) {  // square at the inner end
-            const double half = std::min(band.width() / 2, bar.height());
-            painter.drawRect(QRectF(band.left(), band.top(), half, band.height()));
-        }
-        const QString label = eraLabel(eras_[i].era);
-        // The lines from the stop flags would cross the label.
-        if (label.isEmpty() || (flags_ && !flags_->empty())) continue;
-        const double room = painter.fontMetrics().horizontalAdvance(label);
-        const double left = std::min(from, bar.right() - room);
-        if (left < labelsEnd) continue;  // no room: the next one that has some is written
-        painter.setPen(look_.era(eras_[i].era));
-        painter.drawText(QPointF(left, bar.top() - look_.pixels(5)), label);
-        labelsEnd = left + room + look_.pixels(8);
+void TimelineStrip::paintEvent(QPaintEvent*) {
+    if (!session_.hasRun()) return;
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    paintFlags(painter);
+    painter.setTransform(trackTransform());
+    const QPointF handle(model_.handle(), 0);
+    painter.setPen(QPen(look_.color(Ink::line), 5, Qt::SolidLine, Qt::RoundCap));
+    painter.drawLine(QPointF(), QPointF(trackWidth(), 0));
+    // Until its first layout, a new run has only the track.
+    if (!model_.isLaidOut()) return;
+    painter.setPen(QPen(look_.color(Ink::accent), 5, Qt::SolidLine, Qt::RoundCap));
+    painter.drawLine(QPointF(), handle);
+    if (hasRoomForText()) paintTicks(painter);
+    paintBelowTrack(painter);
+    paintPageArrows(painter);
+    painter.setPen(QPen(look_.color(hasFocus() ? Ink::text : Ink::accent), hasFocus() ? 3 : 2));
+    painter.setBrush(look_.color(Ink::panel));
+    painter.drawEllipse(handle, strip_layout::handleRadius, strip_layout::handleRadius);
+    paintMilestones(painter);
+}
+
+// At rest or under the pointer, the current step and time replace the nearest tick labels.
+void TimelineStrip::paintTicks(QPainter& painter) const {
+    const auto spanOf = [&](const QString& label, double x) {
+        const double length = QFontMetricsF(painter.font()).horizontalAdvance(label);
+        const double last = trackWidth() + strip_layout::margin - length;
+        return QRectF(std::max(-strip_layout::handleRadius, std::min(x - length / 2, last)),
+                      strip_layout::tickBaseline, length, 1);
+    };
+    QRectF taken;
+    if (!session_.playback().isPlaying() || underMouse() || hasFocus()) {
+        const QString position = QString::fromStdString(model_.position());
+        painter.setFont(stripFont(look_, 11, QFont::DemiBold));
+        painter.setPen(look_.color(Ink::accent));
+        taken = spanOf(position, model_.handle());
+        painter.drawText(taken.topLeft(), position);
+        taken.adjust(-8, 0, 8, 0);
+    }
+    painter.setFont(stripFont(look_, 11, QFont::Normal));
+    painter.setPen(QPen(look_.color(Ink::muted), 0.7));
+    for (const session::TimelineView::Tick& tick : model_.view().ticks) {
+        painter.drawLine(QPointF(tick.x, 9), QPointF(tick.x, 13));
+        const QString label = QString::fromStdString(tick.label);
+        const QRectF span = spanOf(label, tick.x);
+        if (!span.intersects(taken)) painter.drawText(span.topLeft(), label);
     }
 }
 
-void TimelineStrip::paintMarks(QPainter& painter, const QRectF& bar) {
-    const double size = look_.pixels(9);
-    // Where marks crowd, those that say most are seen.
-    std::vector<double> taken;
-    const auto isFree = [&](double x) {
-        return std::none_of(taken.begin(), taken.end(),
-                            [&](double other) { return std::abs(other - x) < size * 0.9; });
-    };
-    const auto draw = [&](Glyph glyph, double x) {
-        if (!isFree(x)) return;
-        taken.push_back(x);
-        paintGlyph(painter, look_, glyph, {x, bar.center().y()}, size);
-    };
-    if (!breaks_.empty()) {
-        const double x = placeOf(breaks_.front().step);
-        painter.fillRect(
-            QRectF(x - 1, bar.top() - look_.pixels(5), 2, bar.height() + look_.pixels(10)),
-            look_.color(Ink::no));
+void TimelineStrip::paintMilestones(QPainter& painter) const {
+    constexpr double radius = strip_layout::diamondRadius;
+    const auto& milestones = model_.view().milestones;
+    const Step now = session_.timeline().step();
+    for (std::size_t i = 0; i < milestones.size(); ++i) {
+        const session::TimelineMilestone& milestone = milestones[i];
+        const double x = milestone.x;
+        const bool isReached = milestone.step <= now;
+        painter.setPen(
+            QPen(look_.color(milestone.ink), 1.6, Qt::SolidLine, Qt::FlatCap, Qt::MiterJoin));
+        if (milestone.isViolation)
+            painter.drawLine(QPointF(x, -2 * radius), QPointF(x, 2 * radius));
+        painter.setBrush(look_.color(isReached ? milestone.ink : Ink::panel));
+        const QPointF corners[] = {{x - radius, 0}, {x, -radius}, {x + radius, 0}, {x, radius}};
+        painter.drawPolygon(corners, 4);
+        // The editor's flags take the place of the labels.
+        if (flags_ || !hasRoomForText() || milestone.label.empty()) continue;
+        const bool isLatest =
+            isReached && (i + 1 == milestones.size() || milestones[i + 1].step > now);
+        painter.setFont(stripFont(look_, 12, isLatest ? QFont::DemiBold : QFont::Medium));
+        painter.setPen(QPen(look_.color(isLatest ? milestone.ink : Ink::muted), 0.7));
+        painter.drawText(QPointF(milestone.labelLeft, strip_layout::labelBaseline),
+                         QString::fromStdString(milestone.label));
+        // A label can span several diamonds, so a stem points at its own.
+        painter.drawLine(QPointF(x, -radius - 2), QPointF(x, strip_layout::labelBaseline + 3));
     }
-    // A triangle below the bar points at each step in which a flaw changed a decision.
+}
+
+// The other branches, and a triangle at each step in which a flaw changed a decision.
+void TimelineStrip::paintBelowTrack(QPainter& painter) const {
+    const session::TimelineView& view = model_.view();
+    painter.setPen(QPen(look_.color(Ink::muted), 2, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    for (std::size_t i = 0; i < view.lanes.size(); ++i) {
+        const session::TimelineView::Lane& lane = view.lanes[i];
+        const QPointF path[] = {
+            {lane.from, 3}, {lane.from, stripLaneY(i)}, {lane.to, stripLaneY(i)}};
+        painter.drawPolyline(path, 3);
+    }
     painter.setPen(Qt::NoPen);
     painter.setBrush(look_.color(Ink::no));
-    for (const Step step : flawedSteps_) {
-        const QPointF tip(placeOf(step), bar.bottom() + look_.pixels(3));
-        const QPointF corners[] = {tip, tip + QPointF(-0.5, 0.8) * size,
-                                   tip + QPointF(0.5, 0.8) * size};
+    for (const double x : view.flaws) {
+        const QPointF corners[] = {{x, 8}, {x - 4.5, 15}, {x + 4.5, 15}};
         painter.drawPolygon(corners, 3);
     }
-    const std::size_t most = 2000;
-    const std::size_t stride = marks_.size() / most + 1;
-    for (const bool important : {true, false}) {
-        for (std::size_t i = 0; i < marks_.size(); i += stride) {
-            const Glyph glyph = marks_[i].kind->glyph;
-            const bool first = glyph == Glyph::star || glyph == Glyph::cross;
-            if (first == important) draw(glyph, placeOf(marks_[i].step));
-        }
-    }
 }
 
-void TimelineStrip::paintLanes(QPainter& painter) {
-    for (std::size_t i = 0; i < lanes_.size(); ++i) {
-        const QRectF lane = laneRect(i);
-        painter.setPen(QPen(look_.color(Ink::muted), 1.2));
-        painter.drawLine(QPointF(lane.left(), barRect().bottom()),
-                         QPointF(lane.left(), lane.center().y()));
-        painter.setPen(Qt::NoPen);
-        painter.setBrush(look_.color(Ink::muted));
-        painter.drawRoundedRect(lane, lane.height() / 2, lane.height() / 2);
-    }
+void TimelineStrip::paintPageArrows(QPainter& painter) const {
+    painter.setPen(QPen(look_.color(Ink::accent), 1.6, Qt::SolidLine, Qt::RoundCap));
+    const auto arrow = [&](double end, double direction) {
+        const double tip = end + direction * (strip_layout::margin - 2);
+        const QPointF path[] = {{tip - 4 * direction, -4}, {tip, 0}, {tip - 4 * direction, 4}};
+        painter.drawPolyline(path, 3);
+    };
+    if (model_.view().previousPage) arrow(0, -1);
+    if (model_.view().nextPage) arrow(trackWidth(), 1);
 }
 
-void TimelineStrip::paintHandle(QPainter& painter, const QRectF& bar) {
-    const QPointF center(placeOf(handleStep()), bar.center().y());
-    const double radius = look_.pixels(hasFocus() ? 9 : 8);
-    painter.setPen(QPen(look_.color(hasFocus() ? Ink::text : Ink::panel), 2));
-    painter.setBrush(look_.color(Ink::accent));
-    painter.drawEllipse(center, radius, radius);
+const session::TimelineView::Lane* TimelineStrip::laneAt(QPointF point) const {
+    const auto& lanes = model_.view().lanes;
+    const session::TimelineView::Lane* found = nullptr;
+    for (std::size_t i = 0; i < lanes.size(); ++i) {
+        const QRectF line(lanes[i].from, stripLaneY(i), lanes[i].to - lanes[i].from, 0);
+        if (line.adjusted(-3, -2, 3, 6).contains(point)) found = &lanes[i];
+    }
+    return found;
 }
 
-int TimelineStrip::laneUnder(QPointF place) const {
-    for (std::size_t i = 0; i < lanes_.size(); ++i) {
-        if (laneRect(i).adjusted(-3, -2, 3, 2).contains(place)) return static_cast<int>(i);
+std::optional<Step> TimelineStrip::targetAt(QPointF point) const {
+    const session::TimelineView& view = model_.view();
+    const bool isOnLabels = !flags_ && point.y() < -strip_layout::handleRadius;
+    for (const session::TimelineMilestone& milestone : view.milestones) {
+        const double inLabel = point.x() - milestone.labelLeft;
+        const bool hitsLabel =
+            !milestone.label.empty() && inLabel >= 0 && inLabel <= milestone.labelWidth;
+        const bool hitsDiamond = std::abs(point.x() - milestone.x) <= session::diamondPitch / 2;
+        if (isOnLabels ? hitsLabel : hitsDiamond) return milestone.step;
     }
-    return -1;
+    if (point.x() < -strip_layout::diamondRadius) return view.previousPage;
+    return point.x() > trackWidth() + strip_layout::diamondRadius ? view.nextPage : std::nullopt;
 }
 
 void TimelineStrip::mousePressEvent(QMouseEvent* event) {
     if (event->button() != Qt::LeftButton || !session_.hasRun()) return;
+    layOut();
     const std::vector<QRectF> rects = flagRects();
     for (std::size_t i = 0; flags_ && i < rects.size(); ++i)
         if (rects[i].contains(event->position())) return Q_EMIT stopClicked((*flags_)[i].stop);
-    const int lane = laneUnder(event->position());
-    if (lane >= 0) {
-        const Lane chosen = lanes_[static_cast<std::size_t>(lane)];
-        session_.run().goTo(
-            chosen.branch,
-            std::max(chosen.from, std::min(chosen.to, static_cast<Step>(chosen.from + 1))));
-        return;
-    }
+    const QPointF point = onTrack(event->position());
+    if (const auto* lane = laneAt(point)) return session_.run().goTo(lane->branch, lane->step);
+    const std::optional<Step> target = targetAt(point);
+    // A slight slip of the hand must not leave the milestone that was clicked.
+    pressedX_ = target ? std::optional(point.x()) : std::nullopt;
     dragging_ = true;
-    session_.run().goTo(stepAt(event->position().x()));
+    model_.goTo(target.value_or(model_.stepAt(point.x())));
+    layOut();
 }
 
 void TimelineStrip::mouseMoveEvent(QMouseEvent* event) {
-    if (!dragging_) {
-        setCursor(laneUnder(event->position()) >= 0 ? Qt::PointingHandCursor : Qt::ArrowCursor);
-        return;
-    }
-    const Step step = stepAt(event->position().x());
-    if (step != session_.timeline().step()) session_.run().goTo(step);
+    const QPointF point = onTrack(event->position());
+    if (!dragging_)
+        return setCursor(laneAt(point) || targetAt(point) ? Qt::PointingHandCursor
+                                                          : Qt::ArrowCursor);
+    if (pressedX_ && std::abs(point.x() - *pressedX_) < strip_layout::diamondRadius) return;
+    pressedX_.reset();
+    const Step step = model_.stepAt(point.x());
+    if (step != session_.timeline().step()) model_.goTo(step);
 }
 
 void TimelineStrip::mouseReleaseEvent(QMouseEvent*) { dragging_ = false; }
@@ -359,32 +371,26 @@ void TimelineStrip::keyPressEvent(QKeyEvent* event) {
 bool TimelineStrip::event(QEvent* event) {
     if (event->type() == QEvent::ToolTip && session_.hasRun()) {
         const auto* help = static_cast<QHelpEvent*>(event);
-        QToolTip::showText(help->globalPos(), tipText(tipAt(help->pos())), this);
+        layOut();
+        QToolTip::showText(help->globalPos(), tipText(tipAt(onTrack(help->pos()))), this);
         return true;
     }
+    if (event->type() == QEvent::Show || event->type() == QEvent::Resize)
+        flags_ || model_.isLaidOut() ? layOut() : follow();
     return QAbstractSlider::event(event);
 }
 
-QString TimelineStrip::tipAt(QPointF place) const {
-    const int lane = laneUnder(place);
-    if (lane >= 0) {
-        return tr("Go to %1").arg(lanes_[static_cast<std::size_t>(lane)].name);
+QString TimelineStrip::tipAt(QPointF point) const {
+    if (const auto* lane = laneAt(point))
+        return tr("Go to %1").arg(QString::fromStdString(lane->name));
+    const Step step = targetAt(point).value_or(model_.stepAt(point.x()));
+    QString era;
+    if (step <= session_.timeline().step() && !session_.lesson().isAsking()) {
+        for (const EraChange& change : session_.timeline().eras())
+            if (change.step <= step) era = eraLabel(change.era);
     }
-    Step step = stepAt(place.x());
-    // A mark nearby is what a click means.
-    for (const Mark& mark : marks_) {
-        if (std::abs(placeOf(mark.step) - place.x()) < look_.pixels(5)) step = mark.step;
-    }
-    for (const Step flawed : flawedSteps_)
-        if (std::abs(placeOf(flawed) - place.x()) < look_.pixels(5)) step = flawed;
-    const Timeline& timeline = session_.timeline();
-    QString tip = tr("Step %1 · %2 ms")
-                      .arg(step)
-                      .arg(QString::fromStdString(toMilliseconds(timeline.timeAt(step))));
-    const Event* event = session::mainEvent(timeline.eventsAt(step));
-    if (event && !session::isHidden(event, session_.lesson().view()))
-        tip += u'\n' + QString::fromStdString(told(*event, timeline.setup()).what);
-    return tip;
+    const QString tip = QString::fromStdString(model_.describe(step));
+    return era.isEmpty() ? tip : tr("%1 (%2)").arg(tip, era);
 }
 
 }  // namespace lockstep::window

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The run as a strip, a step beside the other: eras as bands, milestones and broken claims as
-// marks, branches as lanes below. Drag to scrub.
+// Draws session::TimelineModel: milestones as labeled diamonds, and other branches as lanes below
+// the track. Drag to scrub.
 #pragma once
 
 #include <QAbstractSlider>
+#include <QTimer>
+#include <QTransform>
 #include <optional>
 #include <vector>
 
 #include "figures/catalog.h"
+#include "session/playback/timeline_model.h"
 #include "window/look.h"
 #include "window/session.h"
 
@@ -22,9 +25,10 @@ public:
 
     QSize sizeHint() const override;
     // Where a step is, in pixels; for tests too.
-    double placeOf(double step) const;
-    Step stepAt(double place) const;
-    // What a band is called: "term 3", or "down".
+    double placeOf(Step step) const;
+    // Brings the layout up to date, which otherwise happens shortly after each step.
+    const session::TimelineView& currentView();
+    // What the tooltip calls an era: "term 3", or "down".
     QString eraLabel(std::uint32_t era) const;
 
     // A numbered flag above the strip, for a stop of the lesson that is being edited.
@@ -51,37 +55,31 @@ protected:
     bool event(QEvent* event) override;
 
 private:
-    struct Lane {
-        int branch = 0;
-        Step from = 0;
-        Step to = 0;
-        QString name;
-    };
-
-    void readHistory();
     void follow();
-    void readLanes();
-    void paintEras(QPainter& painter, const QRectF& bar);
-    void paintMarks(QPainter& painter, const QRectF& bar);
-    void paintFlags(QPainter& painter, const QRectF& bar);
-    void paintLanes(QPainter& painter);
-    void paintHandle(QPainter& painter, const QRectF& bar);
-    QRectF barRect() const;
-    QRectF laneRect(std::size_t lane) const;
-    int laneUnder(QPointF place) const;
-    QString tipAt(QPointF place) const;
-    double handleStep() const;
+    void layOut();
+    void paintTicks(QPainter& painter) const;
+    void paintMilestones(QPainter& painter) const;
+    void paintFlags(QPainter& painter) const;
+    void paintBelowTrack(QPainter& painter) const;
+    void paintPageArrows(QPainter& painter) const;
+    // From the model's units, with the origin at the left end of the track, to pixels.
+    QTransform trackTransform() const;
+    QPointF onTrack(QPointF place) const { return trackTransform().inverted().map(place); }
+    double trackWidth() const;
+    bool hasRoomForText() const;
+    const session::TimelineView::Lane* laneAt(QPointF point) const;
+    // The step of the diamond, label or page arrow at this point of the track.
+    std::optional<Step> targetAt(QPointF point) const;
+    QString tipAt(QPointF point) const;
 
     Session& session_;
     const Look& look_;
     const figures::FigureCatalog& figures_;
-    std::vector<Mark> marks_;
-    std::vector<Step> flawedSteps_;
-    std::vector<EraChange> eras_;
-    std::vector<Break> breaks_;
-    std::vector<Lane> lanes_;
+    session::TimelineModel model_;
+    QTimer layoutTimer_;
+    session::Lifetime lifetime_;
     std::optional<std::vector<StopFlag>> flags_;
-    double span_ = 24;  // steps from end to end
+    std::optional<double> pressedX_;
     bool dragging_ = false;
 };
 

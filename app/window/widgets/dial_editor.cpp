@@ -12,6 +12,7 @@
 #include <cmath>
 #include <utility>
 
+#include "session/sandbox/compact_settings.h"
 #include "session/sandbox/sandbox_controller.h"
 #include "session/sandbox/setting_scale.h"
 #include "window/call_later.h"
@@ -121,10 +122,7 @@ DialEditor::DialEditor(const Look& look, session::SandboxController& sandbox,
     if (dial_.headOnly) tip += tr("\nThis setting applies from the start of a run.");
     setToolTip(tip);
     columnIn(this);
-    constexpr std::int64_t largestStepped = 20;
-    const bool isSmallCount =
-        dial_.kind == DialKind::number && dial_.unset.empty() && dial_.most.low <= largestStepped;
-    if (isRow_ && isSmallCount) {
+    if (isRow_ && session::hasStepper(dial_)) {
         buildStepper();
         return;
     }

@@ -10,9 +10,6 @@
 
 namespace lockstep::window {
 
-// Paints a glyph of about this size around a point.
-void paintGlyph(QPainter& painter, const Look& look, Glyph glyph, QPointF center, double size);
-
 enum class Sign {
     play,
     pause,
