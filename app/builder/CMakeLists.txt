@@ -10,6 +10,7 @@ add_library(lockstep_builder STATIC
     branch_timeline.cpp
     controller.cpp
     options.cpp
+    popup_host.cpp
     positions.cpp
     preview_input.cpp
     sources.cpp

@@ -2,19 +2,20 @@
 #include "builder/options.h"
 
 #include <fmt/format.h>
+#include <algorithm>
 
 #include "base/message.h"
 #include "builder/forks.h"
+#include "builder/text_forms.h"
+#include "session/diagram/form_panel.h"
 
 namespace lockstep::builder {
 
-std::vector<TextOption> textOptions(const Document& document) {
-    return {{"Frame labels (a), (b), …", &Document::showsLabels},
-            {"Captions", &Document::showsCaptions},
-            {"Legend", &Document::showsLegend},
-            {"Either/or arrows", &Document::showsBranches, !forksOf(document).empty(),
-             document.showsLabels}};
-}
+using figures::Form;
+using figures::FormField;
+using figures::FormValues;
+
+namespace {
 
 bool isChart(const PanelOption& panel) { return panel.name.starts_with(chartPanelPrefix); }
 
@@ -35,6 +36,93 @@ std::string describeWorksheet(const Document& document) {
     return document.frames.size() > 1
                ? "Blanks the values after frame (a).\nSaving also writes the solution."
                : "Blanks the values.\nSaving also writes the solution.";
+}
+
+Form chartsForm(BuilderController& controller) {
+    Form form{.title = "Charts", .style = Form::Style::live};
+    std::vector<std::string> names;
+    for (const PanelOption& panel : controller.panels()) {
+        if (!isChart(panel)) continue;
+        form.fields.push_back(
+            {panel.title, FormField::Kind::checkbox, panel.isShown ? "on" : "off"});
+        names.push_back(panel.name);
+    }
+    form.submit = [&controller, names](const FormValues& values, std::size_t changed) {
+        const auto before = controller.document().panels;
+        controller.showPanel(names[changed], values[changed] == "on");
+        const bool isRefused = controller.document().panels == before;
+        return figures::rejected(isRefused ? "A figure needs at least one panel." : "");
+    };
+    return form;
+}
+
+void addPanelOptions(session::FormPanel& options, BuilderController& controller) {
+    constexpr std::size_t maxSingleColumn = 4;
+    constexpr std::size_t maxHalfWidthTitle = 13;
+    options.section = "Panels";
+    std::vector<PanelOption> panels = controller.panels();
+    if (std::any_of(panels.begin(), panels.end(), isChart))
+        options.addButton("Charts…", {}, [&controller] { return chartsForm(controller); });
+    std::erase_if(panels,
+                  [](const PanelOption& panel) { return isChart(panel) && !panel.isShown; });
+    for (const PanelOption& panel : panels) {
+        const auto show = [&controller, name = panel.name](bool isOn) {
+            controller.showPanel(name, isOn);
+        };
+        options.addCheckbox("panel/" + panel.name, panel.title, panel.isShown, show).isHalfWidth =
+            panels.size() > maxSingleColumn && panel.title.size() <= maxHalfWidthTitle;
+    }
+}
+
+void addTextOptions(session::FormPanel& options, BuilderController& controller) {
+    const Document& document = controller.document();
+    const auto add = [&](const char* name, const char* label,
+                         bool Document::*member) -> FormField& {
+        return options.addCheckbox(name, label, document.*member, [&controller, member](bool isOn) {
+            controller.edit([&](Document& next) { next.*member = isOn; });
+        });
+    };
+    options.section = "Text";
+    options.addButton("Rename…", "Use your own names for servers, keys and values",
+                      [&controller] { return namesForm(controller); });
+    options.addButton("Alt text…", "Edit the title and alt text",
+                      [&controller] { return altTextForm(controller); });
+    add("labels", "Frame labels (a), (b), …", &Document::showsLabels);
+    add("captions", "Captions", &Document::showsCaptions);
+    add("legend", "Legend", &Document::showsLegend);
+    if (!forksOf(document).empty())
+        add("branches", "Either/or arrows", &Document::showsBranches).isEnabled =
+            document.showsLabels;
+    options.section = {};
+    FormField& worksheet = add("worksheet", "Hide values (worksheet)", &Document::isWorksheet);
+    worksheet.kind = FormField::Kind::toggle;
+    worksheet.hint = describeWorksheet(document);
+}
+
+}  // namespace
+
+Form optionsForm(BuilderController& controller) {
+    const Document& document = controller.document();
+    session::FormPanel options;
+    addPanelOptions(options, controller);
+    addTextOptions(options, controller);
+    FormField size{"Size", FormField::Kind::pageSize, std::string(nameOf(document.size))};
+    size.choices = {{"slide", "Slide"}, {"half-slide", "Half slide"}, {"column", "Column"}};
+    size.hint = describeSize(document.size);
+    options.add("size", size, [&controller](const std::string& name) {
+        controller.edit([&](Document& next) { next.size = *slides::useNamed(name); });
+    });
+    using Theme = theme::Kind;
+    const auto setTheme = [&controller](Theme kind) {
+        controller.edit([kind](Document& next) { next.theme = kind; });
+    };
+    options.addList("theme", "Theme", document.theme,
+                    {{Theme::light, "Light"},
+                     {Theme::dark, "Dark"},
+                     {Theme::projector, "Projector"},
+                     {Theme::print, "Print"}},
+                    setTheme);
+    return options.form();
 }
 
 drawing::Size paperSize(const BuilderController& controller) {

@@ -30,17 +30,17 @@ void PreviewInput::takeFocus() {
 }
 
 Popup PreviewInput::activate(const Target& target, Activation how) {
-    std::vector<MenuEntry> menu = targetMenu(controller_, target);
+    figures::Form menu = targetMenu(controller_, target);
     if (how == Activation::fullMenu) {
-        for (MenuEntry& entry : frameMenu(controller_))
-            menu.push_back(std::move(entry));
+        for (figures::Form::Button& entry : frameMenu(controller_).buttons)
+            menu.buttons.push_back(std::move(entry));
     } else if (target.kind != Target::Kind::item) {
-        return {{}, menu.front().form, target};
+        return {menu.buttons.front().press().form, target};
     } else if (how == Activation::quick) {
-        menu.front().run();
+        menu.buttons.front().press();
         return {};
     }
-    return {std::move(menu), {}, target};
+    return {figures::showForm(std::move(menu)).form, target};
 }
 
 Popup PreviewInput::click(drawing::Point point, Activation how) {

@@ -9,8 +9,7 @@ namespace lockstep::builder {
 
 // What the front end should open: a menu, a form or neither.
 struct Popup {
-    std::vector<MenuEntry> menu = {};
-    std::optional<TextForm> form = {};
+    std::shared_ptr<const figures::Form> form = {};
     std::optional<Target> target = {};
 };
 

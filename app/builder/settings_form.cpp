@@ -47,27 +47,32 @@ std::string readTypedWeight(const std::string& typed, std::int64_t& weight) {
 
 }  // namespace
 
-TextForm settingsForm(BuilderController& controller) {
+figures::Form settingsForm(BuilderController& controller) {
     const Timeline& run = *controller.document().run;
     const Setup& setup = run.setup();
-    TextForm form{"Settings", {}, {}, "These apply from the start of the run, on every branch."};
-    form.isWide = true;
+    using Kind = figures::FormField::Kind;
+    std::vector<figures::FormField> fields;
     const std::size_t weights = hasServerWeights(run.topic().info()) ? setup.serverCount() : 0;
     for (std::size_t i = 0; i < weights; ++i) {
         const ScenarioServer& server = setup.scenario.servers[i];
-        form.fields.push_back(
-            {"Weight of " + setup.label(server.name), std::to_string(server.weight)});
+        fields.push_back(
+            {"Weight of " + setup.label(server.name), Kind::text, std::to_string(server.weight)});
     }
     std::vector<const DialInfo*> dials;
     for (const session::SettingRow& row : figureSettings(controller.document())) {
         const DialInfo& dial = *dials.emplace_back(&run.topic().info().dials[row.dial]);
-        form.fields.push_back({row.text.label, toText(dial, run.start().dial(row.dial), &setup)});
+        fields.push_back(
+            {row.text.label, Kind::text, toText(dial, run.start().dial(row.dial), &setup)});
         if (dial.kind != DialKind::choice) continue;
+        figures::FormField& list = fields.back();
+        list.kind = Kind::list;
         for (std::size_t i = 0; i < dial.choices.size(); ++i)
-            form.fields.back().choices.push_back({dial.choices[i], row.text.choices[i].label});
+            list.choices.push_back({dial.choices[i], row.text.choices[i].label});
+        if (std::count(dial.choices.begin(), dial.choices.end(), list.value) == 0)
+            list.choices.push_back({list.value, list.value});
     }
-    form.submit = [&controller, &setup, weights, dials,
-                   fields = form.fields](const TextForm::Values& values) {
+    const auto apply = [&controller, &setup, weights, dials,
+                        fields](const figures::FormValues& values) {
         Scenario header = setup.scenario;
         bool hasChanged = false;
         for (std::size_t i = 0; i < fields.size(); ++i) {
@@ -86,6 +91,9 @@ TextForm settingsForm(BuilderController& controller) {
         }
         return hasChanged ? controller.restartWith(header) : std::string();
     };
+    figures::Form form = editorForm("Settings", fields, apply,
+                                    "These apply from the start of the run, on every branch.");
+    form.isWide = true;
     return form;
 }
 

@@ -11,20 +11,37 @@
 namespace lockstep::builder {
 namespace {
 
+using MenuEntry = figures::Form::Button;
+
+MenuEntry commandEntry(const std::string& label, bool isEnabled, const std::function<void()>& run) {
+    const auto press = [run] {
+        run();
+        return figures::Response{};
+    };
+    return {.label = label, .press = press, .isEnabled = isEnabled};
+}
+
+MenuEntry formEntry(const std::string& label, const figures::Form& form) {
+    return {label, [form] { return figures::showForm(form); }};
+}
+
+figures::Form menuOfFrame(std::size_t frame, std::vector<MenuEntry> entries) {
+    return {.title = "Frame " + frameLabel(frame), .buttons = std::move(entries)};
+}
+
 MenuEntry frameEditEntry(BuilderController& controller, const std::string& label,
                          const std::function<void(Frame&)>& change) {
-    MenuEntry entry{label, [&controller, change, frame = controller.selected()] {
-                        controller.edit([&](Document& next) { change(next.frames[frame]); });
-                    }};
     Frame changed = controller.selectedFrame();
     change(changed);
-    entry.isEnabled = changed != controller.selectedFrame();
-    return entry;
+    const auto run = [&controller, change, frame = controller.selected()] {
+        controller.edit([&](Document& next) { change(next.frames[frame]); });
+    };
+    return commandEntry(label, changed != controller.selectedFrame(), run);
 }
 
 void addCalloutEntries(std::vector<MenuEntry>& menu, BuilderController& controller,
                        std::size_t callout) {
-    menu.push_back({"Edit callout…", {}, calloutForm(controller, callout)});
+    menu.push_back(formEntry("Edit callout…", calloutForm(controller, callout)));
     menu.push_back(frameEditEntry(controller, "Remove callout", [callout](Frame& frame) {
         frame.callouts.erase(frame.callouts.begin() + static_cast<std::ptrdiff_t>(callout));
     }));
@@ -47,9 +64,9 @@ std::vector<MenuEntry> diagramItemMenu(BuilderController& controller, const draw
     for (std::size_t i = 0; i < frame.callouts.size(); ++i)
         if (isItem(frame.callouts[i].item)) addCalloutEntries(menu, controller, i);
     if (menu.size() == 1)
-        menu.push_back({"Add callout…", {}, newCalloutForm(controller, id.key())});
+        menu.push_back(formEntry("Add callout…", newCalloutForm(controller, id.key())));
     if (const std::string name = editableName(id); !name.empty())
-        menu.push_back({"Rename…", {}, namesForm(controller, name)});
+        menu.push_back(formEntry("Rename…", namesForm(controller, name)));
     return menu;
 }
 
@@ -126,47 +143,51 @@ const Target& neighborOf(const std::vector<Target>& targets, const Target& from,
     return *best;
 }
 
-std::vector<MenuEntry> targetMenu(BuilderController& controller, const Target& target) {
+figures::Form targetMenu(BuilderController& controller, const Target& target) {
     controller.select(target.frame);
     const PlacedFrame& placed = controller.composition().frames[target.frame];
     std::vector<MenuEntry> menu;
     switch (target.kind) {
-        case Target::Kind::item: return diagramItemMenu(controller, placed.items[target.index].id);
+        case Target::Kind::item:
+            menu = diagramItemMenu(controller, placed.items[target.index].id);
+            break;
         case Target::Kind::callout: addCalloutEntries(menu, controller, target.index); break;
         case Target::Kind::heading:
-            menu.push_back({"Edit heading…", {}, headingForm(controller)});
+            menu.push_back(formEntry("Edit heading…", headingForm(controller)));
             break;
         case Target::Kind::caption:
-            menu.push_back(
-                {placed.isBlank ? "Edit question…" : "Edit caption…", {}, captionForm(controller)});
+            menu.push_back(formEntry(placed.isBlank ? "Edit question…" : "Edit caption…",
+                                     captionForm(controller)));
             break;
     }
-    return menu;
+    return menuOfFrame(target.frame, std::move(menu));
 }
 
-std::vector<MenuEntry> frameMenu(BuilderController& controller) {
+figures::Form frameMenu(BuilderController& controller) {
     const std::size_t index = controller.selected();
     const std::size_t count = controller.document().frames.size();
     const auto swapWith = [&controller](std::size_t other) {
         return [&controller, other] { controller.swapWithFrame(other); };
     };
     const char* step = controller.showsSpaceTime() ? "Choose the steps…" : "Choose the step…";
-    return {{step, {}, stepForm(controller), true, true},
-            {"Swap with the previous frame", swapWith(index - 1), {}, index > 0},
-            {"Swap with the next frame", swapWith(index + 1), {}, index + 1 < count},
-            frameEditEntry(controller, "Reset heading and caption",
-                           [](Frame& frame) { frame.heading = frame.caption = std::nullopt; }),
-            frameEditEntry(controller, "Clear highlights and callouts",
-                           [](Frame& frame) {
-                               frame.highlights.clear();
-                               frame.callouts.clear();
-                           }),
-            {"Add a frame at the same step",
-             [&controller, at = controller.selectedFrame().at] { controller.addFrame(at); },
-             {},
-             count < maxFrames,
-             true},
-            {"Remove frame", [&controller] { controller.removeFrame(); }, {}, count > 1}};
+    std::vector<MenuEntry> menu{
+        formEntry(step, stepForm(controller)),
+        commandEntry("Swap with the previous frame", index > 0, swapWith(index - 1)),
+        commandEntry("Swap with the next frame", index + 1 < count, swapWith(index + 1)),
+        frameEditEntry(controller, "Reset heading and caption",
+                       [](Frame& frame) { frame.heading = frame.caption = std::nullopt; }),
+        frameEditEntry(controller, "Clear highlights and callouts",
+                       [](Frame& frame) {
+                           frame.highlights.clear();
+                           frame.callouts.clear();
+                       }),
+        commandEntry(
+            "Add a frame at the same step", count < maxFrames,
+            [&controller, at = controller.selectedFrame().at] { controller.addFrame(at); })};
+    menu.front().startsGroup = menu.back().startsGroup = true;
+    menu.push_back(
+        commandEntry("Remove frame", count > 1, [&controller] { controller.removeFrame(); }));
+    return menuOfFrame(index, std::move(menu));
 }
 
 }  // namespace lockstep::builder

@@ -27,18 +27,9 @@ const Target* targetAt(const std::vector<Target>& targets, const Composition& co
 const Target& neighborOf(const std::vector<Target>& targets, const Target& from,
                          drawing::Point direction);
 
-// Runs a command or opens a form.
-struct MenuEntry {
-    std::string label;
-    std::function<void()> run = {};
-    std::optional<TextForm> form = {};
-    bool isEnabled = true;
-    bool startsGroup = false;
-};
-
 // Selects the target's frame. The first entry is the default: it edits text or highlights an item.
-std::vector<MenuEntry> targetMenu(BuilderController& controller, const Target& target);
+figures::Form targetMenu(BuilderController& controller, const Target& target);
 // For the selected frame.
-std::vector<MenuEntry> frameMenu(BuilderController& controller);
+figures::Form frameMenu(BuilderController& controller);
 
 }  // namespace lockstep::builder

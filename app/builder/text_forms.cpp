@@ -12,6 +12,11 @@
 #include "kernel/characters.h"
 
 namespace lockstep::builder {
+
+using figures::Form;
+using figures::FormField;
+using figures::FormValues;
+
 namespace {
 
 constexpr std::size_t maxTypedFrameText = 500;
@@ -23,20 +28,29 @@ std::string typedLengthError(const std::string& value, std::size_t limit) {
                          {{"count", text::grouped(limit)}});
 }
 
+FormField lineField(const std::string& label, const std::string& value,
+                    const std::string& placeholder = {}) {
+    return {.label = label, .value = value, .placeholder = placeholder};
+}
+
+FormField paragraphField(const std::string& label, const std::string& value) {
+    return {label, FormField::Kind::paragraph, value};
+}
+
 // Unchanged text is not stored, so a default caption keeps following its step.
-TextForm frameTextForm(BuilderController& controller, const TextForm::Field& field,
-                       const std::function<void(Frame&, const std::string&)>& store) {
+Form frameTextForm(BuilderController& controller, const FormField& field,
+                   const std::function<void(Frame&, const std::string&)>& store) {
     const std::size_t frame = controller.selected();
-    return {text::message("{text} for frame {label}",
-                          {{"text", field.label}, {"label", frameLabel(frame)}}),
-            {field},
-            [&controller, frame, store, old = field.value](const TextForm::Values& values) {
-                if (values[0] == old) return std::string();
-                std::string error = typedLengthError(values[0], maxTypedFrameText);
-                if (error.empty())
-                    controller.edit([&](Document& next) { store(next.frames[frame], values[0]); });
-                return error;
-            }};
+    const auto apply = [&controller, frame, store, old = field.value](const FormValues& values) {
+        if (values[0] == old) return std::string();
+        std::string error = typedLengthError(values[0], maxTypedFrameText);
+        if (error.empty())
+            controller.edit([&](Document& next) { store(next.frames[frame], values[0]); });
+        return error;
+    };
+    return editorForm(text::message("{text} for frame {label}",
+                                    {{"text", field.label}, {"label", frameLabel(frame)}}),
+                      {field}, apply);
 }
 
 std::optional<Step> readTypedStep(std::string typed, Step last) {
@@ -48,51 +62,47 @@ std::optional<Step> readTypedStep(std::string typed, Step last) {
     return step;
 }
 
-std::string typedOnOneLine(std::string_view typed) {
-    constexpr std::u32string_view breaks = U" \t\n\v\f\r\x85\u2028\u2029";
-    std::string line;
-    while (!typed.empty()) {
-        const Character next = firstCharacter(typed);
-        if (isSpace(next.code) || breaks.find(next.code) != std::u32string_view::npos) {
-            if (!line.empty() && line.back() != ' ') line += ' ';
-        } else if (!isControl(next.code)) {
-            line += typed.substr(0, next.length);
-        }
-        typed.remove_prefix(std::max<std::size_t>(1, next.length));
-    }
-    if (line.ends_with(' ')) line.pop_back();
-    return line;
-}
-
 }  // namespace
 
-TextForm headingForm(BuilderController& controller) {
+Form editorForm(std::string title, std::vector<FormField> fields,
+                std::function<std::string(const FormValues&)> apply, std::string hint) {
+    Form form{std::move(title), std::move(fields)};
+    form.submit = [run = std::move(apply)](const FormValues& values, std::size_t) {
+        return figures::rejected(run(values));
+    };
+    form.style = Form::Style::editor;
+    form.submitLabel = "Done";
+    form.hint = std::move(hint);
+    return form;
+}
+
+Form headingForm(BuilderController& controller) {
     const PlacedFrame& placed = controller.composition().frames[controller.selected()];
-    return frameTextForm(controller, {"Heading", placed.heading},
+    return frameTextForm(controller, lineField("Heading", placed.heading),
                          [](Frame& frame, const std::string& value) { frame.heading = value; });
 }
 
-TextForm captionForm(BuilderController& controller) {
+Form captionForm(BuilderController& controller) {
     const PlacedFrame& placed = controller.composition().frames[controller.selected()];
-    TextForm form =
-        frameTextForm(controller, {placed.isBlank ? "Question" : "Caption", placed.caption, true},
-                      [isBlank = placed.isBlank](Frame& frame, const std::string& value) {
-                          (isBlank ? frame.question : frame.caption.emplace()) = value;
-                      });
+    Form form = frameTextForm(
+        controller, paragraphField(placed.isBlank ? "Question" : "Caption", placed.caption),
+        [isBlank = placed.isBlank](Frame& frame, const std::string& value) {
+            (isBlank ? frame.question : frame.caption.emplace()) = value;
+        });
     form.hint = "Use **asterisks** for bold.";
     return form;
 }
 
-TextForm newCalloutForm(BuilderController& controller, const std::string& item) {
-    return frameTextForm(controller, {"Callout", "", true},
+Form newCalloutForm(BuilderController& controller, const std::string& item) {
+    return frameTextForm(controller, paragraphField("Callout", ""),
                          [item](Frame& frame, const std::string& value) {
                              frame.callouts.push_back({item, value});
                          });
 }
 
-TextForm calloutForm(BuilderController& controller, std::size_t callout) {
-    TextForm form = frameTextForm(
-        controller, {"Callout", controller.selectedFrame().callouts[callout].text, true},
+Form calloutForm(BuilderController& controller, std::size_t callout) {
+    Form form = frameTextForm(
+        controller, paragraphField("Callout", controller.selectedFrame().callouts[callout].text),
         [callout](Frame& frame, const std::string& value) {
             frame.callouts[callout].text = value;
             std::erase_if(frame.callouts, [](const auto& one) { return one.text.empty(); });
@@ -101,12 +111,12 @@ TextForm calloutForm(BuilderController& controller, std::size_t callout) {
     return form;
 }
 
-TextForm stepForm(BuilderController& controller) {
+Form stepForm(BuilderController& controller) {
     const lesson::RunPosition at = controller.selectedFrame().at;
     const Step tip =
         positionAt(*controller.document().run, at.branch, std::numeric_limits<Step>::max()).step;
     const std::string range = text::message("Enter a step from 0 to {last}.", {{"last", tip}});
-    const auto submit = [&controller, at, tip, range](const TextForm::Values& values) {
+    const auto submit = [&controller, at, tip, range](const FormValues& values) {
         using Undo = BuilderController::Undo;
         const auto step = readTypedStep(values.front(), tip);
         if (!step) return std::string(range);
@@ -118,58 +128,54 @@ TextForm stepForm(BuilderController& controller) {
             controller.setFirstStep(*first, hasMoved ? Undo::sameStep : Undo::newStep);
         return std::string();
     };
-    TextForm form{
+    Form form = editorForm(
         text::message("Step of frame {label}", {{"label", frameLabel(controller.selected())}}),
-        {{"Step", std::to_string(at.step)}},
-        submit,
-        range};
+        {lineField("Step", std::to_string(at.step))}, submit, range);
     if (controller.showsSpaceTime()) {
-        form.fields.push_back(
-            {"Space-time diagram starts at", std::to_string(controller.selectedFrame().firstStep)});
+        form.fields.push_back(lineField("Space-time diagram starts at",
+                                        std::to_string(controller.selectedFrame().firstStep)));
     }
     return form;
 }
 
-TextForm altTextForm(BuilderController& controller) {
+Form altTextForm(BuilderController& controller) {
     const Document& document = controller.document();
     const drawing::Figure& figure = controller.composition().figure;
-    return {"Title and alt text",
-            {{"Title", document.title, false, figure.title},
-             {"Alt text", document.altText, true, figure.description.text}},
-            [&controller](const TextForm::Values& values) {
-                std::string error = typedLengthError(values[0], maxTypedFrameText);
-                if (error.empty()) error = typedLengthError(values[1], maxTypedAltText);
-                if (!error.empty()) return error;
-                controller.edit([&](Document& next) {
-                    next.title = values[0];
-                    next.altText = values[1];
-                });
-                return error;
-            },
-            "Screen readers read the alt text. If you leave it empty, Lockstep describes the "
-            "frames. On a worksheet, your text goes only into the solution.",
-            true};
-}
-
-TextForm namesForm(BuilderController& controller, const std::string& only) {
-    const auto names = only.empty() ? editableNames(controller) : std::vector{only};
-    TextForm form{"Rename", {}, [&controller, names](const TextForm::Values& values) {
-                      Labels labels;
-                      for (std::size_t i = 0; i < names.size(); ++i)
-                          labels[names[i]] = values[i].empty() ? names[i] : values[i];
-                      return applyLabels(controller, labels);
-                  }};
-    for (const std::string& name : names)
-        form.fields.push_back({name, controller.document().run->setup().label(name), false, name});
-    form.hint = "Names change in every frame and caption. The run stays the same.";
+    const auto apply = [&controller](const FormValues& values) {
+        std::string error = typedLengthError(values[0], maxTypedFrameText);
+        if (error.empty()) error = typedLengthError(values[1], maxTypedAltText);
+        if (!error.empty()) return error;
+        controller.edit([&](Document& next) {
+            next.title = values[0];
+            next.altText = values[1];
+        });
+        return error;
+    };
+    Form form = editorForm(
+        "Title and alt text",
+        {lineField("Title", document.title, figure.title),
+         paragraphField("Alt text", document.altText)},
+        apply,
+        "Screen readers read the alt text. If you leave it empty, Lockstep describes the "
+        "frames. On a worksheet, your text goes only into the solution.");
+    form.fields.back().placeholder = figure.description.text;
+    form.isWide = true;
     return form;
 }
 
-std::string submitTyped(const TextForm& form, TextForm::Values typed) {
-    typed.resize(form.fields.size());
-    for (std::string& value : typed)
-        value = typedOnOneLine(value);
-    return form.submit(typed);
+Form namesForm(BuilderController& controller, const std::string& only) {
+    const auto names = only.empty() ? editableNames(controller) : std::vector{only};
+    Form form = editorForm("Rename", {}, [&controller, names](const FormValues& values) {
+        Labels labels;
+        for (std::size_t i = 0; i < names.size(); ++i)
+            labels[names[i]] = values[i].empty() ? names[i] : values[i];
+        return applyLabels(controller, labels);
+    });
+    for (const std::string& name : names)
+        form.fields.push_back(
+            lineField(name, controller.document().run->setup().label(name), name));
+    form.hint = "Names change in every frame and caption. The run stays the same.";
+    return form;
 }
 
 }  // namespace lockstep::builder

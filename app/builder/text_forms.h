@@ -3,43 +3,25 @@
 #pragma once
 
 #include "builder/controller.h"
+#include "figures/form.h"
 
 namespace lockstep::builder {
 
-struct TextForm {
-    struct Choice {
-        std::string value;
-        std::string label;
-    };
-    struct Field {
-        std::string label;
-        std::string value;
-        bool isLong = false;
-        std::string placeholder = {};
-        std::vector<Choice> choices = {};  // if there are any, the field is a list
-    };
-    using Values = std::vector<std::string>;  // one line for each field, without outer spaces
-
-    std::string title;
-    std::vector<Field> fields;
-    std::function<std::string(const Values&)> submit;  // returns an error, or nothing
-    std::string hint = {};
-    bool isWide = false;
-};
+// `apply` changes the document, or returns an error.
+figures::Form editorForm(std::string title, std::vector<figures::FormField> fields,
+                         std::function<std::string(const figures::FormValues&)> apply,
+                         std::string hint = {});
 
 // These edit the selected frame. A blank frame's caption is its question.
-TextForm headingForm(BuilderController& controller);
-TextForm captionForm(BuilderController& controller);
-TextForm newCalloutForm(BuilderController& controller, const std::string& item);
-TextForm calloutForm(BuilderController& controller, std::size_t callout);
-TextForm stepForm(BuilderController& controller);
+figures::Form headingForm(BuilderController& controller);
+figures::Form captionForm(BuilderController& controller);
+figures::Form newCalloutForm(BuilderController& controller, const std::string& item);
+figures::Form calloutForm(BuilderController& controller, std::size_t callout);
+figures::Form stepForm(BuilderController& controller);
 
-TextForm settingsForm(BuilderController& controller);
-TextForm altTextForm(BuilderController& controller);
+figures::Form settingsForm(BuilderController& controller);
+figures::Form altfigures::Form(BuilderController& controller);
 // For one name, or else for all that can be changed.
-TextForm namesForm(BuilderController& controller, const std::string& only = {});
-
-// Submits values as they were typed or pasted, with line breaks and control characters.
-std::string submitTyped(const TextForm& form, TextForm::Values typed);
+figures::Form namesForm(BuilderController& controller, const std::string& only = {});
 
 }  // namespace lockstep::builder

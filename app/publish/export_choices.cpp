@@ -6,54 +6,176 @@
 
 #include "figures/picture.h"
 #include "publish/pictures.h"
+#include "session/diagram/form_input.h"
+#include "session/diagram/form_panel.h"
 
 namespace lockstep::publish {
 
 namespace {
 
-template <class Value>
-ExportOption optionFor(Value value, const char* label) {
-    return {static_cast<int>(value), label};
+using session::FormPanel;
+
+// These numbers are stored in the settings.
+constexpr int automaticSizeCode = -1;
+constexpr int outlinesCode = 100;
+
+constexpr int formatCode(exporting::Format format, bool outlines = false) {
+    return static_cast<int>(format) + (outlines ? outlinesCode : 0);
+}
+int sizeCode(std::optional<slides::Use> use) {
+    return use ? static_cast<int>(*use) : automaticSizeCode;
+}
+
+bool hasStepRange(const ExportSource& source, const ExportChoices& choices) {
+    return choices.extent != Extent::moment && source.lastStep();
+}
+
+bool allowsNotesPages(const ExportChoices& choices) {
+    return choices.extent != Extent::handout && choices.format == exporting::Format::pdf &&
+           choices.isDeck();
+}
+
+FormPanel::Options<Extent> extentOptions(const ExportSource& source) {
+    if (!source.hasRun()) {
+        return {{Extent::stops, "All slides"},
+                {Extent::handout, "Student handout"},
+                {Extent::strip, "Four-diagram overview"}};
+    }
+    return {{Extent::moment, "Current view"},
+            {Extent::stops, "All slides"},
+            {Extent::milestones, "Every milestone"},
+            {Extent::steps, "Every step"},
+            {Extent::strip, "Four steps on one page"}};
+}
+
+FormPanel::Options<int> formatOptions(bool isDesktop) {
+    using exporting::Format;
+    FormPanel::Options<int> options{{formatCode(Format::pptx), "PowerPoint"},
+                                    {formatCode(Format::pdf), isDesktop ? "PDF" : "PDF or paper"},
+                                    {formatCode(Format::svg), "SVG for the web"},
+                                    {formatCode(Format::svg, true), "SVG for office apps"},
+                                    {formatCode(Format::png), "PNG"}};
+    if (isDesktop) {
+        options.insert(options.begin() + 1, {{formatCode(Format::html), "Web page"},
+                                             {formatCode(Format::mp4), "Video (MP4)"},
+                                             {formatCode(Format::gif), "Animated GIF"}});
+    }
+    return options;
+}
+
+void addStepField(FormPanel& panel, const char* name, const char* label, Step& step, Step last) {
+    figures::FormField field{label, figures::FormField::Kind::number, std::to_string(step)};
+    field.max = static_cast<double>(last);
+    field.isHalfWidth = true;
+    panel.add(name, field,
+              [&step](const std::string& value) { step = static_cast<Step>(std::stoull(value)); });
+}
+
+void addSizeAndTheme(FormPanel& panel, const ExportSource& source, ExportChoices& choices) {
+    using slides::Use;
+    using Theme = theme::Kind;
+    FormPanel::Options<int> sizes{
+        {automaticSizeCode, choices.isViewPicture() ? "As on screen" : "Automatic"},
+        {sizeCode(Use::slide), "Full slide"},
+        {sizeCode(Use::halfSlide), "Half slide"},
+        {sizeCode(Use::column), "Paper column"},
+        {sizeCode(Use::poster), "Poster"}};
+    if (!source.screen()) sizes.erase(sizes.begin());
+    const auto setSize = [&choices](int code) {
+        choices.use =
+            code == automaticSizeCode ? std::nullopt : std::optional(static_cast<Use>(code));
+    };
+    panel.addList("size", "Size", sizeCode(choices.use), sizes, setSize).isEnabled =
+        isPicture(choices.format);
+    panel.addList("theme", "Theme", choices.theme,
+                  {{Theme::projector, "Projector"},
+                   {Theme::print, "Print"},
+                   {Theme::light, "Light"},
+                   {Theme::dark, "Dark"}},
+                  [&choices](Theme kind) { choices.theme = kind; });
+}
+
+// The desktop disables a checkbox that has no effect, and the browser leaves it out.
+void addExportCheckboxes(FormPanel& panel, const ExportSource& source, ExportChoices& choices,
+                         ExportPlatform platform) {
+    using exporting::Format;
+    const bool isDesktop = platform == ExportPlatform::desktop;
+    const auto add = [&](const char* name, const char* label, bool& value, bool hasEffect = true,
+                         const char* reason = "") {
+        if (!hasEffect && !isDesktop) return;
+        auto& box = panel.addCheckbox(name, label, value, [&value](bool isOn) { value = isOn; });
+        box.isHalfWidth = true;
+        box.isEnabled = hasEffect;
+        if (!hasEffect) box.hint = reason;
+    };
+    add("text", "Text and captions", choices.text);
+    add("tables", "Logs and tables", choices.tables, !source.usesScreenPanels(choices.extent),
+        "To choose panels, right-click the diagram.");
+    add("crop", "Crop empty space", choices.crop);
+    add("transparent", "Transparent background", choices.transparent,
+        isDesktop || isPicture(choices.format));
+    if (platform == ExportPlatform::browserWithoutNotes) return;
+    if (isVideo(choices.format)) return add("subtitles", "Captions file (.vtt)", choices.subtitles);
+    if (choices.format == Format::pdf)
+        return add("notesPages", "Speaker notes", choices.notesPages, allowsNotesPages(choices));
+    add("notes", "Speaker notes", choices.notes,
+        choices.extent != Extent::handout && !isPicture(choices.format));
 }
 
 }  // namespace
 
-std::vector<ExportOption> extentOptions(const ExportSource& source) {
-    const ExportOption stops = optionFor(Extent::stops, "All slides");
-    const ExportOption strip = optionFor(Extent::strip, "Four steps on one page");
-    if (!source.hasRun()) {
-        return {stops, optionFor(Extent::handout, "Student handout"),
-                optionFor(Extent::strip, "Four-diagram overview")};
+ExportChoices defaultChoices(const ExportSource& source) {
+    ExportChoices choices;
+    choices.extent = extentOptions(source).front().first;
+    if (!source.screen()) choices.use = slides::Use::slide;
+    choices.to = source.lastStep().value_or(0);
+    return choices;
+}
+
+figures::Form exportForm(const ExportSource& source, ExportChoices& choices,
+                         ExportPlatform platform) {
+    FormPanel panel;
+    panel.addList("extent", "Content", choices.extent, extentOptions(source),
+                  [&choices](Extent extent) { choices.extent = extent; });
+    panel.addList("format", "Format", formatCode(choices.format, choices.outlines),
+                  formatOptions(platform == ExportPlatform::desktop), [&choices](int code) {
+                      choices.format = static_cast<exporting::Format>(code % outlinesCode);
+                      choices.outlines = code >= outlinesCode;
+                  });
+    if (hasStepRange(source, choices)) {
+        addStepField(panel, "from", "From step", choices.from, *source.lastStep());
+        addStepField(panel, "to", "To step", choices.to, *source.lastStep());
     }
-    return {optionFor(Extent::moment, "Current view"), stops,
-            optionFor(Extent::milestones, "Every milestone"),
-            optionFor(Extent::steps, "Every step"), strip};
+    addSizeAndTheme(panel, source, choices);
+    addExportCheckboxes(panel, source, choices, platform);
+    return panel.form();
 }
 
-std::vector<ExportOption> sizeOptions(const ExportSource& source, const ExportChoices& choices) {
-    std::vector<ExportOption> options{
-        {screenSize, choices.isViewPicture() ? "As on screen" : "Automatic"},
-        optionFor(slides::Use::slide, "Full slide"),
-        optionFor(slides::Use::halfSlide, "Half slide"),
-        optionFor(slides::Use::column, "Paper column"),
-        optionFor(slides::Use::poster, "Poster")};
-    if (!source.screen()) options.erase(options.begin());
-    return options;
+std::vector<std::string> storedChoices(const ExportChoices& choices) {
+    std::vector<std::string> stored;
+    for (const int code :
+         {static_cast<int>(choices.extent), formatCode(choices.format, choices.outlines),
+          sizeCode(choices.use), static_cast<int>(choices.theme)})
+        stored.push_back(std::to_string(code));
+    for (const bool isOn :
+         {choices.text, choices.tables, choices.crop, choices.transparent, choices.notes})
+        stored.emplace_back(isOn ? "1" : "0");
+    return stored;
 }
 
-std::vector<ExportOption> themeOptions() {
-    return {optionFor(theme::Kind::projector, "Projector"), optionFor(theme::Kind::print, "Print"),
-            optionFor(theme::Kind::light, "Light"), optionFor(theme::Kind::dark, "Dark")};
-}
-
-ExportFields fieldsFor(const ExportSource& source, const ExportChoices& choices) {
-    using exporting::Format;
-    const bool hasNotes = choices.extent != Extent::handout;
-    return {.range = choices.extent != Extent::moment && source.lastStep(),
-            .size = exporting::isPicture(choices.format),
-            .tables = !source.usesScreenPanels(choices.extent),
-            .notes = hasNotes && (choices.format == Format::pptx || choices.format == Format::html),
-            .notesPages = hasNotes && choices.format == Format::pdf && choices.isDeck()};
+ExportChoices restoredChoices(const ExportSource& source, const std::vector<std::string>& stored) {
+    constexpr std::size_t minStored = 8;  // 0.3.0 did not store `notes`
+    ExportChoices choices = defaultChoices(source);
+    if (stored.size() < minStored) return choices;
+    const figures::Form form = exportForm(source, choices);
+    auto next = stored.begin();
+    for (std::size_t i = 0; i < form.fields.size(); ++i)
+        if (form.fields[i].kind == figures::FormField::Kind::list)
+            session::setPanelField(form, i, *next++);
+    for (bool* isOn :
+         {&choices.text, &choices.tables, &choices.crop, &choices.transparent, &choices.notes})
+        if (next != stored.end()) *isOn = *next++ == "1";
+    return choices;
 }
 
 Plan planFor(const ExportSource& source, const ExportChoices& choices) {
@@ -70,7 +192,7 @@ Plan planFor(const ExportSource& source, const ExportChoices& choices) {
         plan.use = choices.use.value_or(slides::Use::slide);
     }
     plan.text = choices.text;
-    plan.notesPages = choices.notesPages && fieldsFor(source, choices).notesPages;
+    plan.notesPages = choices.notesPages && allowsNotesPages(choices);
     plan.notes = choices.notes || plan.notesPages;
     plan.tables = choices.tables;
     plan.crop = choices.crop;
@@ -82,7 +204,7 @@ Plan planFor(const ExportSource& source, const ExportChoices& choices) {
 
 std::vector<slides::Slide> chosenSlides(ExportSource& source, const ExportChoices& choices) {
     std::vector<slides::Slide> all = source.slidesFor(choices.extent);
-    if (!fieldsFor(source, choices).range) return all;
+    if (!hasStepRange(source, choices)) return all;
     std::erase_if(all, [&](const slides::Slide& slide) {
         return slide.at.step < choices.from || slide.at.step > choices.to;
     });

@@ -4,6 +4,7 @@
 
 #include <limits>
 
+#include "figures/form.h"
 #include "publish/deck.h"
 #include "publish/export_source.h"
 
@@ -21,28 +22,25 @@ struct ExportChoices {
     bool crop = false;
     bool notes = true;
     bool notesPages = false;  // replaces `notes` for a PDF
+    bool subtitles = false;   // replaces it for a video
+    bool transparent = false;
+    bool outlines = false;  // for SVG, because office programs ignore embedded fonts
 
     bool isDeck() const { return extent != Extent::moment && extent != Extent::strip; }
     bool isViewPicture() const { return extent == Extent::moment && exporting::isPicture(format); }
     bool isAsOnScreen() const { return isViewPicture() && !use; }
 };
 
-// An entry of a drop-down list. The value is that of an enumerator, or `screenSize`.
-struct ExportOption {
-    int value;
-    const char* label;
-};
-inline constexpr int screenSize = -1;
+// The browser has fewer formats, and a site may have been published without speaker notes.
+enum class ExportPlatform { desktop, browser, browserWithoutNotes };
 
-std::vector<ExportOption> extentOptions(const ExportSource& source);
-std::vector<ExportOption> sizeOptions(const ExportSource& source, const ExportChoices& choices);
-std::vector<ExportOption> themeOptions();
-
-// The fields that have an effect with these choices.
-struct ExportFields {
-    bool range, size, tables, notes, notesPages;
-};
-ExportFields fieldsFor(const ExportSource& source, const ExportChoices& choices);
+ExportChoices defaultChoices(const ExportSource& source);
+// The dialog's fields, which change `choices`. Build the form again after each change.
+figures::Form exportForm(const ExportSource& source, ExportChoices& choices,
+                         ExportPlatform platform = ExportPlatform::desktop);
+// The choices as the desktop's settings store them. Any that are not offered are not restored.
+std::vector<std::string> storedChoices(const ExportChoices& choices);
+ExportChoices restoredChoices(const ExportSource& source, const std::vector<std::string>& stored);
 
 Plan planFor(const ExportSource& source, const ExportChoices& choices);
 std::vector<slides::Slide> chosenSlides(ExportSource& source, const ExportChoices& choices);

@@ -10,7 +10,7 @@ add_library(lockstep_window STATIC
     dialogs/export_dialog.cpp dialogs/help_pages.cpp
     dialogs/picture_data.cpp
     forms/field_editor.cpp forms/form_menu.cpp forms/form_popup.cpp forms/form_view.cpp
-    forms/form_widget.cpp forms/in_place_editor.cpp
+    forms/form_fields.cpp forms/form_widget.cpp forms/in_place_editor.cpp
     learn/card.cpp learn/course_view.cpp learn/learn_page.cpp learn/overview.cpp
     learn/scenes.cpp learn/search_page.cpp learn/summary_view.cpp learn/words.cpp
     lesson/ask_card.cpp lesson/choice.cpp lesson/condition_row.cpp lesson/feedback_card.cpp

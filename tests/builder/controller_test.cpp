@@ -72,9 +72,12 @@ protected:
             result.push_back(frame.at.step);
         return result;
     }
-    std::vector<MenuEntry> menuOfFirst(Target::Kind kind) {
+    static std::string submit(const figures::Form& form, const figures::FormValues& values) {
+        return form.submit(values, 0).error;
+    }
+    std::vector<figures::Form::Button> menuOfFirst(Target::Kind kind) {
         for (const Target& target : targetsOf(*editor))
-            if (target.kind == kind) return targetMenu(*editor, target);
+            if (target.kind == kind) return targetMenu(*editor, target).buttons;
         return {};
     }
 
@@ -100,7 +103,7 @@ TEST_F(FigureEditing, ClicksAddFramesInTheOrderOfTheRun) {
 TEST_F(FigureEditing, ADragIsOneUndoStepAndTakesTheCaptionAlong) {
     click(0, 20);
     click(0, 10);
-    captionForm(*editor).submit({"Mine"});
+    submit(captionForm(*editor), {"Mine"});
     drag(at(0, 10), at(1, 60));
     EXPECT_THAT(steps(), ElementsAre(20, 60, 70));
     EXPECT_EQ(document().frames[1].caption, "Mine");
@@ -135,8 +138,8 @@ TEST_F(FigureEditing, KeysStayWithinTheRunAndKeepAChosenOrder) {
     const Step milestone = document().run->marks().front().step;
     EXPECT_THAT(steps(), ElementsAre(0, milestone));
     editor->swapWithFrame(0);
-    EXPECT_NE(stepForm(*editor).submit({"101"}), "");
-    EXPECT_EQ(stepForm(*editor).submit({"99"}), "");
+    EXPECT_NE(submit(stepForm(*editor), {"101"}), "");
+    EXPECT_EQ(submit(stepForm(*editor), {"99"}), "");
     EXPECT_THAT(steps(), ElementsAre(99, 0));
 }
 
@@ -185,33 +188,35 @@ TEST_F(FigureEditing, ABranchThatContinuesItsParentSharesItsLine) {
 
 TEST_F(FigureEditing, ItemsGetHighlightsAndCallouts) {
     const drawing::Figure plain = editor->composition().figure;
-    menuOfFirst(Target::Kind::item).at(0).run();
+    menuOfFirst(Target::Kind::item).at(0).press();
     EXPECT_FALSE(editor->composition().figure == plain);
-    menuOfFirst(Target::Kind::item).at(1).form->submit({"Look"});
-    EXPECT_NE(menuOfFirst(Target::Kind::callout).at(0).form->submit({std::string(501, 'x')}), "");
+    submit(*menuOfFirst(Target::Kind::item).at(1).press().form, {"Look"});
+    EXPECT_NE(
+        submit(*menuOfFirst(Target::Kind::callout).at(0).press().form, {std::string(501, 'x')}),
+        "");
     EXPECT_EQ(editor->selectedFrame().callouts.at(0).text, "Look");
-    menuOfFirst(Target::Kind::callout).at(1).run();
-    menuOfFirst(Target::Kind::item).at(0).run();
+    menuOfFirst(Target::Kind::callout).at(1).press();
+    menuOfFirst(Target::Kind::item).at(0).press();
     EXPECT_TRUE(editor->composition().figure == plain);
     EXPECT_FALSE(editor->isModified());
 }
 
 TEST_F(FigureEditing, AWorksheetHasAQuestionAndItsSolutionHasACaption) {
     editor->edit([](Document& next) { next.isWorksheet = true; });
-    captionForm(*editor).submit({"Who leads?"});
+    submit(captionForm(*editor), {"Who leads?"});
     editor->showSolution(true);
-    captionForm(*editor).submit({"S1 leads."});
+    submit(captionForm(*editor), {"S1 leads."});
     EXPECT_EQ(editor->composition().frames[0].caption, "S1 leads.");
     editor->showSolution(false);
     EXPECT_EQ(editor->composition().frames[0].caption, "Who leads?");
 }
 
 TEST_F(FigureEditing, RenamingUpdatesCaptionsAndCanBeUndone) {
-    captionForm(*editor).submit({"**S1** tells S2, not S10 or DNS1."});
+    submit(captionForm(*editor), {"**S1** tells S2, not S10 or DNS1."});
     EXPECT_NE(applyLabels(*editor, {{"S1", "S3"}}), "");
     EXPECT_EQ(applyLabels(*editor, {{"S1", "S2"}, {"S2", "a"}}), "");
     EXPECT_EQ(editor->selectedFrame().caption, "**S2** tells a, not S10 or DNS1.");
-    captionForm(*editor).submit({"S2 sends a vote to a."});
+    submit(captionForm(*editor), {"S2 sends a vote to a."});
     EXPECT_EQ(applyLabels(*editor, {{"S2", "Zürich"}}), "");
     EXPECT_EQ(editor->selectedFrame().caption, "S2 sends a vote to Zürich.");
     while (editor->canUndo())
@@ -270,14 +275,14 @@ TEST_F(FigureEditing, NewSettingsKeepBothSidesOfAComparison) {
 TEST_F(FigureEditing, WeightsChangeInTheSandboxOrTheSettingsForm) {
     openStandard("balance/smooth-weighted");
     actInSandbox(0, "weight B 2");
-    const TextForm form = settingsForm(*editor);
-    TextForm::Values values;
-    for (const TextForm::Field& field : form.fields)
+    const figures::Form form = settingsForm(*editor);
+    figures::FormValues values;
+    for (const figures::FormField& field : form.fields)
         values.push_back(field.value);
     values[0] = "many";
-    EXPECT_NE(form.submit(values), "");
+    EXPECT_NE(submit(form, values), "");
     values[0] = "4";
-    EXPECT_EQ(form.submit(values), "");
+    EXPECT_EQ(submit(form, values), "");
     EXPECT_EQ(factAt(0, "picks"), "A B A C A B A");
 }
 
@@ -305,7 +310,7 @@ TEST_F(FigureEditing, AMovedFrameKeepsOnlyWhatTheUserWrote) {
     const Frame first = document().frames[0];
     editor->select(1);
     EXPECT_FALSE(editor->moveFrame(editor->selectedFrame().at));
-    headingForm(*editor).submit({"Mine"});
+    submit(headingForm(*editor), {"Mine"});
     editor->moveFrame(first.at);
     EXPECT_TRUE(document().frames[0] == first);
     EXPECT_THAT(writtenText(document().frames[1]), ElementsAre("Mine"));

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 
 #include "builder/branch_timeline.h"
+#include "builder/popup_host.h"
 #include "builder/preview_input.h"
 #include "builder/sources.h"
 
@@ -28,8 +29,24 @@ TEST_F(BuilderFrontEnd, FileNamesKeepTheLettersOfAnyLanguage) {
 }
 
 TEST_F(BuilderFrontEnd, PastedTextBecomesOneLine) {
-    EXPECT_EQ(submitTyped(captionForm(editor), {" S1\r\n\twins\a\u00a0again "}), "");
+    PopupHost host(editor);
+    host.open(figures::showForm(captionForm(editor)).form);
+    host.setField(0, " S1\r\n\twins\a\u00a0again ");
+    host.submitForm();
+    EXPECT_EQ(host.form(), nullptr);
     EXPECT_EQ(editor.selectedFrame().caption, "S1 wins again");
+}
+
+TEST_F(BuilderFrontEnd, AFormStaysOpenAfterAnErrorAndClosesAfterAnotherEdit) {
+    PopupHost host(editor);
+    host.open(figures::showForm(frameMenu(editor)).form);
+    host.pressButton(0);
+    host.setField(0, "many");
+    host.submitForm();
+    ASSERT_NE(host.form(), nullptr);
+    EXPECT_NE(host.form()->error, "");
+    editor.removeFrame();
+    EXPECT_EQ(host.form(), nullptr);
 }
 
 TEST_F(BuilderFrontEnd, TheTimelineLeavesShortcutsToTheWindow) {

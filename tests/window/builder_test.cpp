@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The figure builder and the gallery, through the real window.
+#include <QCheckBox>
 #include <QClipboard>
 #include <QMimeData>
 #include <QPlainTextEdit>
@@ -108,6 +109,32 @@ TEST_F(MakingAFigure, EditsSurviveQuittingAndCanBeSavedAndReopened) {
     EXPECT_FALSE(window->files().open(home.filePath(u"missing.lockstep-figure"_s)));
     EXPECT_TRUE(window->banner().isVisible());
     EXPECT_TRUE(page().controller().composition().figure == saved);
+}
+
+TEST_F(MakingAFigure, TheOptionsFollowTheDocumentAndKeepTheirControls) {
+    ASSERT_TRUE(screens().open({"raft/figure-8-logs"}));
+    auto* labels = page().findChild<QCheckBox*>(u"labels"_s);
+    labels->click();
+    EXPECT_FALSE(document().showsLabels);
+    EXPECT_FALSE(page().findChild<QCheckBox*>(u"branches"_s)->isEnabled());
+    page().controller().undo();
+    EXPECT_TRUE(labels->isChecked());
+    auto* onlyPanel = page().findChild<QCheckBox*>(u"panel/logs"_s);
+    ASSERT_NE(onlyPanel, nullptr);
+    onlyPanel->click();
+    EXPECT_TRUE(onlyPanel->isChecked());
+}
+
+TEST_F(MakingAFigure, AClickElsewhereSubmitsAnEditorUnlessItHasAnError) {
+    ASSERT_TRUE(screens().open({"raft/figure-8-logs"}));
+    settle();
+    typeCaption(QString(501, u'x'));
+    QWidget* popup = QApplication::activePopupWidget();
+    ASSERT_NE(popup, nullptr);
+    EXPECT_FALSE(popup->close());
+    popup->findChild<QPlainTextEdit*>()->setPlainText(u"Short"_s);
+    EXPECT_TRUE(popup->close());
+    EXPECT_EQ(document().frames[0].caption, "Short");
 }
 
 TEST_F(MakingAFigure, ANewFigureIsKeptOnceItIsExported) {

@@ -365,7 +365,7 @@ TEST_F(Files, TheRunIsCopiedAsTextThatPlays) {
 }
 
 void choose(QComboBox* formats, exporting::Format format) {
-    formats->setCurrentIndex(formats->findData(static_cast<int>(format)));
+    formats->setCurrentIndex(formats->findData(QString::number(static_cast<int>(format))));
 }
 
 bool isChosen(const QComboBox* formats, exporting::Format format) {
@@ -393,6 +393,23 @@ TEST_F(Files, EachMilestoneBecomesASlide) {
     click(dialog->saveButton());
     EXPECT_TRUE(read(u"slides.pptx"_s).startsWith("PK")) << dialog->fault().toStdString();
     EXPECT_EQ(session().timeline().step(), here) << "the run on screen stays where it is";
+}
+
+TEST_F(Files, TheExportFormRestoresOldChoicesAndKeepsStepsWithinTheRun) {
+    enter();
+    elect();
+    QStringList stored = u"3 100 2 3 0 1 1 1"_s.split(u' ');
+    window::Settings().setExportChoices(stored);
+    key(Qt::Key_E, Qt::ControlModifier);
+    auto* dialog = window->findChild<window::ExportDialog*>();
+    EXPECT_EQ(dialog->choices(), stored << u"1"_s);
+    auto* first = dialog->findChild<QLineEdit*>(u"from"_s);
+    ASSERT_NE(first, nullptr);
+    QTest::keyClicks(first, u"99999"_s);
+    Q_EMIT first->editingFinished();
+    EXPECT_EQ(first->text(), QString::number(session().timeline().stepCount()));
+    dialog->extents()->setCurrentIndex(0);
+    EXPECT_FALSE(first->isVisible());
 }
 
 TEST_F(Files, TheFormatListWorksFromTheKeyboard) {

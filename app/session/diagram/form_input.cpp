@@ -47,10 +47,11 @@ std::string checkField(const figures::FormField& field, std::string& value) {
     using Kind = figures::FormField::Kind;
     value.erase(0, value.find_first_not_of(" \t\r\n"));
     value.erase(value.find_last_not_of(" \t\r\n") + 1);
-    if (field.kind == Kind::text) return textFieldError(field.label, value);
+    if (field.kind == Kind::text || field.kind == Kind::paragraph)
+        return textFieldError(field.label, value);
     if (field.kind != Kind::number) {
         const bool isOffered =
-            field.kind == Kind::toggle
+            field.kind == Kind::toggle || field.kind == Kind::checkbox
                 ? value == "on" || value == "off"
                 : std::any_of(field.choices.begin(), field.choices.end(),
                               [&](const auto& choice) { return choice.value == value; });
@@ -80,6 +81,19 @@ figures::Edit editFromForm(const figures::Form& form, std::size_t changed) {
         if (!error.empty()) return figures::rejected(std::move(error));
     }
     return form.submit ? form.submit(values, changed) : figures::Edit{};
+}
+
+void setPanelField(const figures::Form& panel, std::size_t index, std::string value) {
+    if (index >= panel.fields.size()) return;
+    const figures::FormField& field = panel.fields[index];
+    const auto number = numberInField(value, field.decimals);
+    if (number && field.kind == figures::FormField::Kind::number)
+        value = text::decimal(std::clamp(*number, field.min, field.max), field.decimals);
+    if (!checkField(field, value).empty()) return;
+    figures::FormValues values;
+    for (const figures::FormField& each : panel.fields)
+        values.push_back(&each == &field ? value : each.value);
+    panel.submit(values, index);
 }
 
 std::shared_ptr<const figures::Form> tabFormAt(const DiagramScene& scene,

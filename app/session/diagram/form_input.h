@@ -11,6 +11,9 @@ namespace lockstep::session {
 
 // The form's edit for the values in its fields, or an error that names the invalid field.
 figures::Edit editFromForm(const figures::Form& form, std::size_t changed);
+// Submits one field of a panel. A panel shows no errors, so a number is moved within its bounds,
+// and any other invalid value is ignored.
+void setPanelField(const figures::Form& panel, std::size_t index, std::string value);
 
 // The in-place form that Tab opens at a mark, or null.
 std::shared_ptr<const figures::Form> tabFormAt(const DiagramScene& scene,

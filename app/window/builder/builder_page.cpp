@@ -8,11 +8,12 @@
 #include <algorithm>
 
 #include "builder/options.h"
-#include "window/builder/figure_options.h"
+#include "session/diagram/form_input.h"
 #include "window/builder/figure_preview.h"
 #include "window/builder/frames_panel.h"
 #include "window/call_later.h"
 #include "window/commands.h"
+#include "window/forms/form_fields.h"
 #include "window/settings.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/picture_menu.h"
@@ -44,6 +45,9 @@ BuilderPage::BuilderPage(builder::Document document, const figures::TopicFigures
     setFocusPolicy(Qt::NoFocus);
     setContextMenuPolicy(Qt::ActionsContextMenu);
     setWidgetResizable(true);
+    const QString lastFormat = QFileInfo(settings.lastPicture()).suffix();
+    for (const FigureFormat& format : figureFormats())
+        if (format_.isEmpty() || format.extension == lastFormat) format_ = format.extension;
     auto* content = new QWidget(this);
     QWidget* upper = buildPreview(content);
     frames_ = new FramesPanel(controller_, look, content);
@@ -52,9 +56,6 @@ BuilderPage::BuilderPage(builder::Document document, const figures::TopicFigures
     addToBox(left, {{upper, 1}, frames_});
     addToBox(rowIn(content), {{left, 1}, side_});
     setWidget(content);
-    QComboBox* formats = options_->formats();
-    formats->setCurrentIndex(
-        std::max(0, formats->findData(QFileInfo(settings.lastPicture()).suffix())));
 
     setUpDelay(statusTimer_, readingMilliseconds, this, [this] { showStatus({}); });
     controller_.changed.subscribe([this] { refresh(); });
@@ -137,7 +138,14 @@ QWidget* BuilderPage::buildSolutionSwitch(QWidget* parent) {
 void BuilderPage::buildSide(QWidget* parent) {
     side_ = new QWidget(parent);
     setRole(side_, "side");
-    options_ = new FigureOptions(controller_, look_);
+    options_ = new FormFields(
+        look_, side_,
+        [this](std::size_t index, const std::string& value, bool) { setOption(index, value); },
+        [this](std::size_t index, const QWidget& button) {
+            popups_.openBelow(optionsForm(controller_).buttons.at(index).press(), button);
+        });
+    options_->setContentsMargins(18, 6, 18, 10);
+    showOptions();
     QScrollArea* area = makeScrollArea(options_, side_);
     area->setFocusPolicy(Qt::NoFocus);
     area->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
@@ -145,9 +153,8 @@ void BuilderPage::buildSide(QWidget* parent) {
     auto* footer = new QWidget(side_);
     setRole(footer, "footer");
     QAction* copying = addCommand(tr("Copy"), {u"copyImage"_s}, [this] { copy(); });
-    QAction* saving = addCommand(tr("Save…"), {u"export"_s, u"saveAs"_s}, [this] {
-        files_.chooseAndSave(options_->formats()->currentData().toString());
-    });
+    QAction* saving = addCommand(tr("Save…"), {u"export"_s, u"saveAs"_s},
+                                 [this] { files_.chooseAndSave(format_); });
     QAction* closing = addCommand(tr("Close"), {u"close"_s}, [this] { Q_EMIT closeRequested(); });
     addToBox(rowIn(footer, {15, 13, 23, 13}, 8), {buttonFor(closing, "flat", footer),
                                                   {buttonFor(saving, nullptr, footer), 1},
@@ -155,6 +162,25 @@ void BuilderPage::buildSide(QWidget* parent) {
     for (QPushButton* button : footer->findChildren<QPushButton*>())
         button->setProperty("isLarge", true);
     addToBox(columnIn(side_, {1, 0, 0, 0}), {{area, 1}, footer});
+}
+
+void BuilderPage::setOption(std::size_t index, const std::string& value) {
+    const figures::Form form = optionsForm(controller_);
+    if (index == form.fields.size()) format_ = QString::fromStdString(value);
+    session::setPanelField(form, index, value);
+    showOptions();
+}
+
+// The format is not part of the figure, so this page adds its field.
+void BuilderPage::showOptions() {
+    figures::FormField formats{"Format", figures::FormField::Kind::list, format_.toStdString()};
+    formats.name = "format";
+    formats.isHalfWidth = true;
+    for (const FigureFormat& format : figureFormats())
+        formats.choices.push_back({format.extension.toStdString(), format.name.toStdString()});
+    figures::Form form = optionsForm(controller_);
+    form.fields.push_back(formats);
+    options_->showForm(form);
 }
 
 void BuilderPage::applyLook() {
@@ -169,6 +195,7 @@ void BuilderPage::refresh() {
     warning_->setVisible(!warning.isEmpty());
     undo_->setEnabled(controller_.canUndo());
     redo_->setEnabled(controller_.canRedo());
+    showOptions();
     showStatus({});
 }
 
@@ -194,8 +221,7 @@ QMimeData* BuilderPage::dragData() {
     QMimeData* dragged = pictureData(figure, file);
     const QString name =
         files_.baseName() + (controller_.showsSolution() ? u"-solution."_s : u"."_s);
-    file.format = exporting::formatOf(name + options_->formats()->currentData().toString())
-                      .value_or(exporting::Format::png);
+    file.format = exporting::formatOf(name + format_).value_or(exporting::Format::png);
     if (file.format == exporting::Format::png)
         file.scale = slides::roomFor(controller_.document().size).dots;
     // Office programs ignore the fonts in an SVG file.

@@ -7,14 +7,15 @@
 #include <QTemporaryDir>
 
 #include "window/builder/figure_files.h"
+#include "window/builder/popups.h"
 #include "window/look.h"
 
 class QMimeData;
 
 namespace lockstep::window {
 
-class FigureOptions;
 class FigurePreview;
+class FormFields;
 class FramesPanel;
 
 // It scrolls only in a window that is too small for it.
@@ -43,6 +44,8 @@ private:
     QWidget* buildPreview(QWidget* parent);
     QWidget* buildSolutionSwitch(QWidget* parent);
     void buildSide(QWidget* parent);
+    void setOption(std::size_t index, const std::string& value);
+    void showOptions();
     void applyLook();
     void refresh();
     void showStatus(const QString& message);
@@ -53,7 +56,9 @@ private:
     FigureFiles files_;
     FigurePreview* preview_ = nullptr;
     FramesPanel* frames_ = nullptr;
-    FigureOptions* options_ = nullptr;
+    FormFields* options_ = nullptr;
+    BuilderPopups popups_{controller_, look_, this};
+    QString format_;  // a file extension without its dot
     QWidget* side_ = nullptr;
     QLabel* status_ = nullptr;
     QLabel* warning_ = nullptr;

@@ -10,7 +10,6 @@
 #include "builder/options.h"
 #include "exporting/exporting.h"
 #include "window/builder/key_press.h"
-#include "window/builder/popups.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/roles.h"
 
@@ -124,11 +123,7 @@ void FigurePreview::open(const builder::Popup& popup) {
     QRect over = toWidget(target.area).translated(mapToGlobal(QPoint()));
     const QPoint corner = input_.focused() ? over.bottomLeft() : QCursor::pos() + QPoint(6, 6);
     if (isItem) over = {corner + QPoint(0, look_.pixels(12)), QSize()};
-    if (popup.form) return openTextForm(*popup.form, over, look_, this);
-    QMenu* menu = makeTemporaryMenu(this);
-    addBuilderEntries(*menu, popup.menu, over, look_, this);
-    menu->popup(corner);
-    menu->setActiveAction(menu->actions().front());
+    popups_.open(popup.form, corner, over);
 }
 
 void FigurePreview::mousePressEvent(QMouseEvent* event) {

@@ -6,6 +6,7 @@
 #include <QScrollArea>
 
 #include "builder/preview_input.h"
+#include "window/builder/popups.h"
 #include "window/look.h"
 
 namespace lockstep::window {
@@ -52,6 +53,7 @@ private:
     QPoint origin_;
     double zoom_ = 1;
     QPixmap picture_;  // drawn on the next paint if it is null
+    BuilderPopups popups_{controller_, look_, this};
     session::Lifetime lifetime_;
 };
 

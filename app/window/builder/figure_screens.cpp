@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/builder/figure_screens.h"
 
+#include <QMenu>
 #include <utility>
 
 #include "builder/sources.h"
 #include "window/builder/builder_page.h"
 #include "window/builder/frames_panel.h"
 #include "window/builder/gallery_page.h"
-#include "window/builder/popups.h"
 #include "window/panels/header_bar.h"
 #include "window/runs/recorded_copy.h"
 #include "window/runs/run_files.h"
@@ -134,7 +134,8 @@ void FigureScreens::makeFigure() {
     }
     if (link_ == Link::editing) return resumeWithRun();
     if (link_ == Link::none || !builder_->controller().canUndo()) return startFromView();
-    QMenu* menu = makeTemporaryMenu(&parts_.header);
+    auto* menu = new QMenu(&parts_.header);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
     connect(menu->addAction(tr("Continue the last figure")), &QAction::triggered, this,
             &FigureScreens::resumeWithRun);
     connect(menu->addAction(tr("Start a new figure")), &QAction::triggered, this,

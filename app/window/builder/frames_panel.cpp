@@ -7,10 +7,11 @@
 #include <cmath>
 
 #include "builder/frame_text.h"
+#include "builder/targets.h"
 #include "theme/figure_painter.h"
 #include "window/builder/key_press.h"
-#include "window/builder/popups.h"
 #include "window/call_later.h"
+#include "window/forms/form_widget.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/menu_button.h"
 #include "window/widgets/roles.h"
@@ -38,8 +39,7 @@ FramesPanel::FramesPanel(builder::BuilderController& controller, const Look& loo
     auto* settings = makeButton(tr("Settings…"), nullptr, this,
                                 tr("Make the same figure with your own numbers"));
     connect(settings, &QPushButton::clicked, this, [this, settings] {
-        openTextForm(settingsForm(controller_),
-                     settings->rect().translated(settings->mapToGlobal(QPoint())), look_, this);
+        popups_.openBelow(figures::showForm(settingsForm(controller_)), *settings);
     });
     auto* editRun =
         makeButton(tr("Edit the run"), nullptr, this,
@@ -194,8 +194,10 @@ bool FramesPanel::handleKey(const QKeyEvent& event) {
 
 void FramesPanel::fillMenu(QMenu& menu) {
     menu.clear();
-    addBuilderEntries(menu, frameMenu(controller_), {frame_->mapToGlobal(QPoint()), QSize()}, look_,
-                      this);
+    const auto buttons = frameMenu(controller_).buttons;
+    addMenuEntries(menu, buttons, [this, buttons](std::size_t index) {
+        popups_.openBelow(buttons[index].press(), *frame_);
+    });
 }
 
 void FramesPanel::openMenu(const QContextMenuEvent& event) {
@@ -205,9 +207,8 @@ void FramesPanel::openMenu(const QContextMenuEvent& event) {
         if (!frame) return;
         controller_.select(*frame);
     }
-    QMenu* menu = makeTemporaryMenu(this);
-    fillMenu(*menu);
-    menu->popup(event.globalPos());
+    popups_.open(figures::showForm(frameMenu(controller_)).form, event.globalPos(),
+                 {event.globalPos(), QSize()});
 }
 
 }  // namespace lockstep::window

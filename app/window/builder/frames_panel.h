@@ -7,6 +7,7 @@
 #include <QScrollArea>
 
 #include "builder/branch_timeline.h"
+#include "window/builder/popups.h"
 #include "window/look.h"
 
 namespace lockstep::window {
@@ -49,6 +50,7 @@ private:
     QPushButton* zoomIn_;
     QPushButton* frame_;
     bool usesKeyboard_ = false;
+    BuilderPopups popups_{controller_, look_, this};
     session::Lifetime lifetime_;
 };
 

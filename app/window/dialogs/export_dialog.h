@@ -3,7 +3,6 @@
 // with what was chosen last.
 #pragma once
 
-#include <QCheckBox>
 #include <QComboBox>
 #include <QDialog>
 #include <QElapsedTimer>
@@ -11,7 +10,6 @@
 #include <QLineEdit>
 #include <QProgressBar>
 #include <QPushButton>
-#include <QSpinBox>
 #include <QTimer>
 #include <functional>
 #include <utility>
@@ -26,6 +24,7 @@
 namespace lockstep::window {
 
 class Banner;
+class FormFields;
 class Settings;
 
 using ExportSource = publish::ExportSource;
@@ -40,6 +39,7 @@ public:
                  const QString& path, const QStringList& choices, QWidget* parent);
 
     QStringList choices() const;
+    Extent extent() const { return chosen_.extent; }
     // Runs before anything is written. The export happens only if it calls `proceed`.
     using Confirmation = std::function<void(const std::function<void()>& proceed)>;
     void setConfirmation(Confirmation confirm) { confirm_ = std::move(confirm); }
@@ -48,8 +48,8 @@ public:
     // Shows a link that closes the dialog and triggers this command.
     void offerBuilder(QAction* command);
 
-    QComboBox* extents() { return extent_; }
-    QComboBox* formats() { return format_; }
+    QComboBox* extents() { return findChild<QComboBox*>(QStringLiteral("extent")); }
+    QComboBox* formats() { return findChild<QComboBox*>(QStringLiteral("format")); }
     QLineEdit* path() { return path_; }
     QPushButton* saveButton() { return save_; }
     QString fault() const { return fault_->text(); }
@@ -61,15 +61,11 @@ Q_SIGNALS:
     void saved(const QString& path, const QString& warning);
 
 private:
-    void fillChoices();
     void build();
-    void choose(const QStringList& choices);
-    void connectAll();
-    Extent extent() const;
-    publish::ExportChoices selection() const;
     publish::Order order() const;
-    void enableChoices();
-    void formatChosen();
+    void setField(std::size_t index, const std::string& value);
+    void showChoices();
+    void updateFileName();
     void pathTyped(const QString& path);
     void showPreview();
     void browse();
@@ -81,19 +77,8 @@ private:
     const figures::FigureCatalog& figures_;
     ExportSource source_;
     io::InputGuard inputs_;
-    QComboBox* extent_;
-    QSpinBox* from_;
-    QSpinBox* to_;
-    QComboBox* format_;
-    QComboBox* use_;
-    QComboBox* theme_;
-    QCheckBox* caption_;
-    QCheckBox* tables_;
-    QCheckBox* crop_;
-    QCheckBox* transparent_;
-    QCheckBox* notes_;
-    QCheckBox* notesPages_;  // replaces `notes_` for a PDF, where it is off by default
-    QCheckBox* subtitles_;   // replaces it for a video
+    publish::ExportChoices chosen_;
+    FormFields* fields_;
     QLineEdit* path_;
     QLabel* fault_;
     QLabel* size_;

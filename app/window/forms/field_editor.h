@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The control for one field of a popup form.
+// The control for one field of a popup or panel.
 #pragma once
 
+#include <QBoxLayout>
+#include <QLabel>
 #include <QLineEdit>
 #include <QWidget>
 #include <functional>
@@ -20,22 +22,25 @@ public:
     using Change = std::function<void(const std::string& value, bool isDragging)>;
 
     // In a live form, typed text is reported only once it is complete.
-    FieldEditor(figures::FormField field, bool isLive, Change change, const Look& look,
-                QWidget* parent);
+    FieldEditor(figures::FormField field, const figures::Form& form, Change change,
+                const Look& look, QWidget* parent);
 
-    void showValue(const std::string& value);
+    // The field must be of the same kind, with as many choices.
+    void showField(const figures::FormField& field);
     void finishTyping();
 
 protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
     void add(QWidget* control);
     void addText(bool isLive, const Look& look);
     void addStepButton(int direction);
-    void addSegments();
+    void addSegments(const Look& look);
     void addList(const Look& look);
-    void addToggle();
+    void addParagraph(int boxHeight);
+    void addToggle(const Look& look);
     void addSlider(const Look& look);
     void enter(const QString& text);
     void choose(int index, bool isDragging = false);
@@ -43,6 +48,9 @@ private:
 
     figures::FormField field_;
     Change change_;
+    bool isInPanel_;
+    QHBoxLayout* row_;
+    QLabel* hint_ = nullptr;
     std::function<void()> refresh_;
     QLineEdit* text_ = nullptr;
 };

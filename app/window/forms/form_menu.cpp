@@ -28,8 +28,9 @@ QString withMnemonic(const QString& label, QString& taken) {
 
 class FormMenu final : public QMenu, public FormWidget {
 public:
-    FormMenu(Session& session, const Look& look, QWidget* window)
-        : QMenu(window), FormWidget(session) {
+    FormMenu(session::FormHost& owner, const Look& look, QWidget* window,
+             std::function<void(const std::string&)> doubleClick)
+        : QMenu(window), FormWidget(owner), doubleClick_(std::move(doubleClick)) {
         const figures::Form& form = current()->form;
         setAccessibleName(form.title.empty() ? tr("Actions") : QString::fromStdString(form.title));
         if (!form.fields.empty()) {
@@ -66,8 +67,8 @@ protected:
         // The first click of a double click has opened this menu, which gets the second.
         const bool isDoubleClick = !sinceOpened_.hasExpired(QApplication::doubleClickInterval()) &&
                                    anchor_.contains(event->globalPosition().toPoint());
-        if (isDoubleClick && isHidden() && current())
-            diagram().rename(std::string(current()->item));
+        if (isDoubleClick && isHidden() && current() && doubleClick_)
+            doubleClick_(std::string(current()->item));
     }
 
 private:
@@ -93,7 +94,7 @@ private:
         if (current()->form.buttons.size() < longMenu) return;
         QMenu* unavailable = nullptr;
         for (QAction* entry : actions()) {
-            if (entry->isEnabled() || entry->text().isEmpty()) continue;
+            if (entry->data().toString().isEmpty()) continue;
             if (!unavailable) unavailable = addMenu(tr("Unavailable actions"));
             removeAction(entry);
             unavailable->addAction(entry);
@@ -106,13 +107,14 @@ private:
             entry->setCheckable(true);
             entry->setChecked(choice.value == field.value);
             connect(entry, &QAction::triggered, this, [this, value = choice.value] {
-                if (current()) diagram().setField(0, value);
-                if (current()) diagram().submitForm();
+                if (current()) host().setField(0, value);
+                if (current()) host().submitForm();
             });
         }
         addSeparator();
     }
 
+    std::function<void(const std::string&)> doubleClick_;
     QRect anchor_;
     QElapsedTimer sinceOpened_;
 };
@@ -138,13 +140,15 @@ void addMenuEntries(QMenu& menu, const std::vector<figures::Form::Button>& butto
         // The reason is in the label, because few people look for a tooltip on a disabled entry.
         QAction* entry =
             menu.addAction(refusal.isEmpty() ? labels[i] : withoutKey(label + u" – "_s + refusal));
-        entry->setEnabled(refusal.isEmpty());
+        entry->setEnabled(refusal.isEmpty() && buttons[i].isEnabled);
+        entry->setData(refusal);
         QObject::connect(entry, &QAction::triggered, &menu, [press, i] { press(i); });
     }
 }
 
-FormWidget* makeFormMenu(Session& session, const Look& look, QWidget* window) {
-    return new FormMenu(session, look, window);
+FormWidget* makeFormMenu(session::FormHost& host, const Look& look, QWidget* window,
+                         const std::function<void(const std::string&)>& doubleClick) {
+    return new FormMenu(host, look, window, doubleClick);
 }
 
 }  // namespace lockstep::window

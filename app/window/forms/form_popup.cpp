@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A popup or live form: one labeled control for each field, and the form's buttons.
-#include <QGridLayout>
+// A popup, editor or live form: one labeled control for each field, and the form's buttons.
 #include <QKeyEvent>
 #include <QScreen>
 #include <QScrollBar>
 #include <algorithm>
 
-#include "window/forms/field_editor.h"
+#include "window/forms/form_fields.h"
 #include "window/forms/form_widget.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/plain_text.h"
@@ -20,24 +19,33 @@ namespace {
 
 class FormPopup final : public QFrame, public FormWidget {
 public:
-    FormPopup(Session& session, const Look& look, QWidget* window)
+    FormPopup(session::FormHost& owner, const Look& look, QWidget* window)
         : QFrame(window, Qt::Popup),
-          FormWidget(session),
+          FormWidget(owner),
           isLive_(current()->form.style == figures::Form::Style::live),
+          isEditor_(current()->form.style == figures::Form::Style::editor),
           content_(new QWidget),
           scroller_(makeScrollArea(content_, this)),
+          hint_(plainLabel(QString::fromStdString(current()->form.hint), "small", nullptr, this)),
           error_(plainLabel({}, "small", "no", this)) {
         const figures::Form& form = current()->form;
         setRole(this, "popup");
         setAccessibleName(QString::fromStdString(form.title));
         const int margin = look.pixels(14);
         auto* column = columnIn(this, {margin, margin, margin, margin}, look.pixels(10));
-        addToBox(column, {makeFormHeading(form, "heading", this), {scroller_, 1}, error_});
+        addToBox(column, {makeFormHeading(form, "heading", this), {scroller_, 1}, hint_, error_});
+        hint_->setHidden(form.hint.empty());
+        if (isEditor_) setMinimumWidth(look.pixels(form.isWide ? 520 : 310));
         error_->hide();
         scroller_->setFocusPolicy(Qt::NoFocus);
         scroller_->setHidden(form.fields.empty() && form.buttons.empty());
         auto* body = columnIn(content_);
-        body->addLayout(makeFields(form, look));
+        const auto change = [this](std::size_t index, const std::string& value, bool isDragging) {
+            if (current()) host().setField(index, value, isDragging);
+        };
+        fields_ = new FormFields(look, content_, change);
+        fields_->showForm(form);
+        body->addWidget(fields_);
         for (std::size_t i = 0; i < form.buttons.size(); ++i) {
             if (i == 0 || form.buttons[i].startsGroup) body->addSpacing(look.pixels(8));
             body->addWidget(makeEntry(form.buttons[i], i));
@@ -56,20 +64,22 @@ public:
         scroller_->setMinimumWidth(wanted.width() + bar);
         scroller_->setFixedHeight(std::min(wanted.height(), maxHeight));
         resize(sizeHint());
-        move(placeNear(anchor, size(), popupBounds(*parentWidget(), size())));
+        isEditor_ ? cover(anchor)
+                  : move(placeNear(anchor, size(), popupBounds(*parentWidget(), size())));
         show();
-        QWidget* first = editors_.empty() ? findChild<QWidget*>(u"submit"_s) : editors_.front();
+        const std::vector<FieldEditor*>& editors = fields_->editors();
+        QWidget* first = editors.empty() ? findChild<QWidget*>(u"submit"_s) : editors.front();
         first->setFocus(Qt::TabFocusReason);
     }
 
     void refresh(const QRect&) override {
         const session::OpenForm& open = *current();
-        for (std::size_t i = 0; i < editors_.size(); ++i)
-            editors_[i]->showValue(open.form.fields[i].value);
+        fields_->showForm(open.form);
         const QString error = QString::fromStdString(open.error);
         if (error == error_->text()) return;
         error_->setText(error);
         error_->setVisible(!error.isEmpty());
+        hint_->setVisible(error.isEmpty() && !open.form.hint.empty());
         if (!error.isEmpty()) announce(*parentWidget(), error);
         layout()->activate();
         resize(width(), hasHeightForWidth() ? heightForWidth(width()) : sizeHint().height());
@@ -90,46 +100,46 @@ protected:
         QFrame::mousePressEvent(event);
     }
 
+    // A click elsewhere must not discard the text of an editor.
+    void closeEvent(QCloseEvent* event) override {
+        if (!isEditor_) return;
+        submit();
+        event->setAccepted(!current());
+    }
+
     void hideEvent(QHideEvent*) override {
         if (!isLive_) return cancel();
-        for (FieldEditor* editor : editors_)
+        for (FieldEditor* editor : fields_->editors())
             editor->finishTyping();
         dismiss();
     }
 
 private:
+    void cover(const QRect& area) {
+        const int margin = layout()->contentsMargins().left();
+        setFixedWidth(
+            std::max(minimumSizeHint().width(),
+                     std::clamp(area.width() + 2 * margin, minimumWidth(), 2 * minimumWidth())));
+        if (hasHeightForWidth()) resize(width(), heightForWidth(width()));
+        const QRect bounds = popupBounds(*parentWidget(), size());
+        move(std::max(bounds.left(), std::min(area.left() - margin, bounds.right() - width())),
+             std::max(bounds.top(), std::min(area.top(), bounds.bottom() - height())));
+    }
+
     void cancel() const {
-        if (current()) diagram().closeForm();
+        if (current()) host().closeForm();
     }
 
     void submit() const {
         if (!current()) return;
-        if (!isLive_) return diagram().submitForm();
+        if (!isLive_) return host().submitForm();
         if (current()->error.empty()) cancel();
-    }
-
-    QLayout* makeFields(const figures::Form& form, const Look& look) {
-        auto* grid = new QGridLayout;
-        grid->setHorizontalSpacing(look.pixels(14));
-        grid->setVerticalSpacing(look.pixels(6));
-        grid->setColumnStretch(1, 1);
-        for (const figures::FormField& field : form.fields) {
-            const std::size_t index = editors_.size();
-            const auto change = [this, index](const std::string& value, bool isDragging) {
-                if (current()) diagram().setField(index, value, isDragging);
-            };
-            editors_.push_back(new FieldEditor(field, isLive_, change, look, content_));
-            grid->addWidget(new QLabel(QString::fromStdString(field.label), content_),
-                            static_cast<int>(index), 0);
-            grid->addWidget(editors_.back(), static_cast<int>(index), 1);
-        }
-        return grid;
     }
 
     QWidget* makeEntry(const figures::Form::Button& button, std::size_t index) {
         auto* entry = makeButton(withoutKey(QString::fromStdString(button.label)), "entry",
                                  content_, QString::fromStdString(button.refusal));
-        entry->setEnabled(button.refusal.empty());
+        entry->setEnabled(button.refusal.empty() && button.isEnabled);
         connect(entry, &QPushButton::clicked, this, [this, index] { pressButton(index); });
         return entry;
     }
@@ -147,16 +157,18 @@ private:
     }
 
     bool isLive_;
+    bool isEditor_;
     QWidget* content_;
     QScrollArea* scroller_;
+    QLabel* hint_;
     QLabel* error_;
-    std::vector<FieldEditor*> editors_;
+    FormFields* fields_ = nullptr;
 };
 
 }  // namespace
 
-FormWidget* makeFormPopup(Session& session, const Look& look, QWidget* window) {
-    return new FormPopup(session, look, window);
+FormWidget* makeFormPopup(session::FormHost& host, const Look& look, QWidget* window) {
+    return new FormPopup(host, look, window);
 }
 
 }  // namespace lockstep::window

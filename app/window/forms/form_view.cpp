@@ -13,15 +13,19 @@ namespace lockstep::window {
 
 namespace {
 
-auto widgetFactoryFor(const session::OpenForm& open) {
+FormWidget* makeDiagramForm(session::DiagramController& diagram, const Look& look,
+                            QWidget* window) {
     using Kind = figures::FormField::Kind;
-    if (open.asksToRestart) return &makeFormPopup;
-    const figures::Form& form = open.form;
-    if (form.fields.empty()) return &makeFormMenu;
-    if (form.style != figures::Form::Style::inPlace) return &makeFormPopup;
-    const Kind kind = form.fields.front().kind;
-    if (kind == Kind::choice) return &makeFormMenu;
-    return kind == Kind::text || kind == Kind::number ? &makeInPlaceEditor : &makeFormPopup;
+    const figures::Form& form = diagram.form()->form;
+    const auto isInPlace = [&](Kind kind) {
+        return form.style == figures::Form::Style::inPlace && form.fields.front().kind == kind;
+    };
+    if (diagram.form()->asksToRestart) return makeFormPopup(diagram, look, window);
+    if (form.fields.empty() || isInPlace(Kind::choice))
+        return makeFormMenu(diagram, look, window, [&](const auto& item) { diagram.rename(item); });
+    if (isInPlace(Kind::text) || isInPlace(Kind::number))
+        return makeInPlaceEditor(diagram, look, window);
+    return makeFormPopup(diagram, look, window);
 }
 
 }  // namespace
@@ -80,7 +84,7 @@ void FormView::refresh() {
     const bool isDocked =
         dock_ && !session_.isSettingUp() && open->form.style != figures::Form::Style::inPlace;
     const Dock dock = isDocked ? dock_() : Dock{window_, {}};
-    shown_ = widgetFactoryFor(*open)(session_, look_, dock.window);
+    shown_ = makeDiagramForm(session_.diagram(), look_, dock.window);
     // At a presentation's text size, a server's menu would fill the screen.
     if (!window_->styleSheet().isEmpty() && widget()->isWindow())
         widget()->setStyleSheet(

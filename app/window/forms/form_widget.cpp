@@ -10,19 +10,16 @@
 namespace lockstep::window {
 
 const session::OpenForm* FormWidget::current() const {
-    const session::OpenForm* open = isDetached_ ? nullptr : diagram().form();
+    const session::OpenForm* open = isDetached_ ? nullptr : host_.form();
     return open && open->id == id_ ? open : nullptr;
 }
 
 void FormWidget::pressButton(std::size_t index) const {
-    if (current()) diagram().pressButton(index);
+    if (current()) host_.pressButton(index);
 }
 
 void FormWidget::dismiss() const {
-    if (!current()) return;
-    const std::string error = current()->error;
-    diagram().closeForm();
-    session_.run().tell(error);
+    if (current()) host_.leaveForm();
 }
 
 QWidget* makeFormHeading(const figures::Form& form, const char* titleRole, QWidget* parent) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The three widgets that can show the diagram controller's open form.
+// The three widgets that can show an open form.
 #pragma once
 
 #include <QMenu>
@@ -7,15 +7,15 @@
 #include <QWidget>
 #include <cstddef>
 
+#include "session/diagram/diagram_controller.h"
 #include "window/look.h"
-#include "window/session.h"
 
 namespace lockstep::window {
 
 class FormWidget {
 public:
     // Requires an open form.
-    explicit FormWidget(Session& session) : session_(session), id_(session.diagram().form()->id) {}
+    explicit FormWidget(session::FormHost& owner) : host_(owner), id_(owner.form()->id) {}
     virtual ~FormWidget() = default;
 
     virtual QWidget& widget() = 0;
@@ -29,21 +29,24 @@ public:
     void detach() { isDetached_ = true; }
 
 protected:
-    session::DiagramController& diagram() const { return session_.diagram(); }
+    session::FormHost& host() const { return host_; }
     void pressButton(std::size_t index) const;
     // Closes the form, and shows its error in the status line.
     void dismiss() const;
 
 private:
-    Session& session_;
+    session::FormHost& host_;
     std::size_t id_;
     bool isDetached_ = false;
 };
 
-// The window owns the results.
-FormWidget* makeFormMenu(Session& session, const Look& look, QWidget* window);
-FormWidget* makeFormPopup(Session& session, const Look& look, QWidget* window);
-FormWidget* makeInPlaceEditor(Session& session, const Look& look, QWidget* window);
+// The window owns the results. A menu calls `doubleClick` with its item if the click that opened
+// it is repeated.
+FormWidget* makeFormMenu(session::FormHost& host, const Look& look, QWidget* window,
+                         const std::function<void(const std::string&)>& doubleClick = {});
+FormWidget* makeFormPopup(session::FormHost& host, const Look& look, QWidget* window);
+FormWidget* makeInPlaceEditor(session::DiagramController& diagram, const Look& look,
+                              QWidget* window);
 
 // Adds an entry for each button, with a mnemonic or with the reason why it is disabled.
 void addMenuEntries(QMenu& menu, const std::vector<figures::Form::Button>& buttons,

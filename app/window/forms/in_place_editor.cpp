@@ -19,9 +19,10 @@ namespace {
 
 class InPlaceEditor final : public QLineEdit, public FormWidget {
 public:
-    InPlaceEditor(Session& session, const Look& look, QWidget* window)
+    InPlaceEditor(session::DiagramController& diagram, const Look& look, QWidget* window)
         : QLineEdit(window),
-          FormWidget(session),
+          FormWidget(diagram),
+          diagram_(diagram),
           look_(look),
           field_(current()->form.fields.front()),
           panel_(new QFrame(window)),
@@ -39,7 +40,7 @@ public:
         addChips(current()->form);
         connect(this, &QObject::destroyed, panel_, &QObject::deleteLater);
         connect(this, &QLineEdit::textChanged, this, [this] {
-            if (current()) diagram().setField(0, text().toStdString());
+            if (current()) diagram_.setField(0, text().toStdString());
             if (current()) refresh(anchor_);
         });
     }
@@ -101,7 +102,7 @@ protected:
 
 private:
     void submit() const {
-        if (current()) diagram().submitForm();
+        if (current()) diagram_.submitForm();
     }
 
     void step(int direction) {
@@ -113,12 +114,12 @@ private:
         if (!current()) return false;
         switch (key.key()) {
             case Qt::Key_Return:
-            case Qt::Key_Enter: current()->isBlank ? diagram().submitAndMove(1) : submit(); break;
-            case Qt::Key_Escape: diagram().closeForm(); break;
+            case Qt::Key_Enter: current()->isBlank ? diagram_.submitAndMove(1) : submit(); break;
+            case Qt::Key_Escape: diagram_.closeForm(); break;
             case Qt::Key_Tab:
-                diagram().submitAndMove(key.modifiers() & Qt::ShiftModifier ? -1 : 1);
+                diagram_.submitAndMove(key.modifiers() & Qt::ShiftModifier ? -1 : 1);
                 break;
-            case Qt::Key_Backtab: diagram().submitAndMove(-1); break;
+            case Qt::Key_Backtab: diagram_.submitAndMove(-1); break;
             case Qt::Key_Up: step(1); break;
             case Qt::Key_Down: step(-1); break;
             default: return false;
@@ -160,6 +161,7 @@ private:
         }
     }
 
+    session::DiagramController& diagram_;
     const Look& look_;
     figures::FormField field_;
     QRect anchor_;
@@ -171,8 +173,9 @@ private:
 
 }  // namespace
 
-FormWidget* makeInPlaceEditor(Session& session, const Look& look, QWidget* window) {
-    return new InPlaceEditor(session, look, window);
+FormWidget* makeInPlaceEditor(session::DiagramController& diagram, const Look& look,
+                              QWidget* window) {
+    return new InPlaceEditor(diagram, look, window);
 }
 
 }  // namespace lockstep::window

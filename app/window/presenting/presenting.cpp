@@ -93,7 +93,7 @@ void Presenting::openExport(ExportSource source, const ShelfLesson* shown, bool 
     const auto reveals = std::make_shared<bool>(false);
     const auto exported = std::make_shared<const ShelfLesson>(*shown);
     dialog->setConfirmation([=, this](const std::function<void()>& proceed) {
-        *reveals = showsAnswers(static_cast<Extent>(dialog->extents()->currentData().toInt()));
+        *reveals = showsAnswers(dialog->extent());
         confirmForfeit(*dialog, session::RevealingAction::exportSlides,
                        *reveals ? pointsAtStake(*exported) : 0, proceed);
     });
