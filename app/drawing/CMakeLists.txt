@@ -13,6 +13,7 @@ add_library(lockstep_drawing STATIC
     layout.cpp
     legibility.cpp
     motion.cpp
+    projector.cpp
     shapes.cpp
     spoilers.cpp
     text_width.cpp

@@ -6,6 +6,8 @@
 
 #include "drawing/text_width.h"
 
+#include "drawing/projector.h"
+
 namespace lockstep::drawing {
 namespace {
 
@@ -137,7 +139,6 @@ Style outlined(Paint fill, Paint stroke, double width, Dash dash) {
 }
 
 void dim(Style& style) {
-    constexpr double dimmedShare = 0.35;
     if (style.fill.mix < 1 || style.stroke.mix < 1) {
         style.opacity *= dimmedShare;
         return;

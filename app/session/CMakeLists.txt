@@ -42,6 +42,9 @@ add_library(lockstep_session STATIC
     practice/review_schedule.cpp
     practice/role_controller.cpp
     practice/rule_progress.cpp
+    presentation/live_headline.cpp
+    presentation/presentation.cpp
+    presentation/presentation_actions.cpp
     presentation/presentation_controller.cpp
     presentation/presentation_keys.cpp
     run/autosave.cpp

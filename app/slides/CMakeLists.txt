@@ -6,6 +6,8 @@ add_library(lockstep_slides STATIC
     image_header.cpp
     lesson_view.cpp
     live_deck.cpp
+    live_diagram.cpp
+    live_page.cpp
     page_layout.cpp
     placement.cpp
     placement_search.cpp

@@ -8,6 +8,9 @@
 #include "drawing/slide_page.h"
 #include "drawing/text_width.h"
 #include "figures/kit/marks.h"
+#include "session/presentation/presentation_actions.h"
+#include "slides/live_diagram.h"
+#include "slides/live_page.h"
 
 namespace lockstep::slides {
 
@@ -27,6 +30,7 @@ LiveDeck::LiveDeck(session::PresentationController& player, session::Simulation&
         page_ = 0;
         showsTitle_ = false;
     });
+    simulation_.run.replaced.subscribe(lifetime_, [this] { liveFigures_.reset(); });
 }
 
 void LiveDeck::addTitleSlide(const std::string& subtitle) {
@@ -45,6 +49,8 @@ void LiveDeck::arrangeNewStops() {
     if (deck_.size() >= shown.ahead.size()) return;
     const auto added = slidesOf({shown.ahead.begin() + std::ssize(deck_), shown.ahead.end()});
     const std::size_t earlierPages = numberOf(deck_.size()) - 1;
+    // Slides have the numbers of their export on every screen.
+    renderer_.resize(drawing::slideSize);
     renderer_.prepare(added);
     for (Slide& slide : renderer_.arrange(added, shown.title)) {
         slide.number += earlierPages;
@@ -52,12 +58,29 @@ void LiveDeck::arrangeNewStops() {
     }
 }
 
-Slide LiveDeck::currentSlide() const {
+const Slide& LiveDeck::fittedSlide(std::size_t stop) {
+    if (renderer_.pages().size() == drawing::slideSize) return deck_[stop];
+    if (fitted_.contains(stop)) return fitted_[stop];
+    std::size_t first = stop;
+    while (first > 0 && sharePlacement(deck_[first - 1], deck_[stop]))
+        --first;
+    std::size_t end = stop + 1;
+    while (end < deck_.size() && sharePlacement(deck_[stop], deck_[end]))
+        ++end;
+    const Placement shared = renderer_.placementOf({&deck_[first], end - first});
+    for (std::size_t i = first; i < end; ++i) {
+        fitted_[i] = deck_[i];
+        fitted_[i].placement = shared;
+    }
+    return fitted_[stop];
+}
+
+Slide LiveDeck::currentSlide() {
     Slide slide;
     slide.footer = player_.presentation().title;
     if (const lesson::Stop* stop = player_.stop()) {
         const auto index = static_cast<std::size_t>(player_.view().number);
-        slide = index < deck_.size() ? deck_[index] : slideOf(*stop);
+        slide = index < deck_.size() ? fittedSlide(index) : slideOf(*stop);
         if (player_.view().isMoving) slide.blocks = slide.blocksOnTheWay;
         if (player_.votes()) addVotes(slide, *player_.votes());
         if (!player_.view().isExploring) return slide;
@@ -77,27 +100,52 @@ Slide LiveDeck::currentSlide() const {
     return step;
 }
 
-void LiveDeck::layOut(const Options& options) {
-    options_ = options;
-    arrangeNewStops();
-    if (player_.view().isExploring || !player_.hasStops()) showsTitle_ = false;
+void LiveDeck::layOutLiveRun(drawing::Size size) {
+    const session::LiveHeadline& headline = player_.headline();
+    slide_ = titleSlide(headline.shown().text, {});
+    slide_.layout = lesson::SlideLayout::wide;
+    pages_ = {livePage(size, headline.shown(), headline.opacity())};
+    Placement wanted = livePlacement(size, options_.needsColumn);
+    wanted.labelPoints *= options_.zoom;
+    if (std::exchange(placement_, wanted) == wanted && liveFigures_) return;
+    const Timeline& run = simulation_.run.timeline();
+    if (const figures::TopicFigures* topic = figures_.find(run.topic().info().id)) {
+        liveFigures_ = std::make_shared<const figures::TopicFigures>(
+            withLiveLayout(*topic, run, placement_.diagramSize()));
+    }
+}
+
+void LiveDeck::layOutSlide(drawing::Size size) {
+    constexpr double narrationHeight = 220;
+    const Options& options = options_;
+    liveFigures_.reset();
+    if (size != renderer_.pages().size()) fitted_.clear();
+    renderer_.resize(size);
     slide_ = showsTitle_ ? *title_ : currentSlide();
     const bool lacksDiagram =
         !hasDiagram() && (options.chart || options.needsWidth || options.needsColumn);
     if (lacksDiagram) slide_.layout = lesson::SlideLayout::beside;
-    const Placement standard = standardPlacement(drawing::slideSize);
-    const Placement preferred = slide_.placement.value_or(
-        options.hasShortText ? shortTextPlacement(drawing::slideSize) : standard);
+    const Placement standard = standardPlacement(size);
+    const Placement preferred =
+        slide_.placement.value_or(isTall(size) ? widePlacement(size, narrationHeight) : standard);
     placement_ = lacksDiagram || options.needsColumn ? standard : preferred;
     const double labelPoints = placement_.labelPoints * options.zoom;
     if (options.zoom > 1 && hasDiagram() && !placement_.hasFullHeightColumn())
         placement_ = standard;
-    if (options.needsWidth && !options.needsColumn)
-        placement_ = widePlacement(drawing::slideSize, 0);
+    if (options.needsWidth && !options.needsColumn) placement_ = widePlacement(size, 0);
     placement_.labelPoints = labelPoints;
     if (options.needsColumn || options.needsWidth)
         slide_.blocks = blocksOfKind(slide_.blocks, Block::Kind::heading);
     pages_ = renderer_.pages().layOut(slide_, placement_, options.zoom);
+}
+
+void LiveDeck::layOut(const Options& options) {
+    options_ = options;
+    arrangeNewStops();
+    if (player_.view().isExploring || !player_.hasStops()) showsTitle_ = false;
+    const drawing::Size size = pageFor(options.screen);
+    // On a wider screen, longer lines of text would only be harder to read.
+    isLive() ? layOutLiveRun(size) : layOutSlide({drawing::slideSize.width, size.height});
     chart_ = options.chart && *options.chart < charts().size() ? drawChart(charts()[*options.chart])
                                                                : drawing::Figure();
     for (drawing::Figure& page : pages_)
@@ -168,7 +216,7 @@ std::size_t LiveDeck::number() const {
 }
 
 std::optional<drawing::Figure> LiveDeck::drawNext() {
-    if (showsTitle_) return renderer_.draw(deck_.front()).front();
+    if (showsTitle_) return renderer_.draw(fittedSlide(0)).front();
     const std::size_t next = static_cast<std::size_t>(player_.view().number) + 1;
     if (slide_.placement && page_ + 1 < pages_.size()) {
         drawing::Figure continued = pages_[page_ + 1];
@@ -179,7 +227,7 @@ std::optional<drawing::Figure> LiveDeck::drawNext() {
         return continued;
     }
     if (!player_.hasStops() || next >= deck_.size()) return {};
-    return renderer_.draw(deck_[next]).front();
+    return renderer_.draw(fittedSlide(next)).front();
 }
 
 std::string LiveDeck::describePosition() const {
@@ -234,6 +282,9 @@ void LiveDeck::goToNumber(std::size_t wanted) {
 }
 
 bool LiveDeck::runCommand(std::string_view id) {
+    // On a black screen, these only show the diagram again.
+    if (player_.view().isBlack && (id == "previous" || id == "actions")) id = "black";
+    if (session::runPresentationAction(simulation_, id)) return true;
     session::Run& run = simulation_.run;
     const int last = static_cast<int>(player_.presentation().stops.size()) - 1;
     const std::map<std::string_view, std::function<void()>> commands{
@@ -245,13 +296,17 @@ bool LiveDeck::runCommand(std::string_view id) {
          [&] {
              if (!turnPage(-1)) player_.back();
          }},
+        {"return",
+         [&] {
+             if (player_.view().isExploring) player_.goTo(player_.view().number);
+         }},
         {"step", [&] { player_.step(); }},
         {"stepBack", [&] { player_.stepBack(); }},
         {"play", [&] { player_.togglePlay(); }},
         {"first", [&] { player_.hasStops() ? player_.goTo(0) : run.goToStart(); }},
         {"last", [&] { player_.hasStops() ? player_.goTo(last) : run.goToTip(); }},
         {"startOver", [&] { player_.startOver(); }},
-        {"next", [&] { run.nextMilestone(); }},
+        {"next", [&] { player_.nextMilestone(); }},
         {"previous", [&] { run.previousMilestone(); }},
         {"faster", [&] { simulation_.playback.faster(); }},
         {"slower", [&] { simulation_.playback.slower(); }},

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The slides of a running presentation, laid out exactly as in exports. A front end draws the page,
-// and the live diagram in its placement.
+// The slides of a running presentation, in the shape of the screen. At 16:9, they are laid out
+// exactly as in exports. A front end draws the page, and the live diagram in its placement.
 #pragma once
 
 #include "figures/kit/chart_panel.h"
@@ -21,7 +21,7 @@ public:
         bool needsWidth = false;                // for the space-time diagram
         bool needsColumn = false;               // for a panel that takes the text's place
         std::optional<std::size_t> chart = {};  // drawn in the diagram's place
-        bool hasShortText = false;              // widens the diagram beside a step's narration
+        drawing::Size screen = {};  // only its shape matters
     };
 
     LiveDeck(session::PresentationController& player, session::Simulation& simulation,
@@ -39,6 +39,10 @@ public:
     const Slide& slide() const { return slide_; }
     bool hasDiagram() const { return slide_.hasDiagram(); }
     const Placement& placement() const { return placement_; }
+    // Without a stop, the run fills the page above a headline.
+    bool isLive() const { return !player_.stop() && simulation_.run.hasTimeline(); }
+    // Draws a live run in place of the topic's own figures. Otherwise null.
+    const std::shared_ptr<const figures::TopicFigures>& liveFigures() const { return liveFigures_; }
 
     // Runs one of session::presentationKeys(). False if the front end has to do that.
     bool runCommand(std::string_view id);
@@ -72,7 +76,10 @@ public:
 
 private:
     void arrangeNewStops();
-    Slide currentSlide() const;
+    const Slide& fittedSlide(std::size_t stop);
+    Slide currentSlide();
+    void layOutSlide(drawing::Size size);
+    void layOutLiveRun(drawing::Size size);
     drawing::Figure drawChart(const figures::ChartSpec& spec) const;
 
     session::PresentationController& player_;
@@ -80,6 +87,8 @@ private:
     const figures::FigureCatalog& figures_;
     Renderer renderer_;
     std::vector<Slide> deck_;  // on the runs of Presentation::ahead
+    std::map<std::size_t, Slide> fitted_;  // those seen so far on a screen that is not 16:9
+    std::shared_ptr<const figures::TopicFigures> liveFigures_;
     std::optional<Slide> title_;
     bool showsTitle_ = false;
     Options options_;  // of the last layout

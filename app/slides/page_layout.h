@@ -12,6 +12,7 @@ public:
         : page_(page), column_(std::move(decode)) {}
 
     drawing::Size size() const { return page_; }
+    void resize(drawing::Size page) { page_ = page; }
 
     // At least one page. `zoom` scales the body text.
     std::vector<drawing::Figure> layOut(const Slide& slide, const Placement& placement,

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "drawing/slide_page.h"
 #include "drawing/transform.h"
 
 namespace lockstep::slides {
@@ -42,6 +43,16 @@ double Placement::diagramScale() const {
 drawing::Size Placement::diagramSize() const {
     const auto units = [&](double pixels) { return std::floor(pixels / diagramScale() + 1e-6); };
     return {units(diagram.width), units(diagram.height)};
+}
+
+drawing::Size pageFor(drawing::Size screen) {
+    constexpr drawing::Size standard = drawing::slideSize;
+    constexpr double tolerance = 0.005;  // 1366 by 768 counts as 16:9
+    if (screen.width < 1 || screen.height < 1) return standard;
+    const double ratio = std::clamp(screen.width / screen.height, 5.0 / 4, 2.4);
+    if (std::abs(ratio - standard.width / standard.height) < tolerance) return standard;
+    return {std::max(standard.width, std::round(standard.height * ratio)),
+            std::max(standard.height, std::round(standard.width / ratio))};
 }
 
 drawing::Rect bodyArea(drawing::Size page) {

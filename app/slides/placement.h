@@ -28,6 +28,11 @@ struct Placement {
     bool operator==(const Placement&) const = default;
 };
 
+// A page with the shape of a screen, from 5:4 to 21:9.
+drawing::Size pageFor(drawing::Size screen);
+// From 3:2 on, a diagram gets more space above its text than beside it.
+inline bool isTall(drawing::Size page) { return page.width < 1.55 * page.height; }
+
 // The three bands between the side margins.
 drawing::Rect titleArea(drawing::Size page);
 drawing::Rect bodyArea(drawing::Size page);

@@ -99,12 +99,14 @@ std::vector<Placement> placementsForText(std::span<const Slide> slides, PageLayo
         const double below = tallest(bodyArea(page).width);
         const Placement wide = widePlacement(page, std::min(below, 3.5 * line));
         if (layout == lesson::SlideLayout::wide) return {wide};
+        if (isTall(page) && layout == lesson::SlideLayout::automatic && below < 6 * line)
+            allowed.push_back(widePlacement(page, below));
         const Placement shortText = shortTextPlacement(page);
         const double beside = tallest(shortText.text.width);
         // A long paragraph gets the narrow column only if that enlarges the diagram's labels.
         if (beside > 7.9 * line && beside < 9.9 * line) allowed.push_back(standard);
         if (beside < 9.9 * line) allowed.push_back(shortText);
-        if (layout == lesson::SlideLayout::automatic && below < 2.5 * line)
+        if (!isTall(page) && layout == lesson::SlideLayout::automatic && below < 2.5 * line)
             allowed.insert(below < 1.5 * line ? allowed.begin() : allowed.end(), wide);
     }
     allowed.push_back(standard);
@@ -189,7 +191,8 @@ Placement choosePlacement(std::span<const Slide> slides, PageLayout& pages,
     if (isAnsweredInDiagram(slides.front()) && slides.front().view.work->sheet->showsDiagram)
         return mostLegible(slides, allowed, draw);
     std::optional<Placement> widest = widestBesideText(slides, pages);
-    for (const double points : {18.0, 16.0, standardLabelPoints}) {
+    for (const double points : {21.0, 18.0, 16.0, standardLabelPoints}) {
+        if (points > minBodyPoints && !isTall(pages.size())) continue;
         for (Placement placement : allowed) {
             placement.labelPoints = points;
             const bool lacksPanels =

@@ -42,13 +42,19 @@ public:
     // One figure, or several if the slide's text does not fit on one page. Moves the slide's run.
     std::vector<drawing::Figure> draw(const Slide& slide);
 
+    // One placement for slides that share it.
+    Placement placementOf(std::span<const Slide> slides);
+    void resize(drawing::Size size) {
+        layout_.size = size;
+        pages_.resize(size);
+    }
+
     // The two halves of a slide, for a caller that needs only one.
     SlideDiagram drawDiagram(const Slide& slide, const Placement& placement) const;
     PageLayout& pages() { return pages_; }
 
 private:
     bool showsText() const { return layout_.isSlide && layout_.text; }
-    Placement placementOf(std::span<const Slide> slides);
     // Also moves the slide's run to its position.
     figures::View viewOf(const Slide& slide, drawing::Size size) const;
     drawing::Figure drawFigure(const Slide& slide, drawing::Size size) const;

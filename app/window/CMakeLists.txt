@@ -41,7 +41,7 @@ add_library(lockstep_window STATIC
     widgets/dial_editor.cpp widgets/entry_button.cpp widgets/icons.cpp widgets/plain_text.cpp
     widgets/grouped_grid.cpp widgets/menu_button.cpp widgets/picture_menu.cpp widgets/still_figure.cpp
     widgets/roles.cpp widgets/sheet.cpp widgets/toggle_switch.cpp widgets/topic_picker.cpp
-    presenting/menu_margin.cpp
+    presenting/menu_margin.cpp presenting/presentation_bars.cpp
     widgets/save_warning.cpp widgets/double_click_guard.cpp widgets/focus_return.cpp)
 target_link_libraries(lockstep_window
     PUBLIC lockstep_builder lockstep_publish lockstep_session lockstep_theme

@@ -137,6 +137,7 @@ void StageView::noticeFigureChange() {
 }
 
 const figures::TopicFigures* StageView::topicFigures() const {
+    if (liveFigures_ && liveFigures_->topic == session_.topic().id) return liveFigures_.get();
     return session_.hasRun() ? figures_.find(session_.topic().id) : nullptr;
 }
 
@@ -161,8 +162,9 @@ void StageView::applyLook() {
     rebuild(false);
 }
 
-void StageView::setPresentationRoom(drawing::Size size) {
-    if (std::exchange(presentationRoom_, size) != size) rebuild(false);
+void StageView::setPresentationRoom(drawing::Size size, const std::shared_ptr<const figures::TopicFigures>& live) {
+    const bool isNew = std::exchange(liveFigures_, live) != live;
+    if (std::exchange(presentationRoom_, size) != size || isNew) rebuild(false);
 }
 
 drawing::Size StageView::roomForFigure() const {

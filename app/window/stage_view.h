@@ -54,7 +54,8 @@ public:
     }
     drawing::Size roomForFigure() const;
     // In a presentation, the diagram has this size, in its own units, and may leave out panels.
-    void setPresentationRoom(drawing::Size size);
+    // `live` replaces the topic's own figures.
+    void setPresentationRoom(drawing::Size size, const std::shared_ptr<const figures::TopicFigures>& live = {});
 
     // The sandbox leaves out optional panels that would make text too small, unless the user
     // chooses them. The choice lasts until the topic changes. Set up and a lesson's page have their
@@ -125,6 +126,7 @@ private:
     QTimer transition_;
     const TopicInfo* topic_ = nullptr;  // of the run on screen
     std::optional<drawing::Size> presentationRoom_;
+    std::shared_ptr<const figures::TopicFigures> liveFigures_;
     bool isSandbox_ = false;
     std::array<PanelChoice, modeCount> panelChoices_;
     std::function<void(ScreenView&)> replaceScreenView_;

@@ -10,6 +10,7 @@
 #include "window/opened_window.h"
 #include "window/panels/action_line.h"
 #include "window/panels/settings_panel.h"
+#include "window/presenting/presentation_bars.h"
 #include "window/presenting/presenting.h"
 #include "window/presenting/talk_picker.h"
 #include "window/presenting/wall_commands.h"
@@ -116,6 +117,34 @@ TEST_F(Presenting, ARunWithoutNotesIsStepped) {
     EXPECT_FALSE(words().empty());
 }
 
+TEST_F(Presenting, AWhatIfAlwaysShowsTheWayBack) {
+    give("raft/lecture");
+    auto* bar = wall().findChild<QWidget*>(u"whatIfBar"_s);
+    EXPECT_FALSE(bar->isVisible());
+    for (const bool usesKey : {false, true}) {
+        press(Qt::Key_Right);
+        ASSERT_TRUE(bar->isVisible());
+        usesKey ? press(Qt::Key_Escape) : bar->findChildren<QPushButton*>().back()->click();
+        EXPECT_FALSE(player().view().isExploring);
+        EXPECT_FALSE(bar->isVisible());
+        EXPECT_TRUE(wall().isVisible());
+    }
+}
+
+TEST_F(Presenting, ALiveRunHasMilestoneKeysAndControlsThatFade) {
+    presentRun();
+    const auto* toolbar = wall().findChild<window::PresentationToolbar*>();
+    press(Qt::Key_Right);
+    press(Qt::Key_Right);
+    EXPECT_NE(fact("leaders"), "none");
+    EXPECT_FALSE(toolbar->isVisible());
+    QTest::mouseMove(wall().windowHandle(), {33, 44});
+    EXPECT_TRUE(toolbar->isVisible());
+    EXPECT_TRUE(QTest::qWaitFor([&] { return !toolbar->isVisible(); }));
+    press(Qt::Key_C);
+    EXPECT_NE(wall().forms().widget(), nullptr);
+}
+
 TEST_F(Presenting, AScriptStopsAtItsNotes) {
     auto run = window::openRun(
         "topic raft\nservers 3\nnote \"Three servers.\"\ntimeout S1\nsettle\n"
@@ -197,7 +226,10 @@ TEST_F(Presenting, ASettingChangesOnlyTheWhatIf) {
 TEST_F(Presenting, ToolsLeaveTheDiagramAloneAndTheSlideCanBeCopied) {
     presentRun("balance");
     const QRect diagram = wall().view().geometry();
-    for (const Qt::Key key : {Qt::Key_Q, Qt::Key_Q, Qt::Key_G, Qt::Key_Escape}) {
+    EXPECT_EQ(diagram.width(), wall().width());
+    press(Qt::Key_Q);
+    EXPECT_FALSE(wall().question().geometry().intersects(wall().view().geometry()));
+    for (const Qt::Key key : {Qt::Key_Q, Qt::Key_G, Qt::Key_Escape}) {
         press(key);
         settle();
         EXPECT_EQ(wall().view().geometry(), diagram);

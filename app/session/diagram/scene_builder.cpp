@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "drawing/bounds.h"
+#include "drawing/projector.h"
 #include "figures/free_spot.h"
 #include "figures/kit/widgets.h"
 #include "figures/problem_card.h"
@@ -48,6 +49,7 @@ ScenePointer SceneBuilder::build(const EditPreview* preview) {
     const bool isSlide = flow.isPresenting() && (flow.isOnPage() || !hasPresenterInteracted);
     if (scene->controls.canChangeHeader && !isSlide && !view_.work)
         addButton(*scene, !preview && (button_.isEmpty() || view_.state.animation.steps.empty()));
+    if (flow.isPresenting()) drawing::strengthenForProjector(scene->figure);
     return scene;
 }
 

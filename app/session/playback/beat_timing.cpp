@@ -181,6 +181,16 @@ void letTokensLand(std::span<Beat> beats, const Beat* next) {
     }
 }
 
+void holdForAudience(std::span<Beat> beats) {
+    for (Beat& beat : beats) {
+        if (beat.importance == Importance::milestone) {
+            beat.hold = projectedMilestoneSeconds;
+        } else if (beat.importance >= Importance::action || beat.motion >= readingSeconds / 2) {
+            beat.hold = std::max(beat.hold, projectedReadingSeconds - beat.motion);
+        }
+    }
+}
+
 // Evenly by the clock, or step by step if no time passes. A few steps by hand are seen in any case.
 void fitEvenly(std::vector<Beat>& beats, double seconds) {
     constexpr std::ptrdiff_t fewSteps = 3;
@@ -247,6 +257,7 @@ void timeBeats(std::span<Beat> beats, const Beat* next, const StepTrace& trace, 
     } else {
         GuidedTiming(beats, next, trace, pace.speed).apply();
         if (pace.timeStep) letTokensLand(beats, next);
+        if (pace.isProjected) holdForAudience(beats);
     }
     measureToHeadlines(beats, next && next->isSpotlit ? 0 : never);
 }

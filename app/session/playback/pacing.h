@@ -17,6 +17,9 @@ namespace lockstep::session {
 // No line of a caption is replaced sooner than this.
 inline constexpr double readingSeconds = 1.2;
 inline constexpr double milestoneSeconds = 2;
+// A room needs longer than one reader does.
+inline constexpr double projectedReadingSeconds = 2;
+inline constexpr double projectedMilestoneSeconds = 3;
 // While no message is in flight, nobody waits longer than this for a timer.
 inline constexpr double longestWait = 1.6;
 
@@ -31,6 +34,7 @@ struct Pace {
     double speed = 0.02;
     figures::StepTimer timeStep = nullptr;
     drawing::ItemId followed = {};
+    bool isProjected = false;
 };
 
 // In rising order. From `repeated` on, a step is a headline, and from `action` on, Guided holds it.

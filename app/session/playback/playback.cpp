@@ -102,7 +102,7 @@ void Playback::tick(double seconds) {
 
 Pace Playback::paceSetting() const {
     return {pace_, pace_ == Pace::Kind::guided ? topicSpeed_ : speed_, timeStep_,
-            animation().followed};
+            animation().followed, isProjected_};
 }
 
 Pacer& Playback::pacer() const {
@@ -127,8 +127,9 @@ void Playback::showCurrentStep() {
         traveled_ = 0;
     }
     step_ = beat.step;
+    const double reading = isProjected_ ? projectedReadingSeconds : readingSeconds;
     // The user knows what they did, so a slider does not stop the clock, and a crash only briefly.
-    held_ = beat.isSpotlit && !isReleased_ ? beat.hold - readingSeconds : beat.hold;
+    held_ = beat.isSpotlit && !isReleased_ ? beat.hold - reading : beat.hold;
     hasJumped_ = false;
     lines_.show(beat);
 }
@@ -257,6 +258,11 @@ void Playback::setPace(Pace::Kind pace) {
 
 void Playback::togglePace() {
     setPace(pace_ == Pace::Kind::guided ? Pace::Kind::steady : Pace::Kind::guided);
+}
+
+void Playback::setProjected(bool isProjected) {
+    isProjected_ = isProjected;
+    pacer_.reset();
 }
 
 void Playback::setTopicSpeed(double speed) {

@@ -66,6 +66,9 @@ public:
     Pace::Kind pace() const { return pace_; }
     void setPace(Pace::Kind pace);
     void togglePace();
+    // Holds milestones and headlines long enough for an audience.
+    void setProjected(bool isProjected);
+    const Beat& currentBeat() const;  // requires a run
     const char* paceLabel() const { return pace_ == Pace::Kind::guided ? "Guided" : "Steady"; }
     // The speed that suits the topic, which is 1× at the Guided pace. A new one resets speed().
     void setTopicSpeed(double speed);
@@ -97,7 +100,6 @@ public:
 private:
     Pace paceSetting() const;
     Pacer& pacer() const;
-    const Beat& currentBeat() const;
     void playBeats(std::vector<Beat> beats, Step target);
     void beginPlaying();
     void noticeJump();
@@ -110,6 +112,7 @@ private:
     Run& run_;
     bool playing_ = false;
     bool suspended_ = false;
+    bool isProjected_ = false;
     Pace::Kind pace_ = Pace::Kind::guided;
     double speed_ = usual;
     double topicSpeed_ = usual;

@@ -7,10 +7,8 @@
 #include <utility>
 
 #include "base/message.h"
-#include "exercises/runs.h"
 #include "kernel/step_words.h"
 #include "lesson/ahead.h"
-#include "practice/poll.h"
 
 namespace lockstep::session {
 
@@ -34,45 +32,15 @@ std::string minutesAndSeconds(int signedSeconds) {
 
 bool isTextOnly(const Stop* stop) { return stop && !lesson::showsDiagram(stop->view.layout); }
 
+// Whether the steps before a stop only set the scene for a question. A slide that introduces the
+// question in a new scenario counts too.
+bool skipsSetUp(const Stop* from, const Stop& to, const Stop* after) {
+    if (to.kind == Stop::Kind::question) return true;
+    return from && from->run != to.run && after && after->kind == Stop::Kind::question &&
+           after->run == to.run && after->at == to.at;
+}
+
 }  // namespace
-
-int Votes::most() const {
-    int most = 0;
-    for (const Round& counts : rounds) {
-        for (const auto& count : counts)
-            most = std::max(most, count.value_or(0));
-    }
-    return most;
-}
-
-void Presentation::append(const std::vector<Stop>& added) {
-    if (added.empty()) return;
-    const Stop& last = added.back();
-    const std::shared_ptr<Timeline> copy =
-        exercises::copyRun(*last.run, last.at.step, last.at.time);
-    if (!copy) return;
-    for (const Stop& stop : added) {
-        stops.push_back(stop);
-        ahead.emplace_back(stop).run = copy;
-    }
-}
-
-Presentation lessonPresentation(const lesson::Lesson& shown, const Catalog& catalog,
-                                std::vector<Fault>& errors) {
-    return {.title = shown.meta.title,
-            .stops = lesson::stopsOf(shown, catalog, errors),
-            .ahead = lesson::stopsOf(shown, catalog, errors),
-            .minutes = shown.meta.minutes};
-}
-
-Presentation pollPresentation(const exercises::Role& role, const lesson::Lesson* firstRound,
-                              std::uint64_t seed, const Catalog& catalog) {
-    const auto poll = std::make_shared<practice::Poll>(role, seed, catalog);
-    Presentation shown{text::message("You are the node: {role}", {{"role", role.title}}), {}, {}};
-    shown.append(firstRound ? poll->start(*firstRound) : poll->next({}));
-    shown.more = [poll](const std::vector<int>& votes) { return poll->next(votes); };
-    return shown;
-}
 
 PresentationController::PresentationController(Simulation& simulation, Presentation presentation,
                                                std::function<bool()> animates)
@@ -82,8 +50,18 @@ PresentationController::PresentationController(Simulation& simulation, Presentat
       setUp_(simulation.setUp),
       presentation_(std::move(presentation)),
       animates_(std::move(animates)),
+      headline_(simulation),
       votesByQuestion_(presentation_.start.votes) {
     run_.moved.subscribe(lifetime_, [this](Move) { noticeMove(); });
+    run_.acted.subscribe(lifetime_, [this] { headline_.expectAction(); });
+    playback_.spotlightChanged.subscribe(lifetime_, [this] {
+ if (!stop() && playback_.isPlaying()) noticeMove();
+ });
+    playback_.changed.subscribe(lifetime_, [this] {
+        if (!view_.isMoving && (!stop() || view_.isExploring)) viewChanged.notify();
+    });
+    playback_.setProjected(true);
+    headline_.follow(false);
     flow_.presentDuring(lifetime_);
     setUp_.changed.subscribe(lifetime_, [this] {
         if (setUp_.isOpen()) view_.isMoving = false;
@@ -177,6 +155,7 @@ void PresentationController::forward() {
     if (!next()) return run_.tell(presentation_.endMessage);
     // The steps that set up a poll's round are not part of its story.
     if (presentation_.more && next()->run != stop()->run) return goTo(view_.number + 1);
+    if (skipsSetUp(stop(), *next(), stopAt(view_.number + 2))) return goTo(view_.number + 1);
     enter(view_.number + 1, true);
     const bool isSeen = animates_() && lesson::showsDiagram(stop()->view.layout);
     if (!isSeen || lesson::positionOf(run_.timeline()) >= stop()->at) return arrive();
@@ -205,7 +184,14 @@ void PresentationController::stepBack() {
     if (wake()) return;
     if (view_.isMoving) arrive();
     if (isTextOnly(stop()) && !view_.isExploring) return back();
-    run_.back();
+    const bool wasExploring = view_.isExploring;
+    // Stepping back to where a "what if" began ends it, so that a clicker alone can leave it.
+    const bool hasMoved = run_.back();
+    if (wasExploring && (!hasMoved || run_.timeline().step() == stop()->at.step)) goTo(view_.number);
+}
+
+void PresentationController::nextMilestone() {
+    if (!wake()) view_.isMoving ? arrive() : playback_.skipToMilestone(animates_());
 }
 
 void PresentationController::togglePlay() {
@@ -252,9 +238,14 @@ void PresentationController::enter(int number, bool inMotion) {
     viewChanged.notify();
 }
 
+bool PresentationController::isAnimating() const {
+    return stop() ? view_.isMoving : playback_.isPlaying() || headline_.isChanging();
+}
+
 // Playback brings the run to the stop's last step. The idle time after that step is shown here.
 void PresentationController::tick(double seconds) {
     constexpr double idleAnimationSeconds = 1.4;
+    if (!stop() && headline_.tick(seconds)) viewChanged.notify();
     if (!view_.isMoving || run_.timeline().step() < stop()->at.step) return;
     const Time idle = stop()->at.time - run_.timeline().time();
     idleSeconds_ += seconds;
@@ -294,6 +285,7 @@ void PresentationController::noticeMove() {
         flow_.setView(view);
     }
     if ((view_.isExploring || !stop()) && !setUp_.isOpen()) findNote();
+    if (!stop()) headline_.follow(animates_());
     viewChanged.notify();
 }
 
@@ -372,17 +364,6 @@ void PresentationController::setVotes(std::size_t round, std::size_t choice,
 
 // --- The presenter view -------------------------------------------------------------------------
 
-std::string listEntryOf(const Stop& stop) {
-    switch (stop.kind) {
-        case Stop::Kind::question: return "?  " + lesson::headlineOf(stop);
-        case Stop::Kind::answer: return "✓  " + lesson::headlineOf(stop);
-        case Stop::Kind::end: return "Key takeaways";
-        case Stop::Kind::note:
-        case Stop::Kind::page: break;
-    }
-    return lesson::headlineOf(stop);
-}
-
 TimerView PresentationController::timer() const {
     const int seconds = elapsedSeconds();
     const int planned = presentation_.minutes * 60;
@@ -400,7 +381,7 @@ void PresentationController::changeMinutes(int by) {
 
 std::string PresentationController::describeState() const {
     return std::string(view_.isBlack ? " · Screen is black" : "") +
-           (view_.isExploring ? " · Exploring (PgUp to return)" : "");
+           (view_.isExploring ? " · What if" : "");
 }
 
 std::optional<lesson::PieceKey> PresentationController::revealedQuestion(

@@ -2,7 +2,6 @@
 // Moves a presentation from stop to stop, and counts the audience's votes.
 #pragma once
 
-#include <array>
 #include <chrono>
 #include <functional>
 #include <map>
@@ -10,60 +9,11 @@
 #include <string>
 #include <vector>
 
-#include "exercises/registry.h"
-#include "lesson/stops.h"
+#include "session/presentation/presentation.h"
+#include "session/presentation/live_headline.h"
 #include "session/run/simulation.h"
 
 namespace lockstep::session {
-
-// The votes for each choice of a question, before and after the audience has discussed it.
-struct Votes {
-    using Round = std::vector<std::optional<int>>;
-    static constexpr int maxCount = 999;
-
-    std::array<Round, 2> rounds;
-    // Where the next digit goes.
-    std::size_t round = 0;
-    std::size_t choice = 0;
-
-    int most() const;
-    bool isAny() const { return most() > 0; }
-};
-
-// What is kept of a presentation after the presenter leaves it.
-struct PresentationProgress {
-    std::size_t stop = 0;
-    std::map<std::string, Votes> votes = {};  // by question, so that they survive an edit
-    int seconds = 0;
-};
-
-struct Presentation {
-    std::string title;
-    // Without stops, the presenter steps through the run.
-    std::vector<lesson::Stop> stops;
-    // The same stops on separate runs, for previews that must not move the audience's diagram.
-    std::vector<lesson::Stop> ahead;
-    PresentationProgress start = {};
-    int minutes = 0;  // the planned length, or 0
-    bool isResumed = false;
-    // Supplies more stops after the last one, given the latest question's votes by choice. They
-    // share one new run, which is at its end.
-    std::function<std::vector<lesson::Stop>(const std::vector<int>& votes)> more = {};
-    std::string endMessage = "End of presentation. Press Esc to exit.";
-
-    // Takes stops like those of `more`.
-    void append(const std::vector<lesson::Stop>& added);
-};
-
-// It has no stops if the lesson cannot be played at all.
-Presentation lessonPresentation(const lesson::Lesson& shown, const Catalog& catalog,
-                                std::vector<Fault>& errors);
-// Endless rounds of "You are the node" as polls. It has no stops if no round can be generated.
-Presentation pollPresentation(const exercises::Role& role, const lesson::Lesson* firstRound,
-                              std::uint64_t seed, const Catalog& catalog);
-
-// The stop's line in a list of slides.
-std::string listEntryOf(const lesson::Stop& stop);
 
 struct TimerView {
     std::string elapsed;
@@ -84,6 +34,7 @@ public:
                            std::function<bool()> animates);
     PresentationController(const PresentationController&) = delete;
     PresentationController& operator=(const PresentationController&) = delete;
+    ~PresentationController() { playback_.setProjected(false); }
 
     const PresentationView& view() const { return view_; }
     const Presentation& presentation() const { return presentation_; }
@@ -91,6 +42,8 @@ public:
     // Null if there is no such stop.
     const lesson::Stop* stop() const { return stopAt(view_.number); }
     const lesson::Stop* next() const { return stopAt(view_.number + 1); }
+    // Takes the place of a slide's text while there is no stop.
+    const LiveHeadline& headline() const { return headline_; }
     std::string describeNext() const;
     // What follows the slide number in the presenter view, such as " · Screen is black".
     std::string describeState() const;
@@ -115,6 +68,7 @@ public:
     void goTo(int number);
     void step();
     void stepBack();
+    void nextMilestone();
     void togglePlay();
     // While the screen is black, a command that would move the diagram only shows it again.
     void setBlack(bool black);
@@ -131,7 +85,8 @@ public:
     void eraseVotes();
     void setVotes(std::size_t round, std::size_t choice, std::optional<int> count);
 
-    // Call on every frame while the view isMoving.
+    bool isAnimating() const;
+    // Call on every frame while isAnimating().
     void tick(double seconds);
 
     Notifier<PresentationController> viewChanged;
@@ -159,6 +114,7 @@ private:
     Presentation presentation_;
     std::function<bool()> animates_;
     PresentationView view_;
+    LiveHeadline headline_;
     double idleSeconds_ = 0;  // spent on the time after the stop's last step
     std::optional<std::chrono::steady_clock::time_point> started_;
     std::map<std::string, Votes> votesByQuestion_;

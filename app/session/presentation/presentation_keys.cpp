@@ -1,20 +1,30 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "session/presentation/presentation_keys.h"
 
+#include <algorithm>
+#include <utility>
+
 #include "base/message.h"
-#include "session/presentation/presentation_controller.h"
+#include "session/presentation/presentation.h"
 
 namespace lockstep::session {
 namespace {
 
 using KeyCommands = std::vector<PresentationKey>;
 
-KeyCommands navigationKeys(bool isBrowser, bool isOnSlide) {
+KeyCommands navigationKeys(bool isBrowser, PresentationMode mode) {
     using enum PresentationKey::Flag;
-    if (isBrowser && isOnSlide) {
+    if (mode == PresentationMode::liveRun) {
+        return {{"next", "Next milestone", {"Right", "]"}, repeats},
+                {"previous", "Previous milestone", {"Left", "["}, repeats},
+                {"step", "Step", {"PgDown", "Down", "Shift+Right"}, repeats | inMenu},
+                {"stepBack", "Step back", {"PgUp", "Up", "Shift+Left", ","}, repeats | inMenu},
+                {"play", "Play or pause", {"Space"}}};
+    }
+    if (isBrowser && mode == PresentationMode::slide) {
         return {{"forward", "Next slide", {"PgDown", "Right", "Down", "Space"}},
                 {"back", "Previous slide", {"PgUp", "Left", "Up"}},
-                {"step", "Step", {"Shift+Right"}, repeats},
+                {"step", "Step", {"Shift+Right"}, repeats | inMenu},
                 {"stepBack", "Step back", {"Shift+Left", ","}, repeats},
                 {"play", "Play or pause", {"Shift+Space"}}};
     }
@@ -27,14 +37,14 @@ KeyCommands navigationKeys(bool isBrowser, bool isOnSlide) {
     }
     return {{"forward", "Next slide", {"PgDown"}},
             {"back", "Previous slide", {"PgUp"}},
-            {"step", "Step", {"Right"}, repeats},
+            {"step", "Step", {"Right"}, repeats | inMenu},
             {"stepBack", "Step back", {"Left", ","}, repeats},
             {"play", "Play or pause", {"Space"}}};
 }
 
-KeyCommands slideKeys(bool isBrowser, bool isOnSlide) {
+KeyCommands slideKeys(bool isBrowser, PresentationMode mode) {
     using enum PresentationKey::Flag;
-    KeyCommands commands = navigationKeys(isBrowser, isOnSlide);
+    KeyCommands commands = navigationKeys(isBrowser, mode);
     const KeyCommands others{
         {"first", "Go to start", {"Home"}},
         {"last", "Go to end", {"End"}},
@@ -42,15 +52,19 @@ KeyCommands slideKeys(bool isBrowser, bool isOnSlide) {
         {"startOver", "Start over and clear the votes", {"Ctrl+Home"}},
         {"next", "Next milestone", {"]"}, repeats},
         {"previous", "Previous milestone", {"["}, repeats},
-        {"faster", "Faster", {"+", "="}, repeats},
-        {"slower", "Slower", {"-"}, repeats},
-        {"askNext", "Ask the audience to predict", {"Q"}},
+        {"faster", "Faster", {"+", "="}, inMenu | repeats},
+        {"slower", "Slower", {"-"}, inMenu | repeats},
+        {"askNext", "Ask the audience to predict", {"Q"}, inMenu},
         {"notes", "Presenter view", {"N"}, worksInSetUp},
-        {"copySlide", "Copy slide", {"Ctrl+C"}},
-        {"export", "Export slides…", {"Ctrl+E"}},
-        {"end", "End presentation", {"Esc", "F5"}, worksInSetUp | desktopOnly},
+        {"copySlide", "Copy slide", {"Ctrl+C"}, inMenu},
+        {"export", "Export slides…", {"Ctrl+E"}, inMenu},
+        {"return", "Return to the slide", {}},
+{"end", "End presentation", {"Esc", "F5"}, worksInSetUp | desktopOnly},
         {"escape", "Return to the slide", {"Esc"}, worksInSetUp | browserOnly}};
-    commands.insert(commands.end(), others.begin(), others.end());
+    for (const PresentationKey& other : others) {
+        const auto isSame = [&](const PresentationKey& known) { return known.id == other.id; };
+        if (std::none_of(commands.begin(), commands.end(), isSame)) commands.push_back(other);
+    }
     return commands;
 }
 
@@ -69,12 +83,13 @@ KeyCommands screenToolKeys() {
 KeyCommands actionKeys() {
     using enum PresentationKey::Flag;
     KeyCommands commands{{"setUp", "Switch between Set up and Run", {"T"}, worksInSetUp},
-                         {"settings", "Settings", {"O"}, desktopOnly},
+                         {"settings", "Settings", {"O"}, inMenu | desktopOnly},
                          {"whatIf", "What if: actions, flaws and settings", {"O"}, browserOnly},
                          {"undo", "Undo", {"Ctrl+Z"}, repeats | worksInSetUp},
                          {"redo", "Redo in Set up", {"Ctrl+Shift+Z"}, repeats | worksInSetUp},
                          {"rename", "Rename", {"F2"}, repeats | worksInSetUp | desktopOnly},
-                         {"type", "Type an action", {"A"}},
+                         {"actions", "Main actions", {"C"}},
+{"type", "Type an action", {"A"}},
                          {"world", "Cluster actions", {"W"}, worksInSetUp},
                          {"partition", "Partition the network…", {"K"}},
                          {"part", "Isolate selected servers", {"X"}, desktopOnly},
@@ -97,24 +112,24 @@ KeyCommands actionKeys() {
 
 KeyCommands viewKeys() {
     using enum PresentationKey::Flag;
-    return {{"legend", "Legend", {"L"}, worksInSetUp},
+    return {{"legend", "Legend", {"L"}, inMenu | worksInSetUp},
             {"protocol", "Protocol summary", {"P"}},
-            {"spaceTime", "Space-time diagram", {"S"}},
-            {"charts", "Next chart", {"G"}},
+            {"spaceTime", "Space-time diagram", {"S"}, inMenu},
+            {"charts", "Next chart", {"G"}, inMenu},
             {"fit", "Zoom to fit", {"F"}, repeats | worksInSetUp | desktopOnly},
-            {"zoomIn", "Zoom in", {"Z"}, repeats | worksInSetUp},
+            {"zoomIn", "Zoom in", {"Z"}, inMenu | repeats | worksInSetUp},
             {"zoomOut", "Zoom out", {"Shift+Z"}, repeats | worksInSetUp},
-            {"larger", "Increase text size", {"Ctrl++", "Ctrl+="}, repeats | worksInSetUp},
-            {"smaller", "Decrease text size", {"Ctrl+-"}, repeats | worksInSetUp},
+            {"larger", "Increase text size", {"Ctrl++", "Ctrl+="}, inMenu | repeats | worksInSetUp},
+            {"smaller", "Decrease text size", {"Ctrl+-"}, inMenu | repeats | worksInSetUp},
             {"usualText", "Reset text size", {"Ctrl+0"}, repeats | worksInSetUp},
             {"keys", "Keyboard shortcuts", {"?", "F1"}, worksInSetUp}};
 }
 
 }  // namespace
 
-std::vector<PresentationKeyGroup> presentationKeys(FrontEnd frontEnd, bool isOnSlide) {
+std::vector<PresentationKeyGroup> presentationKeys(FrontEnd frontEnd, PresentationMode mode) {
     const bool isBrowser = frontEnd == FrontEnd::browser;
-    std::vector<PresentationKeyGroup> groups{{"Presentation", slideKeys(isBrowser, isOnSlide)},
+    std::vector<PresentationKeyGroup> groups{{"Presentation", slideKeys(isBrowser, mode)},
                                              {"Screen tools", screenToolKeys()},
                                              {"Actions", actionKeys()},
                                              {"View", viewKeys()}};
@@ -127,6 +142,22 @@ std::vector<PresentationKeyGroup> presentationKeys(FrontEnd frontEnd, bool isOnS
     return groups;
 }
 
+PresentationKey presentationKey(std::string_view id, FrontEnd frontEnd, PresentationMode mode) {
+    for (PresentationKeyGroup& group : presentationKeys(frontEnd, mode)) {
+        for (PresentationKey& command : group.commands)
+            if (command.id == id) return std::move(command);
+    }
+    return {};
+}
+
+PresentationKeyGroup essentialPresentationKeys(FrontEnd frontEnd, PresentationMode mode) {
+    const bool isLive = mode == PresentationMode::liveRun;
+    PresentationKeyGroup group{"While presenting", {}};
+    for (const char* id : {isLive ? "next" : "forward", isLive ? "play" : "back", "black", "keys"})
+        group.commands.push_back(presentationKey(id, frontEnd, mode));
+    return group;
+}
+
 PresentationKeyGroup numberKeys() {
     return {"Numbers",
             {{{}, "Go to a slide (on a poll, press J first)", {"0 … 9, Enter"}},
@@ -134,7 +165,15 @@ PresentationKeyGroup numberKeys() {
              {{}, "Next choice, then the second vote", {"Enter"}}}};
 }
 
+std::string whatIfHint(FrontEnd frontEnd, PresentationMode mode) {
+    if (mode == PresentationMode::slide) return "Your slides stay as they are.";
+    if (frontEnd == FrontEnd::browser) return "Your clicker now steps the simulation.";
+    return "The arrow keys step the simulation. Press Esc or Page Up to return.";
+}
+
 std::string openingHint(const Presentation& shown, FrontEnd frontEnd) {
+    if (shown.stops.empty())
+        return "Space: play or pause. Right arrow: next milestone. C: actions. ?: all keys.";
     if (shown.isResumed)
         return "Resumed where you left off. Press Ctrl+Home to start over and clear the votes.";
     if (shown.more) {

@@ -18,6 +18,7 @@ MenuMargin::MenuMargin(const QWidget& window, const Session& session,
 bool MenuMargin::belongsInMargin(const QWidget& popup) const {
     const QWidget* parent = popup.parentWidget();
     if (popup.windowType() != Qt::Popup || !parent || session_.isSettingUp()) return false;
+    if (open_.empty() && isSuspended && isSuspended()) return false;
     if (!qobject_cast<const QMenu*>(&popup)) return parent == &window_;
     return parent->window() == &window_ || (!open_.empty() && parent == open_.back());
 }

@@ -16,6 +16,9 @@ public:
     // `reserve` receives the width that the open menus take, and 0 when the last one closes.
     MenuMargin(const QWidget& window, const Session& session, std::function<void(int)> reserve);
 
+    // While this is true, a new menu stays where it opens.
+    std::function<bool()> isSuspended;
+
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 

@@ -11,6 +11,7 @@
 #include "drawing/motion.h"
 #include "theme/figure_painter.h"
 #include "window/lesson/text.h"
+#include "window/presenting/presentation_bars.h"
 #include "window/presenting/wall.h"
 #include "window/presenting/wall_commands.h"
 #include "window/presenting/wall_words.h"
@@ -88,6 +89,7 @@ PresenterWindow::PresenterWindow(PresentationWindow& audience, const Look& look)
     columns->addLayout(buildNext(), 2);
     auto* layout = columnIn(this, {20, 16, 20, 16}, look_.pixels(12));
     layout->addLayout(columns, 1);
+    layout->addWidget(new PresentationToolbar(audience_, look_, this), 0, Qt::AlignLeft);
     layout->addLayout(buildTimes());
     audience_.commands().shareWith(this);
     seconds_.setInterval(1000);
@@ -119,7 +121,7 @@ QLayout* PresenterWindow::buildNow() {
             parts.size() > 1 ? std::optional<std::size_t>(parts[1].toUInt()) : std::nullopt);
     });
     auto* column = columnIn(nullptr, {}, look_.pixels(8));
-    addToBox(column, {place_, {now_, 3}, hands_, {notes_, 2}});
+    addToBox(column, {place_, {now_, 3}, makeWhatIfBar(audience_, this), hands_, {notes_, 2}});
     return column;
 }
 
@@ -171,9 +173,7 @@ QLayout* PresenterWindow::buildTimes() {
     startOver->setToolTip(tr("Go to the first slide, and clear the votes and the timer"));
     connect(startOver, &QPushButton::clicked, this, [this] { audience_.player().startOver(); });
     row->addStretch(1);
-    auto* keys = makeLabel(tr("PgDn: next   PgUp: back   ?: shortcuts"), "muted", this);
-    keys->setWordWrap(false);
-    addToBox(row, {keys, startOver});
+    row->addWidget(startOver);
     return row;
 }
 
@@ -234,6 +234,10 @@ void PresenterWindow::refreshNotes() {
     QString html = stop ? htmlOf(stop->notes, look_) : QString();
     // This includes the text that does not fit on the slide.
     if (stop && !stop->text.empty()) html += u"<hr>"_s + htmlOf(stop->text, look_);
+    if (audience_.words().isLive()) {
+        const session::Narration full = audience_.shownSession().playback().narration({}, false);
+        html = QString::fromStdString(full.what + ' ' + full.why).toHtmlEscaped();
+    }
     if (html.isEmpty()) html = tr("<p>No notes for this slide.</p>");
     if (notes_->property("shown").toString() == html) return;
     notes_->setProperty("shown", html);

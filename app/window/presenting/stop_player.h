@@ -25,8 +25,12 @@ public:
                 [this] { tick(static_cast<double>(sinceFrame_.restart()) / 1000); });
         stopEntered.subscribe([this] { Q_EMIT stopChanged(); });
         viewChanged.subscribe([this] {
-            sinceFrame_.start();
-            view().isMoving ? frames_.start(Session::frameMilliseconds) : frames_.stop();
+            if (!isAnimating()) {
+                frames_.stop();
+            } else if (!frames_.isActive()) {
+                sinceFrame_.start();
+                frames_.start(Session::frameMilliseconds);
+            }
             Q_EMIT changed();
         });
     }

@@ -14,6 +14,8 @@
 #include "drawing/slide_page.h"
 #include "session/playback/playback.h"
 #include "session/presentation/presentation_keys.h"
+#include "slides/live_page.h"
+#include "window/presenting/presentation_bars.h"
 #include "theme/style_sheet.h"
 #include "window/call_later.h"
 #include "window/forms/form_view.h"
@@ -72,6 +74,7 @@ PresentationWindow::PresentationWindow(Session& session, const Look& windowLook,
     });
     cover_ = new PresentationOverlay(look_, this);
     commands_ = new PresentationCommands(*this, session_, asker, figures_);
+    addBars();
     connect(player_, &StopPlayer::changed, this, &PresentationWindow::refresh);
     connect(player_, &StopPlayer::stopChanged, cover_, &PresentationOverlay::wipe);
     connect(player_, &StopPlayer::stopChanged, told_, &QWidget::hide);
@@ -86,29 +89,28 @@ PresentationWindow::PresentationWindow(Session& session, const Look& windowLook,
     setUpDelay(toldTimer_, toldMilliseconds, told_, &QWidget::hide);
     connect(&session_, &Session::setUpToggled, this, &PresentationWindow::applySetUp);
     session_.isSettingUp() ? applySetUp() : refresh();
-    connect(commands_->find(u"type"_s), &QAction::triggered, told_, &QWidget::hide);
-    if (player_->hasStops()) explainKeys();
-}
-
-// Other presentation programs change slides with the arrow keys, so explain ours at the start and
-// the first time that they leave a slide.
-void PresentationWindow::explainKeys() {
     say(QString::fromStdString(
         session::openingHint(player_->presentation(), session::FrontEnd::desktop)));
-    const auto explainStep = [this, isExplained = std::make_shared<bool>(false)] {
-        if (!player_->view().isExploring || cover_->isFrozen() || std::exchange(*isExplained, true))
-            return;
-        say(
-            tr("The arrow keys step the simulation. Press Page Up to return to your slide, or Page "
-               "Down for the next one."));
-    };
-    for (const QString& id : {u"step"_s, u"stepBack"_s})
-        connect(commands_->find(id), &QAction::triggered, this, explainStep);
+}
+
+void PresentationWindow::addBars() {
+    whatIfBar_ = makeWhatIfBar(*this, content_);
+    toolbar_ = new PresentationToolbar(*this, panelLook_, this);
+    toolbar_->stackUnder(cover_);
+    toolbar_->followPointer();
+    menuMargin_->isSuspended = [this] { return toolbar_->isUnderPointer(); };
+}
+
+session::PresentationMode PresentationWindow::mode() const {
+    using enum session::PresentationMode;
+    return player_->hasStops() ? slide : liveRun;
 }
 
 PresentationWindow::~PresentationWindow() {
-    delete commands_;  // it filters the application's events
+    // These filter the application's events.
+    delete commands_;
     menuMargin_.reset();
+    delete toolbar_;
     forms_.reset();
     session_.setInputWindow(nullptr);
 }
@@ -163,6 +165,12 @@ void PresentationWindow::applySize() {
     const double styleScale = scale * drawing::size::small / ofStyle;
     panelLook_.setTextSize(styleScale * panelLook_.textSize() / panelLook_.scale());
     setStyleSheet(theme::styleSheet(look_.theme(), styleScale));
+    // These are for the presenter, so they stay small.
+    const double barScale = std::max(0.9, 1.1 * slideScale());
+    const QString barStyle = theme::styleSheet(look_.theme(), barScale) +
+        u"QPushButton { icon-size: %1px; }"_s.arg(std::lround(16 * barScale));
+    toolbar_->setStyleSheet(barStyle);
+    whatIfBar_->setStyleSheet(barStyle);
     refresh();
 }
 
@@ -175,20 +183,38 @@ void PresentationWindow::placeWidgets() {
             {std::max(words_->width() / scale, figures::slideDiagramSize.width),
              std::max(words_->height() / scale, figures::slideDiagramSize.height)});
     } else if (words_->hasDiagram()) {
-        view_->setPresentationRoom(placement.diagramSize());
+        view_->setPresentationRoom(placement.diagramSize(), words_->liveFigures());
     }
     if (session_.isSettingUp() || words_->hasDiagram())
         view_->setGeometry(session_.isSettingUp() ? words_->rect() : diagram);
     spaceTime_->setGeometry(diagram);
-    QRect column = words_->toWidget(slides::standardPlacement(drawing::slideSize).text);
+    QRect column = words_->toWidget(placement.text);
     settings_->setGeometry(column);
     if (session_.isSettingUp() || !settings_->isHidden()) column.setSize({0, 0});
     question_->setGeometry(column);
-    actionLine_->setGeometry(words_->toWidget(slides::footerArea(drawing::slideSize)));
+    actionLine_->setGeometry(words_->toWidget(messageArea()));
+    const int margin = height() / 180;
+    const int barWidth = width() - 2 * margin;
+    whatIfBar_->setGeometry(margin, margin, barWidth, whatIfBar_->heightForWidth(barWidth));
+}
+
+// Messages take the footer's place. A live run has none, and its headline must stay visible.
+drawing::Rect PresentationWindow::messageArea() const {
+    constexpr double liveTop = 8;
+    drawing::Rect area = slides::footerArea(words_->page().size);
+    if (words_->isLive()) area.y = liveTop;
+    return area;
+}
+
+// The toolbar uses the headline bar's upper margin, to cover less of the diagram.
+int PresentationWindow::toolbarBottom() const {
+    const QRect bar = words_->toWidget(slides::headlineBar(words_->page().size));
+    return (words_->isLive() ? bar.top() : height() - bar.height() / 4) + bar.height() / 8;
 }
 
 QRect PresentationWindow::menuArea() const {
-    QRect area = words_->toWidget(slides::bodyArea(drawing::slideSize));
+    if (toolbar_->isUnderPointer()) return {QCursor::pos(), QSize(1, 1)};
+    QRect area = words_->toWidget(slides::bodyArea(words_->page().size));
     area.setLeft(area.right());
     area.setRight(words_->width());
     return area.translated(words_->mapToGlobal(QPoint()));
@@ -210,6 +236,7 @@ void PresentationWindow::resizeEvent(QResizeEvent* event) {
 void PresentationWindow::applySetUp() {
     commands_->enable(true, false, session_.isSettingUp());
     actionLine_->hide();
+    toolbar_->hide();
     told_->hide();
     settings_->hide();
     showDiagram();
@@ -218,7 +245,7 @@ void PresentationWindow::applySetUp() {
 
 void PresentationWindow::refresh() {
     const bool needsColumn = !settings_->isHidden() || !question_->isHidden();
-    words_->refresh({zoom_, showsSpaceTime_, needsColumn, chart_});
+    words_->refresh({zoom_, showsSpaceTime_, needsColumn, chart_, {1.0 * width(), 1.0 * height()}});
     outlineSelectedChoice();
     placeWidgets();
     view_->setVisible(session_.isSettingUp() ||
@@ -354,11 +381,12 @@ void PresentationWindow::say(const QString& sentence) {
         look_.color(Ink::ground).name(), look_.color(Ink::text).name(),
         QString::number(margin / 2)));
     told_->setText(sentence);
-    // Messages take the footer's place.
     const int wide = static_cast<int>(slides::footerArea(drawing::slideSize).width * slideScale());
     const int high = told_->heightForWidth(wide);
     const int bottom = actionLine_->isVisible() ? actionLine_->y() : height() - margin;
-    told_->setGeometry((width() - wide) / 2, bottom - high, wide, high);
+    const int top = actionLine_->isVisible() ? actionLine_->geometry().bottom() : margin / 2;
+    const bool isAtTop = words_->isLive() && !session_.isSettingUp();
+    told_->setGeometry((width() - wide) / 2, isAtTop ? top : bottom - high, wide, high);
     told_->show();
     told_->raise();
     toldTimer_.start();
@@ -376,7 +404,7 @@ void PresentationWindow::escape() {
     if (!settings_->isHidden()) return toggleSettings();
     told_->hide();
     if (showsSpaceTime_ || chart_) return showDiagram();
-    close();
+    player_->view().isExploring ? player_->back() : void(close());
 }
 
 bool PresentationWindow::eventFilter(QObject* watched, QEvent* event) {

@@ -10,6 +10,7 @@
 #include <optional>
 
 #include "figures/catalog.h"
+#include "session/presentation/presentation_keys.h"
 #include "slides/number_input.h"
 #include "window/look.h"
 #include "window/presenting/stop_player.h"
@@ -29,6 +30,7 @@ class StageView;
 class PresentationCommands;
 class PresentationOverlay;
 class PresentationText;
+class PresentationToolbar;
 
 class PresentationWindow final : public QWidget {
     Q_OBJECT
@@ -42,6 +44,8 @@ public:
 
     void fill(const QScreen& screen);
 
+    Session& shownSession() { return session_; }
+    session::PresentationMode mode() const;
     StopPlayer& player() { return *player_; }
     PresentationCommands& commands() { return *commands_; }
     StageView& view() { return *view_; }
@@ -60,9 +64,11 @@ public:
     void copySlide();
     // If a poll's choice is at this point of the window, the digits then count its votes.
     void selectChoiceAt(QPoint at);
-    // The right margin, in global coordinates.
+    // The right margin, or the toolbar's button that was clicked, in global coordinates.
     QRect menuArea() const;
+    int toolbarBottom() const;
 
+    void hideMessage() { told_->hide(); }
     void toggleSpaceTime();
     // Shows each chart in turn, and then the diagram again.
     void showNextChart();
@@ -88,12 +94,13 @@ protected:
 
 private:
     void build(NextAsker& asker);
-    void explainKeys();
+    void addBars();
     void addSlideActions(QMenu& menu, QWidget* parent);
     double slideScale() const;
     void applySize();
     void applySetUp();
     void refresh();
+    drawing::Rect messageArea() const;
     void placeWidgets();
     void showDiagram();
     void showPrompt();
@@ -118,6 +125,8 @@ private:
     NextCard* question_ = nullptr;
     ActionLine* actionLine_ = nullptr;
     PresentationOverlay* cover_ = nullptr;
+    PresentationToolbar* toolbar_ = nullptr;
+    QWidget* whatIfBar_ = nullptr;
     QLabel* told_ = nullptr;
     QTimer toldTimer_;
     double zoom_ = 1;

@@ -26,7 +26,7 @@ PresentationCommands::PresentationCommands(PresentationWindow& audience, Session
       figures_(figures) {
     Handlers handlers = windowHandlers();
     handlers.merge(viewHandlers());
-    for (const auto& group : session::presentationKeys(session::FrontEnd::desktop)) {
+    for (const auto& group : session::presentationKeys(session::FrontEnd::desktop, audience.mode())) {
         beginGroup(QString::fromStdString(group.title), true);
         for (const session::PresentationKey& command : group.commands)
             addCommand(command, handlers[command.id]);
@@ -45,6 +45,7 @@ void PresentationCommands::addCommand(const session::PresentationKey& command,
                                       std::function<void()> work) {
     const auto run = [this, command, work = std::move(work)] {
         if (audience_.numbers().takeCommand(command.id, command.digit)) return;
+        audience_.hideMessage();
         if (command.digit > 0) return audience_.view().input().openServer(command.digit - 1);
         work ? work() : void(audience_.words().runCommand(command.id));
     };

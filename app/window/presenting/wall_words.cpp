@@ -4,7 +4,6 @@
 #include <QPainter>
 #include <algorithm>
 
-#include "drawing/slide_page.h"
 #include "publish/save.h"
 #include "theme/figure_painter.h"
 
@@ -42,17 +41,16 @@ void PresentationText::setOutline(std::optional<drawing::Rect> area) {
     update();
 }
 
-// The slide keeps its shape on any screen, so that it has the same pages as its export.
 QTransform PresentationText::slideTransform() const {
-    const drawing::Size page = drawing::slideSize;
+    const drawing::Size full = page().size;
     // A menu takes most of the empty side margins before the slide has to scale down.
-    const bool usesMargins = menuWidth_ > 0 && slide().layout != lesson::SlideLayout::image;
-    const double needed = page.width - (usesMargins ? 1.5 * slides::bodyArea(page).x : 0);
+    const bool usesMargins = menuWidth_ > 0 && !isLive() && slide().layout != lesson::SlideLayout::image;
+    const double needed = full.width - (usesMargins ? 1.5 * slides::bodyArea(full).x : 0);
     const double available = width() - menuWidth_;
     const double scale =
-        std::min({available / needed, width() / page.width, height() / page.height});
-    return QTransform::fromTranslate((available - page.width * scale) / 2,
-                                     (height() - page.height * scale) / 2)
+        std::min({available / needed, width() / full.width, height() / full.height});
+    return QTransform::fromTranslate((available - full.width * scale) / 2,
+                                     (height() - full.height * scale) / 2)
         .scale(scale, scale);
 }
 

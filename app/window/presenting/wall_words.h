@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The presented slide, laid out exactly as in exports. The live diagram is a child widget.
+// The presented slide. The live diagram is a child widget.
 #pragma once
 
 #include <QWidget>

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "drawing/projector.h"
+
+#include <algorithm>
+
+namespace lockstep::drawing {
+
+void strengthenForProjector(Figure& figure) {
+    for (Mark& mark : figure.marks) {
+        for (Part& piece : mark.parts) {
+            Style& style = piece.style;
+            if (style.stroke) style.width = std::max(style.width, projectedLineWidth);
+            if (style.opacity == dimmedShare) style.opacity = projectedDimmedShare;
+            for (Paint* paint : {&style.fill, &style.stroke})
+                if (paint->mix == dimmedShare) paint->mix = projectedDimmedShare;
+        }
+    }
+}
+
+}  // namespace lockstep::drawing

@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Live runs and lectures on screens of several shapes.
+#include <gmock/gmock.h>
+
+#include "drawing/bounds.h"
+#include "drawing/legibility.h"
+#include "drawing/projector.h"
+#include "figures/panel_layout.h"
+#include "lesson/files.h"
+#include "lesson/reader.h"
+#include "session/presentation/presentation_actions.h"
+#include "session/presentation/presentation_keys.h"
+#include "slides/live_deck.h"
+
+namespace lockstep::slides {
+namespace {
+
+using ::testing::HasSubstr;
+using ::testing::IsEmpty;
+
+constexpr double frameSeconds = 0.05;
+
+struct Projector {
+    void present(session::Presentation shown) {
+        player.emplace(simulation, std::move(shown), [] { return true; });
+        deck.emplace(*player, simulation, topics, ImageDecoder());
+        deck->layOut({.screen = screen});
+    }
+    void presentRun(const std::string& topic, std::size_t scenario = 0) {
+        simulation.sandbox.openTopic(*catalog.find(topic));
+        simulation.sandbox.openScenario(scenario);
+        simulation.playback.setTopicSpeed(topics.find(topic)->pace);
+        simulation.playback.setStepTimer(topics.find(topic)->timeStep);
+        present({});
+    }
+    void tick() {
+        simulation.playback.tick(frameSeconds);
+        player->tick(frameSeconds);
+    }
+    void run(const std::string& command) {
+        EXPECT_TRUE(deck->runCommand(command));
+        for (int frame = 0; frame < 30; ++frame)
+            tick();
+        deck->layOut({.screen = screen});
+    }
+    drawing::Figure diagram() {
+        figures::View view{deck->placement().diagramSize(), false};
+        view.state.spotlight = simulation.playback.spotlight({});
+        return *simulation.diagram.build(*deck->liveFigures(), view);
+    }
+    figures::PanelLayout layout() const {
+        const figures::Diagram all =
+            deck->liveFigures()->diagram(simulation.run.timeline().moment(), {});
+        std::vector<const figures::Panel*> shown;
+        for (const figures::Panel& panel : all.panels)
+            if (panel.kind == figures::PanelKind::essential) shown.push_back(&panel);
+        return layOutPanels(shown, deck->placement().diagramSize(), 0);
+    }
+    std::string headline() const { return player->headline().shown().text; }
+
+    drawing::Size screen{1280, 720};
+    Catalog catalog = allTopics();
+    figures::FigureCatalog topics = figures::allFigures();
+    session::Simulation simulation{catalog};
+    std::optional<session::PresentationController> player = {};
+    std::optional<LiveDeck> deck = {};
+};
+
+TEST(LiveRun, EveryScenarioKeepsItsLayoutAndItsTextSize) {
+    const Catalog catalog = allTopics();
+    for (const auto& topic : catalog.topics()) {
+        const std::string id = topic->info().id;
+        for (std::size_t i = 0; i < lesson::builtInSandbox(id).scenarios.size(); ++i) {
+            for (const drawing::Size screen : {drawing::Size{1280, 720}, {1024, 768}}) {
+                SCOPED_TRACE(::testing::Message() << id << ' ' << i << " at " << screen.width);
+                Projector projector{screen};
+                projector.presentRun(id, i);
+                const figures::PanelLayout first = projector.layout();
+                EXPECT_GE(first.scale, 1);
+                bool isSame = true;
+                for (int step = 0; step < 150 && projector.simulation.run.step(); ++step)
+                    if (step % 5 == 0) isSame = isSame && projector.layout().areas == first.areas;
+                EXPECT_TRUE(isSame);
+            }
+        }
+    }
+}
+
+TEST(LiveRun, ThePageHasTheShapeOfTheScreen) {
+    for (const drawing::Size screen : {drawing::Size{1024, 768}, {1280, 1024}, {1920, 1200}, {3440, 1440}}) {
+        Projector projector{screen};
+        projector.presentRun("paxos");
+        const drawing::Size page = projector.deck->page().size;
+        EXPECT_NEAR(page.width / page.height, screen.width / screen.height, 0.002);
+        EXPECT_EQ(projector.deck->placement().diagram,
+                  (drawing::Rect{0, 0, page.width, page.height - 100}));
+    }
+}
+
+TEST(LiveRun, EveryHeadlineStaysForTwoSeconds) {
+    for (const char* topic : {"raft", "paxos", "balance", "breaker", "ring"}) {
+        Projector projector;
+        projector.presentRun(topic);
+        projector.simulation.playback.play();
+        std::string shown = projector.headline();
+        double age = 2;
+        int changes = 0;
+        for (int frame = 0; frame < 1200 && projector.simulation.playback.isPlaying(); ++frame) {
+            projector.tick();
+            age += frameSeconds;
+            if (std::exchange(shown, projector.headline()) == projector.headline()) continue;
+            EXPECT_GE(std::exchange(age, 0), 2 - frameSeconds) << topic << ": " << shown;
+            EXPECT_LT(projector.player->headline().opacity(), 1);
+            ++changes;
+        }
+        EXPECT_GT(changes, 0) << topic;
+    }
+}
+
+TEST(LiveRun, AMilestoneIsHeldLongerAndDimmedLessThanInTheSandbox) {
+    Projector projector;
+    projector.presentRun("raft");
+    projector.run("next");
+    projector.run("next");
+    EXPECT_EQ(projector.simulation.playback.currentBeat().hold, 3);
+    std::set<double> shares;
+    for (const drawing::Mark& mark : projector.diagram().marks) {
+        for (const drawing::Part& part : mark.parts) {
+            shares.insert(part.style.fill.mix);
+            EXPECT_TRUE(!part.style.stroke || part.style.width >= drawing::projectedLineWidth);
+        }
+    }
+    EXPECT_TRUE(shares.contains(0.45));
+    EXPECT_FALSE(shares.contains(0.35));
+    projector.deck.reset();
+    projector.player.reset();
+    EXPECT_EQ(projector.simulation.playback.currentBeat().hold, 2);
+}
+
+TEST(LiveRun, HeartbeatsGetNoTextButAnActionDoesAtOnce) {
+    Projector projector;
+    projector.presentRun("raft");
+    projector.run("next");
+    projector.run("next");
+    const std::string elected = projector.headline();
+    projector.run("play");
+    for (int frame = 0; frame < 200; ++frame)
+        projector.tick();
+    EXPECT_EQ(projector.headline(), elected);
+    const auto areas = projector.layout().areas;
+    projector.run(session::presentationActions(projector.simulation).front().command);
+    EXPECT_EQ(projector.simulation.diagram.form(), nullptr) << "a command takes one click";
+    EXPECT_NE(projector.headline(), elected);
+    projector.run("action/crash");
+    projector.simulation.diagram.pressButton(0);
+    EXPECT_THAT(projector.headline(), HasSubstr("S3 crashes"));
+    EXPECT_TRUE(projector.simulation.playback.isPlaying());
+    EXPECT_EQ(projector.layout().areas, areas);
+}
+
+TEST(Lectures, FitA4By3ScreenAndShowEachQuestionAtOnce) {
+    for (const lesson::LessonFile& file : lesson::embeddedLessonFiles()) {
+        const lesson::Lesson lecture = lesson::readLesson(file.name, file.text).lesson;
+        if (!lecture.meta.isLecture) continue;
+        Projector projector{{1024, 768}};
+        std::vector<Fault> errors;
+        projector.present(session::lessonPresentation(lecture, projector.catalog, errors));
+        session::PresentationController& player = *projector.player;
+        while (const auto page = projector.deck->drawNext()) {
+            SCOPED_TRACE(file.name + ", slide " + std::to_string(player.view().number + 2));
+            EXPECT_EQ(page->size, (drawing::Size{1280, 960}));
+            EXPECT_THAT(legibilityProblems(*page, minLabelPoints / drawing::pointsPerPixel), IsEmpty());
+            player.forward();
+            EXPECT_FALSE(player.stop()->kind == lesson::Stop::Kind::question && player.view().isMoving);
+            if (player.view().isMoving) player.forward();
+            projector.deck->layOut({.screen = projector.screen});
+            ASSERT_FALSE(projector.deck->turnPage(1));
+        }
+    }
+}
+
+TEST(PresentationKeys, NoKeyHasTwoMeanings) {
+    using enum session::PresentationMode;
+    for (const auto frontEnd : {session::FrontEnd::desktop, session::FrontEnd::browser}) {
+        for (const auto mode : {slide, whatIf, liveRun}) {
+            std::set<std::string> taken;
+            for (const auto& group : presentationKeys(frontEnd, mode))
+                for (const auto& command : group.commands)
+                    for (const std::string& key : command.keys)
+                        EXPECT_TRUE(taken.insert(key).second) << key;
+        }
+    }
+}
+
+}  // namespace
+}  // namespace lockstep::slides
