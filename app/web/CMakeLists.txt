@@ -7,6 +7,7 @@ target_link_libraries(lockstep_suspend_data PUBLIC lockstep_lesson)
 target_include_directories(lockstep_suspend_data PUBLIC ..)
 
 add_library(lockstep_web STATIC EXCLUDE_FROM_ALL
+    engine/command_list.cpp
     engine/comparison_screen.cpp
     engine/coursework.cpp
     engine/diagram_input.cpp
@@ -25,7 +26,8 @@ add_library(lockstep_web STATIC EXCLUDE_FROM_ALL
     engine/set_up.cpp
     engine/settings.cpp
     engine/stage.cpp
-    engine/task_cards.cpp)
+    engine/task_cards.cpp
+    engine/timeline_track.cpp)
 target_link_libraries(lockstep_web PUBLIC
     lockstep_grading lockstep_practice lockstep_slides lockstep_suspend_data lockstep_svg
     nlohmann_json::nlohmann_json

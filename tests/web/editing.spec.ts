@@ -2,6 +2,7 @@
 // Direct manipulation and Set up, by mouse, keyboard and touch.
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { chooseFrom } from './support/commands';
 import {
     diagram,
     item,
@@ -95,7 +96,7 @@ test('a log is edited in place, and the draft survives a reload', async ({ page 
     await button(page, 'Undo').click();
     await expect(cell(page, 'S1/2')).toHaveCount(0);
     await button(page, 'Redo').click();
-    await button(page, 'Share').click();
+    await chooseFrom(page, 'Export', 'Share as a link…');
     await expect(page).toHaveURL(await page.getByLabel('Link', { exact: true }).inputValue());
     await page.reload();
     await expect(cell(page, 'S1/1')).toHaveText('2');
@@ -143,7 +144,7 @@ test('the run survives Set up and a reload, and the draft can be downloaded', as
     await item(page, 'entry/S1/1').click();
     await page.keyboard.type('2 2 13\n');
     await expect(cell(page, 'S1/3')).toHaveText('13');
-    await button(page, 'Share').click();
+    await chooseFrom(page, 'Export', 'Share as a link…');
     const link = await page.getByLabel('Link', { exact: true }).inputValue();
     const [download] = await Promise.all([
         page.waitForEvent('download'),
@@ -196,7 +197,7 @@ test('a goal accepts a drag, and keeps it through Set up and a reload', async ({
 
 test('sliders act while they are dragged, and each drag is one undo step', async ({ page }) => {
     await page.goto(linkTo('topic balance\nservers 3\nrequest\n'));
-    await page.getByRole('tab', { name: 'Settings' }).click();
+    await page.getByRole('tab', { name: 'All settings' }).click();
     for (const owner of ['tabpanel', 'dialog'] as const) {
         if (owner === 'dialog') await server(page, 'S2').click();
         const slider = page.getByRole(owner).getByRole('slider').first();
@@ -209,6 +210,7 @@ test('sliders act while they are dragged, and each drag is one undo step', async
     }
     await button(page, 'Undo').click();
     await expect(position(page)).toContainText('Step 0');
+    await chooseFrom(page, 'Menu', 'Edit');
     await expect(button(page, 'Undo')).toBeDisabled();
 });
 

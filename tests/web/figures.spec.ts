@@ -189,7 +189,7 @@ test('a figure starts from the sandbox, and keeps its frames when the run is edi
 }) => {
     await page.goto(linkTo('topic raft\nstep 20\n'));
     await button(page, 'Step').click();
-    await button(page, 'Teach').click();
+    await button(page, 'Export').click();
     await button(page, /^Make a figure/).click();
     await expect(selection(page)).toContainText('step 21');
     await page.reload();
@@ -205,7 +205,7 @@ test('a figure starts from the sandbox, and keeps its frames when the run is edi
     await expect(position(page)).toContainText('Step 22');
     await page.reload();
     await button(page, 'Step').click();
-    await button(page, 'Teach').click();
+    await button(page, 'Export').click();
     await button(page, /^Make a figure/).click();
     await button(page, 'Continue the last figure').click();
     await timeline(page).press('End');
@@ -220,7 +220,7 @@ test('Close returns to the edited run, from which the figure can be continued', 
     for (const name of ['Edit the run', 'Step', 'Back to figure']) await button(page, name).click();
     await close(page);
     await expect(position(page)).toContainText('Step 21');
-    for (const name of ['Teach', /^Make a figure/, 'Continue the last figure'])
+    for (const name of ['Export', /^Make a figure/, 'Continue the last figure'])
         await button(page, name).click();
     await expect(selection(page)).toContainText('step 20');
 });

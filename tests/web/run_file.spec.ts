@@ -2,6 +2,7 @@
 // Saved runs of a student's own nodes, which open without the program.
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { chooseFrom } from './support/commands';
 import { button, expect, expectAccessible, phone, reducedMotion, test } from './support/fixtures';
 import { lockstep } from './support/programs';
 import { recordFailingRun, recordLargeRun } from './support/saved_run';
@@ -41,7 +42,7 @@ test('a saved run opens at its violation, and refuses what it did not record', a
     await expect(page.locator('.notice p')).toHaveCount(0);
     await expectAccessible(page);
 
-    await button(page, 'Step back').click();
+    await button(page, 'Back').click();
     await expect(position(page)).toContainText(`Step ${lastStep - 1} `);
     await expect(narration(page)).not.toContainText('Invariant violated');
     await button(page, 'Step').click();
@@ -70,7 +71,7 @@ test('a saved run opens at its violation, and refuses what it did not record', a
 test('a run that is too large for a link says so, and can be downloaded', async ({ page }) => {
     await page.goto('#/sandbox');
     await choose(page, recordLargeRun());
-    await button(page, 'Share').click();
+    await chooseFrom(page, 'Export', 'Share as a link…');
     await expect(page.getByRole('dialog')).toContainText('too large for a link');
     await page.keyboard.press('Escape');
     await expect(page.getByRole('alert')).toHaveCount(0);
@@ -86,8 +87,8 @@ test('a run that is too large for a link says so, and can be downloaded', async 
     const saved = await (await download).path();
     expect(lockstep('run', saved)).toContain('crash n0');
 
-    await page.getByRole('link', { name: 'Back to Sandbox' }).click();
-    await expect(button(page, 'Open a run…')).toBeVisible();
+    await page.getByRole('link', { name: 'Start page' }).click();
+    await expect(page.getByRole('link', { name: 'Start here' })).toBeVisible();
     await page.goBack();
     await expect(position(page)).toContainText('Step 41 ');
     await page.reload();
@@ -118,7 +119,7 @@ test('a file that is dropped on the page opens, even in UTF-16', async ({ page }
 test('a bad file gets a message, and the current run stays open', async ({ page }) => {
     await page.goto('#/sandbox/raft');
     await button(page, 'Step').click();
-    await button(page, 'Menu').click();
+    await chooseFrom(page, 'Menu', 'File');
     const cases: [string | Buffer, RegExp][] = [
         ['', /error in line 1/],
         [Buffer.from([0x89, 0x50, 0x4e, 0x47, 0]), /line 1: invalid UTF-8/],

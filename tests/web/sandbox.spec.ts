@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { chooseFrom, runCommand } from './support/commands';
 import { diagram, linkTo, position, server } from './support/diagram';
 import { button, expect, expectAccessible, phone, reducedMotion, test } from './support/fixtures';
 import { root } from './support/programs';
@@ -36,7 +37,7 @@ test('every topic steps forward and back, and has all its tabs', async ({ page }
         const start = await stateMarkup(page);
         await page.keyboard.press('ArrowRight');
         await expect(position(page)).toContainText('Step 1 ');
-        await button(page, 'Step back').click();
+        await button(page, 'Back').click();
         await expect.poll(() => stateMarkup(page), link).toBe(start);
         await page.getByLabel('Timeline').press('End');
         for (const name of await page.getByRole('tab').allInnerTexts()) {
@@ -48,6 +49,10 @@ test('every topic steps forward and back, and has all its tabs', async ({ page }
 
 test('a rule shows its C++ code from the first line to the last', async ({ page }) => {
     await page.goto('#/sandbox/raft');
+    await button(page, 'Show the C++').click();
+    await expect(page.locator('dialog pre')).toBeVisible();
+    await page.keyboard.press('Escape');
+    await button(page, 'All rules').click();
     const openers = page.getByRole('button', { name: /^C\+\+ code for/ });
     await expect(openers.first()).toBeVisible();
     for (const opener of await openers.all()) {
@@ -70,13 +75,13 @@ test('Why? replays the causes of an election, and the pace can be switched', asy
     await button(page, 'Why?').click();
     await expect(narration).toContainText('S1 starts an election');
     await expect(narration).toContainText('S1 becomes the leader', { timeout: 20_000 });
-    await page.getByRole('button', { name: 'Guided' }).click();
-    await expect(page.getByRole('button', { name: 'Steady' })).toBeVisible();
+    await page.getByRole('button', { name: 'Steady' }).click();
+    await expect(page.getByRole('button', { name: 'Steady', pressed: true })).toBeVisible();
 });
 
 test('the sandbox is accessible', async ({ page }) => {
     await page.goto('#/sandbox/balance');
-    for (const name of ['Rules', 'Settings', 'Invariants', 'Charts']) {
+    for (const name of ['Rules', 'All settings', 'Invariants', 'Charts']) {
         await tab(page, name).click();
         await expectAccessible(page);
     }
@@ -91,7 +96,7 @@ test('a run survives a reload, and its link opens at the same step', async ({ pa
     await button(page, 'Step').click();
     await expect(position(page)).toContainText('Step 2');
     const description = (await diagram(page).getAttribute('aria-label')) ?? '';
-    await button(page, 'Share').click();
+    await chooseFrom(page, 'Export', 'Share as a link…');
     const other = await context.newPage();
     await other.goto(await page.getByLabel('Link', { exact: true }).inputValue());
     await expect(diagram(other)).toHaveAttribute('aria-label', description);
@@ -103,7 +108,7 @@ test('a run survives a reload, and its link opens at the same step', async ({ pa
 test('a reload keeps what was done during playback', async ({ page }) => {
     await page.goto('#/sandbox/raft');
     await button(page, 'Play').click();
-    await button(page, 'Choose a node or message').click();
+    await runCommand(page, 'Choose a node');
     await page.getByRole('dialog').getByRole('button', { name: /^S2\b/ }).first().click();
     await button(page, 'Crash').click();
     await expect(page).not.toHaveURL(/sandbox\/raft/);
@@ -116,7 +121,7 @@ test('a playing run continues after an action and after a canceled menu', async 
     await page.goto('#/sandbox/raft');
     await button(page, 'Play').click();
     for (const entry of ['Close', 'Crash']) {
-        await button(page, 'Choose a node or message').click();
+        await runCommand(page, 'Choose a node');
         await page.getByRole('dialog').getByRole('button', { name: /^S2\b/ }).first().click();
         await expect(button(page, 'Crash')).toBeVisible();
         await button(page, entry).click();
@@ -127,7 +132,7 @@ test('a playing run continues after an action and after a canceled menu', async 
 test('a message can be dropped with the keyboard alone', async ({ page }) => {
     await page.goto(linkTo('topic raft\nservers 3\ntimeout S1\n'));
     await expect(page.locator('[data-f][data-i^="packet/"]:not([data-o])')).toHaveCount(2);
-    await button(page, 'Choose a node or message').press('Enter');
+    await runCommand(page, 'Choose a node');
     await page
         .getByRole('dialog')
         .getByRole('button', { name: /RequestVote/ })
@@ -139,7 +144,7 @@ test('a message can be dropped with the keyboard alone', async ({ page }) => {
 
 test('a setting takes a valid value, and explains an invalid one', async ({ page }) => {
     await page.goto('#/sandbox/raft');
-    await tab(page, 'Settings').click();
+    await tab(page, 'All settings').click();
     await page.getByText('Advanced').click();
     const loss = page.getByRole('textbox', { name: /loss/i });
     await loss.fill('2,5 %');
@@ -155,7 +160,7 @@ test('a setting takes a valid value, and explains an invalid one', async ({ page
 
 test('starting over needs consent, and the old run can be restored', async ({ page }) => {
     await page.goto(linkTo('topic raft\nservers 3\nstep 7\n'));
-    await tab(page, 'Settings').click();
+    await tab(page, 'All settings').click();
     await button(page, 'Fewer servers').click();
     await expect(page.getByRole('dialog', { name: /^Start over/ })).toBeVisible();
     await page.keyboard.press('Escape');
@@ -163,7 +168,7 @@ test('starting over needs consent, and the old run can be restored', async ({ pa
     await button(page, 'Fewer servers').click();
     await button(page, 'Start over').click();
     await expect(server(page, 'S3')).toHaveCount(0);
-    await button(page, 'Previous run').click();
+    await chooseFrom(page, 'More', 'Restore previous run');
     await expect(position(page)).toContainText('Step 7 ');
 });
 
@@ -190,6 +195,8 @@ test('the search can be canceled, and finds the failure that a flaw causes', asy
     await button(page, 'Find the failure').click();
     await button(page, /^Violated: /).click({ timeout: 120_000 });
     await button(page, 'Restore the rule').click();
+    await expect(button(page, /^Violated: /)).toHaveCount(0);
+    await chooseFrom(page, 'Menu', 'Simulation');
     await expect(button(page, /invariants hold/)).toBeVisible();
 });
 
@@ -268,7 +275,7 @@ test('Space plays after a button, a menu or a setting', async ({ page }) => {
     await page.getByRole('checkbox').first().click();
     await page.keyboard.press('Escape');
     await playAndPause();
-    await tab(page, 'Settings').click();
+    await tab(page, 'All settings').click();
     await page.locator('.setting input:not([type])').first().press('Enter');
     await playAndPause();
 });

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
+import { chooseFrom } from './support/commands';
 import { linkTo } from './support/diagram';
 import { download, unzip } from './support/exports';
 import { button, expect, expectAccessible, phone, reducedMotion, test } from './support/fixtures';
@@ -20,11 +21,6 @@ const filter = (page: Page) => page.getByRole('searchbox');
 const teachLink = (page: Page) => page.getByRole('link', { name: 'Teach', exact: true });
 const position = (page: Page) => page.locator('.position');
 const exportDialog = (page: Page) => page.getByRole('dialog', { name: /^Export/ });
-
-async function teachWithRun(page: Page, entry: RegExp) {
-    await button(page, 'Teach').click();
-    await button(page, entry).click();
-}
 
 async function openRunFile(page: Page, file: string) {
     await page.goto('#/sandbox');
@@ -120,7 +116,7 @@ test('a run file survives the switch, and is presented although no link can hold
     page,
 }) => {
     await openRunFile(page, recordLargeRun());
-    await button(page, 'Step back').click();
+    await button(page, 'Back').click();
     const step = await position(page).innerText();
     await page.goto('#/teach');
     await expect(filter(page)).toBeVisible();
@@ -128,7 +124,7 @@ test('a run file survives the switch, and is presented although no link can hold
     await expect(page).toHaveTitle(/^random\.lockstep/);
     await expect(position(page)).toHaveText(step);
 
-    await teachWithRun(page, /^Present/);
+    await button(page, 'Present').click();
     await expect(page).toHaveURL(/#\/present\/run\/~/);
     await page.reload();
     await expect(page.locator('[data-i="server/n0"]').first()).toBeVisible();
@@ -142,16 +138,16 @@ test('the switch keeps the undo history, and each export shows the current run',
 }) => {
     await page.goto(linkTo('topic raft\nservers 3\nstep 7\n'));
     const servers = page.locator('.canvas [data-i^="server/"]:not([data-o])');
-    await page.getByRole('tab', { name: 'Settings' }).click();
+    await page.getByRole('tab', { name: 'All settings' }).click();
     await button(page, 'More servers').click();
     await expect(servers).toHaveCount(4);
-    await teachWithRun(page, /^Export…/);
+    await chooseFrom(page, 'Export', /^Save as image/);
     await expect(page.locator('.export-preview')).toContainText('S4');
     await page.keyboard.press('Escape');
     await button(page, 'Undo').click();
     await expect(servers).toHaveCount(3);
     await expect(position(page)).toContainText('Step 7 ');
-    await teachWithRun(page, /^Export…/);
+    await chooseFrom(page, 'Export', /^Save as image/);
     await expect(page.locator('.export-preview')).not.toContainText('S4');
 });
 
@@ -179,7 +175,7 @@ test('the switch keeps a practice round and a half-typed answer', async ({ page 
 
 test('searches still run after the switch', async ({ page }) => {
     await page.goto('#/sandbox/raft');
-    await teachWithRun(page, /^Make a figure/);
+    await chooseFrom(page, 'Export', /^Make a figure/);
     await expect(page).toHaveURL(/#\/figure\//);
     await page.goto('#/sandbox/raft');
     await button(page, 'Break a rule').click();
@@ -210,13 +206,14 @@ test.describe('when the download fails', () => {
         await page.goto(linkTo('topic raft\nservers 3\nstep 7\n'));
         await button(page, 'Step').click();
         await page.route(TEACHING, (route) => route.abort());
-        await teachWithRun(page, /^Export…/);
-        await expect(page.getByRole('dialog')).toContainText('Check your connection');
+        await chooseFrom(page, 'Export', /^Save as image/);
+        await expect(page.locator('.notice')).toContainText('Check your connection');
         await page.unroute(TEACHING);
-        await button(page, /^Export…/).click();
+        await button(page, 'Export').press('Enter');
+        await button(page, /^Save as image/).press('Enter');
         await expect(exportDialog(page)).toBeVisible();
         await page.keyboard.press('Escape');
-        await expect(button(page, 'Teach')).toBeFocused();
+        await expect(button(page, 'Export')).toBeFocused();
         await button(page, 'Step').click();
         await expect(position(page)).toContainText('Step 9 ');
         await expect(page.locator('[data-i^="server/"]:not([data-o])')).toHaveCount(3);
@@ -258,7 +255,7 @@ test('a run downloads as a lecture', async ({ page }) => {
     await page.goto(linkTo('topic raft\nservers 3\nstep 7\ncrash S2\nstep 2\n'));
     const [file] = await Promise.all([
         page.waitForEvent('download'),
-        teachWithRun(page, /^Download as a lecture/),
+        chooseFrom(page, 'Export', /^Download as a lecture/),
     ]);
     const text = readFileSync(await file.path(), 'utf8');
     expect(text).toContain('crash S2');
@@ -283,7 +280,7 @@ test('the single file warns that its links are local, and Teach lists saved figu
     await button(page, /^Share/).click();
     await expect(page.getByRole('dialog')).toContainText('works only on this computer');
     await page.keyboard.press('Escape');
-    await teachWithRun(page, /^Make a figure/);
+    await chooseFrom(page, 'Export', /^Make a figure/);
     await button(page, 'Download').click();
     await page.goto(`${url}#/teach`);
     await expect(page.locator('.own-files')).toContainText('Your figures (1)');

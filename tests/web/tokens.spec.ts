@@ -18,7 +18,7 @@ test('the ring opens on a join, and tells its result once the keys have landed',
     page,
 }) => {
     await page.goto('#/sandbox/ring');
-    const caption = page.locator('.caption');
+    const caption = page.getByRole('log');
     await expect(caption).toContainText('D joins the ring.', { timeout: 10_000 });
     await expect(caption).toContainText('moves 3 of 12 keys', { timeout: 15_000 });
 });

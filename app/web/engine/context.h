@@ -66,6 +66,7 @@ public:
 
     virtual msg::ViewUpdate view() = 0;
     virtual std::vector<Stage*> stages() = 0;
+    virtual std::optional<double> timelineHandle() const { return std::nullopt; }
     virtual bool isAnimating() const = 0;
     // Moves on by this much real time. Returns true if the view has changed.
     virtual bool tick(double seconds) = 0;

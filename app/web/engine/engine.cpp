@@ -7,6 +7,7 @@
 #include "kernel/characters.h"
 #include "script/recording.h"
 #include "session/library/progress_archive.h"
+#include "web/engine/command_list.h"
 #include "web/engine/coursework.h"
 #include "web/engine/extension.h"
 #include "web/engine/forms.h"
@@ -41,6 +42,7 @@ Engine::Engine() {
     library_.addQueries(queries_);
     scorm_.addQueries(queries_);
     addCourseworkQueries(queries_, context_);
+    addCommandQueries(queries_);
     addSetupQueries();
     addOpenCommands();
     addRunFileRequests();
@@ -228,6 +230,7 @@ bool Engine::dispatch(const Json& request, msg::Reply& reply) {
 void Engine::addDiagrams(msg::Reply& reply) {
     reply.isAnimating = screen_ && screen_->isAnimating();
     if (!screen_) return;
+    reply.timelineHandle = screen_->timelineHandle();
     for (Stage* stage : screen_->stages()) {
         if (stage->playback.isAnimating()) reply.isAnimating = true;
         msg::DiagramUpdate& diagram = reply.diagrams.emplace_back();

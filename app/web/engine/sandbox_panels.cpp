@@ -4,8 +4,7 @@
 #include <algorithm>
 
 #include "figures/chart.h"
-#include "session/sandbox/sandbox_rules.h"
-#include "session/sandbox/sandbox_visibility.h"
+#include "session/sandbox/compact_settings.h"
 #include "web/engine/settings.h"
 
 namespace lockstep::web {
@@ -50,31 +49,42 @@ msg::Chart chartMessage(const figures::Chart& chart) {
             .bands = std::move(bands)};
 }
 
-}  // namespace
-
-std::vector<msg::Rule> rulesPanel(const Stage& stage) {
-    const lesson::Sandbox& content = stage.sandbox.content();
-    std::vector<msg::Rule> rules;
-    for (const lesson::Sandbox::Rule& rule : content.rules) {
-        std::vector<msg::RuleLine> lines;
-        for (const lesson::Sandbox::Line& line : rule.lines)
-            lines.push_back(
-                {.text = line.text, .isStruckOut = session::isStruckOut(line, stage.timeline())});
-        rules.push_back({.title = rule.title, .code = rule.code.name, .lines = std::move(lines)});
-        if (!session::isRuleShown(rule, stage.timeline())) rules.back().isHidden = true;
-    }
-    return rules;
+msg::Count serverCountMessage(const Stage& stage) {
+    return {stage.sandbox.serverCount(), stage.topic().fewestServers, stage.topic().mostServers};
 }
 
-std::vector<msg::ActiveLine> activeRuleLines(const Stage& stage) {
-    std::vector<msg::ActiveLine> lines;
-    for (const session::ActiveLine& active :
-         session::activeLines(stage.sandbox.content(), stage.timeline()))
-        lines.push_back({.rule = active.rule,
-                         .line = active.line,
-                         .actor = active.actor,
-                         .values = active.values});
-    return lines;
+msg::CompactSetting compactSettingMessage(const session::SettingRow& row, const Stage& stage) {
+    const DialInfo& info = stage.topic().dials[row.dial];
+    const DialValue value = stage.timeline().world().dial(row.dial);
+    msg::CompactSetting setting{settingMessage(row.dial, row.text, stage.timeline())};
+    if (session::hasStepper(info)) {
+        setting.stepper = msg::Count{static_cast<int>(value.low), static_cast<int>(info.least.low),
+                                     static_cast<int>(info.most.low)};
+    } else if (session::hasPresets(info)) {
+        for (const auto& preset : session::settingPresets(stage.timeline(), row.dial)) {
+            if (preset.value == value) setting.preset = setting.presets.size();
+            setting.presets.push_back(preset.label);
+        }
+    }
+    return setting;
+}
+
+}  // namespace
+
+msg::Rule ruleMessage(const session::RuleView& rule) {
+    msg::Rule message{rule.heading, rule.title, {}, rule.reason, rule.code};
+    for (const session::RuleView::Line& line : rule.lines)
+        message.lines.push_back({line.text, line.isStruckOut, line.isHighlighted, line.values});
+    return message;
+}
+
+msg::CompactSettings quickSettings(const Stage& stage, const session::SettingList& list) {
+    const session::CompactSettings compact = session::compactSettings(list, stage.timeline());
+    msg::CompactSettings settings;
+    if (compact.hasServerCount) settings.servers = serverCountMessage(stage);
+    for (const std::size_t row : compact.rows)
+        settings.rows.push_back(compactSettingMessage(list.rows[row], stage));
+    return settings;
 }
 
 msg::Settings settingsPanel(const Stage& stage, const session::SettingList& list) {
@@ -89,11 +99,7 @@ msg::Settings settingsPanel(const Stage& stage, const session::SettingList& list
     }
     const Scenario& scenario = stage.timeline().setup().scenario;
     panel.seed = std::to_string(scenario.seed);
-    if (list.serverCount != SettingGroup::hidden) {
-        panel.servers = {.count = stage.sandbox.serverCount(),
-                         .fewest = stage.topic().fewestServers,
-                         .most = stage.topic().mostServers};
-    }
+    if (list.serverCount != SettingGroup::hidden) panel.servers = serverCountMessage(stage);
     return panel;
 }
 

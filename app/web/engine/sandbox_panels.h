@@ -2,13 +2,14 @@
 // The tabs beside the sandbox's diagram.
 #pragma once
 
+#include "session/sandbox/current_rule.h"
 #include "session/sandbox/sandbox_settings.h"
 #include "web/engine/stage.h"
 
 namespace lockstep::web {
 
-std::vector<msg::Rule> rulesPanel(const Stage& stage);
-std::vector<msg::ActiveLine> activeRuleLines(const Stage& stage);
+msg::Rule ruleMessage(const session::RuleView& rule);
+msg::CompactSettings quickSettings(const Stage& stage, const session::SettingList& list);
 msg::Settings settingsPanel(const Stage& stage, const session::SettingList& list);
 std::vector<msg::Invariant> invariantsPanel(const Stage& stage);
 std::vector<msg::Chart> chartsPanel(const Stage& stage);

@@ -7,9 +7,11 @@
 #include "base/message.h"
 #include "kernel/characters.h"
 #include "script/recording.h"
+#include "session/diagram/item_menu.h"
 #include "session/playback/narration.h"
 #include "session/run/autosave.h"
 #include "session/run/mend.h"
+#include "session/sandbox/compact_settings.h"
 #include "session/sandbox/sandbox_visibility.h"
 #include "session/sandbox/violation_search.h"
 #include "web/engine/forms.h"
@@ -20,9 +22,10 @@
 namespace lockstep::web {
 
 SandboxScreen::SandboxScreen(Context& context)
-    : context_(context), stage_(context, 0), setUp_(context, stage_, *this) {
+    : context_(context), stage_(context, 0), setUp_(context, stage_, *this), track_(stage_, *this) {
     stage_.addCommands(commands);
     addSettingCommands(*this, context, stage_);
+    addPlaybackCommands();
     addRunCommands();
     stage_.run.replaced.subscribe([this] {
         settings_ = session::listSettings(stage_.sandbox.content(), stage_.timeline());
@@ -47,7 +50,30 @@ SandboxScreen::SandboxScreen(Context& context)
     queries.on<request::SearchOptions>([this] { return searchOptions(); });
 }
 
+void SandboxScreen::addPlaybackCommands() {
+    commands.on<request::NextMilestone>(
+        [this] { stage_.playback.skipToMilestone(!context_.reducesMotion); });
+    commands.on<request::PreviousMilestone>([this] { stage_.run.previousMilestone(); });
+    commands.on<request::ChooseSpeed>([this](const auto& request) {
+        stage_.playback.setSpeed(stage_.playback.speedChoices().at(request.index));
+    });
+}
+
 void SandboxScreen::addRunCommands() {
+    commands.on<request::RestartScenario>([this] {
+        const auto scenario = stage_.sandbox.scenario();
+        if (!scenario) return stage_.run.goToStart();
+        context_.tell(stage_.sandbox.openScenario(*scenario, !context_.reducesMotion));
+    });
+    commands.on<request::PartitionNetwork>(
+        [this] { stage_.diagram.perform(partitionOffer(stage_.timeline().world())); });
+    commands.on<request::HealNetwork>(
+        [this] { stage_.diagram.perform(session::healOffer(stage_.timeline())); });
+    commands.on<request::ChoosePreset>([this](const auto& request) {
+        if (request.dial >= stage_.topic().dials.size()) return;
+        const auto presets = session::settingPresets(stage_.timeline(), request.dial);
+        context_.tell(stage_.sandbox.changeSetting(request.dial, presets.at(request.index).value));
+    });
     commands.on<request::Flaw>(
         [this](const auto& request) { context_.tell(stage_.sandbox.toggleFlaw(request.index)); });
     commands.on<request::RestoreRules>([this] { stage_.run.restoreRules(); });
@@ -150,13 +176,22 @@ std::optional<msg::SandboxControls> SandboxScreen::changedControls() {
         shownFlaws.push_back(i);
         state.emplace_back(controls.flaws[i].spec->name);
     }
-    for (const lesson::Sandbox::Rule& rule : content.rules)
-        state.emplace_back(session::isRuleShown(rule, timeline) ? "shown" : "hidden");
+    for (const std::size_t row : session::compactSettings(settings_, timeline).rows) {
+        const std::size_t dial = settings_.rows[row].dial;
+        state.push_back(std::to_string(dial));
+        state.push_back(
+            toText(stage_.topic().dials[dial], timeline.world().dial(dial), &timeline.setup()));
+    }
+    state.push_back(std::to_string(stage_.sandbox.serverCount()));
+    state.emplace_back(stage_.playback.paceLabel());
     state.push_back(std::to_string(timeline.world().flaws().bits()));
     if (state == sentControls_) return std::nullopt;
     sentControls_ = std::move(state);
     msg::SandboxControls view{};
-    view.allRules = rulesPanel(stage_);
+    view.quickSettings = quickSettings(stage_, settings_);
+    view.hasNetwork = stage_.topic().network;
+    for (const double speed : stage_.playback.speedChoices())
+        view.speeds.push_back(stage_.playback.speedLabel(speed));
     for (const lesson::Sandbox::Example& example : content.scenarios)
         view.scenarios.push_back({.name = example.name, .description = example.description});
     for (const std::size_t index : shownActions) {
@@ -179,6 +214,19 @@ std::optional<msg::SandboxControls> SandboxScreen::changedControls() {
                   .list = std::move(flaws),
                   .canSearch = context_.catalog.findExplorable(stage_.topic().id) != nullptr};
     return view;
+}
+
+std::vector<msg::Rule> SandboxScreen::shownRules() {
+    std::vector<msg::Rule> rules;
+    if (tab_ == msg::Tab::allRules) {
+        for (const session::RuleView& rule : session::allRules(stage_))
+            rules.push_back(ruleMessage(rule));
+    } else {
+        const session::RuleView rule = session::currentRule(stage_, shownRule_);
+        shownRule_ = rule.index;
+        rules.push_back(ruleMessage(rule));
+    }
+    return rules;
 }
 
 // The first violation so far, or how many invariants hold.
@@ -219,8 +267,9 @@ msg::SandboxUpdate SandboxScreen::update() {
         .canSetUp = setUp_.isAvailable(),
         .setUp = setUp_.view(),
         .scenario = stage_.sandbox.scenario(),
-        .controls = changedControls()};
-    if (tab_ == msg::Tab::rules) view.activeLines = activeRuleLines(stage_);
+        .controls = changedControls(),
+        .track = track_.update()};
+    if (tab_ == msg::Tab::rules || tab_ == msg::Tab::allRules) view.rules = shownRules();
     if (tab_ == msg::Tab::settings) view.settings = settingsPanel(stage_, settings_);
     if (tab_ == msg::Tab::invariants) view.invariants = invariantsPanel(stage_);
     if (tab_ == msg::Tab::charts) view.charts = chartsPanel(stage_);

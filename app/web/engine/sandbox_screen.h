@@ -4,6 +4,7 @@
 #include "session/sandbox/sandbox_settings.h"
 #include "web/engine/scripts.h"
 #include "web/engine/set_up.h"
+#include "web/engine/timeline_track.h"
 
 namespace lockstep::web {
 
@@ -27,17 +28,22 @@ public:
     std::vector<Stage*> stages() override { return {&stage_}; }
     bool isAnimating() const override { return stage_.playback.isPlaying(); }
     bool tick(double seconds) override { return stage_.tick(seconds); }
+    std::optional<double> timelineHandle() const override { return track_.handle(); }
 
 private:
+    void addPlaybackCommands();
     void addRunCommands();
     std::shared_ptr<Timeline> previousRun() const;
     Nullable<msg::SearchOptions> searchOptions();
     std::optional<msg::SandboxControls> changedControls();
+    std::vector<msg::Rule> shownRules();
     msg::SandboxStatus statusView() const;
 
     Context& context_;
     Stage stage_;
     SetUpMode setUp_;
+    TimelineTrack track_;
+    std::size_t shownRule_ = 0;
     std::vector<std::string> sentControls_;
     session::SettingList settings_;
     std::shared_ptr<OpenedRun> opened_;  // null once another run has replaced it

@@ -123,5 +123,9 @@ struct DescribePng : Query<std::string> {
 struct ZipFiles : Query<std::string> {
     std::vector<msg::NamedPath> files;
 };
+// The diagram as it is on screen, without the dialog.
+struct ExportScreen : Query<msg::Exported> {
+    std::string format;
+};
 
 }  // namespace lockstep::web::request

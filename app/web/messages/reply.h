@@ -29,6 +29,7 @@ struct Reply {
     std::optional<Form> form = {};  // comes with every view while a form is open
     std::vector<DiagramUpdate> diagrams;
     bool isAnimating;
+    std::optional<double> timelineHandle = {};
     std::string notice;
     bool hasSaved;
     bool isOnlyDraft;  // what it saved is an unsubmitted answer or an unfinished goal

@@ -4,31 +4,28 @@
 
 #include "web/messages/diagram.h"
 #include "web/messages/settings.h"
+#include "web/messages/timeline.h"
 
 namespace lockstep::web::msg {
 
-enum class Tab { rules, settings, invariants, charts };
+enum class Tab { rules, allRules, settings, invariants, charts };
 
 struct RuleLine {
     std::string text;
     bool isStruckOut;
-};
-
-struct Rule {
-    std::string title;
-    std::string code;
-    std::vector<RuleLine> lines;
-    bool isHidden = false;  // the rule does not apply under the current settings
-};
-
-struct ActiveLine {
-    std::size_t rule;
-    std::size_t line;
-    std::string actor;
+    bool isHighlighted;
     std::string values;
 };
 
-struct ServerCount {
+struct Rule {
+    std::string heading;
+    std::string title;
+    std::vector<RuleLine> lines;
+    std::string reason;
+    std::string code;
+};
+
+struct Count {
     int count;
     int fewest;
     int most;
@@ -38,7 +35,20 @@ struct Settings {
     std::vector<Setting> main;
     std::vector<Setting> advanced;
     std::string seed;
-    std::optional<ServerCount> servers = {};
+    std::optional<Count> servers = {};
+};
+
+// It has a stepper, a list of presets, or else its usual editor.
+struct CompactSetting {
+    Setting setting;
+    std::optional<Count> stepper = {};
+    std::vector<std::string> presets = {};
+    std::size_t preset = 0;
+};
+
+struct CompactSettings {
+    std::optional<Count> servers;
+    std::vector<CompactSetting> rows;
 };
 
 struct Violation {
@@ -114,7 +124,9 @@ struct SandboxControls {
     std::vector<Scenario> scenarios;
     std::vector<ActionButton> actions;
     Flaws flaws;
-    std::vector<Rule> allRules;
+    CompactSettings quickSettings;
+    std::vector<std::string> speeds;
+    bool hasNetwork;
 };
 
 struct SandboxStatus {
@@ -142,7 +154,8 @@ struct SandboxUpdate {
     std::optional<SetUp> setUp = {};
     std::optional<std::size_t> scenario = {};
     std::optional<SandboxControls> controls = {};  // absent while they stay the same
-    std::optional<std::vector<ActiveLine>> activeLines = {};
+    std::optional<Track> track = {};
+    std::optional<std::vector<Rule>> rules = {};
     std::optional<Settings> settings = {};
     std::optional<std::vector<Invariant>> invariants = {};
     std::optional<std::vector<Chart>> charts = {};
@@ -196,6 +209,16 @@ struct Tab : Command {
 struct Action : Command, msg::Index {};
 struct Flaw : Command, msg::Index {};
 struct Branch : Command, msg::Index {};
+struct NextMilestone : Command {};
+struct PreviousMilestone : Command {};
+struct ChooseSpeed : Command, msg::Index {};
+struct ChoosePreset : Command {
+    std::size_t dial;
+    std::size_t index;
+};
+struct RestartScenario : Command {};
+struct PartitionNetwork : Command {};
+struct HealNetwork : Command {};
 struct RestoreRules : Command {};
 struct PreviousRun : Command {};
 struct Seed : Command, msg::Text {};

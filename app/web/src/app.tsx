@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import { cloneElement } from 'preact';
-import { useEffect, useLayoutEffect, useReducer, useState } from 'preact/hooks';
+import { useLayoutEffect, useReducer, useState } from 'preact/hooks';
 import { FormView } from './components/form';
-import { caseClass } from './components/letter_case';
+import { Notice } from './components/notice';
 import { Header, Problem, Title } from './components/shell';
 import { coursesFor, coursesForFirstVisit } from './courses';
 import { LessonScreen } from './lesson/lesson';
@@ -18,32 +18,8 @@ import { SandboxScreen } from './sandbox/sandbox';
 import { NO_TEACHING, type Store, StoreContext, useStore } from './store';
 import { LOADING_TEACHING, messageOf } from './teaching_loader';
 
-const NOTICE_MS = 7000;
 // Preact skips an element that is the same object as before.
 const runFileOpener = <RunFileOpener />;
-
-function Notice() {
-    const store = useStore();
-    const { notice } = store;
-    useEffect(() => {
-        const timer =
-            notice &&
-            setTimeout(
-                () => {
-                    store.tell('');
-                },
-                NOTICE_MS + 30 * notice.text.length,
-            );
-        return () => {
-            clearTimeout(timer ?? undefined);
-        };
-    }, [store, notice]);
-    return (
-        <div class="notice" role="status">
-            {notice && <p class={caseClass(notice.text)}>{notice.text}</p>}
-        </div>
-    );
-}
 
 function NoRunFile() {
     return (
@@ -218,7 +194,7 @@ export function App({ store }: { store: Store }) {
                 <FormView key={store.form.id} form={store.form} />
             )}
             {!isEmbedded && runFileOpener}
-            <Notice />
+            {store.view.kind !== 'sandbox' && <Notice />}
         </StoreContext.Provider>
     );
 }

@@ -4,7 +4,7 @@
 const CONTROLS = 'button, a, label, summary';
 const ACTION_AREAS = 'main.sandbox, .lesson .stage, .what-if-panel';
 /** A keyboard user keeps their place among a goal's controls. */
-const POINTER_AREAS = `${ACTION_AREAS}, [aria-label=Goal] [data-controls]`;
+const POINTER_AREAS = `${ACTION_AREAS}, .sandbox-bar, [aria-label=Goal] [data-controls]`;
 
 const closest = (target: EventTarget | null, selector: string) =>
     target instanceof Element ? target.closest(selector) : null;

@@ -22,8 +22,11 @@ import { startTeaching } from './teaching_loader';
 import './styles/base.css';
 import './styles/library.css';
 import './styles/player.css';
-import './styles/sandbox.css';
+import './styles/side_panel.css';
 import './styles/editing.css';
+import './styles/menus.css';
+import './styles/timeline.css';
+import './styles/sandbox.css';
 
 // The first screen and its fonts come before the other courses.
 const PREFETCH_DELAY_MS = 1500;

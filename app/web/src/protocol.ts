@@ -5,15 +5,8 @@ import type * as Message from './messages';
 
 export type * from './messages';
 
-export interface Rule extends Message.Rule {
-    lines: (Message.RuleLine & { active?: Message.ActiveLine })[];
-}
-
 /** An update, completed with the latest controls. */
-export interface SandboxView extends Message.SandboxUpdate, Message.SandboxControls {
-    /** Combines `allRules` and `activeLines`. */
-    rules?: Rule[];
-}
+export type SandboxView = Message.SandboxUpdate & Message.SandboxControls;
 
 export type View = Exclude<Message.ViewUpdate, Message.SandboxUpdate> | SandboxView;
 

@@ -8,7 +8,17 @@ import { fromBase64 } from './bytes';
 import { allCourses, installCourses } from './courses';
 import { createFile, type Engine, type EngineCode } from './engine';
 import { cacheTeaching } from './offline';
-import type { Command, DiagramUpdate, Form, Queries, Reply, View, ViewUpdate } from './protocol';
+import type {
+    Command,
+    CommandInfo,
+    CommandTable,
+    DiagramUpdate,
+    Form,
+    Queries,
+    Reply,
+    View,
+    ViewUpdate,
+} from './protocol';
 import { links } from './routes';
 import { onRetrySucceeded } from './saved_items';
 import type { ScormStorage } from './scorm';
@@ -46,18 +56,7 @@ export function completeView(next: ViewUpdate, previous?: View): View {
     if (next.kind !== 'sandbox') return next;
     const controls = next.controls ?? (previous?.kind === 'sandbox' && previous.controls);
     if (!controls) throw new Error("A sandbox's first view must have its controls.");
-    const view = { ...next, ...controls, controls };
-    if (!next.activeLines) return view;
-    const rules = [...controls.allRules];
-    for (const active of next.activeLines) {
-        const rule = rules[active.rule];
-        if (!rule) continue;
-        const lines = rule.lines.map((line, index) =>
-            index === active.line ? { ...line, active } : line,
-        );
-        rules[active.rule] = { ...rule, lines };
-    }
-    return { ...view, rules: rules.filter((rule) => !rule.isHidden) };
+    return { ...next, ...controls, controls };
 }
 
 export class Store {
@@ -79,7 +78,9 @@ export class Store {
     /** The latest requests that decide the diagrams' sizes and panels. */
     private readonly layout = new Map<unknown, { call: string }>();
     onChange: () => void = () => undefined;
+    onTimelineHandle: ((x: number) => void) | null = null;
 
+    readonly commandTable: CommandTable;
     readonly storage: ProgressStorage;
     readonly diagrams = new Map<number, DiagramListener>();
     private isAnimating = false;
@@ -101,6 +102,7 @@ export class Store {
                 this.onChange();
             };
         this.prepareEngine();
+        this.commandTable = this.query('commandTable', {});
         for (const query of [prefersDark, prefersStill, phoneScreen, narrowScreen])
             query.addEventListener('change', () => {
                 this.applyLook();
@@ -151,6 +153,12 @@ export class Store {
         const teaching = await this.loadTeaching();
         this.keptScreen?.copy(this, [...this.layout.values()]);
         return teaching;
+    }
+
+    command(id: string): CommandInfo {
+        const command = this.commandTable.commands.find((other) => other.id === id);
+        if (!command) throw new Error(`The command table has no "${id}".`);
+        return command;
     }
 
     open(opener: Command): void {
@@ -262,6 +270,7 @@ export class Store {
         if (reply.view) this.form = reply.form ?? null;
         if (reply.notice) this.notice = { text: reply.notice };
         for (const update of reply.diagrams) this.diagrams.get(update.slot)?.update(update);
+        if (reply.timelineHandle !== undefined) this.onTimelineHandle?.(reply.timelineHandle);
         this.isAnimating = reply.isAnimating;
         if (!this.frame && (this.isAnimating || this.paint(performance.now()))) {
             this.lastFrameTime = performance.now();

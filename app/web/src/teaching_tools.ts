@@ -21,6 +21,8 @@ export interface TeachingTools<Store> {
     /** Throws if the link is damaged. */
     pageOf: (store: Store, parts: string[], query: URLSearchParams) => Promise<VNode>;
     openExport: (store: Store, source: { lesson: string } | { screen: true }) => void;
+    /** Tells the user the outcome. */
+    copyScreen: (store: Store) => Promise<unknown>;
     makeFigure: (store: Store) => Promise<void>;
     /** Returns the lines of an error message, or none on success. */
     openFiles: (store: Store, chosen: Chosen[]) => Promise<string[]>;

@@ -171,6 +171,11 @@ void addExports(Extension engine) {
         [session](const auto& request) { return session->start(request); });
     queries.on<request::ContinueExport>([session] { return session->step(); });
     queries.on<request::EndExport>([session] { session->end(); });
+    engine.queries.on<request::ExportScreen>([engine](const auto& request) {
+        const publish::ExportChoices defaults;
+        return exportFigure(screenFigure(screenViewOf(engine).value(), defaults), defaults.theme,
+                            "diagram", request.format);
+    });
     addExportFileQueries(engine.queries);
 }
 

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import type { ComponentChildren } from 'preact';
-import { useLayoutEffect } from 'preact/hooks';
 import type { Command } from '../protocol';
 import { useStore } from '../store';
-import { IconButton } from './icon';
+import { IconTool, useShortcuts } from './commands';
 
 interface CommandButtonProps {
     command: Command;
@@ -29,32 +28,9 @@ export function CommandButton({ command, kind, children }: CommandButtonProps) {
 /** Undo or Redo, as a button and as its usual shortcut. */
 export function HistoryButton({ call, isEnabled }: { call: 'undo' | 'redo'; isEnabled: boolean }) {
     const { send } = useStore();
-    useLayoutEffect(() => {
-        if (!isEnabled) return;
-        const onKeyDown = (event: KeyboardEvent) => {
-            const key = event.key.toLowerCase();
-            if (!(event.ctrlKey || event.metaKey) || (key !== 'z' && key !== 'y')) return;
-            const meaning = key === 'y' || event.shiftKey ? 'redo' : 'undo';
-            const isTaken =
-                event.target instanceof Element &&
-                event.target.closest('input:not([type]), dialog');
-            if (meaning !== call || isTaken) return;
-            event.preventDefault();
-            send({ call });
-        };
-        addEventListener('keydown', onKeyDown);
-        return () => {
-            removeEventListener('keydown', onKeyDown);
-        };
-    }, [send, call, isEnabled]);
-    return (
-        <IconButton
-            icon={call}
-            label={call === 'undo' ? 'Undo' : 'Redo'}
-            isDisabled={!isEnabled}
-            onClick={() => {
-                send({ call });
-            }}
-        />
-    );
+    const run = () => {
+        send({ call });
+    };
+    useShortcuts((id) => (id === call && isEnabled ? run : undefined));
+    return <IconTool id={call} icon={call} run={run} isDisabled={!isEnabled} />;
 }

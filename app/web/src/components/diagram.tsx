@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-import type { ComponentChildren } from 'preact';
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { ComponentChildren, Ref } from 'preact';
+import { useEffect, useImperativeHandle, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { FigurePlayer } from '../../../../resources/web/figure_player.js';
 import type { DiagramUpdate, Figure, Item } from '../protocol';
 import { type DiagramListener, prefersStill, useStore } from '../store';
@@ -82,16 +82,24 @@ function connect(
     };
 }
 
+export interface DiagramTools {
+    listItems: () => void;
+    enlarge: () => void;
+}
+
 interface DiagramProps {
     slot?: number;
     /** The learner can act on its nodes and messages. */
     hasActions?: boolean;
     takesAnswers?: boolean;
+    /** An enlarged diagram always has one. */
+    hasCaption?: boolean;
+    tools?: Ref<DiagramTools>;
     /** The caption, which shares a row with the diagram's buttons. */
     children: ComponentChildren;
 }
 
-interface DiagramCanvasProps extends Omit<DiagramProps, 'children'> {
+interface DiagramCanvasProps extends Omit<DiagramProps, 'children' | 'hasCaption' | 'tools'> {
     /** Only the handlers of the first rendering are used. */
     onUpdate?: ((update: DiagramUpdate) => void) | undefined;
     onHint?: (hint: string) => void;
@@ -169,6 +177,8 @@ export function Diagram({
     slot = 0,
     hasActions = false,
     takesAnswers = false,
+    hasCaption = true,
+    tools = null,
     children,
 }: DiagramProps) {
     const store = useStore();
@@ -176,6 +186,13 @@ export function Diagram({
     const [hint, setHint] = useState('');
     const [isEnlarged, setEnlarged] = useState(false);
     const [items, setItems] = useState<Item[] | null>(null);
+    const listItems = () => {
+        setItems(store.query('items', {}));
+    };
+    const enlarge = () => {
+        setEnlarged((wasEnlarged) => !wasEnlarged);
+    };
+    useImperativeHandle(tools, () => ({ listItems, enlarge }), [store]);
 
     useEffect(() => {
         const shrink = (event: KeyboardEvent) => {
@@ -187,7 +204,7 @@ export function Diagram({
         };
     }, []);
 
-    const listTitle = takesAnswers ? 'Choose an item to answer' : 'Choose a node or message';
+    const listTitle = takesAnswers ? 'Choose an item to answer' : store.command('items').label;
     const hidesPanels = panels.some((panel) => !panel.isShown);
     return (
         <div class={`diagram ${isEnlarged ? 'enlarged' : ''}`}>
@@ -225,25 +242,21 @@ export function Diagram({
                     <p>{hint}</p>
                 </div>
             )}
-            <div class="caption">
-                {children}
-                {(hasActions || takesAnswers) && (
+            {(hasCaption || isEnlarged) && (
+                <div class="caption">
+                    {children}
+                    {(hasActions || takesAnswers) && (
+                        <IconButton icon="pointer" label={listTitle} onClick={listItems} />
+                    )}
                     <IconButton
-                        icon="pointer"
-                        label={listTitle}
-                        onClick={() => {
-                            setItems(store.query('items', {}));
-                        }}
+                        icon={isEnlarged ? 'cross' : 'enlarge'}
+                        label={
+                            isEnlarged ? 'Close the large diagram' : store.command('enlarge').label
+                        }
+                        onClick={enlarge}
                     />
-                )}
-                <IconButton
-                    icon={isEnlarged ? 'cross' : 'enlarge'}
-                    label={isEnlarged ? 'Close the large diagram' : 'Enlarge the diagram'}
-                    onClick={() => {
-                        setEnlarged(!isEnlarged);
-                    }}
-                />
-            </div>
+                </div>
+            )}
             {items && (
                 <Dialog
                     title={listTitle}

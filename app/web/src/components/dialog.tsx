@@ -27,11 +27,18 @@ function placeNear(dialog: HTMLElement, opener: Element | null, anchor?: DOMRect
                   y: anchor.top - margin,
               }
             : null;
-    const { x, y } = beside ?? lastClick ?? { x: control?.left ?? 0, y: control?.bottom ?? 0 };
+    // A header's menu hangs below its button, and scrolls rather than covering it.
+    const below =
+        !anchor && control && opener?.closest('.sandbox-bar')
+            ? { x: control.left - margin, y: control.bottom - margin / 2 }
+            : null;
+    const { x, y } = beside ??
+        below ??
+        lastClick ?? { x: control?.left ?? 0, y: control?.bottom ?? 0 };
     const fit = (wanted: number, room: number) =>
         `${Math.max(margin, Math.min(wanted + margin, room - margin))}px`;
     dialog.style.setProperty('--x', fit(x, innerWidth - dialog.offsetWidth));
-    dialog.style.setProperty('--y', fit(y, innerHeight - dialog.offsetHeight));
+    dialog.style.setProperty('--y', fit(y, innerHeight - (below ? 0 : dialog.offsetHeight)));
 }
 
 function moveInMenu(event: KeyboardEvent) {
@@ -50,6 +57,9 @@ interface DialogProps {
     /** A popup opens beside the pointer. On a phone, every dialog is a sheet at the bottom. */
     isPopup?: boolean;
     isNarrow?: boolean;
+    kind?: string;
+    /** Returns from a submenu. */
+    onBack?: () => void;
     /** The item that a popup belongs to. */
     anchor?: DOMRect | undefined;
     /** Returns true if it has handled a press that would otherwise close the dialog. */
@@ -62,6 +72,8 @@ export function Dialog({
     onClose,
     isPopup = false,
     isNarrow = false,
+    kind = '',
+    onBack,
     anchor,
     takesPressOutside,
     children,
@@ -84,10 +96,13 @@ export function Dialog({
     return (
         <dialog
             ref={ref}
-            class={isPopup ? 'popup' : isNarrow ? 'narrow' : ''}
+            class={`${isPopup ? 'popup' : isNarrow ? 'narrow' : ''} ${kind}`}
             aria-labelledby={titleId}
             onCancel={onClose}
-            onKeyDown={moveInMenu}
+            onKeyDown={(event) => {
+                if (event.key === 'ArrowLeft') onBack?.();
+                moveInMenu(event);
+            }}
             onMouseDown={(event) => {
                 if (event.target !== ref.current) return;
                 if (takesPressOutside?.(event)) event.preventDefault();
@@ -95,6 +110,7 @@ export function Dialog({
             }}
         >
             <div class="dialog-head">
+                {onBack && <IconButton icon="back" label="Back" onClick={onBack} />}
                 <h2 id={titleId}>{title}</h2>
                 <IconButton icon="cross" label="Close" onClick={onClose} />
             </div>

@@ -22,6 +22,8 @@ const paths = {
     pointer: 'M5 4l14 7-6 2-2 6zM13 13l6 6',
     minus: 'M6 12h12',
     plus: 'M6 12h12M12 6v12',
+    home: 'M4 11l8-7 8 7M6 10v10h4v-6h4v6h4V10',
+    diamond: 'M12 6l6 6-6 6-6-6z',
     share: 'M12 15V4M8 8l4-4 4 4M5 13v7h14v-7',
 };
 
@@ -38,6 +40,7 @@ export function Icon({ name }: { name: IconName }) {
 interface IconButtonProps {
     icon: IconName;
     label: string;
+    tooltip?: string;
     onClick: () => void;
     isDisabled?: boolean;
 }
@@ -50,13 +53,13 @@ export class IconButton extends Component<IconButtonProps> {
         return icon !== props.icon || label !== props.label || isDisabled !== props.isDisabled;
     }
 
-    render({ icon, label, isDisabled = false }: IconButtonProps) {
+    render({ icon, label, tooltip = label, isDisabled = false }: IconButtonProps) {
         return (
             <button
                 type="button"
                 class="square"
                 aria-label={label}
-                title={label}
+                title={tooltip}
                 aria-disabled={isDisabled}
                 onClick={() => {
                     if (!isDisabled) this.props.onClick();

@@ -14,9 +14,9 @@ import { LessonEntries } from './teaching_entries';
 // Enough for the engine to see that a file is over its limit, without reading all of a huge one.
 const MAX_IMPORT_BYTES = 9 << 20;
 
-const themes = { auto: 'Automatic', light: 'Light', dark: 'Dark', projector: 'Projector' };
+export const themes = { auto: 'Automatic', light: 'Light', dark: 'Dark', projector: 'Projector' };
 
-function ProgressEntries() {
+export function ProgressEntries() {
     const store = useStore();
     const fileInput = useRef<HTMLInputElement>(null);
     const [result, setResult] = useState({ succeeded: true, message: '' });
@@ -40,8 +40,11 @@ function ProgressEntries() {
     };
     return (
         <>
-            <MenuEntry label="Export progress" onClick={exportProgress} />
-            <MenuEntry label="Import progress…" onClick={() => fileInput.current?.click()} />
+            <MenuEntry label={store.command('exportProgress').label} onClick={exportProgress} />
+            <MenuEntry
+                label={store.command('importProgress').label}
+                onClick={() => fileInput.current?.click()}
+            />
             <input
                 ref={fileInput}
                 type="file"
@@ -56,7 +59,7 @@ function ProgressEntries() {
     );
 }
 
-function Licenses() {
+export function Licenses() {
     const [text, setText] = useState('Loading…');
     const load = () => {
         loadLicenses().then(setText, () => {
@@ -88,10 +91,10 @@ function MainMenu({ onClose }: { onClose: () => void }) {
                     </a>
                 )}
                 <a class="entry" href={links.review}>
-                    Review
+                    {store.command('review').label}{' '}
                 </a>
                 <a class="entry" href={links.glossary}>
-                    Glossary
+                    {store.command('glossary').label}{' '}
                 </a>
             </nav>
             <hr />
@@ -99,7 +102,7 @@ function MainMenu({ onClose }: { onClose: () => void }) {
                 <LessonEntries id={store.view.id} onClose={onClose} />
             )}
             <MenuEntry
-                label="Open a file…"
+                label={store.command('open').label}
                 onClick={() => {
                     onClose();
                     chooseRunFile();
@@ -108,7 +111,7 @@ function MainMenu({ onClose }: { onClose: () => void }) {
             {/* Imported answers would change the score that a platform has recorded. */}
             {store.platform ? (
                 <MenuEntry
-                    label="Save and exit"
+                    label={store.command('exitPlatform').label}
                     onClick={() => {
                         onClose();
                         store.exitPlatform();
@@ -120,7 +123,7 @@ function MainMenu({ onClose }: { onClose: () => void }) {
             <hr />
             <div class="stack">
                 <label class="setting-head">
-                    Theme
+                    {store.command('themes').label}
                     <select
                         value={store.theme}
                         onChange={(event) => {

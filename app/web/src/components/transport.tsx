@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The narration and the playback controls below a diagram.
-import { useEffect } from 'preact/hooks';
 import type { Command, Stage } from '../protocol';
 import { useStore } from '../store';
 import { Cached, Contained } from './cached';
 import { HistoryButton } from './command_button';
-import { Icon, IconButton, type IconName } from './icon';
+import { IconTool, Tool, useShortcuts } from './commands';
+import { Icon, IconButton } from './icon';
 
 /** Long text is cut off until it has the focus. While the run plays, it is not read aloud. */
 export function Narration({ stage }: { stage: Stage }) {
@@ -32,94 +32,66 @@ export function Narration({ stage }: { stage: Stage }) {
     );
 }
 
-/** Keeps its place while there is nothing to explain, so that the narration does not move. */
-export function WhyButton({ stage }: { stage: Stage }) {
-    const { send } = useStore();
-    return (
-        <button
-            type="button"
-            class="why"
-            title="Replay the events that led to this"
-            disabled={!stage.canExplain}
-            onClick={() => {
-                send({ call: 'explain' });
-            }}
-        >
-            Why?
-        </button>
-    );
-}
+export const PACE_HELP = 'Guided pauses at milestones. Steady runs the clock evenly.';
 
-const shortcuts: Partial<Record<string, Command>> = {
-    ArrowRight: { call: 'step' },
-    ArrowLeft: { call: 'stepBack' },
-    ' ': { call: 'play' },
+/** The requests behind the command table's ids, in lessons and in the sandbox. */
+export const playbackRequests: Record<string, Command> = {
+    play: { call: 'play' },
+    step: { call: 'step' },
+    back: { call: 'stepBack' },
+    start: { call: 'seek', step: 0 },
+    faster: { call: 'faster' },
+    slower: { call: 'slower' },
+    pace: { call: 'pace' },
 };
 
-export function Transport({ stage }: { stage: Stage }) {
+export const positionOf = (stage: Stage) => `Step ${stage.step} · ${stage.time}`;
+
+export function StepSlider({ stage }: { stage: Stage }) {
     const { send } = useStore();
-    useEffect(() => {
-        const onKeyDown = (event: KeyboardEvent) => {
-            const command = shortcuts[event.key];
-            const controls =
-                event.key === ' '
-                    ? 'input:not([type=range]), button, summary, [role=button]'
-                    : 'input';
-            const owners = `${controls}, select, dialog, .enlarged, [role=tab]`;
-            const isTaken = event.target instanceof Element && event.target.closest(owners);
-            if (!command || isTaken || event.altKey || event.ctrlKey || event.metaKey) return;
-            event.preventDefault();
-            send(command);
-        };
-        addEventListener('keydown', onKeyDown);
-        return () => {
-            removeEventListener('keydown', onKeyDown);
-        };
-    }, [send]);
-    const control = (icon: IconName, label: string, command: Command, isDisabled = false) => (
-        <IconButton
-            icon={icon}
-            label={label}
-            isDisabled={isDisabled}
-            onClick={() => {
-                send(command);
+    return (
+        <input
+            type="range"
+            aria-label="Timeline"
+            aria-valuetext={positionOf(stage)}
+            min={0}
+            max={stage.steps}
+            value={stage.step}
+            onInput={(event) => {
+                send({ call: 'seek', step: event.currentTarget.valueAsNumber });
             }}
         />
     );
-    const position = `Step ${stage.step} · ${stage.time}`;
+}
+
+/** A lesson's controls, which have less room than the sandbox's footer. */
+export function Transport({ stage }: { stage: Stage }) {
+    const store = useStore();
+    const { send } = store;
+    const workOf = (id: string) => {
+        const request = playbackRequests[id];
+        return request && send.bind(null, request);
+    };
+    const run = (id: string) => workOf(id)?.();
+    useShortcuts(workOf);
     return (
         <div class="transport" role="group" aria-label="Playback">
             <Cached by={[stage.step === 0, stage.isPlaying, stage.canUndo]}>
-                {control('start', 'Go to start', { call: 'seek', step: 0 }, stage.step === 0)}
-                {control('back', 'Step back', { call: 'stepBack' }, stage.step === 0)}
-                {control(stage.isPlaying ? 'pause' : 'play', stage.isPlaying ? 'Pause' : 'Play', {
-                    call: 'play',
-                })}
-                <button
-                    type="button"
-                    class="accent"
-                    onClick={() => {
-                        send({ call: 'step' });
-                    }}
-                >
-                    Step
+                <IconTool id="start" icon="start" run={run} isDisabled={stage.step === 0} />
+                <IconTool id="back" icon="back" run={run} isDisabled={stage.step === 0} />
+                <IconButton
+                    icon={stage.isPlaying ? 'pause' : 'play'}
+                    label={stage.isPlaying ? 'Pause' : store.command('play').button}
+                    onClick={() => run('play')}
+                />
+                <Tool id="step" kind="accent" run={run}>
                     <Icon name="forward" />
-                </button>
+                </Tool>
                 <HistoryButton call="undo" isEnabled={stage.canUndo} />
             </Cached>
             <Contained class="timeline">
                 <div class="track">
-                    <input
-                        type="range"
-                        aria-label="Timeline"
-                        aria-valuetext={position}
-                        min={0}
-                        max={stage.steps}
-                        value={stage.step}
-                        onInput={(event) => {
-                            send({ call: 'seek', step: event.currentTarget.valueAsNumber });
-                        }}
-                    />
+                    <StepSlider stage={stage} />
                     {stage.flawedSteps.map((step) => (
                         <span
                             key={step}
@@ -128,15 +100,15 @@ export function Transport({ stage }: { stage: Stage }) {
                         />
                     ))}
                 </div>
-                <span class="position">{position}</span>
+                <span class="position">{positionOf(stage)}</span>
             </Contained>
             <Cached by={[stage.speed, stage.pace]}>
                 <div class="speed" role="group" aria-label="Speed" title={stage.speedMeaning}>
-                    {control('minus', 'Slower', { call: 'slower' })}
+                    <IconTool id="slower" icon="minus" run={run} />
                     <button
                         type="button"
                         class="pace"
-                        title="Guided pauses at milestones. Steady runs the clock evenly."
+                        title={PACE_HELP}
                         onClick={() => {
                             send({ call: 'pace' });
                         }}
@@ -147,7 +119,7 @@ export function Transport({ stage }: { stage: Stage }) {
                             {stage.speed}×
                         </span>
                     </button>
-                    {control('plus', 'Faster', { call: 'faster' })}
+                    <IconTool id="faster" icon="plus" run={run} />
                 </div>
             </Cached>
         </div>

@@ -96,7 +96,7 @@ export function FlawsDialog({
     const flawSet = flaws.list.map((flaw) => flaw.isOn).join();
     const search = useMemo(() => store.query('searchOptions', {}), [store, flawSet]);
     return (
-        <Dialog title="Break a rule" onClose={onClose}>
+        <Dialog title={store.command('flaws').label} onClose={onClose}>
             <fieldset class="choices">
                 <legend class="muted">
                     Turn on a flaw to see why the protocol needs that rule.

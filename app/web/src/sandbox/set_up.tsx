@@ -10,7 +10,8 @@ import { useStore } from '../store';
 import { searchInBackground } from './background_search';
 
 export function ModeSwitch({ isSetUp }: { isSetUp: boolean }) {
-    const { send } = useStore();
+    const store = useStore();
+    const { send } = store;
     return (
         <div class="segments" role="group" aria-label="Mode">
             <button
@@ -20,7 +21,7 @@ export function ModeSwitch({ isSetUp }: { isSetUp: boolean }) {
                     if (!isSetUp) send({ call: 'openSetUp' });
                 }}
             >
-                Set up
+                {store.command('setUp').button}
             </button>
             <button
                 type="button"

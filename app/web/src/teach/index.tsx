@@ -7,6 +7,7 @@ import { figurePage, GalleryPage, makeFigure } from './figures';
 import { presentPage } from './present';
 import { TeachPage } from './teach_page';
 import { openExport } from './export';
+import { copyPicture } from './export/files';
 import { openFiles, OwnFiles, restoreOwnFiles } from './files';
 import { downloadLecture } from './files/new_lecture';
 import { KeptScreen } from './hand_over';
@@ -28,6 +29,7 @@ export const teaching: Teaching = {
     OwnFiles,
     pageOf,
     openExport,
+    copyScreen: (store) => copyPicture(store, (format) => store.query('exportScreen', { format })),
     makeFigure,
     openFiles,
     restoreOwnFiles,

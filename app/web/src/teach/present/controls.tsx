@@ -5,7 +5,7 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { Icon, IconButton } from '../../components/icon';
 import type { SandboxUpdate, SandboxView } from '../../protocol';
 import { SidePanel } from '../../sandbox/panels';
-import { Actions } from '../../sandbox/sandbox';
+import { Actions } from '../../sandbox/actions';
 import { completeView, useStore } from '../../store';
 import { isOnSlide, type Run } from './keys';
 import type { Show, Votes } from './protocol';
@@ -127,7 +127,7 @@ export function WhatIfPanel({ sandbox, run }: { sandbox: SandboxUpdate; run: Run
                 <IconTool id="whatIf" icon="cross" label="Close the panel" run={run} />
             </div>
             <div class="actions" role="group" aria-label="Actions">
-                <Actions view={view} isEmbedded={false} />
+                <Actions view={view} />
                 {sandbox.canSetUp && <Tool id="setUp" label="Set up" run={run} />}
             </div>
             {sandbox.status.isViolated && <p class="bad small">{sandbox.status.text}</p>}

@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Binds the ids of the command table to the sandbox's work, and arranges them in menus.
+import type { RefObject } from 'preact';
+import { keyLabels } from '../components/commands';
+import type { DiagramTools } from '../components/diagram';
+import type { Entry } from '../components/menu';
+import { themes } from '../components/shell';
+import { playbackRequests } from '../components/transport';
+import type { Command, SandboxView, Tab } from '../protocol';
+import { links, navigate } from '../routes';
+import type { Store, Teaching } from '../store';
+import { actionEntries } from './actions';
+import { scenarioEntries } from './chooser';
+import { chooseRunFile, downloadRun } from './run_file';
+import { packRun } from './run_link';
+
+export interface CommandHost {
+    store: Store;
+    view: SandboxView;
+    isEmbedded: boolean;
+    diagram: RefObject<DiagramTools>;
+    open: (dialog: string) => void;
+    showTab: (tab: Tab) => void;
+    toggleSidePanel: () => void;
+    withTeaching: (work: (teaching: Teaching) => unknown) => void;
+}
+
+/** A command that is missing or false is left out. One without `run` opens a dialog of its id. */
+type Bindings = Partial<Record<string, Omit<Entry, 'label'> | false>>;
+
+function simulationBindings({ store, view, isEmbedded, diagram }: CommandHost): Bindings {
+    const { stage, setUp } = view;
+    const sends = (command: Command, isEnabled = true) => ({
+        run: () => {
+            store.send(command);
+        },
+        isDisabled: !isEnabled,
+    });
+    const playback = Object.entries(playbackRequests).map(
+        ([id, request]) => [id, sends(request)] as const,
+    );
+    return {
+        ...Object.fromEntries(playback),
+        next: sends({ call: 'nextMilestone' }),
+        previous: sends({ call: 'previousMilestone' }, stage.step > 0),
+        end: sends({ call: 'seek', step: stage.steps }, stage.step < stage.steps),
+        why: sends({ call: 'explain' }, stage.canExplain),
+        undo: sends({ call: 'undo' }, stage.canUndo),
+        redo: sends({ call: 'redo' }, setUp?.canRedo ?? false),
+        setUp: view.canSetUp && sends({ call: setUp ? 'switchToRun' : 'openSetUp' }),
+        restart: sends({ call: 'restartScenario' }),
+        bringBack: sends({ call: 'previousRun' }, view.hasPreviousRun && !setUp),
+        world: sends({ call: 'itemMenu', id: '' }),
+        partition: view.hasNetwork && sends({ call: 'partitionNetwork' }),
+        heal: view.hasNetwork && sends({ call: 'healNetwork' }),
+        items: { run: diagram.current?.listItems },
+        search: view.flaws.canSearch && {},
+        scenarios: view.scenarios.length > 0 && { children: scenarioEntries(view, isEmbedded) },
+        actions: { children: actionEntries(store, view.actions) },
+        flaws: view.flaws.list.length > 0 && {
+            children: view.flaws.list.map(({ index, title, isOn }) => ({
+                label: title,
+                isCurrent: isOn,
+                ...sends({ call: 'flaw', index }),
+            })),
+        },
+        branches: {
+            isDisabled: view.branches.length < 2,
+            children: view.branches.map((label, index) => ({
+                label,
+                isCurrent: index === view.branch,
+                ...sends({ call: 'branch', index }),
+            })),
+        },
+    };
+}
+
+function viewBindings({ store, view, diagram, showTab, toggleSidePanel }: CommandHost): Bindings {
+    const shows = (tab: Tab) => ({
+        run: () => {
+            showTab(tab);
+        },
+    });
+    return {
+        right: { run: toggleSidePanel },
+        rules: view.hasRules && shows('rules'),
+        protocol: view.hasRules && shows('allRules'),
+        charts: view.hasCharts && shows('charts'),
+        dials: shows('settings'),
+        invariants: { ...shows('invariants'), detail: view.status.text, isDisabled: !!view.setUp },
+        enlarge: { run: diagram.current?.enlarge },
+        themes: {
+            children: Object.entries(themes).map(([theme, label]) => ({
+                label,
+                isCurrent: theme === store.theme,
+                run: () => {
+                    store.setTheme(theme);
+                },
+            })),
+        },
+        commands: {},
+        keys: {},
+        about: {},
+    };
+}
+
+const leadsTo = (link: string) => ({
+    run: () => {
+        navigate(link);
+    },
+});
+
+async function copyScript(store: Store) {
+    try {
+        await navigator.clipboard.writeText(store.query('script', {}));
+        store.tell('Script copied to the clipboard.');
+    } catch {
+        store.tell('The browser did not allow copying. Download the run instead.');
+    }
+}
+
+function siteBindings({ store, view }: CommandHost): Bindings {
+    return {
+        open: { run: chooseRunFile },
+        saveAs: {
+            run: () => {
+                downloadRun(view, store);
+            },
+        },
+        copyText: { run: () => void copyScript(store) },
+        share: {},
+        home: leadsTo(links.learn),
+        lessons: leadsTo(links.learn),
+        review: leadsTo(links.review),
+        roles: leadsTo(links.roles),
+        beliefs: leadsTo(links.misconceptions),
+        glossary: leadsTo(links.glossary),
+        // Imported answers would change the score that a platform has recorded.
+        progress: !store.platform && {},
+        exitPlatform: !!store.platform && { run: store.exitPlatform },
+    };
+}
+
+function teachingBindings({ store, withTeaching }: CommandHost): Bindings {
+    const uses = (work: (teaching: Teaching) => unknown) => ({
+        run: () => {
+            withTeaching(work);
+        },
+    });
+    return {
+        teach: leadsTo(links.teach),
+        gallery: leadsTo(links.gallery),
+        present: uses(async () => {
+            navigate(links.presentRun(await packRun(store)));
+        }),
+        copyImage: uses((teaching) => teaching.copyScreen(store)),
+        export: uses((teaching) => {
+            teaching.openExport(store, { screen: true });
+        }),
+        makeFigure: uses((teaching) => packRun(store).then(() => teaching.makeFigure(store))),
+        downloadLecture: uses((teaching) => {
+            store.tell(teaching.downloadLecture(store));
+        }),
+    };
+}
+
+/** The commands that this sandbox has, by id and in the table's order. */
+export function bindCommands(host: CommandHost): Map<string, Entry> {
+    const { store, view, isEmbedded } = host;
+    const bindings = {
+        ...simulationBindings(host),
+        ...viewBindings(host),
+        ...(!isEmbedded && siteBindings(host)),
+        ...(!isEmbedded && store.canTeach && teachingBindings(host)),
+    };
+    const entries = new Map<string, Entry>();
+    for (const command of store.commandTable.commands) {
+        const binding = bindings[command.id];
+        if (!binding) continue;
+        entries.set(command.id, {
+            ...command,
+            keys: keyLabels(command),
+            run: () => {
+                host.open(command.id);
+            },
+            ...binding,
+            ...(view.setUp && !command.worksInSetUp && { isDisabled: true }),
+        });
+    }
+    return entries;
+}
+
+export function menuEntries(store: Store, commands: Map<string, Entry>): Entry[] {
+    const menus: Entry[] = [];
+    const childrenOf = (siblings: Entry[], label: string) => {
+        if (siblings.at(-1)?.label !== label) siblings.push({ label, children: [] });
+        return siblings.at(-1)?.children ?? [];
+    };
+    for (const [id, entry] of commands) {
+        const { menu, submenu } = store.command(id);
+        const entries = childrenOf(menus, menu);
+        (submenu ? childrenOf(entries, submenu) : entries).push(entry);
+    }
+    return menus;
+}
+
+export const exportEntries = (store: Store, commands: Map<string, Entry>): Entry[] =>
+    store.commandTable.exportIds.flatMap((id, index, ids) => {
+        const entry = commands.get(id);
+        return entry ? { ...entry, startsGroup: ids[index - 1] === '' } : [];
+    });

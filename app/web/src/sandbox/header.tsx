@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The sandbox's navigation row.
+import { Cached } from '../components/cached';
+import { IconTool, type RunCommand, Tool } from '../components/commands';
+import { Icon, IconButton } from '../components/icon';
+import { absolute, links } from '../routes';
+import type { CommandHost } from './commands';
+import { ModeSwitch } from './set_up';
+
+export function SandboxHeader({ host, run }: { host: CommandHost; run: RunCommand }) {
+    const { store, view, isEmbedded } = host;
+    const { title, status, canSetUp } = view;
+    const isSetUp = view.setUp !== undefined;
+    const name = view.fileName || (view.scenarios[view.scenario ?? -1]?.name ?? 'Custom run');
+    const showsUndo = view.stage.canUndo && !view.isUnchanged && !view.isAsOpened && !isSetUp;
+    const fullLink = isEmbedded && absolute(location.hash.replace('embed/', ''));
+    const opens = (dialog: string) => () => {
+        host.open(dialog);
+    };
+    return (
+        <Cached by={[title, name, status, canSetUp, isSetUp, showsUndo, fullLink, store.revision]}>
+            <header class="bar sandbox-bar">
+                {!isEmbedded && (
+                    <a class="button square" href={links.learn} title={store.command('home').label}>
+                        <Icon name="home" />
+                    </a>
+                )}
+                <button
+                    type="button"
+                    class="chooser"
+                    title="Choose a topic or scenario"
+                    aria-haspopup="dialog"
+                    onClick={opens('chooser')}
+                >
+                    <span>
+                        <strong>{title}</strong> <span>{name}</span>
+                    </span>
+                    <Icon name="down" />
+                </button>
+                {canSetUp && <ModeSwitch isSetUp={isSetUp} />}
+                <div class="bar-middle">
+                    {showsUndo && <IconTool id="undo" icon="undo" run={run} />}
+                    {status.isViolated && (
+                        <button
+                            type="button"
+                            class="status wrong"
+                            title={status.text}
+                            disabled={isSetUp}
+                            onClick={() => {
+                                run('invariants');
+                            }}
+                        >
+                            <span class="badge">
+                                <Icon name="cross" />
+                            </span>
+                            <span>{status.text}</span>
+                        </button>
+                    )}
+                </div>
+                {fullLink ? (
+                    <a href={fullLink} target="_blank" rel="noopener">
+                        Open in Lockstep
+                    </a>
+                ) : (
+                    <>
+                        {store.isEditingFigure ? (
+                            <button
+                                type="button"
+                                class="primary"
+                                onClick={() => void store.teaching?.makeFigure(store)}
+                            >
+                                Back to figure
+                            </button>
+                        ) : (
+                            store.canTeach && <Tool id="present" kind="accent" run={run} />
+                        )}
+                        <button
+                            type="button"
+                            class="export-button"
+                            aria-haspopup="dialog"
+                            onClick={opens('exportMenu')}
+                        >
+                            <Icon name="share" />
+                            <span>{store.command('export').button}</span>
+                        </button>
+                    </>
+                )}
+                <IconButton icon="menu" label="Menu" onClick={opens('mainMenu')} />
+            </header>
+        </Cached>
+    );
+}
