@@ -10,6 +10,7 @@
 #include "lesson/course.h"
 #include "lesson/front_matter.h"
 #include "lesson/search_words.h"
+#include "lesson/start_content.h"
 #include "script/words.h"
 
 namespace lockstep::builder {
@@ -189,6 +190,13 @@ GalleryView galleryView(const Catalog& catalog, const std::string& query,
         if (view.groups.empty() || view.groups.back().heading != heading)
             view.groups.push_back({heading});
         view.groups.back().entries.push_back(entry);
+    }
+    auto next = view.groups.begin();
+    for (const std::string& id : lesson::startContent().mainTopics) {
+        const auto found = std::find_if(next, view.groups.end(), [&](const auto& group) {
+            return group.entries.front()->topic == id;
+        });
+        if (found != view.groups.end()) std::rotate(next++, found, found + 1);
     }
     const bool isEmpty = view.saved.empty() && view.groups.empty();
     view.hasExactResults = !isEmpty && !matches.isApproximate;

@@ -69,6 +69,7 @@ add_library(lockstep_session STATIC
     sandbox/violation_search.cpp
     set_up/reach_search.cpp
     set_up/set_up_controller.cpp
+    start/tour_controller.cpp
     task/goal_checklist.cpp
     task/goal_controls.cpp
     task/sheet_input.cpp

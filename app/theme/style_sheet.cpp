@@ -25,6 +25,7 @@ QWidget[role="side"] { background: $panel; border-left: 1px solid $line; }
 QWidget[role="desk"] { background: $groundSoft; }
 QFrame[role="card"] { background: $panel; border: 1px solid $line; border-radius: {8}; }
 QFrame[role="card"]:hover { border-color: $accent; }
+QFrame[role="outline"] { border: 1px solid $line; border-radius: {10}; }
 QFrame[role="popup"] { background: $panel; border: 1px solid $faint; }
 QFrame[role="chips"] { background: $panel; border: 1px solid $faint; border-radius: {9}; }
 QFrame[role="segments"] { background: $panel; border: 1px solid $line; border-radius: {7}; }

@@ -32,15 +32,16 @@ add_library(lockstep_window STATIC
     panels/session_panel.cpp panels/space_time_view.cpp panels/status_line.cpp
     panels/timeline_strip.cpp panels/transport_bar.cpp
     presenting/presenter_window.cpp presenting/presenting.cpp
-    presenting/stop_player.h presenting/talk_picker.cpp presenting/wall.cpp
+    presenting/stop_player.h presenting/wall.cpp
     presenting/wall_commands.cpp presenting/wall_cover.cpp presenting/wall_words.cpp
     review/beliefs.cpp review/book.cpp review/page.cpp review/practice_bar.cpp
     runs/kept_runs.cpp runs/last_runs.cpp runs/row_files.cpp runs/run_files.cpp
     runs/pack_files.cpp runs/recorded_copy.cpp runs/run_opening.cpp
+    sections/own_lectures.cpp sections/sections.cpp tour_panel.cpp
     widgets/announce.cpp widgets/banner.cpp widgets/button_frame.cpp widgets/choice_box.cpp
     widgets/dial_editor.cpp widgets/entry_button.cpp widgets/icons.cpp widgets/plain_text.cpp
     widgets/grouped_grid.cpp widgets/menu_button.cpp widgets/picture_menu.cpp widgets/still_figure.cpp
-    widgets/roles.cpp widgets/sheet.cpp widgets/toggle_switch.cpp widgets/topic_picker.cpp
+    widgets/roles.cpp widgets/sheet.cpp widgets/toggle_switch.cpp widgets/section_page.cpp
     presenting/menu_margin.cpp presenting/presentation_bars.cpp
     widgets/save_warning.cpp widgets/double_click_guard.cpp widgets/focus_return.cpp)
 target_link_libraries(lockstep_window

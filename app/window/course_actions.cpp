@@ -28,9 +28,8 @@
 #include "window/settings.h"
 #include "window/teach/pack_dialog.h"
 #include "window/teach/publish_dialog.h"
+#include "window/widgets/action_grid.h"
 #include "window/widgets/banner.h"
-#include "window/widgets/entry_button.h"
-#include "window/widgets/grouped_grid.h"
 #include "window/widgets/roles.h"
 #include "window/widgets/sheet.h"
 
@@ -39,36 +38,6 @@ namespace lockstep::window {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-// A grid of buttons for a sheet, which closes before the chosen action runs.
-class ActionGrid final : public QWidget {
-public:
-    ActionGrid(const Look& look, Sheets& sheets, int columns)
-        : look_(look),
-          sheets_(sheets),
-          grid_(
-              new GroupedGrid(look, {.minCardWidth = 220, .maxColumns = columns, .gap = 8}, this)) {
-        columnIn(this, {0, 0, 8, 0})->addWidget(grid_);
-    }
-
-    void beginGroup(const QString& heading) { grid_->beginGroup(heading); }
-    void add(const QString& title, const QString& description, std::function<void()> action) {
-        auto* button = new EntryButton(look_, title, description, grid_);
-        grid_->addCard(button);
-        connect(
-            button, &QAbstractButton::clicked, &sheets_,
-            [&sheets = sheets_, action = std::move(action)] {
-                sheets.close();
-                action();
-            },
-            Qt::QueuedConnection);
-    }
-
-private:
-    const Look& look_;
-    Sheets& sheets_;
-    GroupedGrid* grid_;
-};
 
 // Each item's user data is the id of a lesson or lecture.
 void fillLessonList(QListWidget& list, const LessonShelf& shelf, const QString& query) {
@@ -255,6 +224,7 @@ void CourseActions::editPack(const QString& path) {
     connect(dialog, &PackDialog::previewRequested, &parts_.packs, &PackFiles::open);
     connect(dialog, &PackDialog::editRequested, this,
             [this](const QString& file) { parts_.author.openFile(file); });
+    connect(dialog, &QDialog::finished, this, &CourseActions::packClosed, Qt::QueuedConnection);
     dialog->open();
     path.isEmpty() ? dialog->restoreUnsaved() : dialog->load(path);
 }
@@ -272,60 +242,52 @@ void CourseActions::chooseFolderToCollect() {
     if (!path.isEmpty()) editPack(path);
 }
 
-void CourseActions::showTeaching() {
+void CourseActions::addTeachingActions(ActionGrid& grid) {
     Author& author = parts_.author;
-    auto* grid = new ActionGrid(parts_.look, parts_.sheets, 3);
     QString pack = parts_.settings.lastPack();
     const LessonShelf& shelf = parts_.lessons.shelf();
     const auto unsaved = teach::PackAutosave(shelf.files(), shelf.progressFolder()).list();
-    if (author.hasDocument() || !pack.isEmpty() || !unsaved.empty())
-        grid->beginGroup(tr("In progress"));
+    if (!pack.isEmpty() || !unsaved.empty()) grid.beginGroup(tr("In progress"));
     for (const teach::PackAutosave::Entry& entry : unsaved) {
         const QString location = QString::fromStdString(entry.location);
         if (location == pack) pack.clear();
-        grid->add(tr("Return to your unsaved pack"),
-                  entry.title.empty() ? tr("Untitled") : QString::fromStdString(entry.title),
-                  [this, location] { editPack(location); });
+        grid.add(tr("Return to your unsaved pack"),
+                 entry.title.empty() ? tr("Untitled") : QString::fromStdString(entry.title),
+                 [this, location] { editPack(location); });
     }
     if (!pack.isEmpty()) {
-        grid->add(tr("Return to your course pack"), QFileInfo(pack).fileName(),
-                  [this, pack] { editPack(pack); });
+        grid.add(tr("Return to your course pack"), QFileInfo(pack).fileName(),
+                 [this, pack] { editPack(pack); });
     }
-    if (author.hasDocument()) {
-        grid->add(tr("Return to the editor"), tr("Continue working on the open document."),
-                  [&author] { author.resume(); });
-    }
-    grid->beginGroup(tr("1. Write lectures and lessons"));
-    grid->add(tr("New lecture…"), tr("Run a simulation and capture each moment you want to show."),
-              [this] { Q_EMIT newLectureRequested(); });
-    grid->add(tr("Copy a built-in lesson…"), tr("Adapt any lesson or lecture to your class."),
-              [this] { chooseLessonToCopy(); });
-    grid->add(tr("Open for editing…"), tr("Edit a lecture or lesson that you saved earlier."),
-              [&author] { author.chooseAndOpenFile(); });
-    grid->beginGroup(tr("2. Collect them into a course"));
-    grid->add(tr("New course pack…"), tr("Put your own and built-in lessons in teaching order."),
-              [this] { editPack(); });
-    grid->add(tr("Course pack from a folder…"),
-              tr("Start with a folder that already holds your lessons."),
-              [this] { chooseFolderToCollect(); });
-    grid->add(tr("Edit a course pack…"), tr("Change a pack, check it, or preview it as a student."),
-              [this] { choosePackToEdit(); });
-    grid->beginGroup(tr("3. Publish for the browser"));
-    grid->add(tr("Website…"), tr("Students follow a link, with nothing to install."),
-              [this] { openPublishing(); });
-    grid->add(tr("Single file…"),
-              tr("Share one file, or present from a USB stick with no network."),
-              [this] { openPublishing().setFormat(teach::SiteFormat::html); });
-    grid->add(tr("SCORM package…"),
-              tr("Run lessons in your learning platform, which records the scores."),
-              [this] { openPublishing().setFormat(teach::SiteFormat::scorm); });
-    grid->beginGroup(tr("4. Assess your students"));
-    grid->add(tr("Grade submissions…"),
-              tr("Score the files that students handed in, and match them to your roster."),
-              [this] { grade(); });
-    grid->add(tr("Export quiz…"), tr("Create question variants for Moodle, Canvas or paper."),
-              [this] { exportQuiz(); });
-    parts_.sheets.open(tr("Teach with Lockstep"), {}, grid, 860)->focusFirst();
+    grid.beginGroup(tr("1. Write lectures and lessons"));
+    grid.add(tr("New lecture…"), tr("Run a simulation and capture each moment you want to show."),
+             [this] { Q_EMIT newLectureRequested(); });
+    grid.add(tr("Copy a built-in lesson…"), tr("Adapt any lesson or lecture to your class."),
+             [this] { chooseLessonToCopy(); });
+    grid.add(tr("Open for editing…"), tr("Edit a lecture or lesson that you saved earlier."),
+             [&author] { author.chooseAndOpenFile(); });
+    grid.beginGroup(tr("2. Collect them into a course"));
+    grid.add(tr("New course pack…"), tr("Put your own and built-in lessons in teaching order."),
+             [this] { editPack(); });
+    grid.add(tr("Course pack from a folder…"),
+             tr("Start with a folder that already holds your lessons."),
+             [this] { chooseFolderToCollect(); });
+    grid.add(tr("Edit a course pack…"), tr("Change a pack, check it, or preview it as a student."),
+             [this] { choosePackToEdit(); });
+    grid.beginGroup(tr("3. Publish for the browser"));
+    grid.add(tr("Website…"), tr("Students follow a link, with nothing to install."),
+             [this] { openPublishing(); });
+    grid.add(tr("Single file…"), tr("Share one file, or present from a USB stick with no network."),
+             [this] { openPublishing().setFormat(teach::SiteFormat::html); });
+    grid.add(tr("SCORM package…"),
+             tr("Run lessons in your learning platform, which records the scores."),
+             [this] { openPublishing().setFormat(teach::SiteFormat::scorm); });
+    grid.beginGroup(tr("4. Assess your students"));
+    grid.add(tr("Grade submissions…"),
+             tr("Score the files that students handed in, and match them to your roster."),
+             [this] { grade(); });
+    grid.add(tr("Export quiz…"), tr("Create question variants for Moodle, Canvas or paper."),
+             [this] { exportQuiz(); });
 }
 
 void CourseActions::chooseLessonToCopy() {

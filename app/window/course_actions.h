@@ -13,6 +13,7 @@
 
 namespace lockstep::window {
 
+class ActionGrid;
 class Author;
 class Banner;
 class HandInDialog;
@@ -65,9 +66,10 @@ public:
 
     // Lists the roles of "You are the node".
     void chooseRole();
-    // The sheet behind the start page's Teach button.
-    void showTeaching();
+    // The cards of the Teach page.
+    void addTeachingActions(ActionGrid& grid);
     void chooseLessonToCopy();
+    void edit(const ShelfLesson& lesson, std::size_t page, bool asCopy);
     void editLessonOnScreen();
     bool hasLessonOnScreen() const;
 
@@ -76,6 +78,7 @@ Q_SIGNALS:
     void courseRequested(const QString& key, const QString& lesson);
     void lessonRequested(const QString& id);
     void newLectureRequested();
+    void packClosed();
 
 private:
     const ShelfCourse* courseOnScreen() const;
@@ -83,7 +86,6 @@ private:
     void playRole(const std::string& key);
     void listRules();
     void reportSaved(const HandInDialog* dialog);
-    void edit(const ShelfLesson& lesson, std::size_t page, bool asCopy);
 
     Parts parts_;
 };

@@ -8,7 +8,6 @@
 #include <QTimer>
 #include <algorithm>
 
-#include "builder/sources.h"
 #include "platform/desktop.h"
 #include "window/author/author.h"
 #include "window/author/lesson_buttons.h"
@@ -33,6 +32,7 @@
 #include "window/review/page.h"
 #include "window/runs/run_opening.h"
 #include "window/runs/topic_speeds.h"
+#include "window/sections/sections.h"
 #include "window/stage_view.h"
 #include "window/start_page.h"
 #include "window/widgets/announce.h"
@@ -42,7 +42,6 @@
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 #include "window/widgets/save_warning.h"
-#include "window/widgets/topic_picker.h"
 #include "window/workspace.h"
 
 namespace lockstep::window {
@@ -132,9 +131,9 @@ void MainWindow::build() {
     rows_ = std::make_unique<RowFiles>(session_, look_, settings_, *banner_, this);
     lastRuns_ = std::make_unique<LastRuns>(session_, settings_, *files_, *lessonPanel_, *workspace_,
                                            *startPage_, *banner_);
-    presenting_ = std::make_unique<Presenting>(Presenting::Parts{
-        *this, session_, figures_, look_, settings_, sheets_, *banner_, *lessonPanel_, *files_,
-        *asker_, workspace_->stage(), [this] { return isInWorkspace(); }});
+    presenting_ = std::make_unique<Presenting>(
+        Presenting::Parts{*this, session_, figures_, look_, settings_, *banner_, *lessonPanel_,
+                          *asker_, workspace_->stage(), [this] { return isInWorkspace(); }});
     author_ =
         std::make_unique<Author>(Author::Parts{*this, session_, figures_, look_, settings_,
                                                *banner_, *header_, *workspace_, *presenting_});
@@ -151,6 +150,7 @@ void MainWindow::build() {
     auto* program = new ProgramActions(session_, look_, *workspace_, *this);
     connect(program, &ProgramActions::workspaceRequested, this, &MainWindow::showOpened);
     buildFigureScreens();
+    buildSections();
     commands_ = std::make_unique<WindowCommands>(WindowCommands::Parts{
         *this,      session_,     figures_,      look_,     settings_,   sheets_,        *banner_,
         *header_,   *workspace_,  *lessonPanel_, *asker_,   comparison_, *files_,        *rows_,
@@ -170,17 +170,33 @@ void MainWindow::buildFigureScreens() {
     figureScreens_ = std::make_unique<FigureScreens>(FigureScreens::Parts{
         *pages_, session_, figures_, look_, settings_, *banner_, *header_, *workspace_, *files_});
     FigureScreens* screens = figureScreens_.get();
-    connect(startPage_, &StartPage::figuresAsked, screens, &FigureScreens::showGallery);
     connect(screens, &FigureScreens::pageRequested, this, &MainWindow::leaveRunFor);
     connect(screens, &FigureScreens::workspaceRequested, this, &MainWindow::enterWorkspace);
     connect(screens, &FigureScreens::runOpened, this, &MainWindow::showOpened);
     connect(screens, &FigureScreens::newRunRequested, this, [this] {
         chooseTopic(tr("Choose a topic for your figure"), [this](const TopicInterface& topic) {
             startTopic(topic, false);
-            const figures::TopicFigures& drawn = *figures_.find(topic.info().id);
-            const bool isIdle = session_.hasRun() && builder::startsInSetUp(session_.timeline());
-            if (isIdle && session_.setUp().canOpen(drawn)) session_.setUp().open(drawn);
-            banner_->inform(QString::fromUtf8(builder::newFigureHint));
+            if (isInWorkspace()) figureScreens_->prepareNewRun();
+        });
+    });
+}
+
+void MainWindow::buildSections() {
+    sections_ = std::make_unique<Sections>(
+        Sections::Parts{OwnLectures::Parts{lessonPanel_->shelf(), settings_, *banner_, *presenting_,
+                                           *author_, *courses_},
+                        *pages_, *startPage_, *header_, session_, figures_, look_, sheets_, *files_,
+                        lastRuns_->keeper(), *figureScreens_});
+    connect(startPage_, &StartPage::lessonAsked, this, &MainWindow::openLesson);
+    connect(sections_.get(), &Sections::pageRequested, this, &MainWindow::leaveRunFor);
+    connect(sections_.get(), &Sections::homeRequested, this, &MainWindow::goHome);
+    connect(sections_.get(), &Sections::workspaceRequested, this, &MainWindow::enterWorkspace);
+    connect(sections_.get(), &Sections::topicRequested, this,
+            [this](const TopicInterface* topic) { startTopic(*topic); });
+    connect(sections_.get(), &Sections::liveDemoRequested, this, [this] {
+        chooseTopic(tr("Choose a topic to present"), [this](const TopicInterface& topic) {
+            startTopic(topic, false);
+            presenting_->start();
         });
     });
 }
@@ -194,23 +210,10 @@ void MainWindow::connectParts() {
     connect(learnPage_, &LearnPage::lessonAsked, this, &MainWindow::openLesson);
     connect(learnPage_, &LearnPage::reviewAsked, this, &MainWindow::showReview);
     connect(&learnPage_->overview(), &Overview::beliefsAsked, this, [this] { showBeliefs(); });
-    connect(learnPage_, &LearnPage::left, this, &MainWindow::goHome);
     connect(lessonPanel_, &LessonPanel::lessonsAsked, this, &MainWindow::showLessons);
-    connect(startPage_, &StartPage::playAsked, this, &MainWindow::play);
-    connect(presenting_.get(), &Presenting::workspaceAsked, this, &MainWindow::enterWorkspace);
     connect(&learnPage_->course(), &CourseView::sandboxRequested, this, [this](const QString& id) {
         if (const TopicInterface* topic = catalog_.find(id.toStdString())) startTopic(*topic);
     });
-    connect(presenting_.get(), &Presenting::topicAsked, this, [this] {
-        chooseTopic(tr("Choose a topic to present"), [this](const TopicInterface& topic) {
-            startTopic(topic, false);
-            if (session_.hasRun()) presenting_->presentRun();
-        });
-    });
-    connect(startPage_, &StartPage::presentAsked, presenting_.get(), &Presenting::choose);
-    connect(startPage_, &StartPage::continueAsked, this, &MainWindow::enterWorkspace);
-    connect(startPage_, &StartPage::openAsked, files_.get(), &FileActions::chooseAndOpen);
-    connect(startPage_, &StartPage::fileAsked, files_.get(), &FileActions::open);
     connect(files_.get(), &FileActions::opened, this, &MainWindow::showOpened);
     connect(&sheets_, &Sheets::changed, this, &MainWindow::enableCommands);
     connect(&workspace_->narration(), &NarrationBar::othersAsked, this,
@@ -281,7 +284,6 @@ void MainWindow::connectCourses() {
     connect(new author::LessonButtons(*header_, *workspace_, *lessonPanel_, *presenting_),
             &author::LessonButtons::editRequested, courses_.get(),
             &CourseActions::editLessonOnScreen);
-    connect(startPage_, &StartPage::teachAsked, courses_.get(), &CourseActions::showTeaching);
     connect(courses_.get(), &CourseActions::newLectureRequested, this, &MainWindow::newLecture);
     connect(courses_.get(), &CourseActions::reviewPageRequested, this,
             [this] { leaveRunFor(reviewPage_); });
@@ -330,7 +332,7 @@ void MainWindow::leaveRunFor(QWidget* page, bool keepsSetUp) {
 void MainWindow::goHome() {
     lastRuns_->showOnStartPage();
     leaveRunFor(startPage_);
-    startPage_->playDoor()->setFocus();
+    startPage_->restoreFocus();
 }
 
 void MainWindow::enterWorkspace() {
@@ -361,9 +363,9 @@ void MainWindow::moveFocus(int by) {
         for (QWidget* area : workspace_->areas())
             areas.push_back(area);
     }
-    if (learnPage_->isVisible()) areas.push_back(learnPage_->search());
-    for (QWidget* page :
-         std::initializer_list<QWidget*>{startPage_, learnPage_->shown(), reviewPage_})
+    if (SectionPage* page = sections_->current())
+        areas.insert(areas.end(), {page->toolBar(), page->body()});
+    for (QWidget* page : std::initializer_list<QWidget*>{startPage_, reviewPage_})
         if (page->isVisible()) areas.push_back(page);
     if (liveLesson_->isVisible()) areas.push_back(liveLesson_);
     focusNextArea(areas, by, [this](QWidget* area) {
@@ -422,12 +424,14 @@ void MainWindow::newLecture() {
     });
 }
 
+bool MainWindow::showsTopic(const TopicInterface& topic) const {
+    return isInWorkspace() && &session_.timeline().topic() == &topic &&
+           !session_.lesson().showsPage();
+}
+
 void MainWindow::startTopic(const TopicInterface& topic, bool playing) {
-    // Choosing the topic that is already on screen asks for a new run.
-    const bool isShown = session_.hasRun() && &session_.timeline().topic() == &topic &&
-                         !workspace_->isHidden() && !session_.lesson().showsPage();
     std::string error;
-    if (!playing || isShown || !lastRuns_->keeper().resume(topic))
+    if (showsTopic(topic) || !lastRuns_->keeper().resume(topic))
         error = session_.sandbox().openTopic(topic, playing && !look_.reducedMotion());
     if (!error.empty()) return banner_->complain(QString::fromStdString(error));
     showOpened();
@@ -435,7 +439,9 @@ void MainWindow::startTopic(const TopicInterface& topic, bool playing) {
 
 void MainWindow::chooseTopic(const QString& title,
                              const std::function<void(const TopicInterface&)>& then) {
-    pickTopic(title, sheets_, catalog_, figures_, look_, then);
+    sections_->chooseTopic(title, then, [this](const TopicInterface& topic) {
+        return !showsTopic(topic) && !author_->isEditing();
+    });
 }
 
 void MainWindow::resizeEvent(QResizeEvent* event) {

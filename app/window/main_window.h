@@ -37,6 +37,7 @@ class Presenting;
 class ReviewBook;
 class ReviewPage;
 class SaveWarning;
+class Sections;
 class StartPage;
 class Trials;
 class Workspace;
@@ -80,6 +81,7 @@ public:
     FigureScreens& figureScreens() { return *figureScreens_; }
     Author& author() { return *author_; }
     CourseActions& courses() { return *courses_; }
+    Sections& sections() { return *sections_; }
 
     bool isOnStartPage() const;
     // A run is on screen, and not the start page, the lessons or the review.
@@ -89,10 +91,11 @@ public:
     void moveFocus(int by);
     // Returns to the workspace as it was left, which may be the lesson or the editor.
     void enterWorkspace();
-    // Opens the sandbox on the topic's first scenario. It does not play while motion is reduced.
+    // Resumes the topic in the sandbox. If it is new or already on screen, its first scenario
+    // opens instead, and plays unless motion is reduced.
     void startTopic(const TopicInterface& topic, bool playing = true);
     void play();
-    // Asks for a topic, and opens the editor on its first scenario.
+    // Asks for a topic, and opens the editor on it.
     void newLecture();
     // With one topic there is nothing to choose.
     void chooseTopic(const QString& title, const std::function<void(const TopicInterface&)>& then);
@@ -113,6 +116,8 @@ protected:
 private:
     void build();
     void buildFigureScreens();
+    void buildSections();
+    bool showsTopic(const TopicInterface& topic) const;
     void connectParts();
     void connectLearning();
     void connectCourses();
@@ -156,7 +161,8 @@ private:
     std::unique_ptr<Presenting> presenting_;
     std::unique_ptr<CourseActions> courses_;
     std::unique_ptr<FigureScreens> figureScreens_;
-    std::unique_ptr<Author> author_;  // last, because it uses the others until it is destroyed
+    std::unique_ptr<Author> author_;  // uses the ones above until it is destroyed
+    std::unique_ptr<Sections> sections_;
 };
 
 }  // namespace lockstep::window

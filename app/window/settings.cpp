@@ -12,6 +12,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int mostRecentFiles = 10;
+constexpr int maxLectureFiles = 40;
 
 }  // namespace
 
@@ -89,6 +90,27 @@ void Settings::addRecentFile(const QString& path) {
     files.removeAll(full);
     files.prepend(full);
     set(u"files/recent"_s, QStringList(files.mid(0, mostRecentFiles)));
+}
+
+QStringList Settings::lectureFiles() const {
+    if (store_.contains("files/lectures")) return store_.value("files/lectures").toStringList();
+    // Versions up to 0.5.0 recorded only the files that the editor saved.
+    const QSettings editor(dataFolder() + u"/editor.ini"_s, QSettings::IniFormat);
+    return editor.value("files/authored").toStringList().mid(0, maxLectureFiles);
+}
+
+void Settings::addLectureFile(const QString& path) {
+    if (!QFileInfo(path).isFile()) return;
+    const QString full = QFileInfo(path).absoluteFilePath();
+    removeLectureFile(full);
+    set(u"files/lectures"_s, QStringList(full) + lectureFiles().mid(0, maxLectureFiles - 1));
+}
+
+void Settings::removeLectureFile(const QString& path) {
+    store_.sync();
+    QStringList files = lectureFiles();
+    files.removeAll(path);
+    set(u"files/lectures"_s, files);
 }
 
 QString Settings::lastFolder() const {

@@ -47,6 +47,10 @@ public:
     QStringList recentFiles() const;
     void addRecentFile(const QString& path);
     QString lastFolder() const;
+    // The lectures that the user has edited, opened or presented, the latest first.
+    QStringList lectureFiles() const;
+    void addLectureFile(const QString& path);
+    void removeLectureFile(const QString& path);
 
     // The picture saved last, with its folder and ending; empty if there was none.
     QString lastPicture() const;

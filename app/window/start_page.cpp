@@ -7,11 +7,12 @@
 #include <QResizeEvent>
 #include <algorithm>
 
-#include "session/playback/narration.h"
-#include "session/sandbox/first_run.h"
+#include "lesson/start_content.h"
 #include "window/lesson/flow_layout.h"
-#include "window/stage_view.h"
+#include "window/tour_panel.h"
 #include "window/widgets/button_frame.h"
+#include "window/widgets/entry_button.h"
+#include "window/widgets/grouped_grid.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 
@@ -22,42 +23,42 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// Slow enough to follow, quick enough that something happens before one has read the page.
-constexpr double demoSpeed = 0.04;
-// After so much simulated time the small cluster begins again, with another seed.
-constexpr Duration demoLength = std::chrono::milliseconds(900);
-constexpr int mostRecent = 4;
-constexpr int doorHeight = 66;
+constexpr int mostRecent = 3;
+constexpr int doorHeight = 58;
 
-// Fills a list anew, each entry with what it is for.
+// Replaces a list's rows. `add` fills the row of one entry.
 template <class Entries, class Add>
 void fillList(QWidget* list, const QString& heading, const Entries& entries, Add add) {
     qDeleteAll(list->findChildren<QWidget*>(Qt::FindDirectChildrenOnly));
+    list->setVisible(!entries.empty());
     if (entries.empty()) return;
-    auto* words = new QLabel(heading, list);
-    setRole(words, "caps");
-    words->setContentsMargins(6, 6, 0, 2);
-    list->layout()->addWidget(words);
+    QLabel* label = makeLabel(heading, "caps", list);
+    label->setContentsMargins(6, 6, 0, 2);
+    list->layout()->addWidget(label);
     int room = mostRecent;
     for (const auto& entry : entries) {
         if (room-- == 0) break;
-        auto* button = new QPushButton(list);
-        setRole(button, "link");
-        list->layout()->addWidget(button);
-        list->layout()->setAlignment(button, Qt::AlignLeft);
-        add(*button, entry);
+        auto* row = new QWidget(list);
+        rowIn(row)->setAlignment(Qt::AlignLeft);
+        add(*row, entry);
+        list->layout()->addWidget(row);
     }
+}
+
+QPushButton* addLinkToRow(QWidget& row, const QString& label, const QString& accessibleName) {
+    QPushButton* link = makeButton(withoutKey(label), "link", &row);
+    link->setAccessibleName(accessibleName);
+    row.layout()->addWidget(link);
+    // Tab reaches the new link just before its list, which is a placeholder in the focus chain.
+    QWidget::setTabOrder(tabStopBefore(row.parentWidget()), link);
+    return link;
 }
 
 }  // namespace
 
 StartPage::StartPage(const Catalog& catalog, const figures::FigureCatalog& figures,
                      const Look& look, QWidget* parent)
-    : QWidget(parent), look_(look), demo_(std::make_unique<Session>(catalog)) {
-    for (const auto& topic : catalog.topics()) {
-        const session::FirstRun first = session::firstRunOf(*topic);
-        if (first.livesByItself) demoTopics_.emplace_back(topic.get(), first.seed);
-    }
+    : QWidget(parent), look_(look) {
     left_ = new QWidget(this);
     auto* column = new QVBoxLayout(left_);
     column->addStretch(1);
@@ -68,51 +69,51 @@ StartPage::StartPage(const Catalog& catalog, const figures::FigureCatalog& figur
                          "a rule to see why it matters."),
                       "muted", left_);
     column->addWidget(lead_);
-    column->addSpacing(10);
+    column->addSpacing(6);
     buildDoors(column);
-    column->addStretch(2);
-
-    side_ = new QWidget(this);
-    demoView_ = new StageView(*demo_, look_, figures, nullptr, side_);
-    buildDemo(side_);
-    auto* row = rowIn(this);
-    // Where words are large and the window is low, the doors scroll instead of being cut.
-    QScrollArea* area = makeScrollArea(left_, this);
-    area->setFocusPolicy(Qt::NoFocus);
-    addToBox(row, {{area, 5}, {side_, 6}});
+    column->addStretch(1);
+    QScrollArea* leftArea = makeScrollArea(left_, this);
+    right_ = makeScrollArea(new QWidget, this);
+    columnIn(right_->widget());
+    buildSide(catalog, figures);
+    for (QScrollArea* area : {leftArea, right_}) {
+        area->setFocusPolicy(Qt::NoFocus);
+        keepFocusInSight(area, 12);
+    }
+    addToBox(rowIn(this), {{leftArea, 2}, {right_, 3}});
     connect(&look_, &Look::changed, this, &StartPage::applyLook);
     applyLook();
-    demoTimer_.setInterval(700);
-    connect(&demoTimer_, &QTimer::timeout, this, &StartPage::keepDemoGoing);
 }
-
-StartPage::~StartPage() = default;
 
 void StartPage::applyLook() {
-    styleTitle();
+    title_->setStyleSheet(u"QLabel { font-size: %1px; font-weight: 700; }"_s.arg(look_.pixels(28)));
     lead_->setStyleSheet(u"QLabel { font-size: %1px; }"_s.arg(look_.pixels(15)));
-    layOut();
-    left_->layout()->setSpacing(look_.pixels(9));
-    for (Door* door : {learn_, play_, present_, figures_, teach_})
-        door->setMaximumWidth(look_.pixels(560));
-    narration_->setMinimumHeight(look_.pixels(64));
-    if (isVisible()) setLiving(living_.value_or(!look_.reducedMotion()));
+    left_->layout()->setSpacing(look_.pixels(6));
+    if (isVisible()) layOut();
 }
 
-// The picture beside the doors goes where there is no room for both.
+// A narrow page has one column, with the tour at the end.
 void StartPage::layOut() {
-    const bool isWide = width() >= look_.pixels(760);
-    const int edge = look_.pixels(24);
-    left_->layout()->setContentsMargins(isWide ? look_.pixels(64) : edge, edge,
-                                        isWide ? look_.pixels(40) : edge, edge);
-    side_->setVisible(isWide);
+    const bool isWide = width() >= look_.pixels(960);
+    const int edge = look_.pixels(16);
+    const int side = std::max(edge, std::min(look_.pixels(40), (width() - look_.pixels(960)) / 4));
+    const int spareWidth = std::max(0, width() - look_.pixels(1600)) / 2;
+    const int spareHeight = isWide ? std::max(0, height() - look_.pixels(900)) / 2 : 0;
+    layout()->setContentsMargins(spareWidth, spareHeight, spareWidth, spareHeight);
+    left_->layout()->setContentsMargins(side, edge, edge, edge);
+    right_->widget()->layout()->setContentsMargins(side - edge, edge, side, edge);
+    QWidget* column = isWide ? right_->widget() : left_;
+    if (side_->parentWidget() != column) {
+        column->layout()->addWidget(side_);
+        if (isVisible()) restoreFocus();
+    }
+    right_->setVisible(isWide);
 }
 
-// As large as the room allows.
-void StartPage::styleTitle() {
-    const int room = height() > 0 ? height() / 22 : look_.pixels(32);
-    const int size = std::clamp(room, look_.pixels(22), look_.pixels(32));
-    title_->setStyleSheet(u"QLabel { font-size: %1px; font-weight: 700; }"_s.arg(size));
+void StartPage::restoreFocus() {
+    const bool startsWithTour = !tour_->isHidden() && side_->parentWidget() != left_;
+    QWidget* first = startsWithTour ? static_cast<QWidget*>(tour_->proceedButton()) : learn_;
+    (lastChoice_ ? lastChoice_ : first)->setFocus();
 }
 
 void StartPage::buildDoors(QVBoxLayout* column) {
@@ -128,50 +129,57 @@ void StartPage::buildDoors(QVBoxLayout* column) {
                       tr("Write lessons, publish your course, and grade homework."), this);
     for (Door* door : {learn_, play_, present_, figures_, teach_}) {
         column->addWidget(door);
+        connect(door, &Door::clicked, this, [this, door] { lastChoice_ = door; });
     }
     connect(learn_, &Door::clicked, this, &StartPage::learnAsked);
     connect(play_, &Door::clicked, this, &StartPage::playAsked);
     connect(present_, &Door::clicked, this, &StartPage::presentAsked);
     connect(figures_, &Door::clicked, this, &StartPage::figuresAsked);
     connect(teach_, &Door::clicked, this, &StartPage::teachAsked);
-    auto* row = rowIn(nullptr, {}, 4);
-    continue_ = makeButton({}, "link", this);
+    auto* links = new QWidget(this);
+    continue_ = makeButton({}, "link", links);
     continue_->hide();
-    auto* open = makeButton(tr("Open a recording…"), "link", this);
-    addToBox(row, {continue_, open, flexibleSpace});
-    column->addLayout(row);
-    lastRuns_ = new QWidget(this);
-    recent_ = new QWidget(this);
-    for (QWidget* list : {lastRuns_, recent_})
-        columnIn(list);
-    auto* lists = new QWidget(this);
-    auto* flow = new LessonFlowLayout(lists, 24);
-    for (QWidget* list : {lastRuns_, recent_})
-        flow->addWidget(list);
-    column->addWidget(lists);  // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): it owns `flow`.
+    auto* open = makeButton(tr("Open a file…"), "link", links);
+    links->setLayout(new LessonFlowLayout(nullptr, 4));
+    links->layout()->addWidget(continue_);
+    links->layout()->addWidget(open);
+    column->addWidget(links);
+    for (QWidget** list : {&lectures_, &lastRuns_, &recent_}) {
+        *list = new QWidget(this);
+        columnIn(*list);
+        column->addWidget(*list);
+    }
     connect(continue_, &QPushButton::clicked, this, &StartPage::continueAsked);
     connect(open, &QPushButton::clicked, this, &StartPage::openAsked);
 }
 
-void StartPage::buildDemo(QWidget* side) {
-    narration_ = makeLabel({}, "body", side);
-    narration_->setAlignment(Qt::AlignCenter);
-    narration_->setContentsMargins(24, 0, 24, 16);
-    stop_ = new QPushButton(side);
-    setRole(stop_, "link");
-    connect(stop_, &QPushButton::clicked, this, [this] {
-        living_ = !demoTimer_.isActive();
-        setLiving(*living_);
-    });
-    auto* column = columnIn(side, {0, 16, 16, 8}, -1);
-    addToBox(column, {{demoView_, 1}, narration_});
-    column->addWidget(stop_, 0, Qt::AlignHCenter);
-    connect(demo_.get(), &Session::moved, this, [this] {
-        const session::Narration told = session::narrate(demo_->timeline().moment());
-        // Heartbeats go by without a word.
-        if (told.event && told.event->kind->weight != Weight::small)
-            narration_->setText(QString::fromStdString(told.what));
-    });
+void StartPage::buildSide(const Catalog& catalog, const figures::FigureCatalog& figures) {
+    side_ = new QWidget(right_->widget());
+    right_->widget()->layout()->addWidget(side_);
+    tour_ = new TourPanel(catalog, figures, look_, side_);
+    connect(tour_, &TourPanel::lessonRequested, this, &StartPage::lessonAsked);
+    connect(tour_, &TourPanel::sandboxRequested, this, &StartPage::topicAsked);
+    auto* grid = new GroupedGrid(look_, {.minCardWidth = 100, .maxColumns = 5, .gap = 6}, side_);
+    grid->beginGroup(tr("Try a topic in the sandbox"));
+    for (const std::string& id : lesson::startContent().mainTopics) {
+        const TopicInterface* topic = catalog.find(id);
+        if (!topic) continue;
+        auto* card = new EntryButton(look_, QString::fromStdString(topic->info().title), {}, grid);
+        card->setToolTip(QString::fromStdString(topic->info().summary));
+        if (const auto* drawn = figures.find(id)) card->setEmblem(drawn->emblem);
+        connect(card, &EntryButton::clicked, this, [this, card, topic] {
+            lastChoice_ = card;
+            Q_EMIT topicAsked(topic);
+        });
+        grid->addCard(card);
+        topics_[id] = card;
+    }
+    addToBox(columnIn(side_, {}, 8), {{tour_, 1}, grid});
+}
+
+void StartPage::setResumeNotes(const std::map<std::string, QString>& notes) {
+    for (const auto& [id, card] : topics_)
+        card->setStatus(notes.contains(id) ? notes.at(id) : QString());
 }
 
 void StartPage::setContinue(const QString& words) {
@@ -182,78 +190,51 @@ void StartPage::setContinue(const QString& words) {
 // To what a narrow window has room for.
 QString StartPage::shortened(const QString& words) const {
     return QFontMetrics(look_.words(13, QFont::DemiBold))
-        .elidedText(words, Qt::ElideMiddle, look_.pixels(240));
+        .elidedText(words, Qt::ElideMiddle, look_.pixels(220));
+}
+
+// The links' actions are queued, because they can rebuild their list.
+void StartPage::setLectures(const std::vector<Lecture>& lectures) {
+    lead_->setVisible(lectures.empty());
+    fillList(lectures_, tr("YOUR LECTURES"), lectures, [this](QWidget& row, const Lecture& one) {
+        QLabel* title = plainLabel(one.title, "body", nullptr, &row);
+        title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+        title->setIndent(6);
+        title->setToolTip(one.location);
+        row.layout()->setAlignment({});
+        static_cast<QBoxLayout*>(row.layout())->addWidget(title, 1);
+        connect(addLinkToRow(row, tr("Present"), tr("Present: %1").arg(one.title)),
+                &QPushButton::clicked, this, one.present, Qt::QueuedConnection);
+        connect(addLinkToRow(row, tr("Edit"), tr("Edit: %1").arg(one.title)), &QPushButton::clicked,
+                this, one.edit, Qt::QueuedConnection);
+    });
 }
 
 void StartPage::setRecentFiles(const QStringList& paths) {
-    fillList(recent_, tr("RECENT FILES"), paths, [this](QPushButton& button, const QString& path) {
+    fillList(recent_, tr("RECENT FILES"), paths, [this](QWidget& row, const QString& path) {
         const QString name = QFileInfo(path).fileName();
-        button.setText(withoutKey(shortened(name)));
-        button.setToolTip(path);
-        button.setAccessibleName(tr("Open %1").arg(name));
-        connect(&button, &QPushButton::clicked, this, [this, path] { Q_EMIT fileAsked(path); });
+        QPushButton* link = addLinkToRow(row, shortened(name), tr("Open %1").arg(name));
+        link->setToolTip(path);
+        connect(
+            link, &QPushButton::clicked, this, [this, path] { Q_EMIT fileAsked(path); },
+            Qt::QueuedConnection);
     });
 }
 
 void StartPage::setLastRuns(const std::vector<LastRun>& runs) {
-    fillList(lastRuns_, tr("RECENT RUNS"), runs, [this](QPushButton& button, const LastRun& run) {
-        button.setText(withoutKey(shortened(run.words) + u"  ·  "_s + run.when));
-        button.setAccessibleName(tr("Restore %1, last open %2").arg(run.words, run.when));
-        // The list is made anew while the button is still at work.
+    fillList(lastRuns_, tr("RECENT RUNS"), runs, [this](QWidget& row, const LastRun& run) {
+        const QPushButton* link =
+            addLinkToRow(row, shortened(run.words) + u"  ·  "_s + run.when,
+                         tr("Restore %1, last open %2").arg(run.words, run.when));
         connect(
-            &button, &QPushButton::clicked, this,
-            [this, kept = run.kept] { Q_EMIT runAsked(kept); }, Qt::QueuedConnection);
+            link, &QPushButton::clicked, this, [this, kept = run.kept] { Q_EMIT runAsked(kept); },
+            Qt::QueuedConnection);
     });
 }
 
-void StartPage::beginDemo() {
-    if (demoTopics_.empty()) return;
-    const auto& [topic, seed] = demoTopics_[shown_ % demoTopics_.size()];
-    Scenario scenario;
-    scenario.topic = topic->info().id;
-    scenario.seed = seed + shown_ / demoTopics_.size();
-    ++shown_;
-    if (!demo_->run().start(scenario).empty()) return;
-    narration_->setText(
-        tr("%1, running at 1/25 speed.").arg(QString::fromStdString(topic->info().title)));
-    demo_->playback().setPace(session::Pace::Kind::steady);
-    demo_->playback().setSpeed(demoSpeed);
-    // Standing still, it shows more than how it begins.
-    demoTimer_.isActive() ? demo_->playback().play() : void(demo_->run().nextMilestone());
-}
+void StartPage::resizeEvent(QResizeEvent*) { layOut(); }
 
-void StartPage::setLiving(bool living) {
-    living ? demoTimer_.start() : demoTimer_.stop();
-    stop_->setText(living ? tr("Pause animation") : tr("Play animation"));
-    if (!demo_->hasRun()) beginDemo();
-    living ? demo_->playback().play() : demo_->playback().pause();
-}
-
-// Keeps the small cluster going, and begins anew when it has shown what there is.
-void StartPage::keepDemoGoing() {
-    if (!demo_->hasRun() || demo_->timeline().time() > demoLength) {
-        beginDemo();
-    } else if (!demo_->playback().isPlaying()) {
-        demo_->playback().play();
-    }
-}
-
-void StartPage::showEvent(QShowEvent* event) {
-    QWidget::showEvent(event);
-    setLiving(living_.value_or(!look_.reducedMotion()));
-}
-
-void StartPage::hideEvent(QHideEvent* event) {
-    QWidget::hideEvent(event);
-    demo_->playback().pause();
-    demoTimer_.stop();
-}
-
-void StartPage::resizeEvent(QResizeEvent* event) {
-    QWidget::resizeEvent(event);
-    if (event->size().height() != event->oldSize().height()) styleTitle();
-    layOut();
-}
+void StartPage::showEvent(QShowEvent*) { layOut(); }
 
 void StartPage::paintEvent(QPaintEvent*) {
     QPainter painter(this);
@@ -280,7 +261,7 @@ Door::Door(const Look& look, Sign sign, const QString& word, const QString& sent
 
 // Word and sentence, beside the sign; as high as they are.
 QRect Door::wordsIn(int width) const {
-    const int left = look_.pixels(20 + 46 + 18);
+    const int left = look_.pixels(12 + 40 + 14);
     const QRect room(left, 0, std::max(40, width - left - look_.pixels(16)), 10'000);
     const int sentence =
         QFontMetrics(look_.words(13)).boundingRect(room, Qt::TextWordWrap, sentence_).height();
@@ -289,18 +270,18 @@ QRect Door::wordsIn(int width) const {
 }
 
 int Door::heightForWidth(int width) const {
-    return std::max(look_.pixels(doorHeight), wordsIn(width).height() + look_.pixels(24));
+    return std::max(look_.pixels(doorHeight), wordsIn(width).height() + look_.pixels(18));
 }
 
-QSize Door::sizeHint() const { return {look_.pixels(380), heightForWidth(look_.pixels(380))}; }
+QSize Door::sizeHint() const { return {look_.pixels(380), look_.pixels(doorHeight)}; }
 
 QSize Door::minimumSizeHint() const { return {look_.pixels(220), look_.pixels(doorHeight)}; }
 
 void Door::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     paintButtonFrame(painter, *this, look_);
-    const double side = look_.pixels(46);
-    const QRectF badge(look_.pixels(20), (height() - side) / 2, side, side);
+    const double side = look_.pixels(40);
+    const QRectF badge(look_.pixels(12), (height() - side) / 2, side, side);
     painter.setPen(Qt::NoPen);
     painter.setBrush(look_.color(Ink::accent.soft()));
     painter.drawRoundedRect(badge, 10, 10);

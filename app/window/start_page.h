@@ -1,25 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The start page: five large buttons, recent work, and a live simulation.
+// The start page: five large buttons, recent work, the tour and the main topics.
 #pragma once
 
 #include <QAbstractButton>
 #include <QLabel>
 #include <QPushButton>
-#include <QTimer>
+#include <QScrollArea>
 #include <QVBoxLayout>
 #include <QWidget>
-#include <memory>
-#include <optional>
-#include <utility>
+#include <functional>
+#include <map>
+#include <string>
 #include <vector>
 
+#include "catalog/catalog.h"
 #include "figures/catalog.h"
 #include "window/look.h"
-#include "window/session.h"
 
 namespace lockstep::window {
 
-class StageView;
+class EntryButton;
+class TourPanel;
 
 // One of the doors on the start page: a large button with a sign, a word and a sentence.
 class Door final : public QAbstractButton {
@@ -52,10 +53,8 @@ class StartPage final : public QWidget {
     Q_OBJECT
 
 public:
-    // A topic lives on the page; the session that is shown later is another.
     StartPage(const Catalog& catalog, const figures::FigureCatalog& figures, const Look& look,
               QWidget* parent = nullptr);
-    ~StartPage() override;
 
     Door* learnDoor() { return learn_; }
     Door* playDoor() { return play_; }
@@ -72,9 +71,18 @@ public:
         QString when;
     };
     void setLastRuns(const std::vector<LastRun>& runs);
-    const Session& demo() const { return *demo_; }
-    // Lets the small cluster live, or stands it still.
-    QPushButton* stopButton() { return stop_; }
+    struct Lecture {
+        QString title;
+        QString location;
+        std::function<void()> present;
+        std::function<void()> edit;
+    };
+    void setLectures(const std::vector<Lecture>& lectures);
+    // By topic id.
+    void setResumeNotes(const std::map<std::string, QString>& notes);
+    TourPanel& tour() { return *tour_; }
+    // Focuses the choice that the user last left the page by. At first, that is the tour.
+    void restoreFocus();
 
 Q_SIGNALS:
     void learnAsked();
@@ -86,10 +94,11 @@ Q_SIGNALS:
     void openAsked();
     void fileAsked(const QString& path);
     void runAsked(const QString& kept);
+    void topicAsked(const lockstep::TopicInterface* topic);
+    void lessonAsked(const QString& id);
 
 protected:
     void showEvent(QShowEvent* event) override;
-    void hideEvent(QHideEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
 
@@ -98,20 +107,15 @@ private:
     QString shortened(const QString& words) const;
     void applyLook();
     void layOut();
-    void styleTitle();
-    void buildDemo(QWidget* side);
-    void beginDemo();
-    void keepDemoGoing();
-    void setLiving(bool living);
+    void buildSide(const Catalog& catalog, const figures::FigureCatalog& figures);
 
     const Look& look_;
-    std::unique_ptr<Session> demo_;
-    StageView* demoView_ = nullptr;
-    QLabel* narration_ = nullptr;
-    QPushButton* stop_ = nullptr;
-    std::optional<bool> living_;  // as was chosen; else it lives unless motion is reduced
     QWidget* left_ = nullptr;
-    QWidget* side_ = nullptr;
+    QScrollArea* right_ = nullptr;
+    QWidget* side_ = nullptr;  // the tour and the main topics
+    TourPanel* tour_ = nullptr;
+    std::map<std::string, EntryButton*> topics_;
+    QWidget* lastChoice_ = nullptr;
     Door* learn_ = nullptr;
     Door* play_ = nullptr;
     Door* present_ = nullptr;
@@ -120,10 +124,7 @@ private:
     QPushButton* continue_ = nullptr;
     QWidget* lastRuns_ = nullptr;
     QWidget* recent_ = nullptr;
-    QTimer demoTimer_;
-    // The topics that live by themselves, and the seed to begin each with.
-    std::vector<std::pair<const TopicInterface*, std::uint64_t>> demoTopics_;
-    std::size_t shown_ = 0;  // runs so far
+    QWidget* lectures_ = nullptr;
     QLabel* title_ = nullptr;
     QLabel* lead_ = nullptr;
 };

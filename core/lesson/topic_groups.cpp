@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "lesson/start_content.h"
+
 namespace lockstep::lesson {
 
 std::vector<TopicGroup> groupTopics(const Catalog& catalog,
@@ -21,6 +23,13 @@ std::vector<TopicGroup> groupTopics(const Catalog& catalog,
             topics.push_back(topic.get());
     }
     std::vector<TopicGroup> groups;
+    for (const std::string& id : startContent().mainTopics) {
+        const TopicInterface* topic = catalog.find(id);
+        if (!topic) continue;
+        if (groups.empty()) groups.push_back({"Main topics", {}, true});
+        groups.front().topics.push_back(topic);
+        std::erase(topics, topic);
+    }
     for (const TopicInterface* topic : topics) {
         const std::string& name = topic->info().tab;
         auto group = std::find_if(

@@ -12,11 +12,12 @@ namespace lockstep::lesson {
 struct TopicGroup {
     std::string name;  // TopicInfo::tab
     std::vector<const TopicInterface*> topics;
+    bool isMain = false;
 };
 
-// The catalog's topics as every list shows them: grouped, and in the order of
-// `courses`. A group's first course decides its position. Topics without a
-// course come last in their group.
+// The catalog's topics as every list shows them: the main topics, and then the
+// others, grouped and in the order of `courses`. A group's first course decides
+// its position. Topics without a course come last in their group.
 std::vector<TopicGroup> groupTopics(const Catalog& catalog,
                                     const std::vector<Course>& courses);
 

@@ -206,9 +206,10 @@ TEST(Walls, TheWindowsDependenciesPointDown) {
         "session settings widgets menus "
         "forms diagram_input columns hand_in manual quiz grade stage_menu stage_view side_by_side "
         "lesson "
-        "start_page learn teach "
+        "tour_panel start_page learn teach "
         "next runs panels dialogs workspace workspace_columns comparison presenting program review "
-        "focus_keys live_lesson builder author course_actions window_commands main_window run");
+        "focus_keys live_lesson builder author course_actions sections "
+        "window_commands main_window run");
     const std::vector<std::string> layers(std::istream_iterator<std::string>(names), {});
     const auto layerOf = [&](const std::string& path) {
         const std::string rest = path.substr(path.find('/', path.find("window/")) + 1);

@@ -266,7 +266,7 @@ TEST_F(Courses, TheCoursePageOpensTheDialogs) {
 
 TEST_F(Courses, ABuiltInLectureCanBeCopiedFromTheStartPage) {
     click(window->startPage().teachDoor());
-    press(*window->sheet(), u"Copy a built-in lesson…"_s);
+    press(*window, u"Copy a built-in lesson…"_s);
     window->sheet()->findChild<QLineEdit*>()->setText(u"paxos lecture"_s);
     const QListWidgetItem* first = window->sheet()->findChild<QListWidget*>()->currentItem();
     ASSERT_NE(first, nullptr);

@@ -235,7 +235,11 @@ TEST(TopicGroups, FollowTheOrderOfTheCourses) {
         expected.push_back(course.topic);
         expected.insert(expected.end(), course.otherTopics.begin(), course.otherTopics.end());
     }
-    EXPECT_THAT(names, ElementsAre("Fundamentals", "Consensus", "Load balancing", "Fault tolerance",
+    const std::vector<std::string> mainTopics{"raft", "paxos", "balance", "breaker", "ring"};
+    for (const std::string& id : mainTopics)
+        std::erase(expected, id);
+    expected.insert(expected.begin(), mainTopics.begin(), mainTopics.end());
+    EXPECT_THAT(names, ElementsAre("Main topics", "Fundamentals", "Consensus", "Fault tolerance",
                                    "Data storage", "Operations", "Programming"));
     EXPECT_EQ(topics, expected);
 }

@@ -27,6 +27,7 @@ if(TARGET lockstep_window)
     sandbox_test.cpp
     space_time_test.cpp
     searching_test.cpp
+    sections_test.cpp
     starting_test.cpp
     stepping_test.cpp
     topics_test.cpp

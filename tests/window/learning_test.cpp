@@ -10,7 +10,9 @@
 #include "window/panels/header_bar.h"
 #include "window/presenting/presenting.h"
 #include "window/review/page.h"
+#include "window/sections/sections.h"
 #include "window/widgets/entry_button.h"
+#include "window/widgets/section_page.h"
 
 namespace lockstep::testing {
 namespace {
@@ -75,7 +77,7 @@ TEST_F(Learning, ACourseOpensToItsLessonsAndBack) {
     click(courses()[1]);
     QApplication::processEvents();
     ASSERT_TRUE(page().showsCourse());
-    const auto& course = window->lessonPanel().shelf().courses()[1];
+    const auto& course = *window->lessonPanel().shelf().findCourse("paxos");
     const auto& cards = page().course().lessons()->cards();
     const std::size_t summaries = course.course.summary.empty() ? 0 : 1;
     ASSERT_EQ(cards.size(), course.lessons.size() + summaries + course.lectures.size());
@@ -212,11 +214,13 @@ TEST_F(Learning, EveryListHasTheSameGroupsNamesAndOrder) {
     QStringList topics;
     for (const auto* entry : window->sheet()->findChildren<window::EntryButton*>())
         topics << entry->accessibleName();
+    // Chord is taught in a main topic's course, but it is listed first in its own group.
+    const QString chord = QString::fromStdString(catalog.find("chord")->info().title);
+    taught.move(taught.indexOf(chord), taught.indexOf(u"Sharding"_s) - 1);
     EXPECT_EQ(topics.join(u'|').toStdString(), taught.join(u'|').toStdString());
 
-    window->presenting().choose();
-    EXPECT_EQ(labelsIn(window->sheet(), u"heading"_s).mid(0, groups.size()), groups);
-    EXPECT_EQ(labelsIn(window->sheet(), u"body"_s), names);
+    window->sections().showPresent();
+    EXPECT_EQ(labelsIn(window->sections().current(), u"heading"_s).mid(1, names.size()), names);
 }
 
 TEST_F(Learning, NoLessonNeedsOneThatIsRecommendedLater) {

@@ -12,13 +12,14 @@
 #include "window/panels/settings_panel.h"
 #include "window/presenting/presentation_bars.h"
 #include "window/presenting/presenting.h"
-#include "window/presenting/talk_picker.h"
 #include "window/presenting/wall_commands.h"
 #include "window/presenting/wall_cover.h"
 #include "window/presenting/wall_words.h"
 #include "window/runs/run_files.h"
+#include "window/sections/sections.h"
 #include "window/stage_view.h"
 #include "window/widgets/entry_button.h"
+#include "window/widgets/section_page.h"
 #include "window/widgets/sheet.h"
 
 namespace lockstep::testing {
@@ -341,10 +342,10 @@ TEST_F(Presenting, ALectureIsExportedFromThePickerAndWhilePresenting) {
         dialog->saveButton()->click();
         EXPECT_TRUE(QFile::exists(home.filePath(name)));
     };
-    window->presenting().choose();
-    window->sheet()->findChild<window::TalkPicker*>()->findChild<QPushButton*>()->click();
+    window->sections().showPresent();
+    buttonIn(window->sections().current(), u"Export…"_s)->click();
+    settle();
     saveAs(*window, u"picked.pptx"_s);
-    window->sheets().close();
     give("raft/lecture");
     press(Qt::Key_E, Qt::ControlModifier);
     saveAs(wall(), u"presented.html"_s);
@@ -398,14 +399,14 @@ TEST_F(Presenting, TheStartPageAsksWhat) {
     enter();
     window->goHome();
     Q_EMIT window->startPage().presentAsked();
-    ASSERT_NE(window->sheet(), nullptr);
-    const auto* picker = window->sheet()->findChild<window::TalkPicker*>();
+    const auto* picker = window->sections().current();
     ASSERT_NE(picker, nullptr);
     EXPECT_EQ(window->presenting().audienceWindow(), nullptr) << "also when a run is open";
-    // Its own run, a lecture for each topic and the tour, a topic, a file.
+    // Its own run, the lectures, the polls, and a topic.
     EXPECT_EQ(picker->findChildren<window::EntryButton*>().size(),
               1 + static_cast<int>(window->lessonPanel().shelf().lectures().size()) +
-                  static_cast<int>(exercises::allExercises().roles.size()) + 2);
+                  static_cast<int>(exercises::allExercises().roles.size()) + 1);
+    EXPECT_NE(buttonIn(picker, u"Open a file…"_s), nullptr);
 }
 
 TEST_F(Presenting, ItsKeysAreInTheListOfKeys) {

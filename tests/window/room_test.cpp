@@ -10,6 +10,7 @@
 #include "window/lesson_steps.h"
 #include "window/panels/lesson_bar.h"
 #include "window/panels/transport_bar.h"
+#include "window/sections/sections.h"
 
 namespace lockstep::testing {
 namespace {
@@ -104,6 +105,12 @@ TEST_P(InARoom, TheStartPageAndTheLessonsAreWhole) {
     expectWhole("courses");
     window->showLessons(u"raft"_s);
     expectWhole("a course");
+    window->sections().showSandbox();
+    expectWhole("topics");
+    window->sections().showPresent();
+    expectWhole("lectures");
+    window->sections().showTeach();
+    expectWhole("teaching");
 }
 
 TEST_P(InARoom, ARunIsWholeAndCanBeStepped) {

@@ -11,9 +11,12 @@
 #include "window/panels/header_bar.h"
 #include "window/runs/last_runs.h"
 #include "window/runs/run_files.h"
+#include "window/sections/sections.h"
 #include "window/settings.h"
 #include "window/start_page.h"
+#include "window/tour_panel.h"
 #include "window/widgets/entry_button.h"
+#include "window/widgets/section_page.h"
 #include "window/widgets/sheet.h"
 
 namespace lockstep::testing {
@@ -23,10 +26,9 @@ using namespace Qt::StringLiterals;
 
 class Starting : public OpenedWindow {
 protected:
-    // The topic's entry on the sheet that the play door opens; null if there is none.
+    // The topic's entry on the Sandbox page; null if there is none.
     window::EntryButton* choice(const QString& title) {
-        if (!window->sheet()) return nullptr;
-        for (auto* entry : window->sheet()->findChildren<window::EntryButton*>()) {
+        for (auto* entry : window->sections().current()->findChildren<window::EntryButton*>()) {
             if (entry->accessibleName() == title) return entry;
         }
         return nullptr;
@@ -46,21 +48,21 @@ TEST_F(Starting, ItOpensOnThreeDoorsWithSomethingAlive) {
     EXPECT_TRUE(window->isOnStartPage());
     EXPECT_TRUE(window->startPage().learnDoor()->isVisible());
     EXPECT_TRUE(window->startPage().presentDoor()->isVisible());
-    EXPECT_TRUE(window->startPage().demo().hasRun());
-    EXPECT_TRUE(window->startPage().demo().playback().isPlaying());
+    EXPECT_TRUE(window->startPage().tour().session().hasRun());
+    EXPECT_TRUE(window->startPage().tour().session().playback().isPlaying());
     EXPECT_FALSE(window->header().presentButton()->isVisible());
 }
 
 TEST_F(Starting, ThePictureCanBeStoppedAndStandsStillWhereMotionIsReduced) {
     window::StartPage& page = window->startPage();
     ASSERT_TRUE(window->look().reducedMotion());
-    EXPECT_FALSE(page.demo().playback().isPlaying());
-    EXPECT_GT(page.demo().timeline().step(), 0u) << "it shows more than how it begins";
-    click(page.stopButton());
-    EXPECT_TRUE(page.demo().playback().isPlaying());
-    click(page.stopButton());
+    EXPECT_FALSE(page.tour().session().playback().isPlaying());
+    EXPECT_GT(page.tour().session().timeline().step(), 0u) << "it shows more than how it begins";
+    click(page.tour().pauseButton());
+    EXPECT_TRUE(page.tour().session().playback().isPlaying());
+    click(page.tour().pauseButton());
     window->look().setReducedMotion(false);
-    EXPECT_FALSE(page.demo().playback().isPlaying()) << "what was chosen counts";
+    EXPECT_FALSE(page.tour().session().playback().isPlaying()) << "what was chosen counts";
 }
 
 TEST_F(Starting, MotionFollowsTheDesktopUntilSomebodyChooses) {
@@ -84,24 +86,13 @@ TEST_F(Starting, NothingIsCutWhereWordsAreLarge) {
               window->startPage().learnDoor()->sizeHint().height());
 }
 
-TEST_F(Starting, TheFirstCoursesTopicComesFirst) {
+TEST_F(Starting, TheMainTopicsComeFirst) {
     window->play();
     ASSERT_NE(window->sheet(), nullptr);
     auto* first = window->sheet()->findChild<window::EntryButton*>();
     ASSERT_NE(first, nullptr);
-    EXPECT_EQ(first->accessibleName().toStdString(), catalog.find("clocks")->info().title);
-    EXPECT_EQ(window->startPage().demo().topic().id, "raft") << "the demo runs by itself";
-}
-
-TEST_F(Starting, TheChoiceSaysWhatItIsFor) {
-    click(window->startPage().playDoor());
-    ASSERT_NE(window->sheet(), nullptr);
-    EXPECT_EQ(window->sheet()->title(), u"Choose a topic"_s);
-    QTest::keyClick(window->sheet(), Qt::Key_Escape);
-    QApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
-    click(window->startPage().presentDoor());
-    ASSERT_NE(window->sheet(), nullptr);
-    EXPECT_EQ(window->sheet()->title(), u"Choose what to present"_s);
+    EXPECT_EQ(first->accessibleName().toStdString(), catalog.find("raft")->info().title);
+    EXPECT_EQ(window->startPage().tour().session().topic().id, "raft") << "the demo runs by itself";
 }
 
 TEST_F(Starting, TwoClicksToPlayAndTheFirstElectionComesByItself) {
@@ -112,7 +103,7 @@ TEST_F(Starting, TwoClicksToPlayAndTheFirstElectionComesByItself) {
     QCoreApplication::processEvents();
     ASSERT_FALSE(window->isOnStartPage());
     EXPECT_TRUE(session().playback().isPlaying());
-    EXPECT_FALSE(window->startPage().demo().playback().isPlaying());
+    EXPECT_FALSE(window->startPage().tour().session().playback().isPlaying());
     double seconds = 0;
     const auto isElected = [&] {
         const Step elected = session().timeline().find("raft.leader_elected", 1);
@@ -129,13 +120,13 @@ TEST_F(Starting, TwoClicksToPlayAndTheFirstElectionComesByItself) {
 }
 
 TEST_F(Starting, TheKeyboardAloneWillDo) {
-    EXPECT_EQ(QApplication::focusWidget(), window->startPage().playDoor());
+    window->startPage().playDoor()->setFocus();
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
-    ASSERT_NE(window->sheet(), nullptr);
-    EXPECT_TRUE(window->sheet()->isAncestorOf(QApplication::focusWidget()));
+    ASSERT_NE(window->sections().current(), nullptr);
+    EXPECT_TRUE(window->sections().current()->isAncestorOf(QApplication::focusWidget()));
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
     QCoreApplication::processEvents();
-    EXPECT_FALSE(window->isOnStartPage());
+    EXPECT_TRUE(window->isInWorkspace());
 }
 
 TEST_F(Starting, LearnShowsTheLessons) {

@@ -5,6 +5,7 @@
 #include "counter_topic.h"
 #include "session/sandbox/first_run.h"
 #include "window/opened_window.h"
+#include "window/tour_panel.h"
 #include "window/widgets/entry_button.h"
 #include "window/widgets/sheet.h"
 
@@ -134,7 +135,7 @@ TEST_F(Topics, FreeRoomOffersTheCut) {
 TEST_F(Topics, ATopicThatWaitsForItsLearnerDoesNotLiveOnTheStartPage) {
     EXPECT_FALSE(session::firstRunOf(*two.find("counter")).livesByItself);
     EXPECT_TRUE(session::firstRunOf(*two.find("raft")).livesByItself);
-    EXPECT_EQ(window->startPage().demo().topic().id, "raft");
+    EXPECT_EQ(window->startPage().tour().session().topic().id, "raft");
 }
 
 }  // namespace

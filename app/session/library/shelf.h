@@ -95,6 +95,8 @@ public:
     // Both functions invalidate all pointers to courses, and the search index.
     std::vector<std::string> addPack(lesson::Pack pack);
     void removePack(const std::string& key);
+    // Unlike courses(), this does not parse the built-in lessons.
+    const std::vector<ShelfCourse>& packs() const { return packs_; }
     // The packs' own lessons, without lectures. They are in neither lessons() nor added().
     ShelfLessons packLessons() const;
 

@@ -141,6 +141,7 @@ Files::~Files() {
 
 void Files::track(const QString& path, std::string saved) {
     path_ = path.isEmpty() ? path : QFileInfo(path).absoluteFilePath();
+    editor_.parts().settings.addLectureFile(path_);
     saved_ = std::move(saved);
     watch();
     writeDraft();

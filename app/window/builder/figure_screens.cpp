@@ -37,7 +37,6 @@ void FigureScreens::setLink(Link link) {
 void FigureScreens::showTrail() {
     QStringList trail;
     const QWidget* page = parts_.pages.currentWidget();
-    if (page == gallery_) trail << tr("Figures");
     if (builder_ && page == builder_) {
         const TopicInfo& topic = builder_->controller().document().run->topic().info();
         trail << QString::fromStdString(topic.title) << origin_ << tr("Make a figure");
@@ -47,7 +46,6 @@ void FigureScreens::showTrail() {
 
 std::vector<QWidget*> FigureScreens::areas() const {
     if (builder_ && builder_->isVisible()) return builder_->areas();
-    if (gallery_ && gallery_->isVisible()) return {gallery_};
     return {};
 }
 
@@ -77,6 +75,14 @@ void FigureScreens::showGallery() {
     Q_EMIT pageRequested(gallery_, false);
     gallery_->search()->setFocus(Qt::ShortcutFocusReason);
     gallery_->refresh();
+}
+
+void FigureScreens::prepareNewRun() {
+    session::SetUpController& setUp = parts_.session.setUp();
+    const figures::TopicFigures& drawn = *parts_.figures.find(parts_.session.topic().id);
+    if (builder::startsInSetUp(parts_.session.timeline()) && setUp.canOpen(drawn))
+        setUp.open(drawn);
+    parts_.banner.inform(QString::fromUtf8(builder::newFigureHint));
 }
 
 bool FigureScreens::open(const FigureSource& source) {

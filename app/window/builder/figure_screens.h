@@ -48,6 +48,8 @@ public:
     explicit FigureScreens(const Parts& parts);
 
     void showGallery();
+    // Call once the topic that newRunRequested() asked for is in the sandbox.
+    void prepareNewRun();
     // Starts a figure from the view on screen, or returns to the one whose run is being edited.
     void makeFigure();
     bool open(const FigureSource& source);

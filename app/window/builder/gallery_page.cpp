@@ -83,24 +83,20 @@ private:
 
 GalleryPage::GalleryPage(const Catalog& catalog, const figures::FigureCatalog& figures,
                          const Look& look, Banner& banner)
-    : catalog_(catalog),
+    : SectionPage(tr("Figures"), look),
+      catalog_(catalog),
       figures_(figures),
-      look_(look),
       banner_(banner),
       search_(new QLineEdit(this)) {
-    setRole(this, "desk");
     search_->setAccessibleName(tr("Search figures"));
     search_->setPlaceholderText(tr("Search figures"));
     search_->setClearButtonEnabled(true);
-    auto* open = makeButton(tr("Open…"), nullptr, this, tr("Open a figure that you saved"));
+    auto* open = makeButton(tr("Open…"), "link", this, tr("Open a figure that you saved"));
     auto* create = makeButton(tr("New figure…"), "primary", this,
                               tr("Set up a run in the sandbox, and then choose Make a figure"));
-    area_ = makeScrollArea(new QWidget, this);
-    area_->setFocusPolicy(Qt::NoFocus);
-    keepFocusInSight(area_, 24);
-    auto* row = rowIn(nullptr, {32, 16, 32, 12}, 8);
-    addToBox(row, {{search_, 1}, open, create});
-    addToBox(columnIn(this), {row, {area_, 1}});
+    addTool(search_);
+    addTool(open);
+    addTool(create);
     connect(open, &QPushButton::clicked, this, &GalleryPage::fileRequested);
     connect(create, &QPushButton::clicked, this, &GalleryPage::newFigureRequested);
     connect(search_, &QLineEdit::textChanged, this, &GalleryPage::showCards);
@@ -123,15 +119,14 @@ void GalleryPage::refresh() {
             builder::savedEntry(file.completeBaseName().toStdString(),
                                 readRunFile(file.absoluteFilePath(), ignored).toStdString()));
     }
-    const int position = area_->verticalScrollBar()->value();
+    const int position = currentArea() ? currentArea()->verticalScrollBar()->value() : 0;
     showCards();
-    callQueued(this, [this, position] { area_->verticalScrollBar()->setValue(position); });
+    callQueued(this, [this, position] { currentArea()->verticalScrollBar()->setValue(position); });
 }
 
 void GalleryPage::showCards() {
     const QString query = search_->text().simplified();
-    auto* content = new QWidget;
-    auto* grid = new GroupedGrid(look_, {300, 5, 14}, content);
+    auto* grid = new GroupedGrid(look_, {300, 5});
     cards_.clear();
     const auto view = galleryView(catalog_, query.toStdString(), autosavedEntries_);
     addAutosaved(*grid, view.saved);
@@ -144,15 +139,7 @@ void GalleryPage::showCards() {
     }
     const QString note = QString::fromStdString(view.note);
     if (!view.hasExactResults) announce(*this, note);
-    addToBox(columnIn(content, {32, 0, 32, 24}, 10),
-             {plainLabel(note, view.hasExactResults ? "muted" : "body", nullptr, content), grid,
-              flexibleSpace});
-    // One of the old cards may still be handling its click.
-    QWidget* old = area_->takeWidget();
-    old->setParent(this);
-    old->deleteLater();
-    area_->setWidget(content);
-    content->setAutoFillBackground(false);
+    setContent(note, grid);
 }
 
 GalleryPage::Card* GalleryPage::addCard(GroupedGrid& grid, const FigureSource& source,

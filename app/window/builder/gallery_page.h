@@ -4,19 +4,19 @@
 
 #include <QLineEdit>
 #include <QPixmap>
-#include <QScrollArea>
 #include <map>
 
 #include "builder/gallery.h"
 #include "window/builder/figure_files.h"
 #include "window/look.h"
 #include "window/widgets/picture_menu.h"
+#include "window/widgets/section_page.h"
 
 namespace lockstep::window {
 
 class GroupedGrid;
 
-class GalleryPage final : public QWidget {
+class GalleryPage final : public SectionPage {
     Q_OBJECT
 
 public:
@@ -53,10 +53,8 @@ private:
 
     const Catalog& catalog_;
     const figures::FigureCatalog& figures_;
-    const Look& look_;
     Banner& banner_;
     QLineEdit* search_;
-    QScrollArea* area_ = nullptr;
     QFileInfoList autosaved_;
     std::vector<builder::GalleryEntry> autosavedEntries_;  // in the same order
     std::vector<Card*> cards_;

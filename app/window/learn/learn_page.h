@@ -2,11 +2,7 @@
 // Learn: the courses in an order to take them, a course with its lessons, and a search over all.
 #pragma once
 
-#include <QLabel>
 #include <QLineEdit>
-#include <QPushButton>
-#include <QScrollArea>
-#include <QStackedWidget>
 #include <QWidget>
 
 #include "catalog/catalog.h"
@@ -18,10 +14,11 @@
 #include "window/learn/summary_view.h"
 #include "window/lesson/shelf.h"
 #include "window/look.h"
+#include "window/widgets/section_page.h"
 
 namespace lockstep::window {
 
-class LearnPage final : public QWidget {
+class LearnPage final : public SectionPage {
     Q_OBJECT
 
 public:
@@ -39,13 +36,10 @@ public:
     void reloadCourses();
 
     QLineEdit* search() { return search_; }
-    QPushButton* backButton() { return back_; }
     Overview& overview() { return *overview_; }
     CourseView& course() { return *course_; }
     SearchPage& results() { return *results_; }
     SummaryView& summary() { return *summary_; }
-    // What is below the head.
-    QWidget* shown() { return stack_; }
     bool showsCourses() const { return isShown(overview_); }
     bool showsCourse() const { return isShown(course_); }
     bool showsSummary() const { return isShown(summary_); }
@@ -59,35 +53,22 @@ Q_SIGNALS:
     void lectureAsked(const QString& id);
     void reviewAsked(bool isPractice);
     void packRequested();
-    // There is nothing further back on this page.
-    void left();
 
 protected:
-    void paintEvent(QPaintEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
+    void goBack() override;
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    QWidget* buildHead();
-    void applyLook();
-    void layOut();
-    QScrollArea* addView(QWidget* view);
+    void addTools();
     bool isShown(const QWidget* view) const;
     void open(QWidget* view);
     void focusFirst();
     void find(const QString& typed);
-    void goUp();
-    void goBack();
     void fillSummary();
 
     const LessonShelf& shelf_;
-    const Look& look_;
     Scenes scenes_;
-    QPushButton* back_ = nullptr;
-    QLabel* title_ = nullptr;
-    QPushButton* openPack_ = nullptr;
     QLineEdit* search_ = nullptr;
-    QStackedWidget* stack_ = nullptr;
     Overview* overview_ = nullptr;
     CourseView* course_ = nullptr;
     SearchPage* results_ = nullptr;

@@ -18,10 +18,10 @@
 #include "window/hand_in/confirm_forfeit.h"
 #include "window/lesson/panel.h"
 #include "window/next/asker.h"
-#include "window/presenting/talk_picker.h"
 #include "window/presenting/wall_commands.h"
 #include "window/presenting/wall_cover.h"
 #include "window/runs/run_files.h"
+#include "window/settings.h"
 #include "window/stage_view.h"
 #include "window/widgets/banner.h"
 
@@ -53,7 +53,7 @@ std::shared_ptr<const ShelfLesson> Presenting::lessonOnScreen() const {
 
 void Presenting::start() {
     if (audience_) return;
-    if (!parts_.isRunShown()) return choose();
+    if (!parts_.isRunShown()) return Q_EMIT choiceRequested();
     const auto lesson = lessonOnScreen();
     if (!lesson) return presentRun();
     const std::size_t page = parts_.lessons.pageNumber();
@@ -122,51 +122,8 @@ void Presenting::watchForAnswers(const ShelfLesson& shown) {
     notice();
 }
 
-void Presenting::choose() {
-    if (audience_) return;
-    auto* picker =
-        new TalkPicker(parts_.lessons.shelf(), parts_.session, parts_.look, parts_.window.width());
-    // The sheet is gone before something else comes in its place.
-    const auto then = [this, picker](auto signal, const std::function<void()>& work) {
-        connect(
-            picker, signal, this,
-            [this, work] {
-                parts_.sheets.close();
-                work();
-            },
-            Qt::QueuedConnection);
-    };
-    connect(
-        picker, &TalkPicker::lessonChosen, this,
-        [this](const QString& id) {
-            parts_.sheets.close();
-            if (const auto lesson = parts_.lessons.shelf().find(id)) presentLesson(*lesson);
-        },
-        Qt::QueuedConnection);
-    connect(
-        picker, &TalkPicker::pollChosen, this,
-        [this](int role) {
-            parts_.sheets.close();
-            presentPoll(exercises::allExercises().roles[static_cast<std::size_t>(role)]);
-        },
-        Qt::QueuedConnection);
-    connect(picker, &TalkPicker::exportChosen, this, [this](const QString& id) {
-        if (const auto lecture = parts_.lessons.shelf().find(id))
-            openExport({parts_.session.catalog(), std::nullopt, lecture->lesson}, lecture.get());
-    });
-    then(&TalkPicker::runChosen, [this] {
-        Q_EMIT workspaceAsked();
-        // Presenting a lesson's own run would answer its questions behind the slides.
-        start();
-    });
-    then(&TalkPicker::topicChosen, [this] { Q_EMIT topicAsked(); });
-    then(&TalkPicker::fileChosen, [this] { presentFile(); });
-    parts_.sheets.open(tr("Choose what to present"), {}, picker, 1220);
-    picker->focusFirst();
-}
-
-void Presenting::presentFile() {
-    if (parts_.files.chooseAndOpen()) start();
+void Presenting::exportLesson(const ShelfLesson& lesson) {
+    openExport({parts_.session.catalog(), std::nullopt, lesson.lesson}, &lesson);
 }
 
 void Presenting::presentRun() {
@@ -184,6 +141,8 @@ void Presenting::presentRun() {
 }
 
 void Presenting::presentLesson(const ShelfLesson& lesson, std::optional<std::size_t> page) {
+    if (!lesson.file.embedded && lesson.file.packId.empty())
+        parts_.settings.addLectureFile(QString::fromStdString(lesson.file.name));
     confirmForfeit(parts_.window, session::RevealingAction::present, pointsAtStake(lesson),
                    [this, lesson, page] { openLesson(lesson, page, true); });
 }
@@ -206,6 +165,7 @@ void Presenting::presentPoll(const exercises::Role& role, const lesson::Lesson* 
 
 void Presenting::openLesson(const ShelfLesson& lesson, std::optional<std::size_t> page,
                             bool isGraded) {
+    if (audience_) return;
     exporting::MissingGlyphs missing;
     missing.add(lesson.file.text);
     if (const QString warning = missing.warning(); !warning.isEmpty())

@@ -16,7 +16,6 @@
 namespace lockstep::window {
 
 class Banner;
-class FileActions;
 class LessonPanel;
 class NextAsker;
 class Settings;
@@ -32,10 +31,8 @@ public:
         const figures::FigureCatalog& figures;
         const Look& look;
         Settings& settings;
-        Sheets& sheets;
         Banner& banner;
         LessonPanel& lessons;
-        FileActions& files;
         NextAsker& asker;
         StageView& stage;
         std::function<bool()> isRunShown;
@@ -46,8 +43,6 @@ public:
 
     // What is on screen: the page of a lesson, or a run. Where nothing is, it asks.
     void start();
-    // Asks what to present.
-    void choose();
     void presentRun();
     // Records the answers that it shows, and asks first if that can cost points. Without a page,
     // the presentation resumes where the presenter left it.
@@ -59,14 +54,14 @@ public:
     void end();
     // Opens the export dialog for the run or the lesson on screen.
     void exportRun();
+    void exportLesson(const ShelfLesson& lesson);
 
     // Null while nothing is presented.
     PresentationWindow* audienceWindow() const { return audience_; }
     PresenterWindow* presenter() const { return presenter_.get(); }
 
 Q_SIGNALS:
-    void workspaceAsked();
-    void topicAsked();  // to be chosen, started and then presented
+    void choiceRequested();
 
 private:
     struct Bookmark {
@@ -84,7 +79,6 @@ private:
     void openInOwnSession(session::Presentation talk);
     void place();
     void finish();
-    void presentFile();
 
     Parts parts_;
     std::map<std::string, Bookmark> bookmarks_;

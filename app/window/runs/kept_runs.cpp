@@ -9,6 +9,7 @@
 #include <QLocale>
 #include <QUrl>
 #include <algorithm>
+#include <set>
 
 #include "exporting/exporting.h"
 #include "script/text.h"
@@ -48,9 +49,10 @@ QFileInfoList filesOf(const QString& folder, const QString& pattern) {
     return QDir(folder).entryInfoList({pattern}, QDir::Files);
 }
 
-std::vector<AutosavedRun> runsIn(const QString& folder) {
+std::vector<AutosavedRun> runsIn(const QString& folder,
+                                 const QString& pattern = u"left-*.lockstep"_s) {
     std::vector<AutosavedRun> runs;
-    for (const QFileInfo& file : filesOf(folder, u"left-*.lockstep"_s)) {
+    for (const QFileInfo& file : filesOf(folder, pattern)) {
         if (auto run = readKeptFile(file.filePath(), headBytes)) runs.push_back(std::move(*run));
     }
     std::sort(runs.begin(), runs.end(), [](const AutosavedRun& one, const AutosavedRun& other) {
@@ -79,8 +81,14 @@ void tidy(const QString& folder, const QString& latestFile) {
     });
     std::vector<session::Autosave::StoredRun> stored;
     stored.reserve(runs.size());
-    for (const AutosavedRun& run : runs)
-        stored.push_back({run.kept.toStdString(), QFileInfo(run.kept).size(), run.userActions});
+    std::set<QString> topics;
+    for (const AutosavedRun& run : runs) {
+        // The run that a topic resumes gives way only to substantial work.
+        const bool isResumed = !run.inLesson && topics.insert(run.topic).second;
+        const int weight = isResumed ? session::Autosave::substantialActions - 1 : 0;
+        stored.push_back({run.kept.toStdString(), QFileInfo(run.kept).size(),
+                          std::max(run.userActions, weight)});
+    }
     for (const std::string& path : session::Autosave::keysToDelete(std::move(stored)))
         QFile::remove(QString::fromStdString(path));
 }
@@ -120,6 +128,7 @@ void take(AutosavedRun& run, const QByteArray& key, const QByteArray& value) {
     if (key == "servers") run.servers = value.toInt();
     if (key == "step") run.step = value.toUInt();
     if (key == "steps") run.steps = value.toUInt();
+    if (key == "scenario") run.scenario = value.toUInt();
     if (key == "by-hand") run.byHand = value == "yes";
     // Older files have no count, which otherwise follows this line.
     if (key == "by-hand" && run.byHand) run.userActions = session::Autosave::substantialActions;
@@ -255,6 +264,22 @@ QString AutosaveStore::retrySaving() {
     return failure ? QString::fromStdString(failure->message()) : QString();
 }
 
+void AutosaveStore::saveBookmark(const AutosavedRun& run) {
+    write(folder_ + u"/%1.bookmark"_s.arg(run.topic), run, {}, {});
+}
+
+std::map<std::string, AutosavedRun> AutosaveStore::latestOfTopics() {
+    std::map<std::string, AutosavedRun> latest;
+    for (const AutosavedRun& run : list())
+        if (!run.inLesson) latest.try_emplace(run.topic.toStdString(), run);
+    for (const AutosavedRun& bookmark : runsIn(folder_, u"*.bookmark"_s)) {
+        if (!bookmark.scenario) continue;
+        AutosavedRun& known = latest[bookmark.topic.toStdString()];
+        if (!known.when.isValid() || known.when <= bookmark.when) known = bookmark;
+    }
+    return latest;
+}
+
 void AutosaveStore::saveDraft(const std::string& topic, const std::string& script) {
     write(draftFile(folder_, topic), {}, [script] { return script; }, {});
 }
@@ -308,6 +333,7 @@ QByteArray writeKept(const AutosavedRun& run) {
     line("servers", QByteArray::number(run.servers));
     line("step", QByteArray::number(run.step));
     line("steps", QByteArray::number(run.steps));
+    if (run.scenario) line("scenario", QByteArray::number(qulonglong{*run.scenario}));
     const int actions = countManualActions(run.recording);
     line("by-hand", yes(actions > 0));
     // Outside a scenario, the starting state is the user's work, too.

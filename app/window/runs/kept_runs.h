@@ -13,6 +13,7 @@
 #include <QThreadPool>
 #include <atomic>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -40,6 +41,8 @@ struct AutosavedRun {
     bool byHand = false;
     int userActions = 0;  // also read off the recording; see Autosave::keysToDelete()
     std::optional<std::size_t> scriptedActions;  // see SandboxController::scriptedActions()
+    // Set for a scenario that was only watched, which needs no recording.
+    std::optional<std::size_t> scenario;
     QDateTime when;
     session::RunFile file;
 
@@ -97,6 +100,11 @@ public:
     std::vector<AutosavedRun> list();
     // With its recording; nothing if it is gone.
     std::optional<AutosavedRun> load(const QString& kept);
+
+    // Each topic has one bookmark, which says how far one of its scenarios was watched.
+    void saveBookmark(const AutosavedRun& run);
+    // By topic: the bookmark or the sandbox run that was saved last.
+    std::map<std::string, AutosavedRun> latestOfTopics();
 
     // Each topic has one Set up draft, which all windows share.
     void saveDraft(const std::string& topic, const std::string& script);

@@ -78,7 +78,11 @@ void LastRuns::showOnStartPage() {
                    .arg(session_.timeline().step());
     }
     startPage_.setContinue(open);
-    startPage_.setRecentFiles(settings_.recentFiles());
+    startPage_.setResumeNotes(keeper_.resumeNotes());
+    QStringList files = settings_.recentFiles();
+    for (const QString& lecture : settings_.lectureFiles())
+        files.removeAll(lecture);
+    startPage_.setRecentFiles(files);
     std::vector<StartPage::LastRun> runs;
     const QDateTime now = QDateTime::currentDateTime();
     for (const AutosavedRun& run : keeper_.runs()) {
@@ -152,7 +156,8 @@ RunKeeper::RunKeeper(Session& session, const QString& folder, std::function<Cont
     connect(&session_, &Session::runChanged, this, [this] {
         if (session_.lesson().showsPage()) return;
         const session::Run& run = session_.run();
-        latestByTopic_[&run.timeline().topic()] = {run.sharedTimeline(), run.file()};
+        latestByTopic_[&run.timeline().topic()] = {{run.sharedTimeline(), run.file()},
+                                                   session_.sandbox().scenario()};
     });
     session_.setUp().storage = {[this](const std::string& topic) { return runs_.loadDraft(topic); },
                                 [this](const std::string& topic, const std::string& script) {
@@ -178,6 +183,7 @@ void RunKeeper::keep() {
     Context context = context_();
     context.isEditingDraft = session_.isSettingUp() && session_.setUp().view().canUndo;
     if (!autosave_.beginSave(context)) return;
+    saveBookmarks();
     AutosavedRun run;
     RecordingWriter recording;
     std::string earlier;
@@ -197,6 +203,22 @@ void RunKeeper::keep() {
     run.draftTopic =
         context.isEditingDraft ? QString::fromStdString(session_.topic().id) : QString();
     runs_.keepOpen(run, std::move(recording), QString::fromStdString(earlier));
+}
+
+bool RunKeeper::hasBegun(const LatestRun& run) const {
+    return run.timeline && (run.timeline->step() > 0 || run.scenario != 0U ||
+                            !session_.sandbox().isUnchangedScenario(*run.timeline));
+}
+
+void RunKeeper::saveBookmarks() {
+    for (auto& [topic, latest] : latestByTopic_) {
+        if (!hasBegun(latest) || !session_.sandbox().isUnchangedScenario(*latest.timeline))
+            continue;
+        AutosavedRun bookmark = describe(*latest.timeline, {});
+        bookmark.scenario = latest.scenario;
+        if (std::exchange(latest.bookmarkedStep, bookmark.step) != bookmark.step)
+            runs_.saveBookmark(bookmark);
+    }
 }
 
 void RunKeeper::keepNow() {
@@ -242,17 +264,46 @@ bool RunKeeper::bringBackLast() {
     return true;
 }
 
+std::map<std::string, QString> RunKeeper::resumeNotes() {
+    const auto note = [](Step step) {
+        return step > 0 ? tr("Resume at step %1").arg(step) : tr("Resume");
+    };
+    std::map<std::string, QString> notes;
+    for (const auto& [topic, run] : runs_.latestOfTopics())
+        notes[topic] = note(run.step);
+    for (const auto& [topic, run] : latestByTopic_) {
+        if (run.timeline)
+            notes[topic->info().id] = hasBegun(run) ? note(run.timeline->step()) : QString();
+    }
+    return notes;
+}
+
 bool RunKeeper::resume(const TopicInterface& topic) {
-    if (const Autosave::LoadedRun latest = latestByTopic_[&topic]; latest.timeline) {
-        session_.sandbox().resume(latest.timeline, latest.file);
-        return true;
+    if (!latestByTopic_[&topic].timeline) {
+        const AutosavedRun saved = runs_.latestOfTopics()[topic.info().id];
+        if (saved.scenario) {
+            openBookmark(topic, *saved.scenario, saved.step);
+        } else if (!saved.kept.isEmpty()) {
+            bringBack(saved.kept);
+        }
     }
-    for (const AutosavedRun& run : runs()) {
-        if (run.inLesson || run.topic.toStdString() != topic.info().id) continue;
-        bringBack(run.kept);
-        return session_.hasRun() && &session_.timeline().topic() == &topic;
-    }
-    return false;
+    const LatestRun latest = latestByTopic_[&topic];
+    if (!hasBegun(latest)) return false;
+    session_.sandbox().resume(latest.timeline, latest.file);
+    return true;
+}
+
+void RunKeeper::openBookmark(const TopicInterface& topic, std::size_t scenario, Step step) {
+    // A scenario that was left playing for hours would take too long to replay.
+    constexpr Step maxSteps = 50'000;
+    session::SandboxController& sandbox = session_.sandbox();
+    if (!sandbox.openTopic(topic).empty() || scenario >= sandbox.content().scenarios.size()) return;
+    if (scenario > 0 && !sandbox.openScenario(scenario).empty()) return;
+    session_.run().change([last = std::min(step, maxSteps)](Timeline& timeline) {
+        timeline.seek(std::min(last, timeline.stepCount()));
+        while (timeline.step() < last)
+            if (!timeline.stepClock()) break;
+    });
 }
 
 void RunKeeper::bringBack(const QString& kept) {

@@ -51,6 +51,8 @@ public:
     bool bringBackLast();
     // Continues a topic's latest run, from this session or an earlier one. False if there is none.
     bool resume(const TopicInterface& topic);
+    // What the card of each topic that can be resumed says about it.
+    std::map<std::string, QString> resumeNotes();
 
     // Keeps what is on screen, if anything has changed. It happens by itself every 15 s.
     void keep();
@@ -68,6 +70,15 @@ Q_SIGNALS:
     void failed(const QString& why);
 
 private:
+    struct LatestRun : session::Autosave::LoadedRun {
+        std::optional<std::size_t> scenario = {};
+        std::optional<Step> bookmarkedStep = {};
+    };
+
+    // False for a topic's first scenario that has not begun.
+    bool hasBegun(const LatestRun& run) const;
+    void saveBookmarks();
+    void openBookmark(const TopicInterface& topic, std::size_t scenario, Step step);
     void takeLeft(const session::LeftRun& gone);
     void noticeOpened(OpenedRun& opened, const AutosavedRun& run);
 
@@ -76,7 +87,7 @@ private:
     RunOpening opening_;
     AutosavedRun coming_;  // whose beginning is on screen
     session::Autosave autosave_;
-    std::map<const TopicInterface*, session::Autosave::LoadedRun> latestByTopic_;
+    std::map<const TopicInterface*, LatestRun> latestByTopic_;
     std::function<Context()> context_;
     QString toldFailure_;  // once is enough
     QTimer every_;

@@ -315,6 +315,7 @@ bool FileActions::open(const QString& path) {
         return false;
     }
     settings_.addRecentFile(path);
+    if (lessons_.lesson()->lesson.meta.isLecture) settings_.addLectureFile(path);
     Q_EMIT opened();
     lessons_.focusTitle();
     return true;

@@ -3,10 +3,10 @@
 
 #include <QPainter>
 #include <algorithm>
-#include <utility>
 
 #include "theme/figure_painter.h"
 #include "window/widgets/button_frame.h"
+#include "window/widgets/roles.h"
 
 namespace lockstep::window {
 
@@ -37,10 +37,12 @@ QSize EntryButton::sizeHint() const {
 }
 
 // One line's height: how many there are depends on the width, not known here.
-QSize EntryButton::minimumSizeHint() const { return {look_.pixels(120), look_.pixels(60)}; }
+QSize EntryButton::minimumSizeHint() const { return {look_.pixels(90), look_.pixels(60)}; }
 
 int EntryButton::heightForWidth(int width) const {
-    return emblemHeight() + titleHeight(width) + lineHeight(width) +
+    const int buttons = layout() ? layout()->sizeHint().height() - look_.pixels(10) : 0;
+    return emblemHeight() + titleHeight(width) + lineHeight(width) + buttons +
+           wordsHeight(width, look_.words(12, QFont::DemiBold), status_) +
            look_.pixels(14 + entryPadding(*this));
 }
 
@@ -57,10 +59,31 @@ void EntryButton::paintEvent(QPaintEvent*) {
     painter.setFont(look_.words(12));
     painter.setPen(look_.color(Ink::muted));
     painter.drawText(room, Qt::TextWordWrap | Qt::AlignTop, line_);
+    room.setTop(room.top() + lineHeight(width()));
+    painter.setFont(look_.words(12, QFont::DemiBold));
+    painter.setPen(look_.color(Ink::accent));
+    painter.drawText(room, Qt::TextWordWrap | Qt::AlignTop, status_);
 }
 
-void EntryButton::setEmblem(drawing::Mark emblem) {
-    emblem_ = std::move(emblem);
+void EntryButton::setStatus(const QString& status) {
+    status_ = status;
+    setAccessibleDescription(QString(line_ + u'\n' + status).trimmed());
+    updateGeometry();
+    update();
+}
+
+QPushButton* EntryButton::addButton(const QString& label) {
+    const int margin = look_.pixels(7);
+    if (!layout())
+        rowIn(this, {margin, 0, margin, margin})->setAlignment(Qt::AlignLeft | Qt::AlignBottom);
+    QPushButton* button = makeButton(label, "link", this);
+    button->setAccessibleName(tr("%1: %2").arg(label, title_));
+    layout()->addWidget(button);
+    return button;
+}
+
+void EntryButton::setEmblem(const std::function<void(drawing::Mark&)>& draw) {
+    if (draw) draw(emblem_);
     updateGeometry();
 }
 
@@ -81,6 +104,7 @@ void EntryButton::paintEmblem(QPainter& painter) const {
 }
 
 int EntryButton::wordsHeight(int width, const QFont& font, const QString& words) const {
+    if (words.isEmpty()) return 0;
     const QRect room(0, 0, std::max(20, width - 2 * look_.pixels(entryPadding(*this))), 10000);
     return QFontMetrics(font).boundingRect(room, Qt::TextWordWrap, words).height();
 }

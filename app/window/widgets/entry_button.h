@@ -3,6 +3,8 @@
 #pragma once
 
 #include <QAbstractButton>
+#include <QPushButton>
+#include <functional>
 
 #include "drawing/figure.h"
 #include "window/look.h"
@@ -17,8 +19,13 @@ public:
                 QWidget* parent = nullptr);
 
     // Shows a topic's emblem (see TopicFigures::emblem) above the title.
-    void setEmblem(drawing::Mark emblem);
+    void setEmblem(const std::function<void(drawing::Mark&)>& draw);
     bool hasEmblem() const { return !emblem_.parts.empty(); }
+    // A highlighted last line, such as "Resume at step 41".
+    void setStatus(const QString& status);
+    const QString& status() const { return status_; }
+    // Adds a link at the bottom of the card.
+    QPushButton* addButton(const QString& label);
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
@@ -38,6 +45,7 @@ private:
     const Look& look_;
     QString title_;
     QString line_;
+    QString status_;
     drawing::Mark emblem_;
 };
 

@@ -22,10 +22,10 @@ GroupedGrid::GroupedGrid(const Look& look, Metrics metrics, QWidget* parent)
     });
 }
 
-void GroupedGrid::beginGroup(const QString& heading) {
+void GroupedGrid::beginGroup(const QString& heading, bool fillsRow) {
     auto* label = new QLabel(heading, this);
     setRole(label, "heading");
-    groups_.push_back({label, static_cast<int>(widgets_.size()), 0});
+    groups_.push_back({label, static_cast<int>(widgets_.size()), 0, fillsRow});
 }
 
 void GroupedGrid::addCard(QWidget* card) {
@@ -44,6 +44,8 @@ std::vector<QPoint> GroupedGrid::cellsFor(int columns) const {
         int needed = 1;
         for (const Group& group : groups_) {
             if (group.first == index) needed = std::max(needed, group.size);
+            const bool isAtEdge = index == group.first || index == group.first + group.size;
+            if (group.fillsRow && isAtEdge) needed = std::max(needed, columns);
         }
         if (cell.x() > 0 && cell.x() + needed > columns) cell = {0, cell.y() + 1};
         cells.push_back(cell);
@@ -57,11 +59,15 @@ GroupedGrid::Geometry GroupedGrid::geometryFor(int width) const {
     const int headingHeight = look_.pixels(28);
     const int columns = std::clamp((width + gap) / (look_.pixels(metrics_.minCardWidth) + gap), 1,
                                    metrics_.maxColumns);
-    const int pitch = (width + gap) / columns;
     const std::vector<QPoint> cells = cellsFor(columns);
     Geometry geometry;
     int top = 0;
     for (std::size_t first = 0, end = 0; first < cells.size(); first = end) {
+        int pitch = (width + gap) / columns;
+        for (const Group& group : groups_) {
+            if (group.fillsRow && static_cast<std::size_t>(group.first) == first)
+                pitch = (width + gap) / std::clamp(group.size, 1, columns);
+        }
         int height = 0;
         for (; end < cells.size() && cells[end].y() == cells[first].y(); ++end) {
             const QWidget* card = widgets_[static_cast<qsizetype>(end)];
@@ -99,6 +105,14 @@ void GroupedGrid::arrange() {
     for (std::size_t index = 0; index < geometry.headings.size(); ++index)
         groups_[index].heading->setGeometry(geometry.headings[index].adjusted(2, 0, 0, 0));
     update();
+}
+
+bool GroupedGrid::event(QEvent* event) {
+    if (event->type() == QEvent::LayoutRequest) {
+        updateGeometry();
+        arrange();
+    }
+    return QWidget::event(event);
 }
 
 void GroupedGrid::resizeEvent(QResizeEvent*) { arrange(); }

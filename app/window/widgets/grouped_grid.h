@@ -24,8 +24,9 @@ public:
 
     GroupedGrid(const Look& look, Metrics metrics, QWidget* parent = nullptr);
 
-    // The cards that are added from now on belong under this heading.
-    void beginGroup(const QString& heading);
+    // The cards that are added from now on belong under this heading. With `fillsRow`, they
+    // grow to take a whole row.
+    void beginGroup(const QString& heading, bool fillsRow = false);
     void addCard(QWidget* card);
 
     bool hasHeightForWidth() const override { return true; }
@@ -33,6 +34,7 @@ public:
     QSize sizeHint() const override;
 
 protected:
+    bool event(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -42,6 +44,7 @@ private:
         QLabel* heading;
         int first;  // the index of its first card
         int size;
+        bool fillsRow;
     };
     struct Geometry {
         std::vector<QRect> cards;
