@@ -20,7 +20,7 @@ figures::Form calloutForm(BuilderController& controller, std::size_t callout);
 figures::Form stepForm(BuilderController& controller);
 
 figures::Form settingsForm(BuilderController& controller);
-figures::Form altfigures::Form(BuilderController& controller);
+figures::Form altTextForm(BuilderController& controller);
 // For one name, or else for all that can be changed.
 figures::Form namesForm(BuilderController& controller, const std::string& only = {});
 

@@ -21,7 +21,7 @@ public:
         bool needsWidth = false;                // for the space-time diagram
         bool needsColumn = false;               // for a panel that takes the text's place
         std::optional<std::size_t> chart = {};  // drawn in the diagram's place
-        drawing::Size screen = {};  // only its shape matters
+        drawing::Size screen = {};              // only its shape matters
     };
 
     LiveDeck(session::PresentationController& player, session::Simulation& simulation,
@@ -86,7 +86,7 @@ private:
     session::Simulation& simulation_;
     const figures::FigureCatalog& figures_;
     Renderer renderer_;
-    std::vector<Slide> deck_;  // on the runs of Presentation::ahead
+    std::vector<Slide> deck_;              // on the runs of Presentation::ahead
     std::map<std::size_t, Slide> fitted_;  // those seen so far on a screen that is not 16:9
     std::shared_ptr<const figures::TopicFigures> liveFigures_;
     std::optional<Slide> title_;

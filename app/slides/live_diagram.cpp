@@ -58,7 +58,8 @@ public:
 
     void apply(figures::Diagram& diagram) {
         std::vector<Panel>& panels = diagram.panels;
-        if (!std::all_of(panels.begin(), panels.end(), [&](const Panel& one) { return fits(one); })) {
+        if (!std::all_of(panels.begin(), panels.end(),
+                         [&](const Panel& one) { return fits(one); })) {
             slots_.clear();
             include(diagram);
             plan();

@@ -44,7 +44,8 @@ Placement livePlacement(drawing::Size page, bool hasColumn) {
     const drawing::Rect column{page.width - columnWidth, 0, columnWidth, height};
     Placement placement{{0, 0, hasColumn ? column.x : page.width, height},
                         grown(column, -columnMargin)};
-    placement.labelPoints = drawing::projectedScale * drawing::size::small * drawing::pointsPerPixel;
+    placement.labelPoints =
+        drawing::projectedScale * drawing::size::small * drawing::pointsPerPixel;
     return placement;
 }
 

@@ -162,7 +162,8 @@ void StageView::applyLook() {
     rebuild(false);
 }
 
-void StageView::setPresentationRoom(drawing::Size size, const std::shared_ptr<const figures::TopicFigures>& live) {
+void StageView::setPresentationRoom(drawing::Size size,
+                                    const std::shared_ptr<const figures::TopicFigures>& live) {
     const bool isNew = std::exchange(liveFigures_, live) != live;
     if (std::exchange(presentationRoom_, size) != size || isNew) rebuild(false);
 }

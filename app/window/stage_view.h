@@ -55,7 +55,8 @@ public:
     drawing::Size roomForFigure() const;
     // In a presentation, the diagram has this size, in its own units, and may leave out panels.
     // `live` replaces the topic's own figures.
-    void setPresentationRoom(drawing::Size size, const std::shared_ptr<const figures::TopicFigures>& live = {});
+    void setPresentationRoom(drawing::Size size,
+                             const std::shared_ptr<const figures::TopicFigures>& live = {});
 
     // The sandbox leaves out optional panels that would make text too small, unless the user
     // chooses them. The choice lasts until the topic changes. Set up and a lesson's page have their

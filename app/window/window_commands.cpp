@@ -5,6 +5,7 @@
 
 #include "script/recording.h"
 #include "session/diagram/item_menu.h"
+#include "session/presentation/presentation_keys.h"
 #include "window/author/author.h"
 #include "window/builder/figure_screens.h"
 #include "window/comparison.h"
@@ -391,10 +392,12 @@ void WindowCommands::showManual() {
 void WindowCommands::toggleKeys() {
     if (sheets_.close(tr("Keyboard shortcuts"))) return;
     const int columns = std::clamp((parts_.window.width() - 100) / look_.pixels(320), 1, 3);
-    const KeyRows presenting{tr("While presenting"),
-                             {{tr("Next or previous slide"), u"PgDown   PgUp"_s},
-                              {tr("Black screen on or off"), u".   B"_s},
-                              {tr("Presentation shortcuts"), u"?"_s}}};
+    const session::PresentationKeyGroup essential = session::essentialPresentationKeys(
+        session::FrontEnd::desktop, session::PresentationMode::slide);
+    KeyRows presenting{QString::fromStdString(essential.title), {}};
+    for (const session::PresentationKey& key : essential.commands)
+        presenting.rows.emplace_back(QString::fromStdString(key.label),
+                                     QString::fromStdString(key.keys.front()));
     sheets_.open(tr("Keyboard shortcuts"), u"?"_s, makeKeyList(look_, *this, columns, presenting),
                  400 * columns);
 }

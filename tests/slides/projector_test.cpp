@@ -87,7 +87,8 @@ TEST(LiveRun, EveryScenarioKeepsItsLayoutAndItsTextSize) {
 }
 
 TEST(LiveRun, ThePageHasTheShapeOfTheScreen) {
-    for (const drawing::Size screen : {drawing::Size{1024, 768}, {1280, 1024}, {1920, 1200}, {3440, 1440}}) {
+    for (const drawing::Size screen :
+         {drawing::Size{1024, 768}, {1280, 1024}, {1920, 1200}, {3440, 1440}}) {
         Projector projector{screen};
         projector.presentRun("paxos");
         const drawing::Size page = projector.deck->page().size;
@@ -169,9 +170,11 @@ TEST(Lectures, FitA4By3ScreenAndShowEachQuestionAtOnce) {
         while (const auto page = projector.deck->drawNext()) {
             SCOPED_TRACE(file.name + ", slide " + std::to_string(player.view().number + 2));
             EXPECT_EQ(page->size, (drawing::Size{1280, 960}));
-            EXPECT_THAT(legibilityProblems(*page, minLabelPoints / drawing::pointsPerPixel), IsEmpty());
+            EXPECT_THAT(legibilityProblems(*page, minLabelPoints / drawing::pointsPerPixel),
+                        IsEmpty());
             player.forward();
-            EXPECT_FALSE(player.stop()->kind == lesson::Stop::Kind::question && player.view().isMoving);
+            EXPECT_FALSE(player.stop()->kind == lesson::Stop::Kind::question &&
+                         player.view().isMoving);
             if (player.view().isMoving) player.forward();
             projector.deck->layOut({.screen = projector.screen});
             ASSERT_FALSE(projector.deck->turnPage(1));

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Checks that resources/manual/keyboard.md lists every shortcut of the window and the presentation.
+#include <algorithm>
 #include <fstream>
 
 #include "support/paths.h"
+#include "window/lesson/panel.h"
 #include "window/opened_window.h"
 #include "window/presenting/presenting.h"
 #include "window/presenting/wall_commands.h"
@@ -34,15 +36,16 @@ TEST_F(Keys, StandInTheManualAsTheWindowHasThem) {
         if (line.rfind("| ", 0) == 0 && line.find(" | `") != std::string::npos)
             written.push_back(line);
     }
-    enter();
-    window->presenting().start();
+    window->presenting().presentLesson(*window->lessonPanel().shelf().find(u"raft/election"_s));
     std::vector<std::string> there;
     for (const window::Commands* commands : std::initializer_list<const window::Commands*>{
              &window->commands(), &window->presenting().audienceWindow()->commands()}) {
         for (const window::Command& command : commands->all()) {
             const bool isFurtherServer =
                 command.id.startsWith("server"_L1) && command.id != "server1"_L1;
-            if (!command.keys.isEmpty() && !command.words.isEmpty() && !isFurtherServer)
+            const bool isListed = std::count(there.begin(), there.end(), rowOf(command)) > 0;
+            if (!command.keys.isEmpty() && !command.words.isEmpty() && !isFurtherServer &&
+                !isListed)
                 there.push_back(rowOf(command));
         }
     }

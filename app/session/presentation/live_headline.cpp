@@ -59,7 +59,8 @@ void LiveHeadline::followPlayback() {
         wanted_ = lineFor(simulation_.playback.narration(view, true));
     } else if (std::exchange(narratedStep_, beat.headline) != beat.headline) {
         const Timeline& timeline = simulation_.run.timeline();
-        wanted_ = lineFor(unlessHidden(narrateStep(timeline, beat.headline, Citations::omit), view));
+        wanted_ =
+            lineFor(unlessHidden(narrateStep(timeline, beat.headline, Citations::omit), view));
     }
 }
 

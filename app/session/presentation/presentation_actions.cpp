@@ -12,7 +12,11 @@ namespace {
 
 std::vector<SandboxView::Button> presentedButtons(const Simulation& simulation) {
     std::vector<SandboxView::Button> buttons = simulation.sandbox.view().buttons;
-    std::erase_if(buttons, [&](const SandboxView::Button& button) { return !button.action.isMain || !isActionShown(button.action.verb, simulation.sandbox.content(), simulation.run.timeline()); });
+    std::erase_if(buttons, [&](const SandboxView::Button& button) {
+        return !button.action.isMain ||
+               !isActionShown(button.action.verb, simulation.sandbox.content(),
+                              simulation.run.timeline());
+    });
     return buttons;
 }
 

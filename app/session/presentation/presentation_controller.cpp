@@ -55,8 +55,8 @@ PresentationController::PresentationController(Simulation& simulation, Presentat
     run_.moved.subscribe(lifetime_, [this](Move) { noticeMove(); });
     run_.acted.subscribe(lifetime_, [this] { headline_.expectAction(); });
     playback_.spotlightChanged.subscribe(lifetime_, [this] {
- if (!stop() && playback_.isPlaying()) noticeMove();
- });
+        if (!stop() && playback_.isPlaying()) noticeMove();
+    });
     playback_.changed.subscribe(lifetime_, [this] {
         if (!view_.isMoving && (!stop() || view_.isExploring)) viewChanged.notify();
     });
@@ -187,7 +187,8 @@ void PresentationController::stepBack() {
     const bool wasExploring = view_.isExploring;
     // Stepping back to where a "what if" began ends it, so that a clicker alone can leave it.
     const bool hasMoved = run_.back();
-    if (wasExploring && (!hasMoved || run_.timeline().step() == stop()->at.step)) goTo(view_.number);
+    if (wasExploring && (!hasMoved || run_.timeline().step() == stop()->at.step))
+        goTo(view_.number);
 }
 
 void PresentationController::nextMilestone() {

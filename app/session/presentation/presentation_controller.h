@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "session/presentation/presentation.h"
 #include "session/presentation/live_headline.h"
+#include "session/presentation/presentation.h"
 #include "session/run/simulation.h"
 
 namespace lockstep::session {

@@ -59,7 +59,7 @@ KeyCommands slideKeys(bool isBrowser, PresentationMode mode) {
         {"copySlide", "Copy slide", {"Ctrl+C"}, inMenu},
         {"export", "Export slides…", {"Ctrl+E"}, inMenu},
         {"return", "Return to the slide", {}},
-{"end", "End presentation", {"Esc", "F5"}, worksInSetUp | desktopOnly},
+        {"end", "End presentation", {"Esc", "F5"}, worksInSetUp | desktopOnly},
         {"escape", "Return to the slide", {"Esc"}, worksInSetUp | browserOnly}};
     for (const PresentationKey& other : others) {
         const auto isSame = [&](const PresentationKey& known) { return known.id == other.id; };
@@ -86,10 +86,10 @@ KeyCommands actionKeys() {
                          {"settings", "Settings", {"O"}, inMenu | desktopOnly},
                          {"whatIf", "What if: actions, flaws and settings", {"O"}, browserOnly},
                          {"undo", "Undo", {"Ctrl+Z"}, repeats | worksInSetUp},
-                         {"redo", "Redo in Set up", {"Ctrl+Shift+Z"}, repeats | worksInSetUp},
+                         {"redo", "Redo", {"Ctrl+Shift+Z", "Ctrl+Y"}, repeats | worksInSetUp},
                          {"rename", "Rename", {"F2"}, repeats | worksInSetUp | desktopOnly},
                          {"actions", "Main actions", {"C"}},
-{"type", "Type an action", {"A"}},
+                         {"type", "Type an action…", {"A"}},
                          {"world", "Cluster actions", {"W"}, worksInSetUp},
                          {"partition", "Partition the network…", {"K"}},
                          {"part", "Isolate selected servers", {"X"}, desktopOnly},

@@ -15,7 +15,13 @@ enum class FrontEnd { desktop, browser };
 enum class PresentationMode { slide, whatIf, liveRun };
 
 struct PresentationKey {
-    enum Flag : unsigned { repeats = 1, worksInSetUp = 2, desktopOnly = 4, browserOnly = 8, inMenu = 16, };
+    enum Flag : unsigned {
+        repeats = 1,
+        worksInSetUp = 2,
+        desktopOnly = 4,
+        browserOnly = 8,
+        inMenu = 16,
+    };
 
     std::string id;
     std::string label;              // empty if the list of keys leaves it out
@@ -33,14 +39,17 @@ struct PresentationKeyGroup {
 
 // In the browser, any clicker must work and none may end the lecture. So the arrow keys and Space
 // change slides there, and neither Esc nor F5 exits.
-std::vector<PresentationKeyGroup> presentationKeys(FrontEnd frontEnd, PresentationMode mode = PresentationMode::slide);
+std::vector<PresentationKeyGroup> presentationKeys(FrontEnd frontEnd,
+                                                   PresentationMode mode = PresentationMode::slide);
 // Its id is empty if the front end has no such command.
-PresentationKey presentationKey(std::string_view id, FrontEnd frontEnd, PresentationMode mode = PresentationMode::slide);
+PresentationKey presentationKey(std::string_view id, FrontEnd frontEnd,
+                                PresentationMode mode = PresentationMode::slide);
 // What the digits and Enter do, for the list of keys.
 PresentationKeyGroup numberKeys();
 
 // The few keys to know before presenting.
-PresentationKeyGroup essentialPresentationKeys(FrontEnd frontEnd, PresentationMode mode = PresentationMode::slide);
+PresentationKeyGroup essentialPresentationKeys(FrontEnd frontEnd,
+                                               PresentationMode mode = PresentationMode::slide);
 
 std::string whatIfHint(FrontEnd frontEnd, PresentationMode mode);
 std::string openingHint(const Presentation& shown, FrontEnd frontEnd);

@@ -94,7 +94,8 @@ void PresentationToolbar::openMenu(const QWidget& button) {
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     const PresentationCommands& commands = audience_.commands();
-    for (const auto& group : session::presentationKeys(session::FrontEnd::desktop, audience_.mode())) {
+    for (const auto& group :
+         session::presentationKeys(session::FrontEnd::desktop, audience_.mode())) {
         for (const session::PresentationKey& command : group.commands) {
             QAction* action = commands.find(QString::fromStdString(command.id));
             if (command.has(session::PresentationKey::inMenu)) menu->addAction(action);

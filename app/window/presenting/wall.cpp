@@ -15,7 +15,6 @@
 #include "session/playback/playback.h"
 #include "session/presentation/presentation_keys.h"
 #include "slides/live_page.h"
-#include "window/presenting/presentation_bars.h"
 #include "theme/style_sheet.h"
 #include "window/call_later.h"
 #include "window/forms/form_view.h"
@@ -26,6 +25,7 @@
 #include "window/panels/settings_panel.h"
 #include "window/panels/space_time_view.h"
 #include "window/presenting/menu_margin.h"
+#include "window/presenting/presentation_bars.h"
 #include "window/presenting/wall_commands.h"
 #include "window/presenting/wall_cover.h"
 #include "window/presenting/wall_words.h"
@@ -168,7 +168,7 @@ void PresentationWindow::applySize() {
     // These are for the presenter, so they stay small.
     const double barScale = std::max(0.9, 1.1 * slideScale());
     const QString barStyle = theme::styleSheet(look_.theme(), barScale) +
-        u"QPushButton { icon-size: %1px; }"_s.arg(std::lround(16 * barScale));
+                             u"QPushButton { icon-size: %1px; }"_s.arg(std::lround(16 * barScale));
     toolbar_->setStyleSheet(barStyle);
     whatIfBar_->setStyleSheet(barStyle);
     refresh();

@@ -26,7 +26,8 @@ PresentationCommands::PresentationCommands(PresentationWindow& audience, Session
       figures_(figures) {
     Handlers handlers = windowHandlers();
     handlers.merge(viewHandlers());
-    for (const auto& group : session::presentationKeys(session::FrontEnd::desktop, audience.mode())) {
+    for (const auto& group :
+         session::presentationKeys(session::FrontEnd::desktop, audience.mode())) {
         beginGroup(QString::fromStdString(group.title), true);
         for (const session::PresentationKey& command : group.commands)
             addCommand(command, handlers[command.id]);

@@ -44,7 +44,8 @@ void PresentationText::setOutline(std::optional<drawing::Rect> area) {
 QTransform PresentationText::slideTransform() const {
     const drawing::Size full = page().size;
     // A menu takes most of the empty side margins before the slide has to scale down.
-    const bool usesMargins = menuWidth_ > 0 && !isLive() && slide().layout != lesson::SlideLayout::image;
+    const bool usesMargins =
+        menuWidth_ > 0 && !isLive() && slide().layout != lesson::SlideLayout::image;
     const double needed = full.width - (usesMargins ? 1.5 * slides::bodyArea(full).x : 0);
     const double available = width() - menuWidth_;
     const double scale =
