@@ -32,7 +32,7 @@ constexpr BrowserCommand browserCommands[] = {
 // These do something slightly different in a browser.
 constexpr CommandSpec browserLabels[] = {
     {"open", "Open a file…"},
-    {"saveAs", "Download the run"},
+    {"saveAs", "Download the run", "", 0, "save as"},
     {"export", "Save as image or slides…"},
     {"exportProgress", "Export progress"},
 };
@@ -42,8 +42,11 @@ constexpr std::string_view browserKeys[] = {
     "F5", "Alt+Home", "Ctrl+G", "Ctrl+L", "Ctrl+R", "Ctrl+Shift+C", "Ctrl+Shift+P", "Ctrl+Shift+T"};
 
 msg::CommandInfo commandMessage(CommandSpec spec, const session::CommandSection& section) {
-    for (const CommandSpec& other : browserLabels)
-        if (std::string_view(other.id) == spec.id) spec.label = other.label;
+    for (const CommandSpec& other : browserLabels) {
+        if (std::string_view(other.id) != spec.id) continue;
+        spec.label = other.label;
+        if (*other.synonyms != '\0') spec.synonyms = other.synonyms;
+    }
     std::vector<msg::Item> keys;
     for (const std::string& key : spec.keyList()) {
         if (std::count(std::begin(browserKeys), std::end(browserKeys), key) == 0)

@@ -40,6 +40,7 @@ export function useRunInAddressBar(view: SandboxView, isEmbedded: boolean): bool
     useLayoutEffect(() => {
         if (!isDue) return;
         let isCurrent = true;
+        let address = location.hash;
         const update = async () => {
             const latest = store.view;
             if (latest.kind !== 'sandbox' || (pausedView && pausedView !== latest)) return;
@@ -47,7 +48,10 @@ export function useRunInAddressBar(view: SandboxView, isEmbedded: boolean): bool
                 earlierRun.current ??= linkToRun(latest, store);
             const [link, earlier] = await Promise.all([linkTo(latest, store), earlierRun.current]);
             if (!link) setMaxSteps(latest.stage.steps - 1);
-            else if (isCurrent) showInAddressBar(isEmbedded ? links.embedded(link) : link, earlier);
+            // The user may have followed another link that has not opened yet.
+            if (!link || !isCurrent || location.hash !== address) return;
+            address = isEmbedded ? links.embedded(link) : link;
+            showInAddressBar(address, earlier);
         };
         const timer = (pausedView ? setTimeout : setInterval)(() => void update(), LINK_DELAY_MS);
         return () => {
