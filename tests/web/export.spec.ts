@@ -22,8 +22,8 @@ test.use(reducedMotion);
 const script = 'topic raft\nservers 3\ntimeout S1\nrun 40ms\n';
 
 async function openRunExport(page: Page) {
-    await button(page, /^Teach/).click();
-    await button(page, /^Export…/).click();
+    await button(page, 'Export').click();
+    await button(page, /^Save as image/).click();
 }
 
 /** The width, height and pixels per meter. */

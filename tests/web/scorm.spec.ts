@@ -113,7 +113,9 @@ test('damaged data does not cost the student their score', async ({ page }) => {
 
 test('a package offers no teaching tools', async ({ page }) => {
     const frame = await launch(page, site, {});
-    const entries = frame.getByText(/^(Teach|Present this lesson|Export slides…|Make a figure)$/);
+    const entries = frame.getByText(
+        /^(Teach|Present|Present this lesson|Export slides…|Make a figure)$/,
+    );
     const open = (link: string) =>
         frame.locator('body').evaluate((_, hash) => (location.hash = hash), link);
     for (const [link, title] of Object.entries({

@@ -277,7 +277,7 @@ test('the single file warns that its links are local, and Teach lists saved figu
 }) => {
     const url = pathToFileURL(`${player}/standalone.html`).href;
     await page.goto(`${url}#/sandbox/raft`);
-    await button(page, /^Share/).click();
+    await chooseFrom(page, 'Export', /^Share/);
     await expect(page.getByRole('dialog')).toContainText('works only on this computer');
     await page.keyboard.press('Escape');
     await chooseFrom(page, 'Export', /^Make a figure/);

@@ -154,7 +154,7 @@ export function SidePanel({ view, isOpen, onOpenChange, children }: SidePanelPro
                     {view.invariants && (
                         <Invariants
                             invariants={view.invariants}
-                            canRestore={view.status.canRestore ?? false}
+                            canRestore={view.status.canRestore}
                             isOpen={isOpen}
                         />
                     )}
