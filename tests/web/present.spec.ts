@@ -152,7 +152,9 @@ test.describe('without animation', () => {
             await window.mouse.click(x, y, { button: 'right' });
             await expect(window.getByRole('dialog')).toBeVisible();
             await expect((window === page ? presenter : page).getByRole('dialog')).toBeHidden();
-            await button(window, /^Crash/)
+            await window
+                .getByRole('dialog')
+                .getByRole('button', { name: /^Crash/ })
                 .first()
                 .click();
             await expect(slideText(page)).toContainText('S2 crashes');
@@ -216,6 +218,34 @@ test.describe('without animation', () => {
             await expect(slideText(page)).toHaveText(text);
             await expect(position(page)).toHaveText(place);
         }
+    });
+
+    test('slides and live runs fill a 4:3 screen, and follow a resize', async ({ page }) => {
+        for (const link of [`${LECTURE}?slide=1`, '#/present/topic/raft']) {
+            await page.goto('about:blank');
+            await open(page, link);
+            for (const size of [
+                { width: 1024, height: 768 },
+                { width: 1280, height: 720 },
+            ]) {
+                await page.setViewportSize(size);
+                const area = page.locator('.slide-area');
+                await expect(area).toHaveJSProperty('offsetWidth', size.width);
+                await expect(area).toHaveJSProperty('offsetHeight', size.height);
+            }
+        }
+    });
+
+    test('a live run has a headline, milestone keys and one-click actions', async ({ page }) => {
+        await open(page, linkTo('topic raft\nservers 3\nrun 1 s\n').replace('#/', '#/present/'));
+        const headline = page.locator('[data-i="slide-headline"]');
+        await page.keyboard.press('End');
+        await useTool(page, 'Send a command');
+        await expect(headline).toContainText('appends');
+        await page.keyboard.press('ArrowRight');
+        await expect(headline).toContainText('committed');
+        await page.keyboard.press('c');
+        await expect(page.getByRole('dialog')).toContainText('Crash a server');
     });
 
     test('a number and Enter go to that slide, in either window', async ({ page }) => {
@@ -291,7 +321,9 @@ test.describe('tools', () => {
         await open(page, `${LECTURE}?slide=1`);
         const written = await textOf(page);
         await page.keyboard.press('Control+2');
-        await button(page, /^Crash/)
+        await page
+            .getByRole('dialog')
+            .getByRole('button', { name: /^Crash/ })
             .first()
             .click();
         await page.keyboard.press('PageDown');

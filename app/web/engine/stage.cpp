@@ -247,8 +247,13 @@ figures::View Stage::figureView(drawing::Size pixels) const {
     return view;
 }
 
+const figures::TopicFigures& Stage::drawnFigures() const {
+    const bool isLive = liveFigures_ && liveFigures_->topic == topic().id && !setUp.isOpen();
+    return isLive ? *liveFigures_ : topicFigures();
+}
+
 drawing::Figure Stage::buildFigure(drawing::Size pixels) const {
-    return figures::buildFigure(topicFigures(), timeline().moment(), figureView(pixels));
+    return figures::buildFigure(drawnFigures(), timeline().moment(), figureView(pixels));
 }
 
 std::vector<msg::Panel> Stage::panelsMessage(const figures::Diagram& drawn,
@@ -275,7 +280,7 @@ Nullable<msg::Figure> Stage::takeFigure() {
     // The list of panels comes from the diagram that is drawn, so that it is described only once.
     figures::TopicFigures listed = topicFigures();
     listed.diagram = [this, view](const Moment& moment, const figures::ViewState& state) {
-        figures::Diagram drawn = topicFigures().diagram(moment, state);
+        figures::Diagram drawn = drawnFigures().diagram(moment, state);
         panels_ = panelsMessage(drawn, view);
         return drawn;
     };

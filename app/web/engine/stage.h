@@ -40,8 +40,11 @@ public:
     // Shows this panel even if the others then do not fit.
     void preferPanel(std::string name);
     // Draws for a slide from now on: at this size in the figure's units, in the projector's colors.
-    void setSlideArea(drawing::Size size) {
+    // `live` is the fixed layout of a live run, or null.
+    void setSlideArea(drawing::Size size,
+                      const std::shared_ptr<const figures::TopicFigures>& live) {
         if (std::exchange(slideArea_, size) != size) invalidate();
+        if (std::exchange(liveFigures_, live) != live) invalidate();
     }
     theme::Palette palette() const {
         return slideArea_ ? theme::Palette{theme::Kind::projector} : context_.palette;
@@ -61,6 +64,7 @@ public:
     std::function<bool(const std::string& item)> takesClick;
 
 private:
+    const figures::TopicFigures& drawnFigures() const;
     // A space-time diagram highlights what happened before the event that the user points at.
     void pointAt(const std::string& item);
     std::vector<std::string> panelNames(const figures::Diagram& drawn) const;
@@ -70,6 +74,7 @@ private:
     Context& context_;
     std::size_t slot_;
     std::optional<drawing::Size> slideArea_;
+    std::shared_ptr<const figures::TopicFigures> liveFigures_;
     std::shared_ptr<const drawing::Figure> figure_ = std::make_shared<drawing::Figure>();
     std::vector<std::string> highlights_;
     std::string hovered_;

@@ -3,13 +3,17 @@
 #pragma once
 
 #include "session/library/forfeit.h"
+#include "session/presentation/presentation_actions.h"
 #include "session/presentation/presentation_controller.h"
+#include "session/presentation/presentation_keys.h"
 #include "web/messages/export.h"
 #include "web/messages/page.h"
 #include "web/messages/sandbox.h"
 
 namespace lockstep::web::msg {
 
+using PresentationAction = session::PresentationAction;
+using PresentationMode = session::PresentationMode;
 using RevealingAction = session::RevealingAction;
 using Timer = session::TimerView;
 
@@ -78,8 +82,12 @@ struct PresentView {
     int pageVersion;
     int slideVersion;
     bool isBlack;
-    bool isExploring;
-    bool isAnimating;
+    bool isLive;  // the diagram fills the page above a headline
+    bool isPlaying;
+    bool isAnimating;  // also while a headline fades in
+    PresentationMode mode;
+    std::string whatIfHint;
+    std::vector<PresentationAction> actions = {};
     std::optional<Area> diagram = {};
     std::optional<Prediction> prediction = {};
     std::optional<Votes> votes = {};
@@ -122,6 +130,7 @@ struct KeyCommand {
 struct KeyHelp {
     std::string label;
     std::vector<std::string> keys;
+    std::optional<std::string> menuCommand = {};  // set if the menu of tools lists it
 };
 
 struct KeyGroup {
@@ -142,6 +151,10 @@ struct OpenPresentation : Command {
 struct Present : Command {
     std::string id;
     int digit = -1;
+};
+struct ResizePresentation : Command {
+    double width;
+    double height;
 };
 struct GoToSlide : Command {
     std::size_t number;
@@ -176,10 +189,10 @@ struct PresentationTimer : Query<msg::Timer> {};
 struct PresentationBookmark : Query<msg::PresentationBookmark> {};
 struct PresentationKey : Query<Nullable<msg::KeyCommand>> {
     std::string key;
-    bool isOnSlide;
+    msg::PresentationMode mode;
 };
 struct PresentationKeys : Query<std::vector<msg::KeyGroup>> {
-    bool isOnSlide;
+    msg::PresentationMode mode;
 };
 
 }  // namespace lockstep::web::request

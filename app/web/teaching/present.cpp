@@ -146,9 +146,10 @@ std::unique_ptr<Screen> PresentationSource::open(std::string& error) {
 Nullable<msg::KeyCommand> presentationCommandFor(const request::PresentationKey& request) {
     using session::PresentationKey;
     const std::string& key = request.key;
-    // A key that means nothing else during a "what if" keeps its meaning from the slide.
-    for (const bool isOnSlide : {request.isOnSlide, true}) {
-        for (const auto& group : presentationKeys(session::FrontEnd::browser, isOnSlide)) {
+    using Mode = session::PresentationMode;
+    // A key that means nothing in this mode keeps its meaning from the others.
+    for (const Mode mode : {request.mode, Mode::slide, Mode::whatIf}) {
+        for (const auto& group : presentationKeys(session::FrontEnd::browser, mode)) {
             for (const PresentationKey& command : group.commands) {
                 if (std::count(command.keys.begin(), command.keys.end(), key) == 0) continue;
                 return msg::KeyCommand{.id = command.id,
@@ -162,15 +163,17 @@ Nullable<msg::KeyCommand> presentationCommandFor(const request::PresentationKey&
 }
 
 std::vector<msg::KeyGroup> presentationKeyList(const request::PresentationKeys& request) {
-    auto groups = presentationKeys(session::FrontEnd::browser, request.isOnSlide);
+    auto groups = presentationKeys(session::FrontEnd::browser, request.mode);
     groups.push_back(session::numberKeys());
     std::vector<msg::KeyGroup> list;
     for (const session::PresentationKeyGroup& group : groups) {
         std::vector<msg::KeyHelp> rows;
         for (const session::PresentationKey& command : group.commands) {
-            if (command.digit < 0) rows.push_back({.label = command.label, .keys = command.keys});
             if (command.id == "server1")
                 rows.push_back({.label = "Actions for a server", .keys = {"Ctrl+1 … 9"}});
+            if (command.digit >= 0 || command.keys.empty()) continue;
+            rows.push_back({.label = command.label, .keys = command.keys});
+            if (command.has(session::PresentationKey::inMenu)) rows.back().menuCommand = command.id;
         }
         list.push_back({.title = group.title, .commands = std::move(rows)});
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "web/teaching/present_screen.h"
 
-#include "drawing/slide_page.h"
 #include "figures/space_time.h"
 #include "session/diagram/item_menu.h"
 #include "session/lesson/lesson_status.h"
@@ -25,7 +24,8 @@ figures::Form typedActionForm() {
     return form;
 }
 
-msg::Prediction predictionMessage(const session::PredictionController& prediction) {
+msg::Prediction predictionMessage(const session::PredictionController& prediction,
+                                  const drawing::Rect& area) {
     using State = session::PredictionController::State;
     const bool isAnswered = prediction.state() == State::answered;
     std::vector<msg::PredictionChoice> choices;
@@ -39,7 +39,6 @@ msg::Prediction predictionMessage(const session::PredictionController& predictio
         }
     }
     const session::PredictionText shown = prediction.text();
-    const drawing::Rect area = slides::standardPlacement(drawing::slideSize).text;
     return {.area = {area.x, area.y, area.width, area.height},
             .heading = shown.heading,
             .score = shown.score,
@@ -87,6 +86,12 @@ PresentScreen::PresentScreen(Context& context, std::unique_ptr<SandboxScreen> sa
     if (source_) deck_.addTitleSlide(source_->lesson.meta.subtitle);
 }
 
+session::PresentationMode PresentScreen::mode() const {
+    using Mode = session::PresentationMode;
+    if (!player_.hasStops()) return Mode::liveRun;
+    return player_.view().isExploring || prediction_.isOn() ? Mode::whatIf : Mode::slide;
+}
+
 void PresentScreen::addRequests() {
     commands.on<request::Present>([this](const auto& request) {
         needsLayout_ = true;
@@ -94,6 +99,10 @@ void PresentScreen::addRequests() {
         const int digit = request.digit;
         const std::string& id = request.id;
         if (!numbers_.takeCommand(id, digit)) digit > 0 ? openServerMenu(digit) : runCommand(id);
+    });
+    commands.on<request::ResizePresentation>([this](const auto& request) {
+        options_.screen = {request.width, request.height};
+        needsLayout_ = true;
     });
     commands.on<request::GoToSlide>([this](const auto& request) { goToSlide(request.number); });
     commands.on<request::SetVotes>([this](const auto& request) {
@@ -121,10 +130,9 @@ void PresentScreen::goToSlide(std::size_t number) {
 }
 
 void PresentScreen::runCommand(const std::string& id) {
-    if (id == "stepBack" && !player_.view().isBlack) return stepBack();
+    if (id == "return") return returnToSlide();
     if (deck_.runCommand(id) || runViewCommand(id)) return;
     if (id == "escape") return escape();
-    if (id == "return") return returnToSlide();
     if (player_.view().isBlack) return player_.setBlack(false);
     if (id == "askNext") return togglePrediction();
     if (id == "menu" && prediction_.isOn()) {
@@ -148,15 +156,6 @@ void PresentScreen::changeNetwork(const std::string& id) {
             return stage_.diagram.perform({{}, *action});
     }
     stage_.diagram.perform(partitionOffer(run.world()));
-}
-
-// Stepping back to where a "what if" began ends it, so that a clicker alone can leave it.
-void PresentScreen::stepBack() {
-    const bool wasExploring = player_.view().isExploring;
-    const Step from = stage_.timeline().step();
-    player_.stepBack();
-    if (wasExploring && (from == 0 || stage_.timeline().step() == player_.stop()->at.step))
-        returnToSlide();
 }
 
 void PresentScreen::togglePrediction() {
@@ -219,7 +218,7 @@ void PresentScreen::escape() {
 void PresentScreen::returnToSlide() {
     prediction_.setOn(false);
     showsPanel_ = false;
-    if (player_.view().isExploring) player_.goTo(player_.view().number);
+    deck_.runCommand("return");
 }
 
 void PresentScreen::showDiagram() {
@@ -236,19 +235,19 @@ bool PresentScreen::tick(double seconds) {
 
 void PresentScreen::layOut() {
     options_.needsColumn = prediction_.isOn();
-    options_.hasShortText = !player_.hasStops();
     deck_.layOut(options_);
-    const slides::Placement standard = slides::standardPlacement(drawing::slideSize);
-    slides::Placement placement = deck_.hasDiagram() ? deck_.placement() : standard;
     drawing::Figure page = deck_.page();
+    const drawing::Rect whole{0, 0, page.size.width, page.size.height};
+    const slides::Placement standard = slides::standardPlacement(page.size);
+    slides::Placement placement = deck_.hasDiagram() ? deck_.placement() : standard;
     if (showsLegend_) {
-        constexpr drawing::Size legendSize{960, 540};
+        constexpr double legendShare = 0.75;
+        const drawing::Size legendSize{whole.width * legendShare, whole.height * legendShare};
         page.marks.clear();
-        slides::addDiagram(page, stage_.topicFigures().legend(legendSize),
-                           {0, 0, page.size.width, page.size.height});
+        slides::addDiagram(page, stage_.topicFigures().legend(legendSize), whole);
     } else if (stage_.setUp.isOpen()) {
         placement = standard;
-        placement.diagram = {0, 0, drawing::slideSize.width, drawing::slideSize.height};
+        placement.diagram = whole;
         page.marks.clear();
     } else if (options_.needsWidth) {
         const lesson::View view = stage_.flow.view();
@@ -258,7 +257,7 @@ void PresentScreen::layOut() {
         slides::addDiagram(page, figures::spaceTime(stage_.timeline().moment(), options),
                            placement.diagram);
     }
-    stage_.setSlideArea(placement.diagramSize());
+    stage_.setSlideArea(placement.diagramSize(), deck_.liveFigures());
     if (page != page_) ++pageVersion_;
     page_ = std::move(page);
 }
@@ -273,8 +272,7 @@ void PresentScreen::recordAnswer() {
 
 std::optional<drawing::Rect> PresentScreen::diagramArea() const {
     if (showsLegend_) return {};
-    if (stage_.setUp.isOpen())
-        return drawing::Rect{0, 0, drawing::slideSize.width, drawing::slideSize.height};
+    if (stage_.setUp.isOpen()) return drawing::Rect{0, 0, page_.size.width, page_.size.height};
     if (!deck_.hasDiagram() || options_.chart || options_.needsWidth) return {};
     return deck_.placement().diagram;
 }
@@ -307,9 +305,14 @@ msg::PresenterDetails PresentScreen::presenterDetails() {
     const lesson::Stop* stop = deck_.showsTitle() ? nullptr : player_.stop();
     const bool hasNotes = context_.shelf.hasNotes();
     const auto next = deck_.drawNext();
+    std::vector<msg::TextNode> notes;
     // The shelf has already removed a published lesson's notes, but a poll generates its own.
-    return {.notes = stop && (source_ || hasNotes) ? richText(stop->notes)
-                                                   : std::vector<msg::TextNode>(),
+    if (stop && (source_ || hasNotes)) notes = richText(stop->notes);
+    if (deck_.isLive()) {
+        const session::Narration full = stage_.playback.narration({}, false);
+        notes.push_back({msg::NodeKind::text, full.what + ' ' + full.why, {}});
+    }
+    return {.notes = std::move(notes),
             .placeholder = hasNotes ? "No notes for this slide."
                                     : "This site was published without speaker notes.",
             .text = stop ? richText(stop->text) : std::vector<msg::TextNode>(),
@@ -334,7 +337,7 @@ std::vector<msg::PollChoice> PresentScreen::choicesMessage() const {
 msg::ViewUpdate PresentScreen::view() {
     if (std::exchange(needsLayout_, false)) layOut();
     recordAnswer();
-    const drawing::Size size = drawing::slideSize;
+    const drawing::Size size = page_.size;
     msg::PresentView view{.title = player_.presentation().title,
                           .size = {size.width, size.height},
                           .ground = stage_.palette().rgba(drawing::Ink(drawing::Ink::ground)).hex(),
@@ -348,13 +351,20 @@ msg::ViewUpdate PresentScreen::view() {
                           .pageVersion = pageVersion_,
                           .slideVersion = slideVersion_,
                           .isBlack = player_.view().isBlack,
-                          .isExploring = player_.view().isExploring,
-                          .isAnimating = isAnimating()};
+                          .isLive = deck_.isLive(),
+                          .isPlaying = player_.view().isMoving || stage_.playback.isPlaying(),
+                          .isAnimating = isAnimating(),
+                          .mode = mode(),
+                          .whatIfHint = session::whatIfHint(session::FrontEnd::browser, mode())};
     if (const auto area = diagramArea())
         view.diagram = {area->x, area->y, area->width, area->height};
-    if (prediction_.isOn() && !showsLegend_) view.prediction = predictionMessage(prediction_);
+    if (prediction_.isOn() && !showsLegend_)
+        view.prediction = predictionMessage(prediction_, deck_.placement().text);
     if (const session::Votes* poll = numbers_.votes()) view.votes = votesMessage(*poll);
-    if (!showsPanel_ && !stage_.setUp.isOpen()) return view;
+    if (!showsPanel_ && !stage_.setUp.isOpen()) {
+        view.actions = session::presentationActions(stage_);
+        return view;
+    }
     // The sandbox leaves out its controls while they stay the same.
     msg::SandboxUpdate latest = sandbox_->update();
     if (latest.controls) sandboxControls_ = std::move(*latest.controls);

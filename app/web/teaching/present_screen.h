@@ -25,15 +25,15 @@ public:
 
     msg::ViewUpdate view() override;
     std::vector<Stage*> stages() override { return {&stage_}; }
-    bool isAnimating() const override { return player_.view().isMoving || sandbox_->isAnimating(); }
+    bool isAnimating() const override { return player_.isAnimating() || sandbox_->isAnimating(); }
     bool tick(double seconds) override;
 
 private:
+    session::PresentationMode mode() const;
     void addRequests();
     void runCommand(const std::string& id);
     bool runViewCommand(const std::string& id);
     void openServerMenu(int number);
-    void stepBack();
     void togglePrediction();
     void changeNetwork(const std::string& id);
     void toggleSetUp();

@@ -16,12 +16,11 @@ import {
 } from './controls';
 import { useCommands } from './dialogs';
 import { Host } from './host';
-import { isOnSlide } from './keys';
 import type { PresentView, Source } from './protocol';
 import { Slide } from './slide';
 import { keepScreenAwake, post, setFullScreen } from './windows';
 
-const IDLE_MS = 3000;
+const IDLE_MS = 2000;
 const PRESENTER_CHECK_MS = 1000;
 
 /** The toolbar stays until the first slide change, and then returns whenever the pointer moves. */
@@ -54,12 +53,13 @@ function Toolbar({ show, run, onExit }: ControlProps & { onExit: () => void }) {
     const [votingOn, setVotingOn] = useState<number | null>(null);
     const isVoting = votingOn === slideVersion;
     return (
-        <div class="present-dock">
+        <div class={`present-dock ${show.view.isLive ? 'above-headline' : ''}`}>
             {votes && isVoting && <VoteEntry votes={votes} />}
             <div class="present-tools" role="group" aria-label="Presentation">
                 <CommonTools show={show} run={run} />
                 <button
                     type="button"
+                    hidden={show.view.count === 0}
                     disabled={!votes}
                     aria-pressed={isVoting}
                     title="Enter the audience’s votes on a question"
@@ -112,7 +112,20 @@ function useHost(view: PresentView, source: Source): Host {
     }, [host]);
     useLayoutEffect(() => {
         for (const id of ['clearPen', 'fit']) host.act({ kind: 'command', id });
-    }, [host, view.slideVersion]);
+    }, [host, view.slideVersion, ...view.size]);
+    useLayoutEffect(() => {
+        // A slide keeps its layout when a bar or panel opens. A live run fills the remaining space.
+        const area = document.querySelector(view.isLive ? '.slide-frame' : '.presentation');
+        const observer = new ResizeObserver(([entry]) => {
+            if (!entry || store.view.kind !== 'present') return;
+            const { width, height } = entry.contentRect;
+            store.send({ call: 'resizePresentation', width, height });
+        });
+        if (area) observer.observe(area);
+        return () => {
+            observer.disconnect();
+        };
+    }, [store, source, view.isLive]);
     useLayoutEffect(() => {
         host.publish();
     });
@@ -140,7 +153,7 @@ export function Audience({
     const { tools, form } = show;
     const setUp = view.sandbox?.setUp;
     const panel = setUp || tools.isPanelPrivate ? undefined : view.sandbox;
-    const hasBar = !setUp && view.count > 0 && (!isOnSlide(view) || panel !== undefined);
+    const hasBar = !setUp && view.count > 0 && (view.mode !== 'slide' || panel !== undefined);
     return (
         <main
             class={`presentation ${isIdle ? 'idle' : ''} ${tools.isPrivate ? 'private' : ''}`}

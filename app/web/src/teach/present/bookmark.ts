@@ -21,7 +21,7 @@ export const savedBookmark = () => bookmarks.get(currentLink()) ?? entryBookmark
 export function useBookmark(view: PresentView): void {
     const store = useStore();
     const link = useMemo(currentLink, []);
-    const pausedRun = view.count === 0 && !view.isAnimating && view.pageVersion;
+    const pausedRun = view.count === 0 && !view.isPlaying && view.position + view.text;
     useLayoutEffect(() => {
         const save = () => {
             if (store.view.kind !== 'present' || currentLink() !== link) return;

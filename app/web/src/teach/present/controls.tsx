@@ -7,7 +7,7 @@ import type { SandboxUpdate, SandboxView } from '../../protocol';
 import { SidePanel } from '../../sandbox/panels';
 import { Actions } from '../../sandbox/actions';
 import { completeView, useStore } from '../../store';
-import { isOnSlide, type Run } from './keys';
+import type { Run } from './keys';
 import type { Show, Votes } from './protocol';
 import { letterOf } from './slide';
 
@@ -44,8 +44,8 @@ function PlayButton({ show: { view }, run }: ControlProps) {
     return (
         <IconTool
             id="play"
-            icon={view.isAnimating ? 'pause' : 'play'}
-            label={view.isAnimating ? 'Pause' : 'Play'}
+            icon={view.isPlaying ? 'pause' : 'play'}
+            label={view.isPlaying ? 'Pause' : 'Play'}
             run={run}
         />
     );
@@ -53,36 +53,49 @@ function PlayButton({ show: { view }, run }: ControlProps) {
 
 export function CommonTools({ show, run }: ControlProps) {
     const { view, tools } = show;
-    const unit = view.count > 0 ? 'slide' : 'step';
+    const hasSlides = view.count > 0;
+    const unit = hasSlides ? 'slide' : 'milestone';
     return (
         <>
-            <IconButton
+            <IconTool
+                id={hasSlides ? 'back' : 'previous'}
                 icon="back"
                 label={`Previous ${unit}`}
-                onClick={() => {
-                    run('back');
-                }}
+                run={run}
             />
             <button
                 type="button"
                 class="slide-position"
                 title="Go to slide"
                 aria-haspopup="dialog"
-                disabled={view.count === 0}
+                disabled={!hasSlides}
                 onClick={() => {
                     run('slides');
                 }}
             >
                 {view.position}
             </button>
-            <IconButton
+            <IconTool
+                id={hasSlides ? 'forward' : 'next'}
                 icon="forward"
                 label={`Next ${unit}`}
-                onClick={() => {
-                    run('forward');
-                }}
+                run={run}
             />
-            {view.count === 0 && <PlayButton show={show} run={run} />}
+            {view.isLive && <PlayButton show={show} run={run} />}
+            {view.actions.map(({ command, label, tooltip, isEnabled }) => (
+                <button
+                    key={command}
+                    type="button"
+                    class="present-action"
+                    title={tooltip}
+                    disabled={!isEnabled}
+                    onClick={() => {
+                        run(command);
+                    }}
+                >
+                    {label}
+                </button>
+            ))}
             <Tool id="whatIf" label="What if" run={run} isOn={view.sandbox !== undefined} />
             <Tool id="pen" label="Pen" run={run} isOn={tools.hasPen} />
             {tools.strokes.length > 0 && <Tool id="clearPen" label="Erase" run={run} />}
@@ -96,10 +109,7 @@ export function WhatIfBar({ show, run }: ControlProps) {
     return (
         <div class="what-if-bar" role="group" aria-label="What if">
             <p class="grow">
-                <strong>What if?</strong>{' '}
-                {isOnSlide(show.view)
-                    ? 'Your slides stay as they are.'
-                    : 'Your clicker now steps the simulation.'}
+                <strong>What if?</strong> {show.view.whatIfHint}
             </p>
             <IconTool id="stepBack" icon="back" label="Step back" run={run} />
             <PlayButton show={show} run={run} />

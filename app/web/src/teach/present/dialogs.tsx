@@ -3,10 +3,11 @@
 import type { VNode } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { Dialog, MenuEntry } from '../../components/dialog';
+import type { KeyGroup } from '../../protocol';
 import { useStore } from '../../store';
 import { SlideChooser } from './controls';
 import { ExportMenu, exportSlide } from './export_menu';
-import { isOnSlide, type Run, useKeys } from './keys';
+import { type Run, useKeys } from './keys';
 import type { Show } from './protocol';
 
 const keyLabels: Partial<Record<string, string>> = {
@@ -19,26 +20,7 @@ const keyLabels: Partial<Record<string, string>> = {
     Down: '↓',
 };
 
-const menuEntries = [
-    ['step', 'Step the simulation'],
-    ['askNext', 'Ask the audience to predict'],
-    ['legend', 'Legend on or off'],
-    ['spaceTime', 'Space-time diagram on or off'],
-    ['charts', 'Next chart'],
-    ['zoomIn', 'Zoom in'],
-    ['larger', 'Increase text size'],
-    ['smaller', 'Decrease text size'],
-    ['copySlide', 'Copy slide'],
-    ['export', 'Export slides…'],
-    ['confirmStartOver', 'Start over…'],
-] as const;
-
-function KeyList({ isOnSlide }: { isOnSlide: boolean }) {
-    const store = useStore();
-    const groups = useMemo(
-        () => store.query('presentationKeys', { isOnSlide }),
-        [store, isOnSlide],
-    );
+function KeyList({ groups }: { groups: KeyGroup[] }) {
     return (
         <div class="key-list" tabIndex={0}>
             {groups.map(({ title, commands }) => (
@@ -68,6 +50,12 @@ function KeyList({ isOnSlide }: { isOnSlide: boolean }) {
 export function useCommands(show: Show, showPresenter: () => boolean): [Run, VNode | undefined] {
     const store = useStore();
     const [opened, setOpened] = useState('');
+    const { mode } = show.view;
+    const groups = useMemo(() => store.query('presentationKeys', { mode }), [store, mode]);
+    const menuEntries = [
+        ...groups.flatMap(({ commands }) => commands),
+        { menuCommand: 'confirmStartOver', label: 'Start over…' },
+    ].flatMap(({ menuCommand, label }) => (menuCommand ? { id: menuCommand, label } : []));
     const close = () => {
         setOpened('');
     };
@@ -101,7 +89,7 @@ export function useCommands(show: Show, showPresenter: () => boolean): [Run, VNo
     const dialogs: Partial<Record<string, VNode>> = {
         keys: (
             <Dialog title="Keyboard shortcuts" onClose={close}>
-                <KeyList isOnSlide={isOnSlide(show.view)} />
+                <KeyList groups={groups} />
             </Dialog>
         ),
         slides: (
@@ -112,7 +100,7 @@ export function useCommands(show: Show, showPresenter: () => boolean): [Run, VNo
         export: <ExportMenu show={show} onClose={close} />,
         more: (
             <Dialog title="More tools" isPopup onClose={close}>
-                {menuEntries.map(([id, label]) => (
+                {menuEntries.map(({ id, label }) => (
                     <MenuEntry
                         key={id}
                         label={label}

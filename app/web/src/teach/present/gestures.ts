@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A swipe changes slides. On a magnified slide, a finger or the wheel moves the slide instead.
 import { useRef } from 'preact/hooks';
-import { isOnSlide } from './keys';
 import type { Show } from './protocol';
 
 // In CSS pixels.
@@ -29,7 +28,7 @@ export function useGestures({ view, tools, act }: Show) {
             const isInDiagram =
                 event.target instanceof Element && !!event.target.closest('.canvas');
             const isEditing =
-                !!view.sandbox?.setUp || (isInDiagram && (!isOnSlide(view) || !!view.sandbox));
+                !!view.sandbox?.setUp || (isInDiagram && (view.mode !== 'slide' || !!view.sandbox));
             const canSwipe =
                 event.pointerType === 'touch' && event.isPrimary && !tools.hasPen && !isEditing;
             touch.current = canSwipe ? { start: event, last: event, isSwipe: false } : null;

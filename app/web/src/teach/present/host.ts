@@ -79,7 +79,9 @@ export class Host {
         const state: PresenterState = {
             ...this.stateOf(view),
             notice,
-            details: this.details(`${view.slideVersion} ${view.position}`),
+            details: this.details(
+                [view.slideVersion, view.position, view.size, view.isLive && view.text].join(),
+            ),
             timer: this.store.query('presentationTimer', {}),
         };
         const changed = Object.entries(state).filter(
@@ -207,7 +209,7 @@ export class Host {
         } else if (id === 'zoomIn' || id === 'zoomOut') {
             this.zoomBy(id === 'zoomIn' ? ZOOM_STEP : -ZOOM_STEP, view);
         } else if (id === 'exportRun') {
-            if (view.isAnimating) this.run('play', -1);
+            if (view.isPlaying) this.run('play', -1);
             openExport(store, { screen: true });
         } else if (id === 'clearPen') {
             if (tools.strokes.length > 0) this.setTools({ strokes: [] });

@@ -2,7 +2,7 @@
 // Names each key press for the engine, which has the table of commands.
 import { useLayoutEffect } from 'preact/hooks';
 import { useStore } from '../../store';
-import type { PresentView, Show } from './protocol';
+import type { Show } from './protocol';
 
 const keyNames: Partial<Record<string, string>> = {
     PageDown: 'PgDown',
@@ -11,9 +11,6 @@ const keyNames: Partial<Record<string, string>> = {
     Enter: 'Return',
     ' ': 'Space',
 };
-
-export const isOnSlide = (view: PresentView) =>
-    view.count > 0 && !view.isExploring && !view.prediction;
 
 function nameOf({ key, ctrlKey, metaKey, shiftKey }: KeyboardEvent): string {
     const name = keyNames[key] ?? (key.length === 1 ? key.toUpperCase() : key.replace('Arrow', ''));
@@ -64,8 +61,7 @@ export function useKeys({ view, act }: Show, run: Run): void {
                 !document.querySelector('dialog, input:focus');
             if (event.altKey || (!startsNumber && !endsNumber && belongsToControl(event, isSetUp)))
                 return;
-            const find = (key: string) =>
-                store.query('presentationKey', { key, isOnSlide: isOnSlide(view) });
+            const find = (key: string) => store.query('presentationKey', { key, mode: view.mode });
             const name = nameOf(event);
             const command = find(name) ?? find(name.replace(/^Shift\+(?=.$)/, ''));
             if (!command || (isSetUp && !command.worksInSetUp)) return;

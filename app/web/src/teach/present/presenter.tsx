@@ -15,7 +15,6 @@ import {
     WhatIfPanel,
 } from './controls';
 import { useCommands } from './dialogs';
-import { isOnSlide } from './keys';
 import type { PresenterDetails, PresenterState, Show, Timer } from './protocol';
 import { Remote } from './remote';
 import { Slide, SlidePicture } from './slide';
@@ -84,7 +83,7 @@ function PresenterView({ show }: { show: PresenterState & Show }) {
                     {view.position + view.state + (tools.isFrozen ? ' · Screen is frozen' : '')}
                 </h2>
                 <Slide show={show} />
-                {!isSetUp && view.count > 0 && (!isOnSlide(view) || panel) && (
+                {!isSetUp && view.count > 0 && (view.mode !== 'slide' || panel) && (
                     <WhatIfBar show={show} run={run} />
                 )}
                 {view.votes && !panel && (

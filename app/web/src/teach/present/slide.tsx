@@ -94,7 +94,7 @@ export function Slide({ show, onUpdate }: SlideProps) {
     };
     return (
         <div class="slide-frame" {...gestures}>
-            <div class="slide-area">
+            <div class="slide-area" style={{ '--slide-ratio': String(width / height) }}>
                 <div
                     class="live-slide"
                     style={placed([
@@ -119,7 +119,7 @@ export function Slide({ show, onUpdate }: SlideProps) {
                     }}
                 >
                     <SlidePicture picture={page} view={view} />
-                    <p class="unseen slide-text" aria-live={view.isAnimating ? 'off' : 'polite'}>
+                    <p class="unseen slide-text" aria-live={view.isPlaying ? 'off' : 'polite'}>
                         {view.text}
                     </p>
                     <div
