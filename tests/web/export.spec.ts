@@ -193,6 +193,27 @@ test('the sandbox copies its diagram and exports its run', async ({ page, contex
     );
 });
 
+test('the dialog limits the steps, and remembers the other choices', async ({ page }) => {
+    await page.goto(linkTo('topic raft\nstep 5\n'));
+    await openRunExport(page);
+    await page.getByRole('combobox', { name: 'Content' }).selectOption('Every step');
+    const last = page.getByRole('spinbutton', { name: 'To step' });
+    for (const [typed, shown] of [
+        ['99', '5'],
+        ['3', '3'],
+        ['', '5'],
+        ['2.2', '2'],
+    ] as const) {
+        await last.fill(typed);
+        await last.blur();
+        await expect(last).toHaveValue(shown);
+    }
+    await download(page, 'pptx');
+    await openRunExport(page);
+    await expect(last).toHaveValue('5');
+    await expect(page.getByRole('combobox', { name: 'Size' })).toBeDisabled();
+});
+
 test('only a completed export reveals the answers of a lesson', async ({ page }) => {
     const open = async () => {
         await button(page, 'Menu').click();

@@ -166,6 +166,17 @@ test('frames are added, moved and removed by pointer and by keyboard', async ({ 
     await expect(preview(page)).toBeFocused();
 });
 
+test('an editor discards its text on Cancel, and an option is one undo step', async ({ page }) => {
+    await page.goto(FIGURE_8);
+    await button(page, 'Alt text…').click();
+    await page.getByRole('textbox', { name: 'Alt text' }).fill('Five logs');
+    await button(page, 'Cancel').click();
+    await button(page, 'Column').click();
+    await expect(button(page, 'Column')).toHaveAttribute('aria-pressed', 'true');
+    await button(page, 'Undo').click();
+    await expect(button(page, 'Undo')).toBeDisabled();
+});
+
 test('a worksheet hides its answers and downloads with its solution', async ({ page }) => {
     await page.goto(FIGURE_8);
     const logs = page.getByRole('checkbox', { name: 'Logs', exact: true });

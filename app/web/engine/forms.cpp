@@ -18,7 +18,13 @@ msg::FormField fieldMessage(const figures::FormField& field) {
             .min = field.min,
             .max = field.max,
             .decimals = field.decimals,
-            .unit = field.unit};
+            .unit = field.unit,
+            .placeholder = field.placeholder,
+            .hint = field.hint,
+            .name = field.name,
+            .section = std::string(field.section),
+            .isEnabled = field.isEnabled,
+            .isHalfWidth = field.isHalfWidth};
 }
 
 figures::Response targetMenu(const Stage& stage, const session::TargetPicker& picker) {
@@ -46,8 +52,12 @@ msg::Form formMessage(const session::OpenForm& open) {
         fields.push_back(fieldMessage(field));
     std::vector<msg::FormButton> buttons;
     for (const figures::Form::Button& button : form.buttons)
-        buttons.push_back(
-            {.label = button.label, .refusal = button.refusal, .startsGroup = button.startsGroup});
+        buttons.push_back({.label = button.label,
+                           .refusal = button.refusal,
+                           .startsGroup = button.startsGroup,
+                           .isEnabled = button.isEnabled && button.refusal.empty(),
+                           .section = std::string(button.section),
+                           .tooltip = std::string(button.tooltip)});
     msg::Form shown{.id = open.id,
                     .item = open.item,
                     .title = form.title,
@@ -56,7 +66,9 @@ msg::Form formMessage(const session::OpenForm& open) {
                     .buttons = std::move(buttons),
                     .details = form.details,
                     .submitLabel = form.submit ? form.submitLabel : "",
-                    .error = open.error};
+                    .error = open.error,
+                    .hint = form.hint,
+                    .isWide = form.isWide};
     shown.isBlank = open.isBlank;
     shown.takesOnlyDigits = open.takesOnlyDigits;
     if (const auto& box = open.anchor) shown.anchor = {box->x, box->y, box->width, box->height};

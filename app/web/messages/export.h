@@ -3,6 +3,7 @@
 #pragma once
 
 #include "web/messages/coursework.h"
+#include "web/messages/form.h"
 
 namespace lockstep::web::msg {
 
@@ -39,49 +40,16 @@ struct ExportStep {
     bool isDone;
 };
 
-struct ExportChoices {
-    int extent;
-    std::string format;
-    int size;
-    int theme;
-    std::uint32_t from;
-    std::uint32_t to;
-    bool text;
-    bool tables;
-    bool crop;
-    bool transparent;
-    bool notes;
-    bool notesPages;
-};
-
-struct ExportOption {
-    int value;
-    std::string label;
-};
-
-struct ExportForm {
+struct ExportNames {
     std::string title;
     std::string fileName;
-    std::vector<ExportOption> extents;
-    std::vector<ExportOption> themes;
-    ExportChoices choices;
-};
-
-// False for a field that has no effect.
-struct ExportFields {
-    bool range;
-    bool size;
-    bool tables;
-    bool transparent;
-    bool notes;
-    bool notesPages;
 };
 
 struct ExportPreview {
+    Form form;
     std::string error;
-    std::vector<ExportOption> sizes;
     bool canCopy;
-    ExportFields fields;
+    bool prints;
     std::optional<std::string> svg = {};
     std::optional<std::string> caption = {};
 };
@@ -108,11 +76,15 @@ struct NamedPath {
 
 namespace lockstep::web::request {
 
-struct BeginExport : Query<std::variant<msg::ExportForm, msg::Failure>> {
+struct BeginExport : Query<std::variant<msg::ExportNames, msg::Failure>> {
     msg::ExportSource source;
+    std::string format;  // empty for the default
 };
-struct PreviewExport : Query<msg::ExportPreview>, msg::ExportChoices {};
-struct StartExport : Query<msg::ExportStart>, msg::ExportChoices {};
+struct SetExportField : Query<void>, msg::FieldChange {};
+struct PreviewExport : Query<msg::ExportPreview> {};
+struct StartExport : Query<msg::ExportStart> {
+    bool isCopy;  // a PNG, whichever format is chosen
+};
 struct ContinueExport : Query<msg::ExportStep> {};
 struct EndExport : Query<void> {};
 // These two delete their input, and return the path of the result.

@@ -50,37 +50,6 @@ struct FigureTarget {
     std::string placeholder;
 };
 
-struct PanelOption {
-    std::string name;
-    std::string label;
-    bool isOn;
-    bool isChart;
-};
-
-struct TextOption {
-    std::string label;
-    bool isOn;
-    bool isOffered;
-    bool isEnabled;
-};
-
-struct SizeOption {
-    std::string name;
-    std::string label;
-    bool isOn;
-};
-
-struct FigureOptions {
-    std::vector<PanelOption> panels;
-    std::vector<TextOption> texts;
-    std::vector<SizeOption> sizes;
-    std::string sizeNote;
-    bool isWorksheet;
-    std::string worksheetNote;
-    std::vector<std::string> themes;
-    int theme;
-};
-
 struct FigureContent {
     std::string title;
     std::string baseName;
@@ -96,35 +65,8 @@ struct FigureContent {
     bool canUndo;
     bool canRedo;
     bool isModified;
-    FigureOptions options;
-};
-
-struct TextField {
-    std::string label;
-    std::string value;
-    bool isLong;
-    std::string placeholder;
-    std::vector<Choice> choices;
-};
-
-struct TextForm {
-    std::string title;
-    std::vector<TextField> fields;
-    std::string hint;
-    bool isWide;
-};
-
-struct PopupEntry {
-    std::string label;
-    bool isEnabled;
-    bool startsGroup;
-};
-
-struct Popup {
-    std::vector<PopupEntry> menu;
-    Nullable<TextForm> form;
-    std::string error;
-    Nullable<FigureTarget> target;
+    bool isWorksheet;
+    Form options;
 };
 
 struct FigureTimeline {
@@ -142,7 +84,8 @@ struct FigureTimeline {
 // The selection and the content are absent if the page can keep them.
 struct BuilderUpdate {
     FigureTimeline timeline;
-    Nullable<Popup> popup;
+    Nullable<Form> popup;
+    Nullable<FigureTarget> edited;  // the target that the popup belongs to
     Nullable<FigureTarget> focused;
     std::string message;
     bool isHandled;  // false after a key that the builder does not use
@@ -213,14 +156,9 @@ namespace lockstep::web::builder_action {
 struct Show : Command {};
 struct Undo : Command {};
 struct Redo : Command {};
-struct Text : Command, msg::Index, msg::Toggle {};
-struct Worksheet : Command, msg::Toggle {};
 struct Solution : Command, msg::Toggle {};
-struct Size : Command, msg::Index {};
-struct Theme : Command, msg::Index {};
-struct Panel : Command, msg::Toggle {
-    std::string name;
-};
+struct SetOption : Command, msg::FieldChange {};
+struct PressOption : Command, msg::Index {};
 struct Click : Command, msg::Point {};
 struct QuickClick : Command, msg::Point {};
 struct RightClick : Command, msg::Point {};
@@ -241,12 +179,11 @@ struct TimelineKey : Command, msg::KeyPress {};
 struct MarkerMenu : Command, msg::Point {};
 struct FrameMenu : Command {};
 struct Settings : Command {};
-struct Rename : Command {};
-struct AltText : Command {};
-struct Dismiss : Command {};
-struct Choose : Command, msg::Index {};
-struct Submit : Command {
-    std::vector<std::string> values;
+struct SetField : Command, msg::FieldChange {
+    std::size_t form;
 };
+struct SubmitForm : Command {};
+struct PressButton : Command, msg::Index {};
+struct CloseForm : Command {};
 
 }  // namespace lockstep::web::builder_action

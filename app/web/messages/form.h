@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The form or menu that is open on a diagram.
+// A menu, popup or panel of a diagram, the figure builder or the export dialog.
 #pragma once
 
 #include "figures/form.h"
@@ -19,12 +19,21 @@ struct FormField {
     double max;
     int decimals;
     std::string unit;
+    std::string placeholder;
+    std::string hint;
+    std::string name;
+    std::string section;
+    bool isEnabled;
+    bool isHalfWidth;
 };
 
 struct FormButton {
     std::string label;
     std::string refusal;
     bool startsGroup;
+    bool isEnabled;
+    std::string section;
+    std::string tooltip;
 };
 
 struct Form {
@@ -37,19 +46,24 @@ struct Form {
     std::vector<std::pair<std::string, std::string>> details;
     std::string submitLabel;  // empty if there is nothing to submit
     std::string error;
+    std::string hint;
+    bool isWide;
     bool isBlank = false;  // it fills in a question's blank, and Enter moves to the next one
     bool takesOnlyDigits = false;
     std::optional<Area> anchor = {};  // the item's place in the figure
+};
+
+struct FieldChange {
+    std::size_t index;
+    std::string value;
 };
 
 }  // namespace lockstep::web::msg
 
 namespace lockstep::web::request {
 
-struct SetField : Command {
+struct SetField : Command, msg::FieldChange {
     std::size_t form;
-    std::size_t index;
-    std::string value;
     bool isDragging;
 };
 struct SubmitAndMove : Command {

@@ -4,7 +4,9 @@
 #include "exporting/notes_page.h"
 #include "figures/picture.h"
 #include "kernel/characters.h"
+#include "session/diagram/form_input.h"
 #include "slides/image_header.h"
+#include "web/engine/forms.h"
 #include "web/engine/stage.h"
 #include "web/teaching/export_job.h"
 #include "web/teaching/teaching.h"
@@ -32,12 +34,11 @@ std::optional<publish::ScreenView> screenViewOf(const Extension& engine) {
         stage.run.shownTime(), isSetUp);
 }
 
-std::vector<msg::ExportOption> exportOptionsMessage(
-    const std::vector<publish::ExportOption>& options) {
-    std::vector<msg::ExportOption> list;
-    for (const auto& [value, label] : options)
-        list.push_back({.value = value, .label = label});
-    return list;
+std::string chosenFormatName(const publish::ExportChoices& choices) {
+    using exporting::Format;
+    if (choices.format == Format::svg) return choices.outlines ? "svg-office" : "svg";
+    if (choices.format == Format::pptx) return "pptx";
+    return choices.format == Format::pdf ? "pdf" : "png";
 }
 
 class ExportSession {
@@ -47,45 +48,40 @@ public:
     request::BeginExport::Result begin(const request::BeginExport& request) {
         end();
         if (const std::string error = open(request); !error.empty()) return msg::Failure{error};
-        using publish::Extent;
         const bool isScreen = source_->screen().has_value();
-        const Extent extent = isScreen ? Extent::moment : Extent::stops;
-        const publish::ExportChoices defaults;
-        return msg::ExportForm{.title = source_->title(),
-                               .fileName = source_->fileName(),
-                               .extents = exportOptionsMessage(extentOptions(*source_)),
-                               .themes = exportOptionsMessage(publish::themeOptions()),
-                               .choices = {.extent = static_cast<int>(extent),
-                                           .format = isScreen ? "svg" : "pptx",
-                                           .size = sizeOptions(*source_, defaults).front().value,
-                                           .theme = static_cast<int>(defaults.theme),
-                                           .from = defaults.from,
-                                           .to = source_->lastStep().value_or(0),
-                                           .text = defaults.text,
-                                           .tables = defaults.tables,
-                                           .crop = defaults.crop,
-                                           .transparent = false,
-                                           .notes = defaults.notes,
-                                           .notesPages = defaults.notesPages}};
+        choices_ = defaultChoices(*source_);
+        choices_.format = isScreen ? exporting::Format::svg : exporting::Format::pptx;
+        if (isScreen && lastScreenChoices_) {
+            choices_ = *lastScreenChoices_;
+            choices_.from = 0;
+            choices_.to = source_->lastStep().value_or(0);
+        }
+        if (!request.format.empty()) choices_.format = exportFormatNamed(request.format);
+        if (!hasNotes_) choices_.notes = choices_.notesPages = false;
+        return msg::ExportNames{.title = source_->title(), .fileName = source_->fileName()};
     }
 
-    msg::ExportPreview preview(const msg::ExportChoices& request) {
+    void setField(msg::FieldChange change) {
+        const figures::Form panel = form();
+        // Clearing a step removes that limit.
+        if (change.value.empty()) {
+            const bool isEnd = panel.fields.at(change.index).name == "to";
+            change.value = std::to_string(isEnd ? source_->lastStep().value_or(0) : 0);
+        }
+        session::setPanelField(panel, change.index, change.value);
+    }
+
+    msg::ExportPreview preview() {
         publish::ExportSource& source = source_.value();
-        const publish::ExportChoices choices = choicesOf(request);
-        const publish::ExportFields fields = fieldsFor(source, choices);
+        const publish::ExportChoices& choices = choices_;
         const std::vector<slides::Slide> chosen = chosenSlides(source, choices);
         const std::string error = chosen.empty()     ? publish::noSlidesChosen
                                   : choices.isDeck() ? slides::checkSlideCount(chosen.size())
                                                      : "";
-        msg::ExportPreview result{.error = error,
-                                  .sizes = exportOptionsMessage(sizeOptions(source, choices)),
+        msg::ExportPreview result{.form = panelMessage(form()),
+                                  .error = error,
                                   .canCopy = !choices.isDeck(),
-                                  .fields = {.range = fields.range,
-                                             .size = fields.size,
-                                             .tables = fields.tables,
-                                             .transparent = exporting::isPicture(choices.format),
-                                             .notes = fields.notes && hasNotes_,
-                                             .notesPages = fields.notesPages && hasNotes_}};
+                                  .prints = choices.format == exporting::Format::pdf};
         if (!error.empty()) return result;
         const publish::Plan plan = planFor(source, choices);
         drawing::Figure figure =
@@ -96,19 +92,25 @@ public:
                               slides::undecodedBitmap);
         if (plan.notesPages) figure = exporting::notesPage(figure, chosen.front().notes);
         result.svg = exporting::svgDocument(figure, {plan.theme}, {}, 1,
-                                            isPicture(plan.format) && request.transparent);
+                                            isPicture(plan.format) && choices.transparent);
         result.caption = describeSize(figure, plan.format, lookFor(plan, chosen.size()));
         return result;
     }
 
     // Requires choices whose preview has no error.
-    msg::ExportStart start(const msg::ExportChoices& request) {
-        job_.emplace(source_.value(), choicesOf(request), engine_.context.figures, request.format,
-                     request.transparent);
+    msg::ExportStart start(const request::StartExport& request) {
+        publish::ExportChoices choices = choices_;
+        if (request.isCopy) choices.format = exporting::Format::png;
+        job_.emplace(source_.value(), choices, engine_.context.figures, chosenFormatName(choices),
+                     choices.transparent);
         return {.images = job_->imagesToConvert(), .isArchive = job_->isArchive()};
     }
 
-    msg::ExportStep step() { return job_.value().step(); }
+    msg::ExportStep step() {
+        msg::ExportStep result = job_.value().step();
+        if (result.isDone && source_->screen()) lastScreenChoices_ = choices_;
+        return result;
+    }
 
     void end() {
         job_.reset();
@@ -136,24 +138,17 @@ private:
         return {};
     }
 
-    publish::ExportChoices choicesOf(const msg::ExportChoices& request) const {
-        const int size = request.size;
-        return {.extent = static_cast<publish::Extent>(request.extent),
-                .format = exportFormatNamed(request.format),
-                .use = size == publish::screenSize ? std::nullopt
-                                                   : std::optional(static_cast<slides::Use>(size)),
-                .theme = static_cast<theme::Kind>(request.theme),
-                .from = request.from,
-                .to = request.to,
-                .text = request.text,
-                .tables = request.tables,
-                .crop = request.crop,
-                .notes = hasNotes_ && request.notes,
-                .notesPages = hasNotes_ && request.notesPages};
+    figures::Form form() {
+        using Platform = publish::ExportPlatform;
+        return exportForm(source_.value(), choices_,
+                          hasNotes_ ? Platform::browser : Platform::browserWithoutNotes);
     }
 
     Extension engine_;
     bool hasNotes_ = true;
+    publish::ExportChoices choices_;
+    // A teacher usually exports several diagrams in the same way.
+    std::optional<publish::ExportChoices> lastScreenChoices_;
     std::optional<publish::ExportSource> source_;
     std::optional<ExportJob> job_;
 };
@@ -165,8 +160,9 @@ void addExports(Extension engine) {
     Queries& queries = engine.queries;
     queries.on<request::BeginExport>(
         [session](const auto& request) { return session->begin(request); });
-    queries.on<request::PreviewExport>(
-        [session](const auto& request) { return session->preview(request); });
+    queries.on<request::SetExportField>(
+        [session](const auto& request) { session->setField(request); });
+    queries.on<request::PreviewExport>([session] { return session->preview(); });
     queries.on<request::StartExport>(
         [session](const auto& request) { return session->start(request); });
     queries.on<request::ContinueExport>([session] { return session->step(); });

@@ -4,6 +4,8 @@
 #include "builder/frame_text.h"
 #include "builder/options.h"
 #include "builder/sources.h"
+#include "session/diagram/form_input.h"
+#include "web/engine/forms.h"
 #include "web/teaching/figure_picture.h"
 
 namespace lockstep::web {
@@ -27,31 +29,12 @@ Nullable<msg::FigureTarget> builderTargetMessage(const builder::Target* target) 
                              .placeholder = target->placeholder};
 }
 
-msg::TextForm builderFormMessage(const builder::TextForm& form) {
-    std::vector<msg::TextField> fields;
-    for (const builder::TextForm::Field& field : form.fields) {
-        std::vector<msg::Choice> choices;
-        for (const builder::TextForm::Choice& choice : field.choices)
-            choices.push_back({.value = choice.value, .label = choice.label});
-        fields.push_back({.label = field.label,
-                          .value = field.value,
-                          .isLong = field.isLong,
-                          .placeholder = field.placeholder,
-                          .choices = std::move(choices)});
-    }
-    return {
-        .title = form.title, .fields = std::move(fields), .hint = form.hint, .isWide = form.isWide};
-}
-
 }  // namespace
 
 FigureBuilder::FigureBuilder(Context& context, const builder::Document& document)
     : context_(context),
       controller_(document, *context.figures.find(document.run->topic().info().id)) {
-    controller_.changed.subscribe([this] {
-        isStale_ = true;
-        popup_ = {};
-    });
+    controller_.changed.subscribe([this] { isStale_ = true; });
     controller_.message.subscribe([this](const std::string& message) { message_ = message; });
     actions_.on<builder_action::Show>([] {});
     actions_.on<builder_action::Undo>([this] { controller_.undo(); });
@@ -63,25 +46,12 @@ FigureBuilder::FigureBuilder(Context& context, const builder::Document& document
 }
 
 void FigureBuilder::addOptionActions() {
-    using builder::Document;
-    actions_.on<builder_action::Text>([this](const auto& request) {
-        controller_.edit([&](Document& next) {
-            next.*textOptions(next).at(request.index).member = request.isOn;
-        });
+    actions_.on<builder_action::SetOption>([this](const auto& request) {
+        session::setPanelField(optionsForm(controller_), request.index, request.value);
     });
-    actions_.on<builder_action::Worksheet>([this](const auto& request) {
-        controller_.edit([&](Document& next) { next.isWorksheet = request.isOn; });
+    actions_.on<builder_action::PressOption>([this](const auto& request) {
+        showPopup({optionsForm(controller_).buttons.at(request.index).press().form});
     });
-    actions_.on<builder_action::Size>([this](const auto& request) {
-        controller_.edit(
-            [&](Document& next) { next.size = builder::sizeOptions.at(request.index).use; });
-    });
-    actions_.on<builder_action::Theme>([this](const auto& request) {
-        controller_.edit(
-            [&](Document& next) { next.theme = static_cast<theme::Kind>(request.index); });
-    });
-    actions_.on<builder_action::Panel>(
-        [this](const auto& request) { controller_.showPanel(request.name, request.isOn); });
     actions_.on<builder_action::Solution>(
         [this](const auto& request) { controller_.showSolution(request.isOn); });
 }
@@ -90,7 +60,7 @@ void FigureBuilder::addPreviewActions() {
     using Activation = builder::PreviewInput::Activation;
     const auto click = [this](Activation how) {
         return
-            [this, how](const msg::Point& at) { popup_ = preview_.click(builderPoint(at), how); };
+            [this, how](const msg::Point& at) { showPopup(preview_.click(builderPoint(at), how)); };
     };
     actions_.on<builder_action::Click>(click(Activation::click));
     actions_.on<builder_action::QuickClick>(click(Activation::quick));
@@ -99,7 +69,7 @@ void FigureBuilder::addPreviewActions() {
     actions_.on<builder_action::PreviewKey>([this](const auto& request) {
         const auto popup = preview_.pressKey(builderKey(request));
         isHandled_ = popup.has_value();
-        if (popup) popup_ = *popup;
+        if (popup) showPopup(*popup);
     });
 }
 
@@ -126,63 +96,30 @@ void FigureBuilder::addTimelineActions() {
         const auto frame = timeline_.frameAt(builderPoint(request));
         if (!frame) return;
         controller_.select(*frame);
-        popup_ = {frameMenu(controller_)};
+        showForm(frameMenu(controller_));
     });
 }
 
 void FigureBuilder::addPopupActions() {
-    actions_.on<builder_action::FrameMenu>([this] { popup_ = {frameMenu(controller_)}; });
-    actions_.on<builder_action::Settings>([this] { popup_ = {{}, settingsForm(controller_)}; });
-    actions_.on<builder_action::Rename>([this] { popup_ = {{}, namesForm(controller_)}; });
-    actions_.on<builder_action::AltText>([this] { popup_ = {{}, altTextForm(controller_)}; });
-    actions_.on<builder_action::Dismiss>([this] { popup_ = {}; });
-    // These two use copies, because an edit closes the popup.
-    actions_.on<builder_action::Choose>([this](const auto& request) {
-        const std::size_t index = request.index;
-        if (index >= popup_.menu.size()) return;
-        const builder::MenuEntry entry = popup_.menu[index];
-        popup_.menu.clear();
-        popup_.form = entry.form;
-        if (!entry.form) entry.run();
+    actions_.on<builder_action::FrameMenu>([this] { showForm(frameMenu(controller_)); });
+    actions_.on<builder_action::Settings>([this] { showForm(settingsForm(controller_)); });
+    actions_.on<builder_action::SetField>([this](const auto& request) {
+        // A field can report a change while it is being removed from the page.
+        if (popup_.form() && popup_.form()->id == request.form)
+            popup_.setField(request.index, request.value);
     });
-    actions_.on<builder_action::Submit>([this](const auto& request) {
-        if (!popup_.form) return;
-        const builder::TextForm form = *popup_.form;
-        formError_ = submitTyped(form, request.values);
-        if (formError_.empty()) popup_ = {};
-    });
+    actions_.on<builder_action::SubmitForm>([this] { popup_.submitForm(); });
+    actions_.on<builder_action::PressButton>(
+        [this](const auto& request) { popup_.pressButton(request.index); });
+    actions_.on<builder_action::CloseForm>([this] { popup_.closeForm(); });
 }
 
-msg::FigureOptions FigureBuilder::optionsView() const {
-    const builder::Document& document = controller_.document();
-    std::vector<msg::PanelOption> panels;
-    for (const builder::PanelOption& panel : controller_.panels())
-        panels.push_back({.name = panel.name,
-                          .label = panel.title,
-                          .isOn = panel.isShown,
-                          .isChart = isChart(panel)});
-    std::vector<msg::TextOption> texts;
-    for (const builder::TextOption& option : textOptions(document))
-        texts.push_back({.label = option.label,
-                         .isOn = document.*option.member,
-                         .isOffered = option.isOffered,
-                         .isEnabled = option.isEnabled});
-    std::vector<msg::SizeOption> sizes;
-    for (const builder::SizeOption& size : builder::sizeOptions)
-        sizes.push_back({.name = std::string(nameOf(size.use)),
-                         .label = size.label,
-                         .isOn = size.use == document.size});
-    return {.panels = std::move(panels),
-            .texts = std::move(texts),
-            .sizes = std::move(sizes),
-            .sizeNote = builder::describeSize(document.size),
-            .isWorksheet = document.isWorksheet,
-            .worksheetNote = describeWorksheet(document),
-            .themes = {builder::themeLabels.begin(), builder::themeLabels.end()},
-            .theme = static_cast<int>(document.theme)};
+void FigureBuilder::showPopup(const builder::Popup& popup) {
+    popupTarget_ = popup.target;
+    popup_.open(popup.form);
 }
 
-msg::FigureContent FigureBuilder::contentView() const {
+msg::FigureContent FigureBuilder::contentView() {
     const builder::Document& document = controller_.document();
     const drawing::Size paper = paperSize(controller_);
     std::vector<msg::FigureTarget> prompts;
@@ -202,7 +139,8 @@ msg::FigureContent FigureBuilder::contentView() const {
             .canUndo = controller_.canUndo(),
             .canRedo = controller_.canRedo(),
             .isModified = controller_.isModified(),
-            .options = optionsView()};
+            .isWorksheet = document.isWorksheet,
+            .options = panelMessage(optionsForm(controller_))};
 }
 
 msg::FigureTimeline FigureBuilder::timelineView() {
@@ -218,31 +156,21 @@ msg::FigureTimeline FigureBuilder::timelineView() {
             .isOverMarker = isOverMarker_};
 }
 
-Nullable<msg::Popup> FigureBuilder::popupView() const {
-    if (!popup_.form && popup_.menu.empty()) return std::nullopt;
-    std::vector<msg::PopupEntry> menu;
-    for (const builder::MenuEntry& entry : popup_.menu)
-        menu.push_back(
-            {.label = entry.label, .isEnabled = entry.isEnabled, .startsGroup = entry.startsGroup});
-    return msg::Popup{
-        .menu = std::move(menu),
-        .form = popup_.form ? std::optional(builderFormMessage(*popup_.form)) : std::nullopt,
-        .error = formError_,
-        .target = builderTargetMessage(popup_.target ? &*popup_.target : nullptr)};
-}
-
 msg::BuilderUpdate FigureBuilder::act(const Json& request) {
     const std::string action = decode<request::Builder>(request).action;
     isHandled_ = true;
     actions_.at(action)(request);
-    if (!popup_.form) formError_.clear();
-    msg::BuilderUpdate view{.timeline = timelineView(),
-                            .popup = popupView(),
-                            .focused = builderTargetMessage(preview_.focused()),
-                            .message = std::exchange(message_, {}),
-                            .isHandled = isHandled_};
-    // Describing a frame moves the run, which is too slow to do for every move of the pointer.
-    if (action != requestName<builder_action::Move>())
+    const session::OpenForm* open = popup_.form();
+    msg::BuilderUpdate view{
+        .timeline = timelineView(),
+        .popup = open ? std::optional(formMessage(*open)) : std::nullopt,
+        .edited = builderTargetMessage(open && popupTarget_ ? &*popupTarget_ : nullptr),
+        .focused = builderTargetMessage(preview_.focused()),
+        .message = std::exchange(message_, {}),
+        .isHandled = isHandled_};
+    // Describing a frame moves the run, which is too slow for every pointer move or typed letter.
+    if (action != requestName<builder_action::Move>() &&
+        action != requestName<builder_action::SetField>())
         view.selection = timeline_.describeFrame(controller_.selected());
     if (std::exchange(isStale_, false)) view.content = contentView();
     return view;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "builder/branch_timeline.h"
+#include "builder/popup_host.h"
 #include "builder/preview_input.h"
 #include "web/engine/context.h"
 #include "web/messages/figures.h"
@@ -24,18 +25,18 @@ private:
     void addPreviewActions();
     void addTimelineActions();
     void addPopupActions();
-    msg::FigureContent contentView() const;
-    msg::FigureOptions optionsView() const;
+    void showPopup(const builder::Popup& popup);
+    void showForm(figures::Form form) { showPopup({figures::showForm(std::move(form)).form}); }
+    msg::FigureContent contentView();
     msg::FigureTimeline timelineView();
-    Nullable<msg::Popup> popupView() const;
 
     Context& context_;
     builder::BuilderController controller_;
     builder::BranchTimeline timeline_{controller_};
     builder::PreviewInput preview_{controller_};
     Commands actions_;
-    builder::Popup popup_;
-    std::string formError_;
+    builder::PopupHost popup_{controller_};
+    std::optional<builder::Target> popupTarget_;
     std::string message_;
     bool isStale_ = true;
     bool isHandled_ = true;

@@ -17,9 +17,18 @@ export async function openLectureExport(
     await button(page, `${action} ${title ?? id}`).click();
 }
 
+const DIALOG_FORMATS: Record<string, string> = {
+    pptx: 'PowerPoint',
+    svg: 'SVG for the web',
+    'svg-office': 'SVG for office apps',
+    png: 'PNG',
+};
+
 /** Returns the path of the downloaded file. */
 export async function download(page: Page, format: string): Promise<string> {
-    await page.getByRole('combobox', { name: 'Format' }).selectOption(format);
+    const list = page.getByRole('combobox', { name: 'Format' });
+    const isInDialog = await list.evaluate((select) => select.closest('dialog') !== null);
+    await list.selectOption(isInDialog ? (DIALOG_FORMATS[format] ?? format) : format);
     const [file] = await Promise.all([
         page.waitForEvent('download', { timeout: 120_000 }),
         button(page, 'Download').click(),

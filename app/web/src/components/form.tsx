@@ -2,7 +2,7 @@
 // The form that the engine has open: a menu, a popup with fields, or one field on top of its item.
 import { Fragment } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Form, FormField } from '../protocol';
+import type { Command, Form, FormField } from '../protocol';
 import { type Store, useStore } from '../store';
 import { pointerAt, toScreen } from './diagram_pointer';
 import { Dialog, MenuEntry } from './dialog';
@@ -145,11 +145,11 @@ function InPlace({ form, field, anchor }: { form: Form; field: FormField; anchor
             <div ref={tools} class="chips" tabIndex={-1}>
                 <FormError error={form.error} />
                 {field.choices.length > 0 && <ChoiceButtons {...props} kind="chips" />}
-                {form.buttons.map(({ label, refusal }, index) => (
+                {form.buttons.map(({ label, refusal, isEnabled }, index) => (
                     <button
                         type="button"
                         key={index}
-                        disabled={refusal !== ''}
+                        disabled={!isEnabled}
                         title={refusal}
                         onClick={() => {
                             send({ call: 'pressButton', index });
@@ -172,16 +172,28 @@ function InPlace({ form, field, anchor }: { form: Form; field: FormField; anchor
     );
 }
 
+interface PopupProps {
+    form: Form;
+    /** Sends a command to the controller that has opened the form. */
+    send: (
+        command: Extract<
+            Command,
+            { call: 'setField' | 'submitForm' | 'pressButton' | 'closeForm' }
+        >,
+    ) => void;
+    anchor?: DOMRect | undefined;
+    takesPressOutside?: (event: MouseEvent) => boolean;
+}
+
 /** A node's long menu has two columns, and folds away the actions that are not available. */
-function Menu({ form }: { form: Form }) {
-    const { send } = useStore();
+function Menu({ form, send }: PopupProps) {
     const isLong = form.details.length > 0 && form.buttons.length > MAX_SHORT_MENU;
     const folded = form.buttons.filter(({ refusal }) => isLong && refusal !== '');
     const entry = (button: Form['buttons'][number]) => (
         <MenuEntry
             label={button.label}
             detail={button.refusal}
-            isDisabled={button.refusal !== ''}
+            isDisabled={!button.isEnabled}
             onClick={() => {
                 send({ call: 'pressButton', index: form.buttons.indexOf(button) });
             }}
@@ -207,15 +219,39 @@ function Menu({ form }: { form: Form }) {
     );
 }
 
+/** The diagram's form. */
 export function FormView({ form }: { form: Form }) {
     const store = useStore();
-    const { send } = store;
     const picture = store.diagrams.get(0)?.picture;
     const anchor = picture && form.anchor && toScreen(picture, form.anchor);
     const [first] = form.fields;
     if (form.style === 'inPlace' && anchor && (first?.kind === 'text' || first?.kind === 'number'))
         return <InPlace form={form} field={first} anchor={anchor} />;
+    return (
+        <FormPopup
+            form={form}
+            send={store.send}
+            anchor={anchor}
+            takesPressOutside={(event) => editTextAt(store, event)}
+        />
+    );
+}
+
+export function FormPopup({ form, send, anchor, takesPressOutside = () => false }: PopupProps) {
     const isLive = form.style === 'live';
+    const isEditor = form.style === 'editor';
+    const ref = useRef<HTMLFormElement>(null);
+    useLayoutEffect(() => {
+        const first = ref.current?.elements[0];
+        if (!(first instanceof HTMLTextAreaElement)) return;
+        first.focus();
+        first.select();
+    }, []);
+    const submit = (event: Event) => {
+        event.preventDefault();
+        if (!isLive) send({ call: 'submitForm' });
+        return true;
+    };
     const close = () => {
         // Leaving a field applies what was typed in it.
         if (document.activeElement instanceof HTMLInputElement) document.activeElement.blur();
@@ -227,14 +263,13 @@ export function FormView({ form }: { form: Form }) {
             isPopup
             anchor={anchor}
             onClose={close}
-            takesPressOutside={(event) => editTextAt(store, event)}
+            // A click outside an editor never discards what was typed.
+            takesPressOutside={isEditor ? submit : takesPressOutside}
         >
             <form
-                class={`form stack ${first ? '' : 'menu'}`}
-                onSubmit={(event) => {
-                    event.preventDefault();
-                    if (!isLive) send({ call: 'submitForm' });
-                }}
+                ref={ref}
+                class={`form stack ${isEditor ? 'form-editor' : form.fields.length > 0 ? '' : 'menu'} ${form.isWide ? 'is-wide' : ''}`}
+                onSubmit={submit}
             >
                 {form.details.length > 0 && (
                     <dl>
@@ -246,19 +281,32 @@ export function FormView({ form }: { form: Form }) {
                         ))}
                     </dl>
                 )}
-                {form.fields.map((field, index) => (
-                    <Field
-                        key={index}
-                        field={field}
-                        isLive={isLive}
-                        onChange={(value, isDragging = false) => {
-                            send({ call: 'setField', form: form.id, index, value, isDragging });
-                        }}
-                    />
-                ))}
+                <div class="form-fields">
+                    {form.fields.map((field, index) => (
+                        <Field
+                            key={index}
+                            field={field}
+                            form={form}
+                            isLive={isLive}
+                            onChange={(value, isDragging = false) => {
+                                send({ call: 'setField', form: form.id, index, value, isDragging });
+                            }}
+                        />
+                    ))}
+                </div>
                 <FormError error={form.error} />
-                {form.submitLabel && !isLive && <button class="primary">{form.submitLabel}</button>}
-                {form.buttons.length > 0 && <Menu form={form} />}
+                {!form.error && form.hint && <p class="small muted">{form.hint}</p>}
+                {form.submitLabel && !isLive && (
+                    <div class="form-buttons">
+                        {isEditor && (
+                            <button type="button" class="quiet" onClick={close}>
+                                Cancel
+                            </button>
+                        )}
+                        <button class="primary">{form.submitLabel}</button>
+                    </div>
+                )}
+                {form.buttons.length > 0 && <Menu form={form} send={send} />}
             </form>
         </Dialog>
     );

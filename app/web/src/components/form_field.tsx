@@ -10,6 +10,7 @@ const MAX_SEGMENTS = 4;
 
 interface FieldProps {
     field: FormField;
+    form?: Form;
     /** Every change acts at once, so typed text is passed on only when it is complete. */
     isLive?: boolean;
     onChange: (value: string, isDragging?: boolean) => void;
@@ -31,15 +32,11 @@ export function StepButton({ field, onChange, by }: FieldProps & { by: 1 | -1 })
     );
 }
 
-export function TextInput({
-    field,
-    isLive,
-    onChange,
-    id,
-    form,
-}: FieldProps & { id?: string; form?: Form }) {
+export function TextInput({ field, isLive, onChange, id, form }: FieldProps & { id?: string }) {
     // The engine tidies values, which must not disturb the typing.
     const [draft, setDraft] = useState<string | null>(null);
+    // An editor holds prose, and reports text that is too long.
+    const isEditor = form?.style === 'editor';
     return (
         <input
             id={id}
@@ -50,10 +47,11 @@ export function TextInput({
                     ? 'decimal'
                     : 'text'
             }
-            maxLength={500}
+            placeholder={field.placeholder || undefined}
+            maxLength={isEditor ? undefined : 500}
             autoComplete="off"
             autoCapitalize="off"
-            spellcheck={false}
+            spellcheck={isEditor}
             enterKeyHint={form?.isBlank ? 'next' : 'done'}
             onFocus={(event) => {
                 event.currentTarget.select();
@@ -80,6 +78,7 @@ export function ChoiceButtons({ field, onChange, kind }: FieldProps & { kind: st
                 <button
                     type="button"
                     key={value}
+                    value={value}
                     aria-pressed={value === field.value}
                     onClick={() => {
                         onChange(value);
@@ -136,7 +135,39 @@ function Control(props: FieldProps & { id: string }) {
                     {choices.length > 0 && <ChoiceButtons {...props} kind="chips" />}
                 </>
             );
+        case 'paragraph':
+            return (
+                <textarea
+                    id={id}
+                    aria-label={field.label}
+                    rows={4}
+                    value={value}
+                    placeholder={field.placeholder}
+                    onInput={(event) => {
+                        onChange(event.currentTarget.value);
+                    }}
+                    onKeyDown={(event) => {
+                        if (event.key !== 'Enter' || event.isComposing) return;
+                        event.preventDefault();
+                        event.currentTarget.form?.requestSubmit();
+                    }}
+                />
+            );
         case 'number':
+            // Half of a panel has no room for step buttons.
+            if (field.isHalfWidth)
+                return (
+                    <input
+                        id={id}
+                        type="number"
+                        min={field.min}
+                        max={field.max}
+                        value={value}
+                        onChange={({ currentTarget: { valueAsNumber: typed } }) => {
+                            onChange(Number.isNaN(typed) ? '' : typed.toFixed(field.decimals));
+                        }}
+                    />
+                );
             return (
                 <div class="stepper">
                     <StepButton {...props} by={-1} />
@@ -144,12 +175,14 @@ function Control(props: FieldProps & { id: string }) {
                     <StepButton {...props} by={1} />
                 </div>
             );
+        case 'checkbox':
         case 'toggle':
             return (
                 <input
                     id={id}
                     type="checkbox"
-                    role="switch"
+                    role={field.kind === 'toggle' ? 'switch' : undefined}
+                    disabled={!field.isEnabled}
                     checked={value === 'on'}
                     onChange={() => {
                         onChange(value === 'on' ? 'off' : 'on');
@@ -158,12 +191,17 @@ function Control(props: FieldProps & { id: string }) {
             );
         case 'slider':
             return <Slider {...props} />;
+        case 'pageSize':
+            return <ChoiceButtons {...props} kind="page-sizes" />;
+        case 'list':
         case 'choice':
-            return choices.length <= MAX_SEGMENTS &&
+            return field.kind === 'choice' &&
+                choices.length <= MAX_SEGMENTS &&
                 choices.map(({ label }) => label).join('').length <= MAX_SEGMENT_LETTERS ? (
                 <ChoiceButtons {...props} kind="segments" />
             ) : (
                 <select
+                    disabled={!field.isEnabled}
                     id={id}
                     value={value}
                     onChange={(event) => {
@@ -182,11 +220,21 @@ function Control(props: FieldProps & { id: string }) {
 
 export function Field(props: FieldProps) {
     const id = useId();
-    const { label, unit } = props.field;
+    const { label, unit, kind, hint, isHalfWidth } = props.field;
+    const isCheckbox = kind === 'checkbox';
     return (
-        <div class="form-field">
-            <label for={id}>{unit ? `${label} (${unit})` : label}</label>
+        <div
+            class={`form-field ${isHalfWidth ? 'is-half' : ''}`}
+            data-kind={kind}
+            title={isCheckbox ? hint : undefined}
+        >
+            {kind === 'pageSize' ? (
+                <h2 class="caps">{label}</h2>
+            ) : (
+                <label for={id}>{unit ? `${label} (${unit})` : label}</label>
+            )}
             <Control {...props} id={id} />
+            {hint && !isCheckbox && <p class="muted lines">{hint}</p>}
         </div>
     );
 }

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Dialog } from '../../components/dialog';
+import { FormPanel } from '../../components/form_panel';
 import { useStore } from '../../store';
-import { Fields } from './fields';
 import { copyFile, failureOf, saveFiles } from './files';
 import { runExport } from './job';
 import { printPages, svgElement } from './print';
-import type { Choices, ExportForm, Format, Preview } from './protocol';
+import type { ExportNames, Preview } from './protocol';
 
 function PreviewPicture({ svg, caption }: Preview) {
     const ref = useRef<HTMLDivElement>(null);
@@ -21,26 +21,24 @@ function PreviewPicture({ svg, caption }: Preview) {
     );
 }
 
-interface ExportDialogProps {
-    form: ExportForm;
-    onExported: (choices: Choices) => void;
+interface ExportDialogProps extends ExportNames {
+    onExported: () => void;
     onClose: () => void;
 }
 
-export function ExportDialog({ form, onExported, onClose }: ExportDialogProps) {
+export function ExportDialog({ title, fileName, onExported, onClose }: ExportDialogProps) {
     const store = useStore();
-    const [choices, setChoices] = useState(form.choices);
+    const [preview, setPreview] = useState(() => store.query('previewExport', {}));
     const [progress, setProgress] = useState<number | null>(null);
     const [failure, setFailure] = useState('');
-    const preview = useMemo(() => store.query('previewExport', choices), [store, choices]);
     const job = useRef<AbortController>();
     useLayoutEffect(() => () => job.current?.abort(), []);
     const isBusy = progress !== null;
-    const prints = choices.format === 'pdf';
+    const { prints } = preview;
     const error = preview.error || failure;
 
     const start = (
-        format: Format,
+        isCopy: boolean,
         deliver: (files: Promise<File[]>, signal: AbortSignal) => Promise<void>,
     ) => {
         if (isBusy) return;
@@ -48,16 +46,14 @@ export function ExportDialog({ form, onExported, onClose }: ExportDialogProps) {
         const { signal } = (job.current = new AbortController());
         setFailure('');
         setProgress(0);
-        const files = runExport(
-            store,
-            { ...choices, format },
-            { fileName: form.fileName, signal, onProgress: setProgress },
-        ).then((result) => {
-            signal.throwIfAborted();
-            // The print preview already shows the answers, so this does not wait for the delivery.
-            onExported(choices);
-            return result;
-        });
+        const files = runExport(store, { isCopy, fileName, signal, onProgress: setProgress }).then(
+            (result) => {
+                signal.throwIfAborted();
+                // The print preview already shows the answers, so this does not wait for the delivery.
+                onExported();
+                return result;
+            },
+        );
         void deliver(files, signal)
             .catch((reason: unknown) => {
                 if (!signal.aborted) setFailure(failureOf(reason));
@@ -67,30 +63,30 @@ export function ExportDialog({ form, onExported, onClose }: ExportDialogProps) {
             });
     };
     const save = () => {
-        start(choices.format as Format, async (files, signal) => {
-            if (prints) return printPages(await files, form.title, signal);
+        start(false, async (files, signal) => {
+            if (prints) return printPages(await files, title, signal);
             await saveFiles(store, await files);
             onClose();
         });
     };
     const copy = () => {
-        start('png', (files) => copyFile(store, files).then(onClose));
+        start(true, (files) => copyFile(store, files).then(onClose));
     };
 
     return (
-        <Dialog title={`Export “${form.title}”`} onClose={onClose}>
+        <Dialog title={`Export “${title}”`} onClose={onClose}>
             <div class="stack export">
                 <div class="export-columns">
-                    <Fields
-                        form={form}
-                        choices={choices}
-                        preview={preview}
-                        isDisabled={isBusy}
-                        onChange={(change) => {
-                            setFailure('');
-                            setChoices({ ...choices, ...change });
-                        }}
-                    />
+                    <fieldset class="export-fields" disabled={isBusy}>
+                        <FormPanel
+                            form={preview.form}
+                            onChange={(change) => {
+                                setFailure('');
+                                store.query('setExportField', change);
+                                setPreview(store.query('previewExport', {}));
+                            }}
+                        />
+                    </fieldset>
                     <PreviewPicture {...preview} />
                 </div>
                 {prints && (

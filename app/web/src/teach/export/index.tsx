@@ -4,24 +4,19 @@ import { type Store, StoreContext } from '../../store';
 import { ForfeitGate } from '../present/forfeit';
 import { ExportDialog } from './dialog';
 import './export.css';
-import type { Choices, Format, Source } from './protocol';
+import type { Source } from './protocol';
 
 let closeOpenDialog: (() => void) | undefined;
-// A teacher usually exports several diagrams in the same way.
-let lastScreenChoices: Choices | undefined;
 
 /** Opens the export dialog on top of the current screen. */
-export function openExport(store: Store, source: Source, format?: Format): void {
+export function openExport(store: Store, source: Source, format?: 'pptx' | 'pdf'): void {
     closeOpenDialog?.();
     if (store.view.kind === 'sandbox' && store.view.stage.isPlaying) store.send({ call: 'play' });
-    const form = store.query('beginExport', { source });
-    if ('error' in form) {
-        store.tell(form.error);
+    const names = store.query('beginExport', { source, format: format ?? '' });
+    if ('error' in names) {
+        store.tell(names.error);
         return;
     }
-    const { from, to } = form.choices;
-    if ('screen' in source && lastScreenChoices) form.choices = { ...lastScreenChoices, from, to };
-    if (format) form.choices.format = format;
 
     const host = document.body.appendChild(document.createElement('div'));
     const close = () => {
@@ -34,11 +29,10 @@ export function openExport(store: Store, source: Source, format?: Format): void 
     };
     closeOpenDialog = close;
     addEventListener('hashchange', close);
-    const onExported = (choices: Choices) => {
-        if ('screen' in source) lastScreenChoices = choices;
+    const onExported = () => {
         if ('lesson' in source) store.query('recordRevealed', source);
     };
-    const dialog = <ExportDialog form={form} onExported={onExported} onClose={close} />;
+    const dialog = <ExportDialog {...names} onExported={onExported} onClose={close} />;
     render(
         <StoreContext.Provider value={store}>
             {'lesson' in source ? (

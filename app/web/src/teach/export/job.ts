@@ -3,7 +3,6 @@
 import type { Store } from '../../store';
 import { convertImage } from './bitmaps';
 import { takeBytes, takeFiles } from './files';
-import type { Choices } from './protocol';
 
 /** Unlike a timer, a message is not delayed while the tab is in the background. */
 function nextTask(): Promise<void> {
@@ -31,6 +30,7 @@ async function archiveOf(store: Store, files: File[], name: string): Promise<Fil
 }
 
 interface JobOptions {
+    isCopy: boolean;
     fileName: string;
     signal: AbortSignal;
     onProgress: (fraction: number) => void;
@@ -38,10 +38,9 @@ interface JobOptions {
 
 export async function runExport(
     store: Store,
-    choices: Choices,
-    { fileName, signal, onProgress }: JobOptions,
+    { isCopy, fileName, signal, onProgress }: JobOptions,
 ): Promise<File[]> {
-    const { images, isArchive } = store.query('startExport', choices);
+    const { images, isArchive } = store.query('startExport', { isCopy });
     const originals = images.map((image) => ({
         image,
         file: new Blob([takeBytes(store, image.path)], { type: image.type }),

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Short names for the messages of messages/export.h, and the formats that the page offers.
-import type { ExportChoices, Raster } from '../../protocol';
+import type { Raster } from '../../protocol';
 
 export type {
-    ExportChoices as Choices,
     Exported,
-    ExportForm,
+    ExportNames,
     ExportPreview as Preview,
     ExportSource as Source,
     ExportStep,
@@ -16,11 +15,3 @@ export type {
 export type FileFormat = 'svg' | 'svg-office' | 'png' | 'pptx';
 export type Format = FileFormat | 'pdf';
 export type PixelSize = Pick<Raster, 'width' | 'height'>;
-export type Switch = {
-    [Name in keyof ExportChoices]: ExportChoices[Name] extends boolean ? Name : never;
-}[keyof ExportChoices];
-
-export interface Option<Value = number> {
-    value: Value;
-    label: string;
-}

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The "Make a figure" page.
 import { useLayoutEffect, useReducer, useState } from 'preact/hooks';
+import { FormPanel } from '../../components/form_panel';
 import { IconButton } from '../../components/icon';
 import { Header, Title } from '../../components/shell';
 import { readPreference, writePreference } from '../../storage';
@@ -8,7 +9,6 @@ import { useStore } from '../../store';
 import { copyPicture, downloadFiles } from '../export/files';
 import { formats } from './formats';
 import { Frames } from './frames';
-import { OptionsPanel } from './options';
 import { keyOf } from './picture';
 import { Preview } from './preview';
 import { leaveFigure } from './sandbox_link';
@@ -26,7 +26,7 @@ function useSession(session: FigureSession) {
         const listeners = new AbortController();
         for (const type of ['hashchange', 'beforeunload', 'pagehide', 'visibilitychange'])
             addEventListener(type, session.flush, { signal: listeners.signal, capture: true });
-        session.act({ action: 'dismiss' });
+        session.act({ action: 'closeForm' });
         return () => {
             listeners.abort();
             leaveFigure(session);
@@ -69,7 +69,7 @@ function PreviewTools({ session }: { session: FigureSession }) {
     return (
         <div class="figure-tools">
             <h2 class="caps">Preview</h2>
-            {content.options.isWorksheet && (
+            {content.isWorksheet && (
                 <div class="segments">
                     {[false, true].map((isOn) => (
                         <button
@@ -109,24 +109,34 @@ function Side({ session }: { session: FigureSession }) {
     useShortcuts({ c: copy, e: download });
     return (
         <section class="figure-side" aria-label="Options">
-            <OptionsPanel session={session}>
-                <label class="field">
-                    <span class="caps">Format</span>
-                    <select
-                        value={format}
-                        onChange={({ currentTarget: { value } }) => {
-                            setChosen(value);
-                            writePreference('figure-format', value);
-                        }}
-                    >
-                        {formats.map((one) => (
-                            <option key={one.format} value={one.format} title={one.detail}>
-                                {one.label}
-                            </option>
-                        ))}
-                    </select>
-                </label>
-            </OptionsPanel>
+            <div class="figure-options">
+                <FormPanel
+                    form={session.view.content.options}
+                    onChange={(change) => {
+                        session.act({ action: 'setOption', ...change });
+                    }}
+                    onPress={(index) => {
+                        session.act({ action: 'pressOption', index });
+                    }}
+                >
+                    <label class="form-field is-half" data-kind="list">
+                        <span>Format</span>
+                        <select
+                            value={format}
+                            onChange={({ currentTarget: { value } }) => {
+                                setChosen(value);
+                                writePreference('figure-format', value);
+                            }}
+                        >
+                            {formats.map((one) => (
+                                <option key={one.format} value={one.format} title={one.detail}>
+                                    {one.label}
+                                </option>
+                            ))}
+                        </select>
+                    </label>
+                </FormPanel>
+            </div>
             <div class="figure-footer">
                 <a class="button quiet" href={session.parent.link}>
                     Close

@@ -2,10 +2,10 @@
 // Shows the figure on a sheet of its preset size, and forwards clicks and keys to the engine.
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { toScreen } from '../../components/diagram_pointer';
+import { FormPopup } from '../../components/form';
 import { DragImage } from './drag_image';
 import { keyOf, Marks, pointIn } from './picture';
-import { BuilderPopup } from './popup';
-import type { Target } from './protocol';
+import type { Action, Target } from './protocol';
 import type { FigureSession } from './session';
 
 const PADDING = 10;
@@ -26,7 +26,7 @@ function Outline({ target, kind }: { target: Target; kind: string }) {
 
 export function Preview({ session }: { session: FigureSession }) {
     const { act, store } = session;
-    const { content, focused, popup } = session.view;
+    const { content, focused, popup, edited } = session.view;
     const { picture, paper } = content;
     const svg = useRef<SVGSVGElement>(null);
     const [hovered, setHovered] = useState<Target | null>(null);
@@ -39,7 +39,6 @@ export function Preview({ session }: { session: FigureSession }) {
     }, [focused?.y]);
     const width = paper.width + 2 * PADDING;
     const height = paper.height + 2 * PADDING;
-    const edited = popup?.target;
     const at = (event: MouseEvent) => pointIn(svg.current, event);
     return (
         <div class={`figure-desk ${content.isColumn ? 'is-column' : ''}`}>
@@ -103,14 +102,25 @@ export function Preview({ session }: { session: FigureSession }) {
             <p class="unseen" aria-live="polite">
                 {focused?.description}
             </p>
-            <BuilderPopup
-                session={session}
-                anchor={
-                    edited && svg.current
-                        ? toScreen(svg.current, [edited.x, edited.y, edited.width, edited.height])
-                        : undefined
-                }
-            />
+            {popup && (
+                <FormPopup
+                    key={popup.id}
+                    form={popup}
+                    send={({ call, ...fields }) => {
+                        act({ action: call, ...fields } as Action);
+                    }}
+                    anchor={
+                        edited && svg.current
+                            ? toScreen(svg.current, [
+                                  edited.x,
+                                  edited.y,
+                                  edited.width,
+                                  edited.height,
+                              ])
+                            : undefined
+                    }
+                />
+            )}
         </div>
     );
 }

@@ -5,16 +5,12 @@ import type { BuilderUpdate } from '../../protocol';
 export type {
     BuilderAction as Action,
     FigureContent as Content,
-    FigureOptions as Options,
     FigureSource as Source,
     FigureTarget as Target,
     Point,
-    Popup,
     SandboxRun,
     StillPicture as Picture,
-    TextField,
     TextFile as FigureText,
-    TextForm,
     Thumbnail,
     Titled,
 } from '../../protocol';
