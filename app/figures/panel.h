@@ -60,7 +60,12 @@ struct Panel {
     DrawPanel draw;
     PanelKind kind = PanelKind::essential;
     FrameParts frame = {};
+    // Space that the first panel would like below those on its right, in order of preference. If it
+    // gets any, the figure has an invisible box there, whose mark has the id `annexId`.
+    std::vector<drawing::Size> annex = {};
 };
+
+inline constexpr const char* annexId = "annex";
 
 struct Diagram {
     std::string initialCaption;   // before the first step
@@ -101,6 +106,8 @@ struct ViewState {
     // Nobody knows the later steps, as in the sandbox, so panels keep space for what may come.
     bool isOpenEnded = false;
     Animation animation = {};
+    // A live run on a projector, whose headline replaces the panels that are mostly text.
+    bool isProjected = false;
 };
 
 }  // namespace lockstep::figures

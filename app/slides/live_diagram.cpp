@@ -8,6 +8,7 @@
 #include "exercises/runs.h"
 #include "figures/panel_layout.h"
 #include "figures/view.h"
+#include "session/sandbox/sandbox_visibility.h"
 
 namespace lockstep::slides {
 namespace {
@@ -105,13 +106,16 @@ figures::TopicFigures withLiveLayout(figures::TopicFigures topic, const Timeline
     constexpr Step maxCopiedSteps = 3000;
     constexpr Step stepsAhead = 200;
     constexpr Step samples = 12;
-    const auto future =
-        run.stepCount() <= maxCopiedSteps ? exercises::copyRun(run, run.stepCount()) : nullptr;
+    const bool looksAhead =
+        run.stepCount() <= maxCopiedSteps &&
+        session::mayLookAhead(lesson::builtInSandbox(run.topic().info().id), run);
+    const auto future = looksAhead ? exercises::copyRun(run, run.stepCount()) : nullptr;
     for (Step step = 0; future && step < stepsAhead; ++step)
         if (!future->stepClock()) break;
 
     figures::ViewState planned{figures::spaceNeeded(topic, future ? *future : run)};
     planned.isOpenEnded = true;
+    planned.isProjected = true;
     const auto layout = std::make_shared<LiveLayout>(size);
     layout->include(topic.diagram(run.moment(), planned));
     for (Step sample = 0; future && sample <= samples; ++sample) {
@@ -125,6 +129,7 @@ figures::TopicFigures withLiveLayout(figures::TopicFigures topic, const Timeline
         const auto state = std::make_shared<figures::ViewState>(given);
         state->reserved = reserved;
         state->isOpenEnded = true;
+        state->isProjected = true;
         figures::Diagram diagram = describe(moment, *state);
         layout->apply(diagram);
         // Panels may refer to the state, so they keep it alive.

@@ -70,10 +70,12 @@ QAction* Commands::add(const QString& id, const QString& words, const QStringLis
     }
     action->setShortcuts(sequences);
     action->setShortcutContext(Qt::WindowShortcut);
-    connect(action, &QAction::triggered, this, [this, id] {
-        const Command* chosen = entryFor(id);
-        if (chosen && chosen->work)
-            chosen->pageAction ? chosen->pageAction->trigger() : chosen->work();
+    connect(action, &QAction::triggered, this, [this, action] {
+        // Several commands may share an id, as the digits of a presentation do.
+        const auto chosen = std::find_if(all_.begin(), all_.end(), [action](const Command& one) {
+            return one.action == action;
+        });
+        if (chosen->work) chosen->pageAction ? chosen->pageAction->trigger() : chosen->work();
     });
     window_->addAction(action);
     all_.push_back({id, group_, action, shown.join(u"   "_s), words,

@@ -40,16 +40,22 @@ void makeRingRegular(NodeGraph& graph) {
         graph.nodes[i].center = corners[i];
 }
 
+Size tallySizeFor(const ServerGraph& servers) {
+    return tallySize(std::max(servers.reservedServers, servers.servers.size()));
+}
+
 class LiveServerGraph {
 public:
     LiveServerGraph(const ServerGraph& servers, const Setup& setup, const Rect& area,
-                    bool isRegular)
+                    const Mark* annex, bool isRegular)
         : isRegular_(isRegular), servers_(servers), names_(setup) {
         // The tallies get a place of their own, unless the servers would lose their roles for it.
-        const Size card = tallySize(std::max(servers.reservedServers, servers.servers.size()));
+        const Size card = tallySizeFor(servers);
         const bool isBeside = area.width - card.width > 1.15 * area.height;
         Rect ring = area;
-        if (isBeside) {
+        if (annex) {
+            tallies_ = std::get<Box>(annex->parts.front().shape).rect;
+        } else if (isBeside) {
             ring.width -= card.width + 2 * tallyGap;
             tallies_ = {area.right() - card.width, area.y, card.width, area.height};
         } else {
@@ -58,7 +64,7 @@ public:
         }
         placeServers(area, false);
         const int needed = std::clamp(radius_, minServerRadius, roleServerRadius);
-        if (!placeServers(ring, false) || radius_ < needed) {
+        if (!annex && (!placeServers(ring, false) || radius_ < needed)) {
             ring = area;
             tallies_ = {};
             placeServers(ring, false);
@@ -348,13 +354,18 @@ Panel serverGraphPanel(const char* name, SharedServerGraph servers,
                        std::vector<Placement> livePlacements, const Moment& moment,
                        const ViewState& view) {
     if (view.isFrame) return stillServerGraphPanel(name, std::move(servers), moment, view);
-    return {name, std::move(livePlacements),
-            [graph = std::move(servers), moment, reserves = view.isOpenEnded](Figure& figure,
-                                                                              const Rect& area) {
-                LiveServerGraph live(*graph, moment.after->setup(), area, reserves);
-                if (reserves) live.reserveTallies(figure);
-                live.draw(figure, moment);
-            }};
+    const Size card = tallySizeFor(*servers);
+    Panel panel{name, std::move(livePlacements), {}};
+    panel.draw = [graph = std::move(servers), moment, reserves = view.isOpenEnded](
+                     Figure& figure, const Rect& area) {
+        const Mark* annex = findMark(figure, annexId);
+        LiveServerGraph live(*graph, moment.after->setup(), area, annex, reserves);
+        if (reserves && !annex) live.reserveTallies(figure);
+        live.draw(figure, moment);
+    };
+    // A split vote has several tallies, in a column or else in a row.
+    if (view.isOpenEnded) panel.annex = {{card.width, 3 * (card.height + tallyGap)}, card};
+    return panel;
 }
 
 }  // namespace lockstep::figures

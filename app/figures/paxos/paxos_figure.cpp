@@ -80,6 +80,7 @@ Diagram paxosDiagram(const Moment& moment, const ViewState& view) {
         panels.push_back(tablePanel("slots", slotTable(moment, extent), view,
                                     view.isFrame ? PanelKind::essential : PanelKind::table));
     }
+    if (view.isProjected) return diagram;
     panels.push_back(phasesPanel(world, extent, *attempts, view));
     panels.push_back(observerPanel(moment, extent, view));
     panels.push_back(view.isFrame

@@ -58,7 +58,7 @@ Panel liveLogsPanel(const Scene& scene, const ViewState& view) {
     if (scene.room.last == 0 && !view.isOpenEnded)
         return {"logs", {{Dock::bottom, {120, 20}}}, addEmptyNote, PanelKind::table};
     Panel logs = tablePanel("logs", logTable(scene, true), view, PanelKind::table);
-    if (scene.room.last == 0) logs.draw = addEmptyNote;
+    if (scene.room.last == 0 && !view.isProjected) logs.draw = addEmptyNote;
     return logs;
 }
 

@@ -19,7 +19,8 @@ constexpr double minChipHeight = 17;
 constexpr double staggeredWidth = 1.6;  // in slots, for texts on alternating lines
 
 bool hasAddButton(const Scene& scene) {
-    return scene.view.controls && !scene.isSetUp && scene.view.isOpenEnded;
+    return scene.view.controls && !scene.isSetUp && scene.view.isOpenEnded &&
+           !scene.view.isProjected;
 }
 
 // The sandbox keeps places for the next two servers, so that the first join shifts nothing.

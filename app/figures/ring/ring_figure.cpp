@@ -29,8 +29,9 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
     if (!view.isFrame) {
         if (!hasChips) shares.kind = PanelKind::extra;
         result.initialCaption += " Add a server and see which keys move.";
-        result.panels.insert(result.panels.end(),
-                             {detailsPanel(scene, hasChips ? Dock::right : Dock::bottom), shares});
+        if (!view.isProjected || !hasChips)
+            result.panels.push_back(detailsPanel(scene, hasChips ? Dock::right : Dock::bottom));
+        result.panels.push_back(shares);
         return result;
     }
     Panel owners = binsPanel(scene, "owners", BinsKind::alone);

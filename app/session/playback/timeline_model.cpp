@@ -118,7 +118,9 @@ void TimelineModel::chooseScale() {
 }
 
 void TimelineModel::turnPage() {
-    const std::int64_t now = offsetOf(timeline().step(), simulation_.run.shownTime());
+    // Playback moves the time on screen only after it has announced its steps.
+    const Time shown = std::max(timeline().time(), simulation_.run.shownTime());
+    const std::int64_t now = offsetOf(timeline().step(), shown);
     const std::int64_t start = now / span_ * span_;
     if (start != pageStart_ || branch_ != timeline().branch() ||
         revision_ != timeline().revision() || (trace_ && !trace_->matchesTimeline())) {

@@ -82,14 +82,15 @@ TimelineStrip::TimelineStrip(Session& session, const Look& look,
         // The page can end between two steps.
         model_.handle() < trackWidth() ? update() : follow();
     });
-    connect(&look_, &Look::changed, this, [this] {
-        setMinimumHeight(flags_ ? sizeHint().height() : 0);
+    const auto applyLook = [this] {
+        setMinimumHeight(flags_ || look_.height() == Look::Height::usual ? sizeHint().height() : 0);
         updateGeometry();
         follow();
-    });
+    };
+    connect(&look_, &Look::changed, this, applyLook);
     connect(this, &QAbstractSlider::actionTriggered, this,
             [this] { session_.run().goTo(static_cast<Step>(std::max(0, sliderPosition()))); });
-    follow();
+    applyLook();
 }
 
 QSize TimelineStrip::sizeHint() const {
@@ -103,7 +104,7 @@ void TimelineStrip::setStopFlags(std::optional<std::vector<StopFlag>> flags) {
         std::stable_sort(flags_->begin(), flags_->end(),
                          [](const StopFlag& a, const StopFlag& b) { return a.step < b.step; });
     }
-    setMinimumHeight(flags_ ? sizeHint().height() : 0);
+    setMinimumHeight(flags_ || look_.height() == Look::Height::usual ? sizeHint().height() : 0);
     updateGeometry();
     layOut();
 }
