@@ -44,7 +44,6 @@ QLabel[role="muted"] { color: $muted; }
 QLabel[role="small"] { color: $muted; font-size: {12}; }
 QLabel[role="caps"] { color: $muted; font-size: {11}; font-weight: 600; letter-spacing: {0.8}; }
 QLabel[role="code"] { font-family: "JetBrains Mono"; font-size: {12}; }
-QLabel[role="summary"] { color: $muted; font-size: {12}; border-top: 1px solid $lineSoft; }
 QLabel[state="active"] { color: $text; font-weight: 600; }
 QLabel[state="yes"] { color: $yes; }
 QLabel[state="no"] { color: $no; }

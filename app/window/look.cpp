@@ -83,14 +83,6 @@ int Look::pixels(double length) const {
     return std::max(1, static_cast<int>(std::lround(length * scale())));
 }
 
-QColor Look::era(std::uint32_t number) const {
-    return number == 0 ? color(Ink::muted) : color(Ink::series(number - 1));
-}
-
-QColor Look::eraGround(std::uint32_t number) const {
-    return number == 0 ? color(Ink::line) : color(Ink::series(number - 1).soft());
-}
-
 QFont Look::words(double size, int weight) const {
     QFont font(u"Inter"_s);
     font.setPixelSize(pixels(size));

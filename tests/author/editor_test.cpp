@@ -442,9 +442,10 @@ TEST_F(LessonEditor, APresentationExplainsItsKeys) {
     QTest::keyClick(&wall, Qt::Key_Right);
     EXPECT_TRUE(shows(u"Page Up to return"_s));
     QTest::keyClick(&wall, Qt::Key_PageDown);
-    QTest::keyClick(&wall, Qt::Key_Right);
-    QTest::keyClick(&wall, Qt::Key_Right);
     EXPECT_FALSE(shows(u"Page Up"_s));
+    QTest::keyClick(&wall, Qt::Key_Right);
+    QTest::keyClick(&wall, Qt::Key_Right);
+    EXPECT_TRUE(shows(u"Page Up to return"_s)) << "every time";
 }
 
 TEST_F(LessonEditor, RefusesFilesThatAreNotLessons) {

@@ -211,7 +211,11 @@ TEST(RingGestures, TheFormForANewServerTakesPositions) {
     Driver user(placedRing);
     const auto actions =
         session::listActions(user.sandbox.content(), user.timeline().topic().info());
-    user.diagram.perform(session::offersFor(actions.at(0), user.timeline()).at(0));
+    const auto withForm = std::find_if(actions.begin(), actions.end(), [](const auto& action) {
+        return action.label == "Add a server…";
+    });
+    ASSERT_NE(withForm, actions.end());
+    user.diagram.perform(session::offersFor(*withForm, user.timeline()).at(0));
     user.fill("Positions (optional)", "128");
     EXPECT_THAT(user.submit(), HasSubstr("0 to 127"));
     user.fill("Positions (optional)", "35, 124");

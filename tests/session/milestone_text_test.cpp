@@ -21,7 +21,7 @@ protected:
             event, timeline.setup(), lesson::builtInSandbox(timeline.topic().info().id));
         const bool isGood = (!needsLabel || !label.empty()) &&
                             label.size() <= session::maxMilestoneLabel &&
-                            headline.size() <= session::maxMilestoneHeadline + 4;
+                            headline.size() <= session::maxMilestoneHeadline;
         if (!isGood && reported.insert(event.sentence.text).second)
             ADD_FAILURE() << event.kind->id << " [" << label << "] " << headline << " <- "
                           << event.sentence.text;

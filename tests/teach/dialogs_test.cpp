@@ -114,7 +114,6 @@ TEST_F(TeachDialogs, AnUnsavedPackComesBackAfterACrashOrLater) {
     ASSERT_TRUE(shows("Restored your unsaved changes"));
     press("Close");
     press("Finish later");
-    press("Teach");
     press("Return to your unsaved pack");
     ASSERT_TRUE(shows("No problems in 2 lessons"));
     press("Publish");

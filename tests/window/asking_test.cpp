@@ -41,7 +41,7 @@ TEST_F(Asking, IsOffUntilItIsAskedFor) {
     EXPECT_EQ(step(), 1u);
     type('q');
     EXPECT_TRUE(card().isVisible());
-    EXPECT_TRUE(window->commands().find(u"askNext"_s)->isChecked());
+    EXPECT_TRUE(entry(barMenu(u"Learn"_s), u"Quiz me"_s)->isChecked());
     type('q');
     EXPECT_FALSE(card().isVisible());
 }

@@ -32,10 +32,14 @@ protected:
         click(button);
         settle();
     }
+    void makeFigure() {
+        entry(menuOf(window->header().exportButton()), u"Make a figure"_s)->trigger();
+        settle();
+    }
     void startFigure() {
         enter();
         elect();
-        press(u"Make a figure"_s);
+        makeFigure();
     }
     void typeCaption(const QString& caption, Qt::Key last = Qt::Key_Return) {
         const drawing::Rect area = page().controller().composition().frames[0].captionArea;
@@ -174,7 +178,7 @@ TEST_F(MakingAFigure, AWorksheetComesWithItsSolution) {
 TEST_F(MakingAFigure, StartsFromSetUpOrALessonButNotFromAnOpenQuestion) {
     enter();
     window->commands().find(u"setUp"_s)->trigger();
-    press(u"Make a figure"_s);
+    makeFigure();
     press(u"Close"_s);
     EXPECT_TRUE(session().isSettingUp());
     session().setUp().cancel();
@@ -184,16 +188,16 @@ TEST_F(MakingAFigure, StartsFromSetUpOrALessonButNotFromAnOpenQuestion) {
     view.emphasis.highlights = {{"S2", {}}};
     view.isAsking = true;
     session().lesson().setView(view);
-    press(u"Make a figure"_s);
+    makeFigure();
     EXPECT_TRUE(window->isInWorkspace());
     view.isAsking = false;
     view.hidesResults = true;
     session().lesson().setView(view);
-    press(u"Make a figure"_s);
+    makeFigure();
     EXPECT_TRUE(window->isInWorkspace());
     view.hidesResults = false;
     session().lesson().setView(view);
-    press(u"Make a figure"_s);
+    makeFigure();
     EXPECT_THAT(document().frames[0].highlights, ::testing::ElementsAre("S2"));
 }
 

@@ -207,18 +207,10 @@ TEST_F(Files, RowsThatAreWrongChangeNothing) {
 
 TEST_F(Files, WithoutRowsTheMenuIsGreyAndSaysWhy) {
     enter();
-    QAction* save = window->commands().find(u"saveRows"_s);
-    QMenu* menu = nullptr;
-    for (QMenu* some : window->findChildren<QMenu*>()) {
-        if (some->actions().contains(save)) menu = some;
-    }
-    ASSERT_NE(menu, nullptr);
-    menu->popup({});
+    const QAction* save = entry(barMenu(u"File"_s, u"Table rows"_s), u"Export rows…"_s);
+    ASSERT_NE(save, nullptr);
     EXPECT_FALSE(save->isEnabled());
     EXPECT_TRUE(save->text().contains(u"stores no rows"_s)) << save->text().toStdString();
-    menu->close();
-    EXPECT_TRUE(save->isEnabled());
-    EXPECT_EQ(save->text(), u"Export rows…"_s);
 }
 
 TEST_F(Files, AScriptIsARun) {

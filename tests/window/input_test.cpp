@@ -73,8 +73,7 @@ TEST_F(HiddenScreens, ARecentRunDoesNotOpenInsideTheEditor) {
 TEST_F(HiddenScreens, TheEditorStaysOpenWhenItSwitchesTopics) {
     enter();
     press(Qt::Key_Return, Qt::ControlModifier);
-    entry(entry(menuOf(&window->header().chooser()), u"Switch topic"_s)->menu(), u"Paxos"_s)
-        ->trigger();
+    entry(menuOf(&window->header().chooser()), u"Paxos"_s)->trigger();
     EXPECT_EQ(session().topic().id, "paxos");
     EXPECT_TRUE(window->author().isEditing());
 }
@@ -158,13 +157,13 @@ TEST_F(KeyboardFocus, SpacePlaysAfterAMenu) {
     chooseFirstEntry();
     EXPECT_EQ(fact("S1.role"), "down");
     EXPECT_TRUE(spacePlays()) << "after the mouse";
-    clickOn(bar.button("timeout"));
+    clickOn(bar.button("crash"));
     press(Qt::Key_Escape);
     EXPECT_TRUE(spacePlays()) << "after canceling";
-    bar.button("timeout")->setFocus(Qt::TabFocusReason);
+    bar.button("crash")->setFocus(Qt::TabFocusReason);
     press(Qt::Key_Space);
     press(Qt::Key_Escape);
-    EXPECT_TRUE(bar.button("timeout")->hasFocus()) << "a keyboard user who cancels stays there";
+    EXPECT_TRUE(bar.button("crash")->hasFocus()) << "a keyboard user who cancels stays there";
     bar.button("crash")->setFocus(Qt::TabFocusReason);
     press(Qt::Key_Space);
     press(Qt::Key_Down);
@@ -174,6 +173,8 @@ TEST_F(KeyboardFocus, SpacePlaysAfterAMenu) {
 
 TEST_F(KeyboardFocus, SpacePlaysAfterAFormOrAButtonThatDisablesItself) {
     clickOn(workspace().actionBar().button("partition"));
+    press(Qt::Key_End);
+    press(Qt::Key_Return);
     chooseSides(2);
     EXPECT_NE(fact("partition"), "none");
     EXPECT_TRUE(spacePlays());

@@ -148,13 +148,14 @@ TEST_F(LessonFace, IsNotShownBesideARunOfAnotherTopic) {
     EXPECT_TRUE(lessons().isVisible());
 }
 
-TEST_F(LessonFace, ABannerCoversNothingAndEndsWithItsScreen) {
+TEST_F(LessonFace, ABannerCoversNoControlAndEndsWithItsScreen) {
     window::Banner& banner = window->banner();
     banner.complain(u"The file opened only in part."_s);
     enter();
     ASSERT_TRUE(banner.isVisible());
-    EXPECT_LE(banner.mapToGlobal(banner.rect().bottomLeft()).y(),
-              workspace().mapToGlobal(QPoint()).y());
+    const QWidget& diagram = *workspace().stage().stage();
+    EXPECT_TRUE(QRect(diagram.mapToGlobal(QPoint()), diagram.size())
+                    .contains(QRect(banner.mapToGlobal(QPoint()), banner.size())));
     window->goHome();
     EXPECT_FALSE(banner.isVisible());
 }
@@ -316,6 +317,8 @@ TEST_F(LessonFace, ADigitGoesIntoTheFieldOfANumberQuestion) {
 
 TEST_F(LessonFace, AStepKeepsTheSelectionInASetting) {
     enter("queue");
+    workspace().toggleAdvancedSettings();
+    settle();
     int fields = 0;
     for (QLineEdit* field : workspace().sidePanel().findChildren<QLineEdit*>()) {
         if (!field->isVisible() || field->text().isEmpty()) continue;

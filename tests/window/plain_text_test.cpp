@@ -95,7 +95,10 @@ TEST_F(PlainText, MenusKeepEachLetterOfAName) {
     QStringList targets;
     for (const QAction* action : QApplication::activePopupWidget()->actions())
         targets << readOf(action->text());
-    EXPECT_EQ(targets, names);
+    QStringList expected = names;
+    expected.move(names.indexOf(targets.front().chopped(u" (leader)"_s.size())), 0);
+    expected.front() += u" (leader)"_s;
+    EXPECT_EQ(targets, expected);
 }
 
 TEST_F(PlainText, LabelsAndTooltipsReadNoMarkup) {

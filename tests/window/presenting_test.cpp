@@ -7,6 +7,7 @@
 #include "drawing/slide_page.h"
 #include "window/dialogs/export_dialog.h"
 #include "window/lesson/panel.h"
+#include "window/next/card.h"
 #include "window/opened_window.h"
 #include "window/panels/action_line.h"
 #include "window/panels/settings_panel.h"

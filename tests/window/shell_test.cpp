@@ -138,6 +138,15 @@ TEST_F(Shell, NextMilestoneFastForwardsToWhereItWouldJump) {
     EXPECT_TRUE(hasPlayed);
 }
 
+TEST_F(Shell, WithoutMilestonesTheButtonGoesFromPickToPick) {
+    window->startTopic(*catalog.find("balance"), false);
+    for (int request = 1; request <= 8; ++request) {
+        type(']');
+        EXPECT_TRUE(workspace().narration().what().startsWith(u"Request %1 goes"_s.arg(request)))
+            << workspace().narration().what().toStdString();
+    }
+}
+
 TEST_F(Shell, BannersMoveAndCoverNeitherControlsNorNarration) {
     for (const QSize size : {QSize(1366, 768), QSize(1024, 768)}) {
         window->resize(size);

@@ -234,11 +234,10 @@ TEST_F(Starting, ARunThatWasLeftIsOfferedAtOnceAndOneKeyBringsItBack) {
     EXPECT_TRUE(window->lastRuns().offer().isVisible());
     settle();
     const QWidget& notice = window->lastRuns().offer();
-    EXPECT_GE(notice.mapToGlobal(QPoint()).y(),
-              workspace().actionBar().mapToGlobal(QPoint(0, workspace().actionBar().height())).y());
-    const QWidget& diagram = workspace().stage();
-    EXPECT_GE(notice.mapToGlobal(QPoint()).y(),
-              diagram.mapToGlobal(QPoint(0, diagram.height())).y());
+    const QWidget& diagram = *workspace().stage().stage();
+    EXPECT_TRUE(QRect(diagram.mapToGlobal(QPoint()), diagram.size())
+                    .contains(QRect(notice.mapToGlobal(QPoint()), notice.size())))
+        << "it covers neither the actions nor the narration";
     const QSize withNotice = diagram.size();
     window->lastRuns().offer().hide();
     settle();
@@ -262,12 +261,7 @@ TEST_F(Starting, TheMenuListsTheLastRuns) {
     elect();
     const std::uint64_t place = digest();
     window->startTopic(*catalog.find("ring"));
-    QMenu* runs = nullptr;
-    for (QMenu* menu : window->findChildren<QMenu*>()) {
-        if (menu->title() == u"Recent runs"_s) runs = menu;
-    }
-    ASSERT_NE(runs, nullptr);
-    runs->popup({});
+    QMenu* runs = barMenu(u"File"_s, u"Recent runs"_s);
     QAction* raft = entry(runs, u"Raft, 5 servers, step "_s);
     ASSERT_NE(raft, nullptr);
     raft->trigger();

@@ -9,6 +9,7 @@
 #include "kernel/network_events.h"
 #include "kernel/step_trace.h"
 #include "session/sandbox/sandbox_settings.h"
+#include "session/sandbox/sandbox_visibility.h"
 
 namespace lockstep::session {
 namespace {
@@ -129,6 +130,19 @@ const Event* milestoneEvent(const Events& events) {
 MilestoneText milestoneText(const Event& event, const Setup& setup,
                             const lesson::Sandbox& content) {
     return fillMilestone(event, labeledFields(event, setup), setup, content);
+}
+
+Step stepsToNextHeadline(const Timeline& timeline) {
+    constexpr Step maxSteps = 200;
+    const lesson::Sandbox& content = lesson::builtInSandbox(timeline.topic().info().id);
+    if (!mayLookAhead(content, timeline)) return 0;
+    StepTrace trace(timeline, timeline.step());
+    for (Step count = 1; count <= maxSteps && trace.extend(); ++count) {
+        const Event* event = milestoneEvent(trace.steps().back().events);
+        if (event && findMilestone(*event, fieldsOf(*event, timeline.setup()), content))
+            return count;
+    }
+    return 0;
 }
 
 MilestoneText milestoneText(const Narration& narration, const Timeline& timeline) {

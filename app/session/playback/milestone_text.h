@@ -31,6 +31,9 @@ MilestoneText milestoneText(const Event& event, const Setup& setup, const lesson
 // or silent step keeps the narration's first line as its headline.
 MilestoneText milestoneText(const Narration& narration, const Timeline& timeline);
 
+// The distance to the next step whose event has a headline, or 0 if there is none nearby.
+Step stepsToNextHeadline(const Timeline& timeline);
+
 // An event's fields by name, with the labels that the user has given to nodes and values.
 using EventFields = std::vector<std::pair<std::string, std::string>>;
 EventFields labeledFields(const Event& event, const Setup& setup);

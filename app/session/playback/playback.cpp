@@ -11,6 +11,7 @@
 #include "figures/spotlight.h"
 #include "lesson/stopwatch.h"
 #include "session/playback/beat_timing.h"
+#include "session/playback/milestone_text.h"
 
 namespace lockstep::session {
 
@@ -205,9 +206,18 @@ void Playback::skipToMilestone(bool isAnimated) {
     // A second click goes on to the milestone after that.
     if (isSkipping_) run_.goTo(*target_);
     if (run_.holdsBack()) return pause();
-    const Step target = isAnimated ? run_.recordNextMilestone() : 0;
+    const Step target = run_.recordNextMilestone();
     const Step here = run_.timeline().step();
-    if (target <= here + 1 || target - here > stepsAFrame) return void(run_.nextMilestone());
+    // A run without milestones, such as a healthy balancer's, goes from one decision to the next.
+    const Step steps = target > 0 || run_.hasAsker() ? 0 : stepsToNextHeadline(run_.timeline());
+    if (steps > 0) {
+        pause();
+        for (Step i = 0; i < steps; ++i)
+            run_.step();
+        return;
+    }
+    if (!isAnimated || target <= here + 1 || target - here > stepsAFrame)
+        return void(run_.nextMilestone());
     playTo(target, skipSeconds);
     isSkipping_ = target_.has_value();
 }

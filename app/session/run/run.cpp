@@ -403,7 +403,8 @@ bool Run::nextMilestone() {
         return true;
     });
     if (found && asker_) return step();
-    if (!found) message.notify("No milestone occurs in the next minute of simulated time.");
+    if (!found)
+        message.notify("No milestone is coming up. Choose an action to make something happen.");
     return found;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/panels/scenario_chooser.h"
 
+#include "lesson/topic_groups.h"
 #include "window/widgets/command_button.h"
 #include "window/widgets/plain_text.h"
 
@@ -40,13 +41,19 @@ void ScenarioChooser::fill(QMenu& menu) {
     addScenarios(menu);
     menu.addSeparator();
     menu.addAction(commandButtonLabel("restart"), this, &ScenarioChooser::restart);
-    QMenu& topics = *menu.addMenu(tr("Switch topic"));
-    for (const auto& topic : session_.catalog().topics()) {
-        const TopicInfo& info = topic->info();
-        addAlternative(topics, withoutKey(QString::fromStdString(info.title)),
-                       &info == &session_.topic(),
-                       [this, &info] { Q_EMIT topicChosen(QString::fromStdString(info.id)); });
+    // The main topics are listed directly, and the other groups in a submenu.
+    auto* others = new QMenu(tr("Other topics"), &menu);
+    for (const auto& group : lesson::groupTopics(session_.catalog(), lesson::embeddedCourses())) {
+        QMenu& list = group.isMain ? menu : *others;
+        list.addSeparator();
+        for (const TopicInterface* topic : group.topics) {
+            const TopicInfo& info = topic->info();
+            if (&info == &session_.topic()) continue;
+            list.addAction(withoutKey(QString::fromStdString(info.title)), this,
+                           [this, &info] { Q_EMIT topicChosen(QString::fromStdString(info.id)); });
+        }
     }
+    menu.addMenu(others);
 }
 
 void ScenarioChooser::restart() {
