@@ -52,9 +52,6 @@ public:
     void setDesktopMotion(bool reduced);
 
     QColor color(drawing::Ink ink) const { return theme_.color(ink); }
-    // Colours for one era after another; always shown with the era's number.
-    QColor era(std::uint32_t number) const;
-    QColor eraGround(std::uint32_t number) const;
     QFont words(double size, int weight = QFont::Normal) const;
     QFont code(double size, int weight = QFont::Normal) const;
 

@@ -22,7 +22,6 @@
 #include "window/next/asker.h"
 #include "window/next/card.h"
 #include "window/panels/header_bar.h"
-#include "window/panels/narration_bar.h"
 #include "window/panels/status_line.h"
 #include "window/presenting/presenting.h"
 #include "window/program/program_actions.h"
@@ -216,8 +215,6 @@ void MainWindow::connectParts() {
     });
     connect(files_.get(), &FileActions::opened, this, &MainWindow::showOpened);
     connect(&sheets_, &Sheets::changed, this, &MainWindow::enableCommands);
-    connect(&workspace_->narration(), &NarrationBar::othersAsked, this,
-            [this] { workspace_->showTab(Workspace::Tab::log); });
     rememberSpeeds(session_, settings_, figures_);
     connect(&session_, &Session::told, this,
             [this](const QString& sentence) { announce(*this, sentence); });

@@ -359,6 +359,7 @@ rules:
         events: [byzantine.withheld]
         values: "to {to}"
 milestones:
+  - {event: byzantine.prepared, label: "{replica} prepared", headline: "{replica} has prepared {request} and multicasts a commit."}
   - {event: byzantine.turned, label: ["{traitor} turns traitor", New traitor], headline: "{traitor} is now a traitor."}
   - {event: byzantine.lied, label: "{traitor} lies", headline: "{traitor} lies to {to}."}
   - {event: byzantine.ordered, label: "Order: {value}", headline: ["{commander} has to send the order {value} to everyone.", "The order is {value}."]}

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gmock/gmock.h>
 
-#include <random>
-
 #include "catalog/embedded.h"
 #include "figures/catalog.h"
+#include "kernel/random.h"
 #include "lesson/run.h"
 #include "session/start/tour_controller.h"
 
@@ -86,9 +85,9 @@ TEST_F(Tour, ExplainsACrashedFollowerAndALostMajority) {
 }
 
 TEST_F(Tour, RandomClicksLeaveNoPlaceholderOrWrongButton) {
-    std::mt19937 random(1);
+    Random random(1);
     for (int move = 0; move < 3000; ++move) {
-        if (random() % 12 == 0) tour.click("server/S" + std::to_string(1 + random() % 5));
+        if (random.below(12) == 0) tour.click("server/S" + std::to_string(1 + random.below(5)));
         simulation.run.step();
         ASSERT_THAT(tour.view().headline + tour.view().detail, Not(HasSubstr("{"))) << move;
         ASSERT_FALSE(leader() == "none" && tour.view().button == "Crash the leader") << move;

@@ -173,7 +173,7 @@ TEST_F(KeyboardFocus, SpacePlaysAfterAMenu) {
 
 TEST_F(KeyboardFocus, SpacePlaysAfterAFormOrAButtonThatDisablesItself) {
     clickOn(workspace().actionBar().button("partition"));
-    press(Qt::Key_End);
+    press(Qt::Key_Up);
     press(Qt::Key_Return);
     chooseSides(2);
     EXPECT_NE(fact("partition"), "none");

@@ -36,7 +36,8 @@ TEST_F(Keys, StandInTheManualAsTheWindowHasThem) {
         if (line.rfind("| ", 0) == 0 && line.find(" | `") != std::string::npos)
             written.push_back(line);
     }
-    window->presenting().presentLesson(*window->lessonPanel().shelf().find(u"raft/election"_s));
+    window->presenting().presentLesson(*window->lessonPanel().shelf().find(u"raft/lecture"_s));
+    ASSERT_NE(window->presenting().audienceWindow(), nullptr);
     std::vector<std::string> there;
     for (const window::Commands* commands : std::initializer_list<const window::Commands*>{
              &window->commands(), &window->presenting().audienceWindow()->commands()}) {

@@ -128,8 +128,14 @@ TEST_F(Learning, OneGoesOnWhereOneLeftOff) {
     EXPECT_EQ(page().overview().goOnButton()->text(), u"Continue"_s);
     EXPECT_EQ(page().overview().goOnButton()->accessibleDescription().toStdString(),
               lessons[1]->lesson.meta.title);
-    EXPECT_TRUE(courses()[0]->words().line.endsWith(u"1 completed"_s));
-    EXPECT_GT(courses()[0]->words().done, 0);
+    const QString id = QString::fromStdString(lessons[0]->lesson.meta.id);
+    const auto cards = courses();
+    const auto begun = std::find_if(cards.begin(), cards.end(), [&id](const LearnCard* card) {
+        return card->objectName() == id.section(u'/', 0, 0);
+    });
+    ASSERT_NE(begun, cards.end());
+    EXPECT_TRUE((*begun)->words().line.endsWith(u"1 completed"_s));
+    EXPECT_GT((*begun)->words().done, 0);
     // With all done nothing is left to go on with.
     for (const auto& lesson : lessons)
         finish(lesson->lesson.meta.id.c_str());

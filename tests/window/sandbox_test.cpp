@@ -186,6 +186,7 @@ TEST_F(Sandbox, ACompactSettingOffersPresetsAndLeadsToItsField) {
     start("raft");
     auto* presets = side().settings().findChild<window::PresetRow*>()->findChild<QComboBox*>();
     EXPECT_EQ(presets->currentText(), u"150–300 ms"_s);
+    presets->setFocus();
     QTest::keyClick(presets, Qt::Key_Down);
     auto* field = side().settings().editor(u"election-timeout"_s)->findChild<QLineEdit*>();
     EXPECT_EQ(field->text(), u"200..400 ms"_s);

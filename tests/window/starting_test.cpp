@@ -76,7 +76,7 @@ TEST_F(Starting, MotionFollowsTheDesktopUntilSomebodyChooses) {
 TEST_F(Starting, NothingIsCutWhereWordsAreLarge) {
     window->look().setChoice(theme::Choice::projector);
     window->look().setTextSize(1.3);
-    QApplication::processEvents();
+    settle();
     for (QLabel* label : window->startPage().findChildren<QLabel*>()) {
         if (!label->isVisible() || !label->wordWrap()) continue;
         EXPECT_GE(label->height(), label->heightForWidth(label->width()))

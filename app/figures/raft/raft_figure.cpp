@@ -16,13 +16,14 @@ bool isBeforeFirstElection(const protocol::World& world) {
 // The ring is either wide, to go above the logs, or tall, to go beside them. Up to seven servers
 // fit on a slide together with their logs. While the logs stay empty, the ring has the figure to
 // itself and asks for enough space to label every server and message.
-std::vector<Placement> clusterPlacements(const Room& room, bool hasLogs) {
+std::vector<Placement> clusterPlacements(const Room& room, bool isOpenEnded) {
     const auto servers = static_cast<double>(std::max<std::size_t>(room.servers, 3));
-    if (!hasLogs)
+    if (room.last == 0 && !isOpenEnded)
         return {{Dock::center, servers > 3 ? Size{415, 335} : Size{360, 280}, {700, 470}}};
     const Size wide{400, servers > 5 ? 260 : 280 - 20 * servers};
     const Size tall{servers == 6 || servers == 7 ? 172.0 : 280.0, 350};
-    return {{Dock::center, wide, {560, 340}}, {Dock::center, tall, {420, 470}}};
+    return {{Dock::center, wide, {560, 340}},
+            {Dock::center, tall, {isOpenEnded ? 560.0 : 420.0, 470}}};
 }
 
 std::string quietWords(const protocol::World& world) {
@@ -87,10 +88,9 @@ Diagram raftFrame(Panel cluster, const Scene& scene, const ViewState& view) {
 
 Diagram raftDiagram(const Moment& moment, const ViewState& view) {
     const Scene scene{moment, view.firstColumn, roomFor(*moment.after, view.reserved)};
-    const bool hasLogs = scene.room.last > 0 || view.isOpenEnded;
     const auto servers = std::make_shared<const ServerGraph>(describeCluster(moment, scene));
-    const Panel cluster =
-        serverGraphPanel("cluster", servers, clusterPlacements(scene.room, hasLogs), moment, view);
+    const Panel cluster = serverGraphPanel(
+        "cluster", servers, clusterPlacements(scene.room, view.isOpenEnded), moment, view);
     if (view.isFrame) return raftFrame(cluster, scene, view);
     return {quietWords(scene.after),
             describe(scene.after),

@@ -208,7 +208,7 @@ void Playback::skipToMilestone(bool isAnimated) {
     if (run_.holdsBack()) return pause();
     const Step target = run_.recordNextMilestone();
     const Step here = run_.timeline().step();
-    // A run without milestones, such as a healthy balancer's, goes from one decision to the next.
+    // A run without milestones, such as a healthy balancer's, goes from decision to decision.
     const Step steps = target > 0 || run_.hasAsker() ? 0 : stepsToNextHeadline(run_.timeline());
     if (steps > 0) {
         pause();

@@ -111,11 +111,6 @@ QFont NarrationBar::largeFont() const {
 
 QFont NarrationBar::smallFont() const { return look_.words(12.5 * enlargement_); }
 
-QString NarrationBar::moreText() const {
-    if (narration_.others == 0 || enlargement_ > 1 || plain_) return {};
-    return tr("+%n more", nullptr, narration_.others);
-}
-
 NarrationBar::Lines NarrationBar::linesFor(int width) const {
     const auto wrapped = [](const QFont& font, const QRect& room, const QString& words) {
         return QFontMetrics(font).boundingRect(room, Qt::TextWordWrap | Qt::AlignLeft, words);
@@ -127,13 +122,6 @@ NarrationBar::Lines NarrationBar::linesFor(int width) const {
                 std::max(40, width - indent - look_.pixels(24)), high);
     if (isCompact()) words.setWidth(std::max(40, words.width() - why_->width()));
     Lines lines;
-    if (const QString more = moreText(); !more.isEmpty()) {
-        const QFontMetrics metrics(smallFont());
-        const int moreWidth = metrics.horizontalAdvance(more) + 2;
-        lines.more = QRect(words.right() - moreWidth, words.top() + look_.pixels(2), moreWidth + 1,
-                           metrics.height());
-        words.setRight(lines.more.left() - look_.pixels(12));
-    }
     lines.what = words;
     lines.what.setHeight(wrapped(largeFont(), words, what()).height());
     const int last = isFixed() ? height() - look_.pixels(4) : high;
@@ -201,13 +189,6 @@ void NarrationBar::paintEvent(QPaintEvent*) {
         painter.drawText(lines_.why, flags,
                          cutTo(lines_.why, smallFont(), why().mid(lines_.startLength)));
     painter.drawText(lines_.whyStart, Qt::AlignLeft | Qt::AlignTop, why().left(lines_.startLength));
-    if (lines_.more.isEmpty()) return;
-    painter.setPen(look_.color(Ink::accent));
-    painter.drawText(lines_.more, Qt::AlignRight | Qt::AlignTop, moreText());
-}
-
-void NarrationBar::mousePressEvent(QMouseEvent*) {
-    if (narration_.others > 0) Q_EMIT othersAsked();
 }
 
 }  // namespace lockstep::window

@@ -32,19 +32,14 @@ public:
     QString why() const { return QString::fromStdString(narration_.why); }
     QSize sizeHint() const override;
 
-Q_SIGNALS:
-    void othersAsked();
-
 protected:
     void paintEvent(QPaintEvent* event) override;
-    void mousePressEvent(QMouseEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
     struct Lines {
         QRect what;
         QRect why;
-        QRect more;
         // A long explanation starts beside the first sentence, with this many characters.
         QRect whyStart;
         qsizetype startLength = 0;
@@ -53,7 +48,6 @@ private:
     bool isCompact() const { return !plain_ && enlargement_ == 1; }
     void startWhyOnFirstLine(Lines& lines) const;
     int heightOf(const Lines& lines) const;
-    QString moreText() const;
     bool isFixed() const;
     QString cutTo(const QRect& room, const QFont& font, const QString& words) const;
     QFont largeFont() const;

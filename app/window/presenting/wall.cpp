@@ -376,17 +376,20 @@ QPixmap PresentationWindow::picture() {
 }
 
 void PresentationWindow::say(const QString& sentence) {
-    const int margin = height() / 40;
-    told_->setStyleSheet(u"color: %1; background: %2; border-radius: %3px; padding: %3px;"_s.arg(
+    // In a live run, a message is small enough to fit below the headline.
+    const bool isSmall = words_->isLive() && !session_.isSettingUp();
+    const int margin = isSmall ? 2 : height() / 40;
+    QString rules = u"color: %1; background: %2; border-radius: %3px; padding: %3px;"_s.arg(
         look_.color(Ink::ground).name(), look_.color(Ink::text).name(),
-        QString::number(margin / 2)));
+        QString::number(margin / 2));
+    if (isSmall) rules += u"font-size: %1px;"_s.arg(std::max(13L, std::lround(16 * slideScale())));
+    told_->setStyleSheet(rules);
+    told_->setAlignment(isSmall ? Qt::AlignCenter : Qt::AlignLeft);
     told_->setText(sentence);
     const int wide = static_cast<int>(slides::footerArea(drawing::slideSize).width * slideScale());
     const int high = told_->heightForWidth(wide);
-    const int bottom = actionLine_->isVisible() ? actionLine_->y() : height() - margin;
-    const int top = actionLine_->isVisible() ? actionLine_->geometry().bottom() : margin / 2;
-    const bool isAtTop = words_->isLive() && !session_.isSettingUp();
-    told_->setGeometry((width() - wide) / 2, isAtTop ? top : bottom - high, wide, high);
+    const int bottom = actionLine_->isVisible() && !isSmall ? actionLine_->y() : height() - margin;
+    told_->setGeometry((width() - wide) / 2, bottom - high, wide, high);
     told_->show();
     told_->raise();
     toldTimer_.start();
