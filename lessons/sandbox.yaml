@@ -27,4 +27,4 @@ milestones:
   - {event: dial.turned, with: from, label: Link changed, headline: "The link between {from} and {to} changes."}
   - {event: dial.turned, with: server, label: Setting changed, headline: ["{dial} is now {value} for {server}.", "A setting of {server} changes."]}
   - {event: dial.turned, label: ["{dial}: {value}", "{dial}", Setting changed], headline: ["The “{dial}” setting is now {value}.", "{dial}: {value}.", "The “{dial}” setting changes."]}
-  - {event: flaw.switched, label: Flaw switched}
+  - {event: flaw.switched, label: Rule changed}

@@ -89,6 +89,7 @@ private:
         constexpr double tolerance = 0.5;
         const Slot* slot = slotOf(panel);
         if (!slot || slot->area.isEmpty()) return panel.kind != PanelKind::essential;
+        if (panel.kind == PanelKind::extra) return false;  // a new setting has made it redundant
         return std::any_of(panel.placements.begin(), panel.placements.end(), [&](const auto& one) {
             return one.minimum.width <= slot->area.width + tolerance &&
                    one.minimum.height <= slot->area.height + tolerance;

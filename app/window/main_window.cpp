@@ -427,10 +427,12 @@ bool MainWindow::showsTopic(const TopicInterface& topic) const {
 }
 
 void MainWindow::startTopic(const TopicInterface& topic, bool playing) {
+    const bool isSwitch = session_.hasRun() && &session_.timeline().topic() != &topic;
     std::string error;
     if (showsTopic(topic) || !lastRuns_->keeper().resume(topic))
         error = session_.sandbox().openTopic(topic, playing && !look_.reducedMotion());
     if (!error.empty()) return banner_->complain(QString::fromStdString(error));
+    if (isSwitch) lastRuns_->offer().hide();  // the other topic will resume where it was left
     showOpened();
 }
 

@@ -144,7 +144,7 @@ void StartPage::buildDoors(QVBoxLayout* column) {
     links->layout()->addWidget(continue_);
     links->layout()->addWidget(open);
     column->addWidget(links);
-    for (QWidget** list : {&lectures_, &lastRuns_, &recent_}) {
+    for (QWidget** list : {&lectures_, &recent_, &lastRuns_}) {
         *list = new QWidget(this);
         columnIn(*list);
         column->addWidget(*list);
@@ -190,7 +190,7 @@ void StartPage::setContinue(const QString& words) {
 // To what a narrow window has room for.
 QString StartPage::shortened(const QString& words) const {
     return QFontMetrics(look_.words(13, QFont::DemiBold))
-        .elidedText(words, Qt::ElideMiddle, look_.pixels(220));
+        .elidedText(words, Qt::ElideMiddle, look_.pixels(280));
 }
 
 // The links' actions are queued, because they can rebuild their list.

@@ -111,6 +111,8 @@ settings:
         reason: A broken rule gives every server a single point.
       - when: hand-built = yes
         reason: No effect, because every point on this ring was placed by hand.
+      - when: dial.vnodes > 3 and dial.keys < 100
+        reason: With so few keys, the counts are mostly luck. Try 1000 keys, under More settings.
   - name: keys
     label: Keys
     tooltip: The number of keys, or their names separated by spaces.

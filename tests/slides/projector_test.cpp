@@ -148,6 +148,9 @@ TEST(LiveRun, HeartbeatsGetNoTextButAnActionDoesAtOnce) {
     for (int frame = 0; frame < 200; ++frame)
         projector.tick();
     EXPECT_EQ(projector.headline(), elected);
+    projector.run("play");
+    EXPECT_EQ(projector.headline(), elected) << "nor after a pause";
+    projector.run("play");
     const auto areas = projector.layout().areas;
     projector.run(session::presentationActions(projector.simulation).front().command);
     EXPECT_EQ(projector.simulation.diagram.form(), nullptr) << "a command takes one click";

@@ -157,6 +157,9 @@ TEST_F(Asking, TheWallAsksTheRoom) {
     press(Qt::Key_1);
     EXPECT_EQ(step(), 1u);
     EXPECT_EQ(asker().answeredCount(), 1);
+    press(Qt::Key_Escape);
+    EXPECT_FALSE(asker().isOn());
+    EXPECT_TRUE(wall->isVisible());
 }
 
 }  // namespace

@@ -147,6 +147,30 @@ TEST_F(Shell, WithoutMilestonesTheButtonGoesFromPickToPick) {
     }
 }
 
+TEST_F(Shell, NextMilestoneStopsAtAViolationAndFinishesTheBallot) {
+    enter("paxos");
+    for (const QString& line :
+         {u"propose P1 x"_s, u"flaw ignores-promises on"_s, u"propose P1 y"_s}) {
+        while (session().run().nextMilestone()) {
+        }
+        EXPECT_FALSE(session().run().canStep());
+        ASSERT_EQ(session().act(line), QString());
+    }
+    const Step start = step();
+    for (const char* when : {"at first", "once it is recorded"}) {
+        session().run().goTo(start);
+        type(']');
+        ASSERT_FALSE(session().timeline().breaks().empty()) << when;
+        EXPECT_EQ(step(), session().timeline().breaks().front().step) << when;
+    }
+}
+
+TEST_F(Shell, TheNarrationNamesASettingByItsLabel) {
+    enter("balance");
+    ASSERT_EQ(session().act(u"set policy least-connections"_s), QString());
+    EXPECT_TRUE(workspace().narration().what().contains(u"Algorithm"_s));
+}
+
 TEST_F(Shell, BannersMoveAndCoverNeitherControlsNorNarration) {
     for (const QSize size : {QSize(1366, 768), QSize(1024, 768)}) {
         window->resize(size);

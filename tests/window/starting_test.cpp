@@ -230,7 +230,10 @@ TEST_F(Starting, ARunThatWasLeftIsOfferedAtOnceAndOneKeyBringsItBack) {
     elect();
     const std::uint64_t place = digest();
     EXPECT_FALSE(window->lastRuns().offer().isVisible());
-    window->startTopic(*catalog.find("ring"));
+    window->startTopic(*catalog.find("paxos"), false);
+    EXPECT_FALSE(window->lastRuns().offer().isVisible()) << "a topic resumes by itself";
+    window->startTopic(*catalog.find("raft"));
+    enter("ring");
     EXPECT_TRUE(window->lastRuns().offer().isVisible());
     settle();
     const QWidget& notice = window->lastRuns().offer();

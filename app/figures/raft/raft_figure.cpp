@@ -22,8 +22,9 @@ std::vector<Placement> clusterPlacements(const Room& room, bool isOpenEnded) {
         return {{Dock::center, servers > 3 ? Size{415, 335} : Size{360, 280}, {700, 470}}};
     const Size wide{400, servers > 5 ? 260 : 280 - 20 * servers};
     const Size tall{servers == 6 || servers == 7 ? 172.0 : 280.0, 350};
-    return {{Dock::center, wide, {560, 340}},
-            {Dock::center, tall, {isOpenEnded ? 560.0 : 420.0, 470}}};
+    // In the sandbox, the ring prefers the full height, with the logs and the tally beside it.
+    if (isOpenEnded) return {{Dock::center, tall, {560, 520}}, {Dock::center, wide, {560, 520}}};
+    return {{Dock::center, wide, {560, 340}}, {Dock::center, tall, {420, 470}}};
 }
 
 std::string quietWords(const protocol::World& world) {

@@ -51,9 +51,7 @@ Narration CaptionLines::narrate(const Timeline& timeline, const lesson::View& vi
     if (detail_ != headline_) {
         const Narration detail = unlessHidden(narrationOf(timeline, detail_, citations), view);
         lines.why = isBrief || detail.why.empty() ? detail.what : detail.what + ' ' + detail.why;
-        lines.others = detail.others;
     }
-    if (isBrief) lines.others = 0;
     return lines;
 }
 
@@ -66,7 +64,7 @@ Narration CaptionLines::narrateCause(const Timeline& timeline, const lesson::Vie
     const Event& cause = timeline.events().front();
     if (&cause == result.event) return result;
     const Telling text = told(cause, timeline.setup(), citations);
-    return unlessHidden({text.what, text.why, 0, &cause}, view);
+    return unlessHidden({text.what, text.why, &cause}, view);
 }
 
 }  // namespace lockstep::session

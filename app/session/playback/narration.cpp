@@ -6,12 +6,13 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "exercises/checking.h"
+#include "kernel/network_events.h"
+#include "session/playback/milestone_text.h"
 
 namespace lockstep::session {
 namespace {
 
-void leadWithViolation(Narration& narration, const Timeline& timeline, const Break& found,
-                       const Events& events) {
+void leadWithViolation(Narration& narration, const Timeline& timeline, const Break& found) {
     const InvariantSpec& invariant =
         timeline.topic().info().invariants[static_cast<std::size_t>(found.invariant)];
     const bool isFlawed = narration.event && narration.event->sentence.flaw;
@@ -20,7 +21,6 @@ void leadWithViolation(Narration& narration, const Timeline& timeline, const Bre
                         ? narration.what + ' ' + narration.why
                         : text::message("Expected: {invariant}", {{"invariant", invariant.claim}});
     narration.what = text::message("Invariant violated. {summary}", {{"summary", found.summary}});
-    narration.others = static_cast<int>(events.size()) - (isFlawed ? 1 : 0);
     narration.breaksPromise = true;
     narration.violated = &invariant;
 }
@@ -36,8 +36,13 @@ Narration narrate(const Moment& moment, Citations citations) {
     }
     const Event* event = mainEvent(*moment.events);
     if (!event) return {quietStep(moment), {}};
-    const Telling both = told(*event, moment.after->setup(), citations);
-    return {both.what, both.why, static_cast<int>(moment.events->size()) - 1, event};
+    const Setup& setup = moment.after->setup();
+    Telling both = told(*event, setup, citations);
+    // The event names a setting as scripts do, but the headline uses its label.
+    if (event->kind == &network::dialTurned && event->fields.size() == 2)
+        both.what =
+            milestoneText(*event, setup, lesson::builtInSandbox(setup.scenario.topic)).headline;
+    return {both.what, both.why, event};
 }
 
 Narration narrate(const Timeline& timeline, Citations citations) {
@@ -47,7 +52,7 @@ Narration narrate(const Timeline& timeline, Citations citations) {
                                       {{"steps", text::count(timeline.stepCount(), "step")}});
     }
     if (const auto breaks = timeline.currentBreaks(); !breaks.empty())
-        leadWithViolation(narration, timeline, breaks.front(), timeline.events());
+        leadWithViolation(narration, timeline, breaks.front());
     return narration;
 }
 
@@ -63,7 +68,7 @@ Narration narrateStep(const Timeline& timeline, Step step, Citations citations) 
     timeline.visitSteps(step, step, visit);
     for (const Break& found : timeline.breaks()) {
         if (found.step != step) continue;
-        leadWithViolation(narration, timeline, found, *narration.events);
+        leadWithViolation(narration, timeline, found);
         break;
     }
     return narration;

@@ -17,7 +17,6 @@ namespace lockstep::session {
 struct Narration {
     std::string what;                           // one sentence
     std::string why;                            // the rest; may be empty
-    int others = 0;                             // further events of the step that are not told here
     const Event* event = nullptr;               // of the moment's events; null at the start
     bool breaksPromise = false;                 // that is what matters most
     std::shared_ptr<const Events> events = {};  // holds `event`, if the moment is gone

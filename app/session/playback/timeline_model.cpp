@@ -170,7 +170,7 @@ std::vector<TimelineMilestone> TimelineModel::candidates(Step first, Step end) c
     std::map<const EventKind*, int> repeats;
     const auto add = [&](Step step, const Event& event, int rank) {
         if (step < first || step >= end || (!found.empty() && found.back().step >= step)) return;
-        found.push_back({step, placeOf(step), inkOf(Narration{{}, {}, 0, &event}),
+        found.push_back({step, placeOf(step), inkOf(Narration{{}, {}, &event}),
                          std::min(rank + 2 * repeats[event.kind]++, minorMilestoneRank)});
     };
     for (Step step = first; trace_ && step <= trace_->last(); ++step) {

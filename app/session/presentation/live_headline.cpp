@@ -38,8 +38,13 @@ void LiveHeadline::follow(bool fades) {
     }
     // Someone who takes a single step wants to read about it, even if it is routine.
     const Timeline& timeline = simulation_.run.timeline();
+    const bool isStepped =
+        hasActed || simulation_.playback.isStepping() || !timeline.currentBreaks().empty();
+    const Step latest = isStepped ? 0 : simulation_.playback.currentBeat().headline;
     const Narration narration =
-        unlessHidden(narrate(timeline, Citations::omit), simulation_.flow.view());
+        unlessHidden(latest > 0 ? narrateStep(timeline, latest, Citations::omit)
+                                : narrate(timeline, Citations::omit),
+                     simulation_.flow.view());
     const bool isStart = timeline.step() == 0 && !narration.breaksPromise;
     wanted_ = isStart ? scenarioLine() : lineFor(narration);
     narratedStep_.reset();

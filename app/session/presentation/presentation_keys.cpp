@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/message.h"
+#include "session/commands/commands.h"
 #include "session/presentation/presentation.h"
 
 namespace lockstep::session {
@@ -12,34 +13,41 @@ namespace {
 
 using KeyCommands = std::vector<PresentationKey>;
 
+// A command of the main window, with its usual keys unless a presentation needs others.
+PresentationKey sharedCommand(const char* id, unsigned flags = 0,
+                              std::vector<std::string> keys = {}) {
+    const CommandSpec& spec = *findCommand(id);
+    return {id, spec.label, keys.empty() ? spec.keyList() : std::move(keys), flags};
+}
+
 KeyCommands navigationKeys(bool isBrowser, PresentationMode mode) {
     using enum PresentationKey::Flag;
     if (mode == PresentationMode::liveRun) {
-        return {{"next", "Next milestone", {"Right", "]"}, repeats},
-                {"previous", "Previous milestone", {"Left", "["}, repeats},
-                {"step", "Step", {"PgDown", "Down", "Shift+Right"}, repeats | inMenu},
+        return {sharedCommand("next", repeats, {"Right", "]"}),
+                sharedCommand("previous", repeats, {"Left", "["}),
+                sharedCommand("step", repeats | inMenu, {"PgDown", "Down", "Shift+Right"}),
                 {"stepBack", "Step back", {"PgUp", "Up", "Shift+Left", ","}, repeats | inMenu},
-                {"play", "Play or pause", {"Space"}}};
+                sharedCommand("play")};
     }
     if (isBrowser && mode == PresentationMode::slide) {
         return {{"forward", "Next slide", {"PgDown", "Right", "Down", "Space"}},
                 {"back", "Previous slide", {"PgUp", "Left", "Up"}},
-                {"step", "Step", {"Shift+Right"}, repeats | inMenu},
+                sharedCommand("step", repeats | inMenu, {"Shift+Right"}),
                 {"stepBack", "Step back", {"Shift+Left", ","}, repeats},
-                {"play", "Play or pause", {"Shift+Space"}}};
+                sharedCommand("play", 0, {"Shift+Space"})};
     }
     // A clicker steps through a "what if" instead of discarding it.
     if (isBrowser) {
         return {{"forward", "Next slide", {"Shift+PgDown"}},
-                {"step", "Step", {"PgDown", "Right", "Down"}, repeats},
+                sharedCommand("step", repeats, {"PgDown", "Right", "Down"}),
                 {"stepBack", "Step back", {"PgUp", "Left", "Up", ","}, repeats},
-                {"play", "Play or pause", {"Space"}}};
+                sharedCommand("play")};
     }
     return {{"forward", "Next slide", {"PgDown"}},
             {"back", "Previous slide", {"PgUp"}},
-            {"step", "Step", {"Right"}, repeats | inMenu},
+            sharedCommand("step", repeats | inMenu, {"Right"}),
             {"stepBack", "Step back", {"Left", ","}, repeats},
-            {"play", "Play or pause", {"Space"}}};
+            sharedCommand("play")};
 }
 
 KeyCommands slideKeys(bool isBrowser, PresentationMode mode) {
@@ -50,10 +58,10 @@ KeyCommands slideKeys(bool isBrowser, PresentationMode mode) {
         {"last", "Go to end", {"End"}},
         {"slides", "Go to slide…", {"J"}},
         {"startOver", "Start over and clear the votes", {"Ctrl+Home"}},
-        {"next", "Next milestone", {"]"}, repeats},
-        {"previous", "Previous milestone", {"["}, repeats},
-        {"faster", "Faster", {"+", "="}, inMenu | repeats},
-        {"slower", "Slower", {"-"}, inMenu | repeats},
+        sharedCommand("next", repeats, {"]"}),
+        sharedCommand("previous", repeats, {"["}),
+        sharedCommand("faster", inMenu | repeats),
+        sharedCommand("slower", inMenu | repeats),
         {"askNext", "Ask the audience to predict", {"Q"}, inMenu},
         {"notes", "Presenter view", {"N"}, worksInSetUp},
         {"copySlide", "Copy slide", {"Ctrl+C"}, inMenu},
@@ -82,19 +90,19 @@ KeyCommands screenToolKeys() {
 
 KeyCommands actionKeys() {
     using enum PresentationKey::Flag;
-    KeyCommands commands{{"setUp", "Switch between Set up and Run", {"T"}, worksInSetUp},
+    KeyCommands commands{sharedCommand("setUp", worksInSetUp),
                          {"settings", "Settings", {"O"}, inMenu | desktopOnly},
                          {"whatIf", "What if: actions, flaws and settings", {"O"}, browserOnly},
-                         {"undo", "Undo", {"Ctrl+Z"}, repeats | worksInSetUp},
-                         {"redo", "Redo", {"Ctrl+Shift+Z", "Ctrl+Y"}, repeats | worksInSetUp},
-                         {"rename", "Rename", {"F2"}, repeats | worksInSetUp | desktopOnly},
+                         sharedCommand("undo", repeats | worksInSetUp),
+                         sharedCommand("redo", repeats | worksInSetUp),
+                         sharedCommand("rename", repeats | worksInSetUp | desktopOnly),
                          {"actions", "Main actions", {"C"}},
-                         {"type", "Type an action…", {"A"}},
-                         {"world", "Cluster actions", {"W"}, worksInSetUp},
-                         {"partition", "Partition the network…", {"K"}},
-                         {"part", "Isolate selected servers", {"X"}, desktopOnly},
+                         sharedCommand("type"),
+                         sharedCommand("world", worksInSetUp),
+                         sharedCommand("partition"),
+                         sharedCommand("part", desktopOnly),
                          {"isolate", "Isolate the server under the pointer", {"X"}, browserOnly},
-                         {"heal", "Heal the network", {"H"}}};
+                         sharedCommand("heal")};
     for (int digit = 1; digit <= 9; ++digit) {
         const std::string key = std::to_string(digit);
         commands.push_back({"server" + key,
@@ -105,24 +113,24 @@ KeyCommands actionKeys() {
     }
     for (int digit = 0; digit <= 9; ++digit)
         commands.push_back({"digit", {}, {std::to_string(digit)}, repeats, digit});
-    commands.push_back({"menu", "Actions for selection", {"Return"}, repeats});
+    commands.push_back(sharedCommand("menu", repeats));
     commands.push_back({"erase", "Delete the last digit", {"Backspace"}, repeats});
     return commands;
 }
 
 KeyCommands viewKeys() {
     using enum PresentationKey::Flag;
-    return {{"legend", "Legend", {"L"}, inMenu | worksInSetUp},
-            {"protocol", "Protocol summary", {"P"}},
-            {"spaceTime", "Space-time diagram", {"S"}, inMenu},
+    return {sharedCommand("legend", inMenu | worksInSetUp),
+            sharedCommand("protocol"),
+            sharedCommand("spaceTime", inMenu),
             {"charts", "Next chart", {"G"}, inMenu},
-            {"fit", "Zoom to fit", {"F"}, repeats | worksInSetUp | desktopOnly},
-            {"zoomIn", "Zoom in", {"Z"}, inMenu | repeats | worksInSetUp},
-            {"zoomOut", "Zoom out", {"Shift+Z"}, repeats | worksInSetUp},
-            {"larger", "Increase text size", {"Ctrl++", "Ctrl+="}, inMenu | repeats | worksInSetUp},
-            {"smaller", "Decrease text size", {"Ctrl+-"}, inMenu | repeats | worksInSetUp},
-            {"usualText", "Reset text size", {"Ctrl+0"}, repeats | worksInSetUp},
-            {"keys", "Keyboard shortcuts", {"?", "F1"}, worksInSetUp}};
+            sharedCommand("fit", repeats | worksInSetUp | desktopOnly, {"F"}),
+            sharedCommand("zoomIn", inMenu | repeats | worksInSetUp),
+            sharedCommand("zoomOut", repeats | worksInSetUp),
+            sharedCommand("larger", inMenu | repeats | worksInSetUp),
+            sharedCommand("smaller", inMenu | repeats | worksInSetUp),
+            sharedCommand("usualText", repeats | worksInSetUp),
+            sharedCommand("keys", worksInSetUp)};
 }
 
 }  // namespace

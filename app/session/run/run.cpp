@@ -6,6 +6,7 @@
 
 #include "base/message.h"
 #include "script/action_text.h"
+#include "session/playback/narration.h"
 #include "session/run/mend.h"
 #include "session/run/savepoints.h"
 #include "session/run/starting_state.h"
@@ -19,6 +20,15 @@ constexpr Step maxLookaheadSteps = 20'000;
 constexpr Duration maxLookaheadTime = std::chrono::seconds(60);
 // Each undo step can keep a whole timeline in memory.
 constexpr std::size_t maxUndoSteps = 40;
+
+// Returns 0 if there is none.
+Step nextRecordedMilestone(const Timeline& timeline) {
+    const std::optional<Break> violation = firstViolation(timeline);
+    const Step next = violation && violation->step > timeline.step() ? violation->step : 0;
+    for (const Mark& mark : timeline.marks())
+        if (mark.step > timeline.step()) return next > 0 ? std::min(next, mark.step) : mark.step;
+    return next;
+}
 
 }  // namespace
 
@@ -364,20 +374,28 @@ void Run::advanceWhile(FunctionRef<bool(std::optional<Time>)> isDue, bool consul
 }
 
 // Plays a copy of the world, so that an unsuccessful search records nothing. Returns 0 in that
-// case.
+// case. The run's first violation and the step that leaves it idle count as milestones.
 Step Run::stepsToNextMilestone() const {
+    // Checking a step costs a copy of the world.
+    const Step checkedSteps = firstViolation(*timeline_) ? 0 : 300;
     const auto copy = timeline_->world().clone();
     const Time latest = copy->now() + maxLookaheadTime;
     Events events;
     for (Step count = 1; count <= maxLookaheadSteps; ++count) {
         const auto due = copy->next();
-        if (!due || due->time > latest) return 0;
+        if (!due) return count - 1;
+        if (due->time > latest) return 0;
+        const auto before = count <= checkedSteps ? copy->clone() : nullptr;
         events.clear();
         copy->setNow(due->time);
         copy->play(due->action, &events);
         for (const Event& event : events) {
             if (event.kind->weight == Weight::milestone) return count;
         }
+        std::vector<Violation> violations;
+        Verdicts verdicts(&violations);
+        if (before) copy->check(*before, verdicts);
+        if (!violations.empty()) return count;
     }
     return 0;
 }
@@ -387,14 +405,11 @@ bool Run::nextMilestone() {
     if (holdsBack()) return false;
     bool found = false;
     apply(Move::step, [&](Timeline& timeline) {
-        const std::vector<Mark> marks = timeline.marks();
-        const auto next = std::find_if(marks.begin(), marks.end(), [&](const Mark& mark) {
-            return mark.step > timeline.step();
-        });
-        found = next != marks.end();
+        const Step next = nextRecordedMilestone(timeline);
+        found = next > 0;
         // Stop one step early if the user is to predict the milestone.
         const Step before = asker_ ? 1 : 0;
-        timeline.seek(found ? next->step - before : timeline.stepCount());
+        timeline.seek(found ? next - before : timeline.stepCount());
         if (found) return true;
         const Step steps = stepsToNextMilestone();
         found = steps > 0;
@@ -411,8 +426,7 @@ bool Run::nextMilestone() {
 Step Run::recordNextMilestone() {
     if (asker_) return 0;
     const Step here = timeline_->step();
-    for (const Mark& mark : timeline_->marks())
-        if (mark.step > here) return mark.step;
+    if (const Step next = nextRecordedMilestone(*timeline_); next > 0) return next;
     timeline_->seek(timeline_->stepCount());
     const Step steps = stepsToNextMilestone();
     for (Step i = 0; i < steps; ++i)

@@ -120,7 +120,8 @@ PredictionText PredictionController::text() const {
             text::message("{right} of {count} correct", {{"right", right_}, {"count", answered_}});
     if (!question_) {
         shown.hint =
-            "Click Step or Play. Lockstep pauses before each key event and asks you to predict it.";
+            "Step forward or play. Lockstep pauses before each key event and asks you to predict "
+            "it.";
         return shown;
     }
     if (!question_->given.empty())

@@ -4,6 +4,7 @@
 #include <QAction>
 #include <QFileDialog>
 #include <QGridLayout>
+#include <algorithm>
 
 #include "exporting/exporting.h"
 #include "figures/kit/chart_panel.h"
@@ -74,6 +75,8 @@ void ChartsPanel::refresh() {
     if (!isVisible() || !session_.hasRun()) return;
     for (std::size_t i = 0; i < views_.size(); ++i) {
         views_[i]->setMinimumHeight(look_.pixels(170));
+        // A chart's size hint grows with the chart, which would push its axis out of view.
+        views_[i]->setMaximumHeight(std::max(look_.pixels(170), height() - look_.pixels(40)));
         views_[i]->show(figures::chartOf(session_.timeline(), specs_[i], views_[i]->columns()),
                         look_.theme(), look_.textSize());
     }

@@ -82,7 +82,8 @@ void NarrationBar::readAloud() {
 
 void NarrationBar::grow() {
     if (shownWidth_ == 0) return;  // not laid out yet
-    why_->adjustSize();
+    // Its size hint lags behind a change of the text size.
+    why_->resize(look_.pixels(54), look_.pixels(28));
     why_->move(width() - why_->width() - look_.pixels(16), look_.pixels(2));
     lines_ = linesFor(shownWidth_);
     if (isFixed()) return;

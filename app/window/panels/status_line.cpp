@@ -101,6 +101,9 @@ void StatusLine::refresh() {
     QString text;
     if (session_.isSettingUp()) {
         offer({}, {});
+    } else if (session_.playback().explanation() && session_.playback().isPlaying()) {
+        text = tr("Replaying only the events that led to this one.");
+        offer({}, {});
     } else if (session_.lesson().hasLeft()) {
         text = tr("You are outside the lesson.");
         offer(tr("Return"), [this] { session_.lesson().returnToPage(); });
@@ -109,7 +112,7 @@ void StatusLine::refresh() {
         offer(tr("Go to end"), [this] { session_.run().goToTip(); });
     } else if (session_.timeline().branches().size() > 1) {
         const auto branches = session_.timeline().branches();
-        text = tr("At the end of %1.")
+        text = tr("You are on %1. The run’s other branches are kept.")
                    .arg(QString::fromStdString(
                        branches[static_cast<std::size_t>(session_.timeline().branch())].name));
         offer({}, {});

@@ -120,7 +120,7 @@ void PresentationWindow::build(NextAsker& asker) {
     words_ = new PresentationText(*player_, session_, look_, figures_, content_);
     view_ = new StageView(session_, look_, figures_, forms_.get(), words_);
     spaceTime_ = new SpaceTimeView(session_, look_, *forms_, *view_->stage(), words_);
-    question_ = new NextCard(asker, session_, panelLook_, 1, words_);
+    question_ = new NextCard(asker, session_, panelLook_, 1.2, words_);
     question_->setColumns(1);
     settings_ = new SettingsPanel(session_, panelLook_, words_);
     settings_->hide();
@@ -208,8 +208,9 @@ drawing::Rect PresentationWindow::messageArea() const {
 
 // The toolbar uses the headline bar's upper margin, to cover less of the diagram.
 int PresentationWindow::toolbarBottom() const {
-    const QRect bar = words_->toWidget(slides::headlineBar(words_->page().size));
-    return (words_->isLive() ? bar.top() : height() - bar.height() / 4) + bar.height() / 8;
+    const auto bar =
+        static_cast<int>(slides::headlineBar(drawing::slideSize).height * slideScale());
+    return height() - (words_->isLive() ? bar : bar / 4) + bar / 8;
 }
 
 QRect PresentationWindow::menuArea() const {
@@ -407,6 +408,7 @@ void PresentationWindow::escape() {
     if (!settings_->isHidden()) return toggleSettings();
     told_->hide();
     if (showsSpaceTime_ || chart_) return showDiagram();
+    if (!question_->isHidden()) return commands_->find(u"askNext"_s)->trigger();
     player_->view().isExploring ? player_->back() : void(close());
 }
 

@@ -63,7 +63,11 @@ void PresentationText::paintEvent(QPaintEvent*) {
     if (session_.isSettingUp()) return;
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setTransform(slideTransform());
+    // A menu takes its room from a live run's diagram, and the headline stays as it is.
+    const double fullScale = width() / page().size.width;
+    const bool keepsSize = menuWidth_ > 0 && isLive() && chart().marks.empty();
+    painter.setTransform(keepsSize ? QTransform::fromScale(fullScale, fullScale)
+                                   : slideTransform());
     theme::FigurePainter(painter, look_.theme()).paint(page(), false);
     if (!outline_) return;
     constexpr double lineWidth = 3;

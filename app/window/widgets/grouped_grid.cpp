@@ -108,7 +108,8 @@ void GroupedGrid::arrange() {
 }
 
 bool GroupedGrid::event(QEvent* event) {
-    if (event->type() == QEvent::LayoutRequest) {
+    // A hidden grid does not hear that its cards have changed.
+    if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Show) {
         updateGeometry();
         arrange();
     }

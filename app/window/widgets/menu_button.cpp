@@ -37,6 +37,8 @@ MenuButton::MenuButton(const QString& label, const Look& look, QWidget* parent)
     entries->setToolTipsVisible(true);
     entries->setAccessibleName(label);
     setMenu(entries);
+    // The button gets no Leave event while its menu has the mouse.
+    connect(entries, &QMenu::aboutToHide, this, [this] { setAttribute(Qt::WA_UnderMouse, false); });
 }
 
 void MenuButton::paintEvent(QPaintEvent*) {
