@@ -7,6 +7,9 @@
 
 namespace lockstep::web::msg {
 
+// `svg` embeds its fonts. `svgOffice` has outlines, because office programs ignore those fonts.
+enum class ExportFormat { svg, svgOffice, png, pptx, pdf, clipboard };
+
 struct OnScreen {
     bool screen;
 };
@@ -78,7 +81,7 @@ namespace lockstep::web::request {
 
 struct BeginExport : Query<std::variant<msg::ExportNames, msg::Failure>> {
     msg::ExportSource source;
-    std::string format;  // empty for the default
+    std::optional<msg::ExportFormat> format;
 };
 struct SetExportField : Query<void>, msg::FieldChange {};
 struct PreviewExport : Query<msg::ExportPreview> {};
@@ -97,7 +100,7 @@ struct ZipFiles : Query<std::string> {
 };
 // The diagram as it is on screen, without the dialog.
 struct ExportScreen : Query<msg::Exported> {
-    std::string format;
+    msg::ExportFormat format;
 };
 
 }  // namespace lockstep::web::request

@@ -127,7 +127,7 @@ struct Thumbnail : Query<msg::Thumbnail> {
 // There are no files if the figure cannot be opened.
 struct ExportFromGallery : Query<msg::Exported> {
     msg::FigureSource source;
-    std::string format;
+    msg::ExportFormat format;
 };
 struct NewFigureRun : Query<Nullable<msg::SandboxRun>>, msg::TopicId {};
 // These two return an error, which is empty on success.
@@ -146,7 +146,7 @@ struct FigureText : Query<std::string> {};
 struct FigureRun : Query<Nullable<msg::SandboxRun>> {};
 struct ExportFromBuilder : Query<msg::Exported> {
     std::string name;
-    std::string format;
+    msg::ExportFormat format;
 };
 
 }  // namespace lockstep::web::request

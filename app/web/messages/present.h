@@ -180,7 +180,7 @@ struct ForfeitWarning : Query<Nullable<msg::Forfeit>> {
 };
 struct RecordRevealed : Query<void>, msg::LessonId {};
 struct ExportSlide : Query<msg::Exported> {
-    std::string format;
+    msg::ExportFormat format;
 };
 struct SlidePage : Query<msg::SlidePicture> {};
 struct SlideList : Query<msg::SlideList> {};

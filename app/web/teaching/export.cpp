@@ -34,11 +34,12 @@ std::optional<publish::ScreenView> screenViewOf(const Extension& engine) {
         stage.run.shownTime(), isSetUp);
 }
 
-std::string chosenFormatName(const publish::ExportChoices& choices) {
+msg::ExportFormat chosenFormat(const publish::ExportChoices& choices) {
     using exporting::Format;
-    if (choices.format == Format::svg) return choices.outlines ? "svg-office" : "svg";
-    if (choices.format == Format::pptx) return "pptx";
-    return choices.format == Format::pdf ? "pdf" : "png";
+    using Chosen = msg::ExportFormat;
+    if (choices.format == Format::svg) return choices.outlines ? Chosen::svgOffice : Chosen::svg;
+    if (choices.format == Format::pptx) return Chosen::pptx;
+    return choices.format == Format::pdf ? Chosen::pdf : Chosen::png;
 }
 
 class ExportSession {
@@ -56,7 +57,7 @@ public:
             choices_.from = 0;
             choices_.to = source_->lastStep().value_or(0);
         }
-        if (!request.format.empty()) choices_.format = exportFormatNamed(request.format);
+        if (request.format) choices_.format = writerFormat(*request.format);
         if (!hasNotes_) choices_.notes = choices_.notesPages = false;
         return msg::ExportNames{.title = source_->title(), .fileName = source_->fileName()};
     }
@@ -101,7 +102,7 @@ public:
     msg::ExportStart start(const request::StartExport& request) {
         publish::ExportChoices choices = choices_;
         if (request.isCopy) choices.format = exporting::Format::png;
-        job_.emplace(source_.value(), choices, engine_.context.figures, chosenFormatName(choices),
+        job_.emplace(source_.value(), choices, engine_.context.figures, chosenFormat(choices),
                      choices.transparent);
         return {.images = job_->imagesToConvert(), .isArchive = job_->isArchive()};
     }

@@ -53,10 +53,12 @@ std::string withPngMetadata(std::string png, const msg::Raster& raster) {
 
 }  // namespace
 
-exporting::Format exportFormatNamed(const std::string& name) {
-    if (name == "pptx") return exporting::Format::pptx;
-    if (name == "pdf") return exporting::Format::pdf;
-    return name.starts_with("svg") ? exporting::Format::svg : exporting::Format::png;
+exporting::Format writerFormat(msg::ExportFormat format) {
+    using Chosen = msg::ExportFormat;
+    if (format == Chosen::pptx) return exporting::Format::pptx;
+    if (format == Chosen::pdf) return exporting::Format::pdf;
+    const bool isSvg = format == Chosen::svg || format == Chosen::svgOffice;
+    return isSvg ? exporting::Format::svg : exporting::Format::png;
 }
 
 std::string writeExportFile(std::string_view bytes) {
@@ -90,12 +92,13 @@ void addExportFileQueries(Queries& queries) {
 
 exporting::SvgHooks ExportFiles::hooks() {
     exporting::SvgHooks result;
-    if (options_.format == "pdf") return result;  // printed with the page's own fonts
+    if (options_.format == msg::ExportFormat::pdf)
+        return result;  // printed with the page's own fonts
     result.subset = [](drawing::Face face, drawing::Weight weight,
                        const std::set<char32_t>& letters) {
         return exporting::fontSubset(bundledFont(theme::fontFileName(face, weight)), letters);
     };
-    if (options_.format == "svg") return result;
+    if (options_.format == msg::ExportFormat::svg) return result;
     // Bitmaps use outlines too, because Safari draws an SVG image before its fonts have loaded.
     result.outlines = [this](const drawing::Text& text) {
         const char* name = theme::fontFileName(text.face, text.weight);
@@ -106,7 +109,7 @@ exporting::SvgHooks ExportFiles::hooks() {
 }
 
 void ExportFiles::addPicture(const drawing::Figure& figure, const std::string& baseName) {
-    const exporting::Format format = exportFormatNamed(options_.format);
+    const exporting::Format format = writerFormat(options_.format);
     const double scale = options_.scale * options_.larger;
     if (format == exporting::Format::pptx) {
         exporting::PptxWriter writer({options_.palette, figure.title, true, scale});
@@ -140,9 +143,9 @@ void ExportFiles::addPptx(exporting::PptxWriter& writer, const std::string& base
 msg::Exported ExportFiles::take() { return {.files = std::exchange(files_, {})}; }
 
 msg::Exported exportDocument(const builder::Document& document, const figures::TopicFigures& topic,
-                             const std::string& baseName, const std::string& format) {
-    const auto pictures = publish::picturesOf(document, topic, exportFormatNamed(format));
-    if (format == "clipboard")
+                             const std::string& baseName, msg::ExportFormat format) {
+    const auto pictures = publish::picturesOf(document, topic, writerFormat(format));
+    if (format == msg::ExportFormat::clipboard)
         return exportFigure(pictures.figure, document.theme, baseName, format);
     ExportFiles files({format, {document.theme}, pictures.scale});
     files.addPicture(pictures.figure, baseName);
@@ -151,8 +154,8 @@ msg::Exported exportDocument(const builder::Document& document, const figures::T
 }
 
 msg::Exported exportFigure(const drawing::Figure& figure, theme::Kind theme,
-                           const std::string& baseName, const std::string& format) {
-    const bool isBitmap = exportFormatNamed(format) == exporting::Format::png;
+                           const std::string& baseName, msg::ExportFormat format) {
+    const bool isBitmap = writerFormat(format) == exporting::Format::png;
     ExportFiles files({format, {theme}, isBitmap ? publish::resolutionFor(figure) : 1});
     files.addPicture(figure, baseName);
     return files.take();

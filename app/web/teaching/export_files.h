@@ -13,12 +13,11 @@ namespace lockstep::web {
 
 // A worksheet gives two files.
 msg::Exported exportDocument(const builder::Document& document, const figures::TopicFigures& topic,
-                             const std::string& baseName, const std::string& format);
+                             const std::string& baseName, msg::ExportFormat format);
 msg::Exported exportFigure(const drawing::Figure& figure, theme::Kind theme,
-                           const std::string& baseName, const std::string& format);
+                           const std::string& baseName, msg::ExportFormat format);
 
-// The format that the page calls by this name.
-exporting::Format exportFormatNamed(const std::string& name);
+exporting::Format writerFormat(msg::ExportFormat format);
 
 // Returns the path of a new file, which the page must delete.
 std::string writeExportFile(std::string_view bytes);
@@ -31,7 +30,7 @@ void addExportFileQueries(Queries& queries);
 class ExportFiles {
 public:
     struct Options {
-        std::string format;
+        msg::ExportFormat format;
         theme::Palette palette;
         double scale = 1;   // a bitmap's resolution, in multiples of 96 pixels per inch
         double larger = 1;  // enlarges the figure itself

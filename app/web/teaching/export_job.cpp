@@ -11,7 +11,7 @@
 namespace lockstep::web {
 
 ExportJob::ExportJob(publish::ExportSource& source, const publish::ExportChoices& choices,
-                     const figures::FigureCatalog& figures, const std::string& format,
+                     const figures::FigureCatalog& figures, msg::ExportFormat format,
                      bool transparent)
     : plan_(planFor(source, choices)),
       slides_(chosenSlides(source, choices)),

@@ -11,7 +11,7 @@ class ExportJob {
 public:
     // The choices must select a slide. `format` is the page's name for theirs.
     ExportJob(publish::ExportSource& source, const publish::ExportChoices& choices,
-              const figures::FigureCatalog& figures, const std::string& format, bool transparent);
+              const figures::FigureCatalog& figures, msg::ExportFormat format, bool transparent);
     ExportJob(const ExportJob&) = delete;
     ExportJob& operator=(const ExportJob&) = delete;
 

@@ -140,7 +140,7 @@ void addOpenFigureQueries(const Extension& engine, const SharedBuilder& open) {
         const builder::BuilderController& controller = open->value().controller();
         const std::string& name = request.name;
         // A copy is what the preview shows, but a download has both a worksheet and its solution.
-        if (request.format == "clipboard")
+        if (request.format == msg::ExportFormat::clipboard)
             return exportFigure(controller.composition().figure, controller.document().theme, name,
                                 request.format);
         return exportDocument(controller.document(), controller.topic(), name, request.format);

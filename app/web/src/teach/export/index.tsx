@@ -12,7 +12,7 @@ let closeOpenDialog: (() => void) | undefined;
 export function openExport(store: Store, source: Source, format?: 'pptx' | 'pdf'): void {
     closeOpenDialog?.();
     if (store.view.kind === 'sandbox' && store.view.stage.isPlaying) store.send({ call: 'play' });
-    const names = store.query('beginExport', { source, format: format ?? '' });
+    const names = store.query('beginExport', { source, ...(format && { format }) });
     if ('error' in names) {
         store.tell(names.error);
         return;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Short names for the messages of messages/export.h, and the formats that the page offers.
-import type { Raster } from '../../protocol';
+import type { ExportFormat, Raster } from '../../protocol';
 
 export type {
     Exported,
@@ -11,7 +11,6 @@ export type {
     Raster,
 } from '../../protocol';
 
-/** 'svg' embeds its fonts. 'svg-office' has outlines, because office programs ignore those fonts. */
-export type FileFormat = 'svg' | 'svg-office' | 'png' | 'pptx';
-export type Format = FileFormat | 'pdf';
+export type Format = Exclude<ExportFormat, 'clipboard'>;
+export type FileFormat = Exclude<Format, 'pdf'>;
 export type PixelSize = Pick<Raster, 'width' | 'height'>;

@@ -95,7 +95,7 @@ function PreviewTools({ session }: { session: FigureSession }) {
 function Side({ session }: { session: FigureSession }) {
     const { store, exporter } = session;
     const [chosen, setChosen] = useState(() => readPreference('figure-format'));
-    const format = formats.find((one) => one.format === chosen)?.format ?? 'svg-office';
+    const format = formats.find((one) => one.format === chosen)?.format ?? 'svgOffice';
     const copy = () => {
         void copyPicture(store, exporter).then((isCopied) => {
             if (isCopied) store.tell(session.view.content.copiedMessage);

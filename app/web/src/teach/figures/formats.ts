@@ -2,7 +2,7 @@
 import type { Format } from '../export/files';
 
 export const formats: { format: Format; label: string; detail: string }[] = [
-    { format: 'svg-office', label: 'SVG', detail: 'Sharp at any size, for slides and documents' },
+    { format: 'svgOffice', label: 'SVG', detail: 'Sharp at any size, for slides and documents' },
     { format: 'png', label: 'PNG', detail: 'A bitmap that works everywhere' },
     { format: 'pptx', label: 'PPTX', detail: 'A PowerPoint slide with editable shapes' },
     { format: 'pdf', label: 'PDF', detail: 'Opens the print dialog, for a PDF file or paper' },

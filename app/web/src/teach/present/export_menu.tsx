@@ -10,7 +10,7 @@ const pictureEntries = [
     ['clipboard', 'Copy this slide'],
     ['png', 'Download this slide as PNG'],
     ['svg', 'Download this slide as SVG for the web'],
-    ['svg-office', 'Download this slide as SVG for office apps'],
+    ['svgOffice', 'Download this slide as SVG for office apps'],
 ] as const;
 
 /** Call this directly from a click or a key press. */
