@@ -27,7 +27,8 @@ add_library(lockstep_web STATIC EXCLUDE_FROM_ALL
     engine/settings.cpp
     engine/stage.cpp
     engine/task_cards.cpp
-    engine/timeline_track.cpp)
+    engine/timeline_track.cpp
+    engine/tour_screen.cpp)
 target_link_libraries(lockstep_web PUBLIC
     lockstep_grading lockstep_practice lockstep_slides lockstep_suspend_data lockstep_svg
     nlohmann_json::nlohmann_json
@@ -55,7 +56,8 @@ if(EMSCRIPTEN)
   lockstep_folders_with(exercises "${PROJECT_SOURCE_DIR}/core/exercises" CMakeLists.txt)
   list(TRANSFORM exercises PREPEND exercises_)
   foreach(library figures_cards figures_overlays figures_rings figures_sheets grading io lesson
-      practice script session sheets slides suspend_data table ${topicFigures} ${exercises})
+      practice script session sheets slides suspend_data table web web_codec web_teaching
+      ${topicFigures} ${exercises})
     target_compile_options(lockstep_${library} PRIVATE -Oz)
   endforeach()
   # So does the card graph, although it is part of the catalog.

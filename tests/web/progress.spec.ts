@@ -68,6 +68,7 @@ test('a missed question comes back for review the next day', async ({ page }) =>
     await answerOn(page, 1);
     await page.goto('#/');
     await expect(page.getByText('Nothing is due today')).toBeVisible();
+    await expect(page.locator('.tour')).toHaveCount(0);
     await page.clock.setFixedTime(Date.now() + 25 * 3_600_000);
     await page.reload();
     await expect(page.getByText('1 question is due')).toBeVisible();

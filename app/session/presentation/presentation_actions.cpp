@@ -22,7 +22,9 @@ std::vector<SandboxView::Button> presentedButtons(const Simulation& simulation) 
 
 std::string presentedCommand(const SandboxAction& action) { return "action/" + action.verb; }
 
-figures::Response presentedResponse(const SandboxAction& action, const Run& run) {
+}  // namespace
+
+figures::Response responseToAction(const SandboxAction& action, const Run& run) {
     const std::vector<Offer> offers = offersFor(action, run.timeline());
     if (offers.empty()) return {figures::rejected("This action has no target right now.")};
     if (actsAtOnce(action, offers)) return responseTo(offers.front(), run.timeline());
@@ -33,8 +35,6 @@ figures::Response presentedResponse(const SandboxAction& action, const Run& run)
     }
     return figures::showForm(std::move(menu));
 }
-
-}  // namespace
 
 std::vector<PresentationAction> presentationActions(const Simulation& simulation) {
     std::vector<PresentationAction> actions;
@@ -51,7 +51,7 @@ bool runPresentationAction(Simulation& simulation, std::string_view command) {
     figures::Form menu{"Actions"};
     for (const SandboxView::Button& button : presentedButtons(simulation)) {
         const auto press = [action = button.action, &simulation] {
-            return presentedResponse(action, simulation.run);
+            return responseToAction(action, simulation.run);
         };
         if (command == presentedCommand(button.action)) {
             simulation.diagram.respond(press());

@@ -6,8 +6,12 @@
 #include <string_view>
 #include <vector>
 
+#include "figures/form.h"
+
 namespace lockstep::session {
 
+class Run;
+struct SandboxAction;
 struct Simulation;
 
 struct PresentationAction {
@@ -16,6 +20,9 @@ struct PresentationAction {
     std::string tooltip;  // or why it is disabled
     bool isEnabled = true;
 };
+
+// Acts at once, or offers a menu of targets.
+figures::Response responseToAction(const SandboxAction& action, const Run& run);
 
 // Both require a run.
 std::vector<PresentationAction> presentationActions(const Simulation& simulation);

@@ -7,19 +7,13 @@
 
 #include "drawing/item_id.h"
 #include "lesson/run.h"
+#include "session/playback/milestone_text.h"
 
 namespace lockstep::session {
 namespace {
 
 // A start page that is left open stops playing after a few minutes.
 constexpr Step maxUnattendedSteps = 600;
-
-void fillTourField(std::string& sentence, const std::string& name, const std::string& value) {
-    const std::string placeholder = '{' + name + '}';
-    for (std::size_t at = sentence.find(placeholder); at != std::string::npos;
-         at = sentence.find(placeholder, at + value.size()))
-        sentence.replace(at, placeholder.size(), value);
-}
 
 }  // namespace
 
@@ -110,15 +104,11 @@ void TourController::noticeSteps() {
 void TourController::show(const Caption& caption, const Event* event) {
     const Setup& setup = simulation_.run.timeline().setup();
     const std::optional<ServerId> server = target();
-    std::vector<std::pair<std::string, std::string>> fields;
+    EventFields fields;
     if (event) fields = fieldsOf(*event, setup);
     if (server) fields.emplace_back("target", setup.name(*server));
-    view_.headline = caption.headline;
-    view_.detail = caption.detail;
-    for (const auto& [name, value] : fields) {
-        fillTourField(view_.headline, name, value);
-        fillTourField(view_.detail, name, value);
-    }
+    view_.headline = fillFirstTemplate({{caption.headline, {}}}, fields, std::string::npos);
+    view_.detail = fillFirstTemplate({{caption.detail, {}}}, fields, std::string::npos);
     view_.button = holds(content_.stuck) ? "Restart a server" : server ? content_.button : "Next";
     view_.isDone = view_.isDone || caption.isLast;
     lesson::View diagram;

@@ -16,6 +16,7 @@
 #include "web/engine/sandbox_screen.h"
 #include "web/engine/scripts.h"
 #include "web/engine/set_up.h"
+#include "web/engine/tour_screen.h"
 
 namespace lockstep::web {
 
@@ -96,6 +97,10 @@ void Engine::addSetupQueries() {
 
 void Engine::addOpenCommands() {
     commands_.on<request::Close>([] {});
+    commands_.on<request::OpenTour>([this] {
+        auto tour = std::make_unique<TourScreen>(context_);
+        if (tour->start(!context_.reducesMotion)) screen_ = std::move(tour);
+    });
     commands_.on<request::OpenLesson>(
         [this](const auto& request) { error_ = openLesson(request); });
     commands_.on<request::OpenReview>([this](const auto& request) {
@@ -123,11 +128,7 @@ void Engine::addOpenCommands() {
     });
     commands_.on<request::OpenSandbox>([this](const auto& request) {
         auto sandbox = std::make_unique<SandboxScreen>(context_);
-        if (request.script) {
-            error_ = sandbox->openScript(*request.script);
-        } else if (!request.resumes || !sandbox->resumeTopic(request.topic)) {
-            error_ = sandbox->openTopic(request.topic, request.scenario);
-        }
+        error_ = sandbox->open(request);
         if (!error_.empty()) return;
         if (request.isSetUp) sandbox->setUp().openAtStart();
         sandbox->setUp().restore(request.draft);
@@ -155,6 +156,8 @@ void Engine::addRunFileRequests() {
         if (!runFile_) return;
         auto sandbox = std::make_unique<SandboxScreen>(context_);
         sandbox->openRun(runFile_);
+        // A run without a name is a copy for exporting, which must not be resumed later.
+        if (runFile_->fileName.empty()) context_.runs.erase(runFile_->timeline->topic().info().id);
         sandbox->setUp().restore(request.draft);
         screen_ = std::move(sandbox);
     });
@@ -218,11 +221,11 @@ bool Engine::dispatch(const Json& request, msg::Reply& reply) {
         if (stage) input_.commands.at(name)(*stage, request);
         return true;
     }
-    if (input_.queries.contains(name)) {
+    const bool isOfScreen = screen_ && screen_->queries.contains(name);
+    if (!isOfScreen && input_.queries.contains(name)) {
         reply.result = stage ? input_.queries.at(name)(*stage, request) : RawJson();
         return false;
     }
-    const bool isOfScreen = screen_ && screen_->queries.contains(name);
     reply.result = (isOfScreen ? screen_->queries : queries_).at(name)(request);
     return false;
 }

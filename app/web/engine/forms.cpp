@@ -79,15 +79,4 @@ void askForTarget(Stage& stage, const session::TargetPicker& picker) {
     stage.diagram.respond(targetMenu(stage, picker));
 }
 
-void askForTarget(Stage& stage, const session::SandboxAction& action) {
-    const std::vector<Offer> offers = session::offersFor(action, stage.timeline());
-    if (session::actsAtOnce(action, offers)) return stage.diagram.perform(offers.front());
-    session::TargetPicker picker{action.label};
-    for (const Offer& offer : offers) {
-        const auto next = [offer] { return session::TargetPicker{{}, {}, offer}; };
-        picker.choices.push_back({offer.label, {}, offer.refusal, next});
-    }
-    askForTarget(stage, picker);
-}
-
 }  // namespace lockstep::web

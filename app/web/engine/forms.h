@@ -10,8 +10,7 @@ namespace lockstep::web {
 msg::Form formMessage(const session::OpenForm& open);
 inline msg::Form panelMessage(const figures::Form& panel) { return formMessage({panel, {}, {}}); }
 
-// These act at once if there is nothing to choose.
+// Acts at once if there is nothing to choose.
 void askForTarget(Stage& stage, const session::TargetPicker& picker);
-void askForTarget(Stage& stage, const session::SandboxAction& action);
 
 }  // namespace lockstep::web

@@ -6,6 +6,7 @@
 #include "catalog/embedded.h"
 #include "io/read_file.h"
 #include "lesson/misconceptions.h"
+#include "lesson/start_content.h"
 #include "lesson/topic_groups.h"
 #include "script/text.h"
 #include "session/library/shelf_text.h"
@@ -124,6 +125,15 @@ std::vector<msg::LessonCard> Library::lessonCards(const session::ShelfLessons& l
     return cards;
 }
 
+msg::TopicCard Library::topicCard(const TopicInfo& info) const {
+    return {.topic = info.id,
+            .name = info.title,
+            .description = info.summary,
+            .line = "",
+            .share = 0,
+            .emblem = emblem(info.id)};
+}
+
 msg::TopicCard Library::courseCard(const session::ShelfCourse& course) const {
     const session::CourseProgress progress = session::progressIn(course, context_.shelf);
     // A pack has no emblem of its own, so it borrows its first lesson's.
@@ -177,6 +187,10 @@ msg::Overview Library::overview(bool isPackage) {
                                      .lessons = lessonCards(shelf.added()),
                                      .canPractice = !context_.ownPractice.empty()},
                        .next = !next && !staysInPackage ? nextLesson(shelf.lessons()) : next};
+    for (const std::string& id : lesson::startContent().mainTopics) {
+        if (const TopicInterface* topic = context_.catalog.find(id))
+            page.mainTopics.push_back(topicCard(topic->info()));
+    }
 
     session::ReviewSchedule schedule(shelf);
     context_.hasSaved = schedule.notice(context_.today);
@@ -220,15 +234,8 @@ std::vector<msg::TopicGroup> Library::topics() const {
     for (const lesson::TopicGroup& group :
          lesson::groupTopics(context_.catalog, lesson::embeddedCourses())) {
         std::vector<msg::TopicCard> cards;
-        for (const TopicInterface* topic : group.topics) {
-            const TopicInfo& info = topic->info();
-            cards.push_back({.topic = info.id,
-                             .name = info.title,
-                             .description = info.summary,
-                             .line = "",
-                             .share = 0,
-                             .emblem = emblem(info.id)});
-        }
+        for (const TopicInterface* topic : group.topics)
+            cards.push_back(topicCard(topic->info()));
         groups.push_back({.name = group.name, .cards = std::move(cards)});
     }
     return groups;

@@ -19,6 +19,7 @@ private:
     Nullable<msg::Course> course(const std::string& key);
     std::vector<msg::TopicGroup> topics() const;
     msg::SearchResults search(const std::string& query) const;
+    msg::TopicCard topicCard(const TopicInfo& info) const;
     msg::TopicCard courseCard(const session::ShelfCourse& course) const;
     std::vector<msg::LessonCard> lessonCards(const session::ShelfLessons& lessons) const;
     msg::LessonCard lessonCard(const session::ShelfLesson& listed) const;

@@ -9,12 +9,12 @@
 #include "script/recording.h"
 #include "session/diagram/item_menu.h"
 #include "session/playback/narration.h"
+#include "session/presentation/presentation_actions.h"
 #include "session/run/autosave.h"
 #include "session/run/mend.h"
 #include "session/sandbox/compact_settings.h"
 #include "session/sandbox/sandbox_visibility.h"
 #include "session/sandbox/violation_search.h"
-#include "web/engine/forms.h"
 #include "web/engine/sandbox_panels.h"
 #include "web/engine/scripts.h"
 #include "web/engine/settings.h"
@@ -45,7 +45,9 @@ SandboxScreen::SandboxScreen(Context& context)
     });
     commands.on<request::Tab>([this](const auto& request) { tab_ = request.name; });
     commands.on<request::Action>([this](const auto& request) {
-        askForTarget(stage_, stage_.sandbox.view().buttons.at(request.index).action);
+        const session::SandboxView shown = stage_.sandbox.view();
+        stage_.diagram.respond(
+            session::responseToAction(shown.buttons.at(request.index).action, stage_.run));
     });
     queries.on<request::SearchOptions>([this] { return searchOptions(); });
 }
@@ -116,6 +118,17 @@ Nullable<msg::SearchOptions> SandboxScreen::searchOptions() {
                                       : trial        ? trial->begins
                                                      : "",
                               .script = start ? script::writeRecording(*start) : ""};
+}
+
+std::string SandboxScreen::open(const request::OpenSandbox& request) {
+    if (request.resumes && resumeTopic(request.topic)) return {};
+    std::string error =
+        request.script ? openScript(*request.script) : openTopic(request.topic, request.scenario);
+    if (!request.resumes) return error;
+    // The page saved this run in an earlier visit, so it may no longer be valid.
+    if (!error.empty()) return openTopic(request.topic, 0);
+    if (request.script) resumeTopic(request.topic);
+    return {};
 }
 
 std::string SandboxScreen::openTopic(const std::string& id, std::size_t scenario) {

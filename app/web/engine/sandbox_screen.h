@@ -13,12 +13,11 @@ public:
     explicit SandboxScreen(Context& context);
 
     // These return an error message, which is empty on success. One must succeed before any use.
+    std::string open(const request::OpenSandbox& request);
     std::string openTopic(const std::string& id, std::size_t scenario);
     std::string openScript(const std::string& source);
-    // This can take the place of either.
+    // This can take the place of them.
     void openRun(std::shared_ptr<OpenedRun> opened);
-    // So can this, unless it returns false because the topic has no run to continue.
-    bool resumeTopic(const std::string& id);
     SetUpMode& setUp() { return setUp_; }
 
     void showTab(msg::Tab tab) { tab_ = tab; }
@@ -31,6 +30,8 @@ public:
     std::optional<double> timelineHandle() const override { return track_.handle(); }
 
 private:
+    // Returns false if the topic has no run to continue.
+    bool resumeTopic(const std::string& id);
     void addPlaybackCommands();
     void addRunCommands();
     std::shared_ptr<Timeline> previousRun() const;

@@ -56,6 +56,7 @@ struct Overview {
     PublishedSection published;
     Nullable<NextLesson> next;
     std::optional<ReviewCard> review = {};
+    std::vector<TopicCard> mainTopics = {};
 };
 
 struct SummarySection {

@@ -5,6 +5,7 @@
 #include "web/messages/form.h"
 #include "web/messages/lesson.h"
 #include "web/messages/present.h"
+#include "web/messages/tour.h"
 
 namespace lockstep::web::msg {
 
@@ -20,7 +21,7 @@ struct NoView {
 };
 
 using ViewUpdate = std::variant<NoView, LessonView, ReviewView, PracticeView, RoleView,
-                                SandboxUpdate, PresentView>;
+                                SandboxUpdate, PresentView, TourView>;
 
 struct Reply {
     std::optional<std::string> failure = {};

@@ -199,7 +199,7 @@ struct OpenSandbox : Command {
     std::optional<std::string> script;
     std::string topic = {};
     std::size_t scenario = 0;
-    bool resumes = false;
+    bool resumes = false;  // prefers the topic's latest run to `script` and `scenario`
     bool isSetUp = false;
     std::string draft = {};
 };

@@ -4,6 +4,7 @@ import type { VNode } from 'preact';
 import { fromBase64, toBase64, transform } from './bytes';
 import { holdRun, readHeldRun } from './held_runs';
 import type { Command, LessonBookmark } from './protocol';
+import { readPreference, writePreference } from './storage';
 
 const MAX_LINK_LENGTH = 64_000;
 const MAX_SCRIPT_BYTES = 1_000_000;
@@ -50,7 +51,7 @@ export const links = {
     lesson: (id: string, page?: number | 'report') =>
         path('lesson', id) + (page ? `?page=${page}` : ''),
     sandbox: (topic: string, scenario = 0) => path('sandbox', topic, scenario + 1),
-    /** Continues the topic's latest run in this tab, or else opens its first scenario. */
+    /** Continues the topic's latest run, or else opens its first scenario. */
     resume: (topic: string) => path('sandbox', topic) + '?resume',
     teach: '#/teach',
     teachCourse: (course: string) => path('teach', course),
@@ -122,6 +123,17 @@ async function runCommand(script: string, isSetUp: boolean): Promise<Command> {
     return { call: 'openSandbox', script, isSetUp };
 }
 
+export function saveLatestRun(topic: string, link: string): void {
+    writePreference(`latest-run/${topic}`, link);
+}
+
+/** The engine uses the saved link only if it no longer has the topic's run in memory. */
+async function resumeCommand(topic: string): Promise<Command> {
+    const route = await routeOf(readPreference(`latest-run/${topic}`).replace(/\?.*/, ''));
+    const saved = route.page === 'screen' && route.open.call === 'openSandbox' ? route.open : null;
+    return { ...saved, call: 'openSandbox', topic, resumes: true };
+}
+
 type TeachingPage = (parts: string[], query: URLSearchParams) => Promise<VNode>;
 
 async function parse(fragment: string, teachingPage?: TeachingPage): Promise<Route> {
@@ -168,14 +180,12 @@ async function parse(fragment: string, teachingPage?: TeachingPage): Promise<Rou
                 lessonCommand([name, ...rest].join('/'), new URLSearchParams(query).get('page')),
             );
         case 'sandbox':
-            return name
-                ? screen({
-                      call: 'openSandbox',
-                      topic: name,
-                      scenario: toIndex(rest[0] ?? '1'),
-                      resumes: query === 'resume',
-                  })
-                : { page: 'topics' };
+            if (!name) return { page: 'topics' };
+            return screen(
+                query === 'resume'
+                    ? await resumeCommand(name)
+                    : { call: 'openSandbox', topic: name, scenario: toIndex(rest[0] ?? '1') },
+            );
         case 'file':
             return screen({ call: 'openRunFile' });
         case 'run':

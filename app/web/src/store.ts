@@ -130,6 +130,12 @@ export class Store {
         return !this.published.isScorm;
     }
 
+    /** An instructor has published this site with their own choice of lessons. */
+    get isCourseSite(): boolean {
+        const { files, courses = [], isScorm = false } = this.published;
+        return isScorm || files.length + courses.length > 0;
+    }
+
     /** Switches to the teaching engine and keeps the screen. An error's message is for the user. */
     readonly loadTeaching: () => Promise<Teaching> = once(async () => {
         if (!this.canTeach) throw new Error(NO_TEACHING);

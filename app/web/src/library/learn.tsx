@@ -9,6 +9,7 @@ import type { LessonCard, NextLesson, PublishedSection, TopicCard, TopicGroup } 
 import { links } from '../routes';
 import { OpenRunButton } from '../sandbox/run_file';
 import { useStore } from '../store';
+import { Tour } from './tour';
 
 export function LessonList({ lessons }: { lessons: LessonCard[] }) {
     return (
@@ -117,37 +118,63 @@ function Continue({ next: { lesson, emblem, isBeginning } }: { next: NextLesson 
     );
 }
 
+function MainTopics({ cards }: { cards: TopicCard[] }) {
+    return (
+        <section class="main-topics">
+            <h2 class="caps">Try a topic in the sandbox</h2>
+            <ul>
+                {cards.map(({ topic, name, description, emblem }) => (
+                    <li key={topic}>
+                        <a class="card" href={links.resume(topic)} title={description}>
+                            <Emblem marks={emblem} />
+                            {name}
+                        </a>
+                    </li>
+                ))}
+            </ul>
+        </section>
+    );
+}
+
 export function LearnPage() {
     const store = useStore();
-    const { groups, published, next, review } = useMemo(
+    const { groups, published, next, review, mainTopics } = useMemo(
         () => store.query('overview', { isPackage: store.platform !== null }),
         [store, store.revision],
     );
+    const hasTour = !store.isCourseSite && next?.isBeginning;
     return (
         <>
             <Header title="Learn" />
             <main class="page">
-                <div>
-                    <Title>Learn distributed systems, one step at a time</Title>
-                    <p class="lead">Predict what happens, then watch the real algorithm run.</p>
-                </div>
-                <div class="callouts">
-                    {next && <Continue next={next} />}
-                    {review && (
-                        <section class="callout">
-                            <div class="grow">
-                                <p class="caps">Review</p>
-                                <h2>{review.title}</h2>
-                                <p class="muted">{review.detail}</p>
-                            </div>
-                            <a class="button" href={review.isDue ? links.review : links.practice}>
-                                {review.isDue ? 'Review' : 'Practice now'}
-                            </a>
-                            <a class="button" href={links.roles}>
-                                You are the node
-                            </a>
-                        </section>
-                    )}
+                <div class={hasTour ? 'welcome with-tour' : 'welcome'}>
+                    <div>
+                        <Title>Learn distributed systems, one step at a time</Title>
+                        <p class="lead">Predict what happens, then watch the real algorithm run.</p>
+                    </div>
+                    {hasTour && <Tour />}
+                    <div class="callouts">
+                        {next && <Continue next={next} />}
+                        {review && (
+                            <section class="callout">
+                                <div class="grow">
+                                    <p class="caps">Review</p>
+                                    <h2>{review.title}</h2>
+                                    <p class="muted">{review.detail}</p>
+                                </div>
+                                <a
+                                    class="button"
+                                    href={review.isDue ? links.review : links.practice}
+                                >
+                                    {review.isDue ? 'Review' : 'Practice now'}
+                                </a>
+                                <a class="button" href={links.roles}>
+                                    You are the node
+                                </a>
+                            </section>
+                        )}
+                    </div>
+                    {!store.isCourseSite && <MainTopics cards={mainTopics} />}
                 </div>
                 <PlatformScore />
                 {store.teaching && <store.teaching.OwnFiles hidesIfEmpty />}

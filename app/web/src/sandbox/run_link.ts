@@ -2,7 +2,7 @@
 // Turns the sandbox's run into a link, and keeps that link in the address bar.
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { SandboxView } from '../protocol';
-import { links, packScript, runLink, SET_UP, showInAddressBar } from '../routes';
+import { links, packScript, runLink, saveLatestRun, SET_UP, showInAddressBar } from '../routes';
 import { type Store, useStore } from '../store';
 
 // Writing a link replays the whole run, so longer runs wait for a pause, or for Share.
@@ -21,8 +21,8 @@ export const linkTo = (view: SandboxView, store: Store) =>
     view.setUp ? runLink(store.query('script', {}), SET_UP) : linkToRun(view, store);
 
 /**
- * Keeps the user's own run in the address bar, so that it survives a reload. Returns false if the
- * run is too large for that.
+ * Keeps the user's own run in the address bar, so that it survives a reload, and saves its link
+ * for the next visit to the topic. Returns false if the run is too large for that.
  */
 export function useRunInAddressBar(view: SandboxView, isEmbedded: boolean): boolean {
     const store = useStore();
@@ -36,6 +36,11 @@ export function useRunInAddressBar(view: SandboxView, isEmbedded: boolean): bool
     // The run cannot change while Set up is open, so its link is written only once.
     const earlierRun = useRef<Promise<string | null> | null>(null);
     if (!view.setUp) earlierRun.current = null;
+    const isResumable = !isEmbedded && !store.platform;
+    const scenarioLink = view.isUnchanged && links.sandbox(view.topic, view.scenario);
+    useLayoutEffect(() => {
+        if (isResumable && scenarioLink) saveLatestRun(view.topic, scenarioLink);
+    }, [scenarioLink]);
     const pausedView = isPlaying ? null : view;
     useLayoutEffect(() => {
         if (!isDue) return;
@@ -52,6 +57,7 @@ export function useRunInAddressBar(view: SandboxView, isEmbedded: boolean): bool
             if (!link || !isCurrent || location.hash !== address) return;
             address = isEmbedded ? links.embedded(link) : link;
             showInAddressBar(address, earlier);
+            if (isResumable && !latest.setUp) saveLatestRun(latest.topic, link);
         };
         const timer = (pausedView ? setTimeout : setInterval)(() => void update(), LINK_DELAY_MS);
         return () => {

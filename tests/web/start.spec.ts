@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The start page: the tour of a first visit, and the main topics.
+import type { Page } from '@playwright/test';
+import { linkTo, pointOf, position, server } from './support/diagram';
+import { button, expect, expectAccessible, phone, reducedMotion, test } from './support/fixtures';
+
+const headline = (page: Page) => page.getByRole('region', { name: 'Try it' }).getByRole('heading');
+const leader = (page: Page) =>
+    page.locator('[data-i^="server/"]:not([data-o])', { hasText: 'leader' });
+const topics = (page: Page) => page.locator('.main-topics').getByRole('link');
+
+test('a click crashes the leader, and the election leads to its lesson', async ({ page }) => {
+    await page.goto('#/');
+    await expect(headline(page)).toHaveText('Click the leader to crash it.');
+    await expect(topics(page)).toHaveCount(5);
+    await expect(topics(page).last()).toBeInViewport({ ratio: 1 });
+    const { x, y } = await pointOf(leader(page));
+    await page.mouse.click(x, y);
+    await expect(headline(page)).toContainText('is the new leader', { timeout: 90_000 });
+    await button(page, 'Pause animation').click();
+    await expect(button(page, 'Play animation')).toBeVisible();
+    await page.getByRole('link', { name: 'Take the lesson' }).click();
+    await expect(page).toHaveURL(/lesson\/raft\/election\?page=1/);
+});
+
+test.describe('with reduced motion', () => {
+    test.use(reducedMotion);
+
+    test('the tour waits for each key press', async ({ page }) => {
+        await page.goto('#/');
+        await expect(button(page, 'Play animation')).toBeVisible();
+        await button(page, 'Crash the leader').press('Enter');
+        for (const text of ['heartbeats stop', 'starts an election', 'collects votes']) {
+            await expect(headline(page)).toContainText(text);
+            await page.keyboard.press('Enter');
+        }
+        await expect(headline(page)).toContainText('is the new leader');
+        await expectAccessible(page);
+        await page.getByRole('application').press('ArrowDown');
+        await page.keyboard.press('Enter');
+        await expect(headline(page)).toContainText('S1');
+        await expect(page.getByRole('dialog')).toHaveCount(0);
+    });
+
+    test('a topic resumes its run or its scenario in a later visit', async ({ page }) => {
+        const revisit = async (topic: string) => {
+            await page.goto('about:blank');
+            await page.goto('#/');
+            await topics(page).filter({ hasText: topic }).click();
+        };
+        await page.goto('#/sandbox/paxos/2');
+        const chooser = page.getByTitle('Choose a topic or scenario');
+        const scenario = await chooser.textContent();
+        const link = linkTo('topic raft\nservers 3\nstep 7\n');
+        await page.goto(link);
+        await expect(page).toHaveURL(({ hash }) => hash !== link);
+        await revisit('Raft');
+        await expect(position(page)).toContainText('Step 7 ');
+        await expect(page.locator('.notice')).toContainText('where you left off');
+        await revisit('Paxos');
+        await expect(chooser).toHaveText(scenario ?? '');
+
+        await page.evaluate((damaged) => {
+            localStorage.setItem('lockstep/latest-run/raft', damaged);
+        }, linkTo('topic raft\nnonsense\n'));
+        await revisit('Raft');
+        await expect(server(page, 'S5')).toBeVisible();
+    });
+});
+
+test.describe('on a phone', () => {
+    test.use({ ...phone, ...reducedMotion });
+
+    test('a tap crashes the leader, and the diagram stays in place', async ({ page }) => {
+        await page.goto('#/');
+        await expect(leader(page)).toBeInViewport();
+        await page.evaluate(() => document.fonts.ready);
+        const before = await page.locator('.canvas').boundingBox();
+        const { x, y } = await pointOf(leader(page));
+        await page.touchscreen.tap(x, y);
+        await expect(headline(page)).toContainText('heartbeats stop');
+        expect(await page.locator('.canvas').boundingBox()).toEqual(before);
+        await expectAccessible(page);
+    });
+});
