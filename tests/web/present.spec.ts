@@ -236,6 +236,21 @@ test.describe('without animation', () => {
         }
     });
 
+    test('the toolbar of a live run stays on one line', async ({ page }) => {
+        const countRows = (tools: HTMLElement[]) =>
+            new Set(tools.map((tool) => tool.offsetTop)).size;
+        for (const topic of ['raft', 'paxos', 'balance', 'breaker', 'ring']) {
+            await page.goto('#/teach');
+            await expect(position(page)).toBeHidden();
+            await open(page, `#/present/topic/${topic}`);
+            for (const width of [1024, 1280]) {
+                await page.setViewportSize({ width, height: 720 });
+                const tools = page.locator('.present-tools button:visible');
+                await expect.poll(() => tools.evaluateAll(countRows), topic).toBe(1);
+            }
+        }
+    });
+
     test('a live run has a headline, milestone keys and one-click actions', async ({ page }) => {
         await open(page, linkTo('topic raft\nservers 3\nrun 1 s\n').replace('#/', '#/present/'));
         const headline = page.locator('[data-i="slide-headline"]');

@@ -24,6 +24,8 @@ const paths = {
     plus: 'M6 12h12M12 6v12',
     home: 'M4 11l8-7 8 7M6 10v10h4v-6h4v6h4V10',
     diamond: 'M12 6l6 6-6 6-6-6z',
+    pen: 'M4 20l1-5L16 4l4 4L9 19zM13.5 6.5l4 4',
+    screenOff: 'M3 5h18v12H3zM8 21h8M3 17L21 5',
     share: 'M12 15V4M8 8l4-4 4 4M5 13v7h14v-7',
 };
 

@@ -71,7 +71,7 @@ function Toolbar({ show, run, onExit }: ControlProps & { onExit: () => void }) {
                 </button>
                 {show.tools.isFrozen && <Tool id="freeze" label="Unfreeze" run={run} />}
                 <Tool id="notes" label="Presenter view" run={run} />
-                <Tool id="fullScreen" label="Full screen" run={run} />
+                <IconTool id="fullScreen" icon="enlarge" label="Full screen" run={run} />
                 <IconTool id="more" icon="menu" label="More tools" run={run} />
                 <IconTool id="keys" icon="question" label="Keyboard shortcuts" run={run} />
                 <button type="button" onClick={onExit}>

@@ -2,7 +2,7 @@
 // The controls that the audience's window and the presenter view have in common.
 import type { ComponentProps } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { Icon, IconButton } from '../../components/icon';
+import { Icon, IconButton, type IconName } from '../../components/icon';
 import type { SandboxUpdate, SandboxView } from '../../protocol';
 import { SidePanel } from '../../sandbox/panels';
 import { Actions } from '../../sandbox/actions';
@@ -21,21 +21,24 @@ export function Tool({
     label,
     run,
     isOn,
+    icon,
 }: {
     id: string;
     label: string;
     run: Run;
     isOn?: boolean;
+    icon?: IconName;
 }) {
     return (
         <button
             type="button"
             aria-pressed={isOn}
+            {...(icon && { class: 'square', title: label, 'aria-label': label })}
             onClick={() => {
                 run(id);
             }}
         >
-            {label}
+            {icon ? <Icon name={icon} /> : label}
         </button>
     );
 }
@@ -97,10 +100,10 @@ export function CommonTools({ show, run }: ControlProps) {
                 </button>
             ))}
             <Tool id="whatIf" label="What if" run={run} isOn={view.sandbox !== undefined} />
-            <Tool id="pen" label="Pen" run={run} isOn={tools.hasPen} />
+            <Tool id="pen" icon="pen" label="Pen" run={run} isOn={tools.hasPen} />
             {tools.strokes.length > 0 && <Tool id="clearPen" label="Erase" run={run} />}
             {tools.zoom && <Tool id="fit" label="Zoom to fit" run={run} />}
-            <Tool id="black" label="Black screen" run={run} isOn={view.isBlack} />
+            <Tool id="black" icon="screenOff" label="Black screen" run={run} isOn={view.isBlack} />
         </>
     );
 }
