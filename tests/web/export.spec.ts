@@ -139,7 +139,7 @@ test("gallery figures download as the desktop's files", async ({ page }) => {
         await expectSameSvg(page, await download(page, 'svg'), nativeExport(id, 'native.svg'));
         await expectSameSvg(
             page,
-            await download(page, 'svg-office'),
+            await download(page, 'svgOffice'),
             nativeExport(id, 'native.svg', '--outlines'),
         );
         expectSamePptx(await download(page, 'pptx'), nativeExport(id, 'native.pptx'));

@@ -20,7 +20,7 @@ export async function openLectureExport(
 const DIALOG_FORMATS: Record<string, string> = {
     pptx: 'PowerPoint',
     svg: 'SVG for the web',
-    'svg-office': 'SVG for office apps',
+    svgOffice: 'SVG for office apps',
     png: 'PNG',
 };
 
