@@ -4,6 +4,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import {
     addAsset,
     base64Of,
@@ -95,6 +96,15 @@ const notes = Object.values(courses).map((course) => course.notes);
 const { js, css } = await bundleStudent(teachingBundle.borrowed, {
     ASSETS: { student, teaching, rules, licenses, courses },
 });
+const loader = await bundle({
+    entryPoints: ['src/loader.ts'],
+    constants: {
+        SCRIPT: {
+            plain: addAsset('main.js', js),
+            gzipped: addAsset('main.bin', gzipSync(js, { level: 9 })),
+        },
+    },
+});
 const noLessons = '{"files":[]}';
 
 site.set('lessons.json', Buffer.from(noLessons));
@@ -103,7 +113,7 @@ site.set(
     Buffer.from(
         page({
             policy: policy(
-                "'self'",
+                `'self' 'sha256-${sha256(js, 'base64')}'`,
                 "'self'",
                 "font-src 'self' data:; img-src 'self' data: blob:; connect-src 'self'; worker-src 'self'; manifest-src 'self'",
             ),
@@ -112,7 +122,7 @@ site.set(
                 ...(await addManifest(iconSource)),
                 `<link rel="stylesheet" href="${addAsset('style.css', fontRules((path) => path.replace('assets/', '')) + css)}">`,
             ].join('\n'),
-            body: `<script src="${addAsset('main.js', js)}"></script>`,
+            body: `<script src="${addAsset('loader.js', loader.js)}"></script>`,
         }),
     ),
 );

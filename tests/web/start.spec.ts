@@ -83,3 +83,18 @@ test.describe('on a phone', () => {
         await expectAccessible(page);
     });
 });
+
+test.describe('on a server that forbids inline scripts', () => {
+    test.use({ ...reducedMotion, allowedErrors: /inline script/ });
+
+    test('the uncompressed script starts the page', async ({ page, site }) => {
+        await page.route(site, async (route) => {
+            const response = await route.fetch();
+            const policy = { 'content-security-policy': "script-src 'self' 'wasm-unsafe-eval'" };
+            await route.fulfill({ response, headers: { ...response.headers(), ...policy } });
+        });
+        await page.goto('#/');
+        await expect(headline(page)).toBeVisible();
+        await expect(page.locator('script[src*="main-"]')).toBeAttached();
+    });
+});
