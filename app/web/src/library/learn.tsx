@@ -179,6 +179,7 @@ export function LearnPage() {
                 <PlatformScore />
                 {store.teaching && <store.teaching.OwnFiles hidesIfEmpty />}
                 <Published section={published} />
+                {!store.isCourseSite && <h2 class="courses-heading">Courses</h2>}
                 <Groups groups={groups} linkTo={links.course} />
                 <p class="row links">
                     <a href={links.roles}>You are the node</a>

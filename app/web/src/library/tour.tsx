@@ -2,6 +2,7 @@
 // What a first visit starts with: a running cluster, and an invitation to crash its leader.
 import { useLayoutEffect } from 'preact/hooks';
 import { DiagramCanvas } from '../components/diagram';
+import { IconButton } from '../components/icon';
 import { links } from '../routes';
 import { useStore } from '../store';
 
@@ -42,15 +43,13 @@ export function Tour() {
                         </a>
                     </>
                 )}
-                <button
-                    type="button"
-                    class="link"
+                <IconButton
+                    icon={isPlaying ? 'pause' : 'play'}
+                    label={isPlaying ? 'Pause animation' : 'Play animation'}
                     onClick={() => {
                         store.send({ call: 'play' });
                     }}
-                >
-                    {isPlaying ? 'Pause animation' : 'Play animation'}
-                </button>
+                />
             </div>
         </section>
     );
