@@ -42,6 +42,18 @@ test.describe('with reduced motion', () => {
         await expect(page.getByRole('dialog')).toHaveCount(0);
     });
 
+    test('the autosave leaves a link alone while it waits for a download', async ({ page }) => {
+        await page.route('**/assets/clocks-*', () => undefined);
+        await page.goto('#/sandbox/paxos');
+        await expect(position(page)).toBeVisible();
+        const link = linkTo('topic raft\n');
+        await page.goto(link);
+        await button(page, 'Step').click();
+        // This is longer than the autosave's delay.
+        await page.waitForTimeout(1500);
+        expect(new URL(page.url()).hash).toBe(link);
+    });
+
     test('a topic resumes its run or its scenario in a later visit', async ({ page }) => {
         const revisit = async (topic: string) => {
             await page.goto('about:blank');

@@ -168,8 +168,10 @@ export function App({ store }: { store: Store }) {
             const visit = ++latest;
             const link = location.hash;
             const notice = takeNotice();
+            store.isOpeningLink = true;
             const show = (route: Route) => {
                 store.hasCrashed = false;
+                store.isOpeningLink = false;
                 setCurrent({ route, visit });
                 store.open(route.page === 'screen' ? route.open : { call: 'close' });
             };

@@ -67,6 +67,8 @@ export class Store {
     /** Changes whenever the results of the library's queries may have changed. */
     revision = 0;
     hasCrashed = false;
+    /** The address bar has a new link, but the previous screen is still shown. */
+    isOpeningLink = false;
     /** Null until loadTeaching() has finished. */
     teaching: Teaching | null = null;
     /** The figure builder has sent the user to the sandbox to change its run. */

@@ -54,7 +54,7 @@ export function useRunInAddressBar(view: SandboxView, isEmbedded: boolean): bool
             const [link, earlier] = await Promise.all([linkTo(latest, store), earlierRun.current]);
             if (!link) setMaxSteps(latest.stage.steps - 1);
             // The user may have followed another link that has not opened yet.
-            if (!link || !isCurrent || location.hash !== address) return;
+            if (!link || !isCurrent || store.isOpeningLink || location.hash !== address) return;
             address = isEmbedded ? links.embedded(link) : link;
             showInAddressBar(address, earlier);
             if (isResumable && !latest.setUp) saveLatestRun(latest.topic, link);
