@@ -95,6 +95,8 @@ Slide withHeadline(Slide slide, const session::Pace& pace) {
 
 bool addWay(const Deck::Sink& add, const Slide& from, const Slide& to, const session::Pace& pace,
             Renderer& renderer, Format format) {
+    // Web slides show a question at once, as the projector does. A video tells the whole story.
+    if (format == Format::html && to.view.isAsking) return true;
     // A web page stores every sample, so it gets fewer than a video.
     for (const slides::Passage& passage :
          wayBetween(from, to, pace, format == Format::html ? 20 : 30)) {

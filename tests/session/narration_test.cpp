@@ -24,7 +24,6 @@ TEST_F(NarrationTest, TheMilestoneIsWhatTheStepIsAbout) {
     EXPECT_STREQ(narration.event->kind->id, "raft.leader_elected");
     EXPECT_THAT(narration.what, ::testing::HasSubstr("becomes the leader of term 1"));
     EXPECT_FALSE(narration.why.empty());
-    EXPECT_NE(narration.event, nullptr);
 }
 
 TEST_F(NarrationTest, LessonsOmitAnAsideWithItsValues) {
