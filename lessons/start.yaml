@@ -53,6 +53,10 @@ captions:
     headline: "{server} steps down."
     detail: Another server has started a newer election, so {server} becomes a follower.
   - events: raft.vote_granted
+    when: count(S*.role = down) < 3 and leaders = none and count(S*.role = candidate) > 1
+    headline: The candidates split the votes.
+    detail: Each server votes once per election. If nobody gets three votes, the next timeout starts a new election.
+  - events: raft.vote_granted
     when: count(S*.role = down) < 3 and leaders = none
     headline: "{candidate} collects votes."
     detail: Each server votes once per election. {candidate} needs three of the five votes.

@@ -59,6 +59,7 @@ add_library(lockstep_session STATIC
     sandbox/first_run.cpp
     sandbox/prediction_controller.cpp
     sandbox/quick_actions.cpp
+    sandbox/rerun.cpp
     sandbox/rule_finder.cpp
     sandbox/sandbox_actions.cpp
     sandbox/sandbox_controller.cpp

@@ -61,7 +61,6 @@ StartPage::StartPage(const Catalog& catalog, const figures::FigureCatalog& figur
     : QWidget(parent), look_(look) {
     left_ = new QWidget(this);
     auto* column = new QVBoxLayout(left_);
-    column->addStretch(1);
     title_ = new QLabel(tr("Learn distributed systems one step at a time."), left_);
     title_->setWordWrap(true);
     column->addWidget(title_);

@@ -79,6 +79,7 @@ void WindowCommands::bindLists() {
     at("recentRuns").fillList = [this](QMenu& menu) { parts_.lastRuns.fillMenu(menu); };
     at("panels").fillList = [this](QMenu& menu) { workspace_.fillPanelsMenu(menu); };
     at("scenarios").fillList = [&header](QMenu& menu) { header.chooser().addScenarios(menu); };
+    at("topics").fillList = [&header](QMenu& menu) { header.chooser().addTopics(menu); };
     at("invariants").fillList = [&header](QMenu& menu) { header.lights()->fillMenu(menu); };
     at("actions").fillList = [&actions](QMenu& menu) { actions.addEntries(menu, true); };
     at("flaws").fillList = [&actions](QMenu& menu) { actions.addFlaws(menu); };

@@ -65,6 +65,8 @@ TEST_F(Shell, TheSearchRunsCommandsActionsAndScenarios) {
     EXPECT_EQ(fact("S4.role"), "down");
     searchFor(u"split vote"_s);
     EXPECT_TRUE(window->header().chooser().text().endsWith(u"Split vote"_s));
+    searchFor(u"hashing"_s);
+    EXPECT_EQ(session().topic().id, "ring");
     searchFor(u"<b>zzz"_s);
     ASSERT_NE(window->sheet(), nullptr);
     EXPECT_EQ(window->sheet()->findChild<QTreeWidget*>()->topLevelItem(0)->text(0),
@@ -169,6 +171,25 @@ TEST_F(Shell, TheNarrationNamesASettingByItsLabel) {
     enter("balance");
     ASSERT_EQ(session().act(u"set policy least-connections"_s), QString());
     EXPECT_TRUE(workspace().narration().what().contains(u"Algorithm"_s));
+}
+
+TEST_F(Shell, ALateChangeCanBeRerunFromTheStart) {
+    const QString rerun = u"Rerun with the change"_s;
+    window->startTopic(*catalog.find("breaker"), false);
+    const std::string errors = fact("dial.errors");
+    while (fact("state") != "open")
+        ASSERT_TRUE(session().run().step());
+    ASSERT_EQ(buttonIn(&workspace().status(), rerun), nullptr);
+    ASSERT_EQ(session().sandbox().act("set wait 7 s"), "");
+    const std::string wait = fact("dial.wait");
+    session().run().step();
+    QPushButton* button = buttonIn(&workspace().status(), rerun);
+    ASSERT_NE(button, nullptr);
+    button->click();
+    EXPECT_EQ(step(), 0U);
+    EXPECT_EQ(fact("dial.wait"), wait);
+    EXPECT_EQ(fact("dial.errors"), errors) << "the scenario's own changes stay in its script";
+    EXPECT_GT(session().timeline().stepCount(), 0U);
 }
 
 TEST_F(Shell, BannersMoveAndCoverNeitherControlsNorNarration) {

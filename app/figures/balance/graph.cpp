@@ -180,7 +180,8 @@ void addFooter(Figure& figure, const Scene& scene, const Layout& layout) {
                  {layout.workers.center().x, top + 6});
     }
     const ViewState& view = scene.view;
-    if (!view.controls || !view.isOpenEnded || !view.controls->canChangeHeader) return;
+    if (!view.controls || !view.isOpenEnded || view.isProjected || !view.controls->canChangeHeader)
+        return;
     const double width = Widgets::buttonWidth("Add a server") + 14;
     const Rect rect{std::min(layout.servers.x, layout.queue.right() - width - 48), top, width,
                     footerHeight - 1};

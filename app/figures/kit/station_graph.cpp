@@ -299,7 +299,8 @@ private:
 
 Panel stationPanel(std::string name, StationGraph graph, const Moment& moment,
                    const ViewState& view, Dock dock, double preferredWidth) {
-    const bool hasButton = view.controls && view.isOpenEnded && !graph.addLabel.empty();
+    const bool hasButton =
+        view.controls && view.isOpenEnded && !view.isProjected && !graph.addLabel.empty();
     const double top = graph.title.note.text.empty() ? 0 : StationLayout::titleHeight;
     const double bottom = hasButton ? addButtonHeight : 0;
     const Size minimum = StationLayout::sizeNeeded(graph, StationLayout::smallCell);

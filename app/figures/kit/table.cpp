@@ -144,10 +144,21 @@ private:
                  "box", layout_.cell(row, column));
     }
 
+    void addLoggedEntries(std::size_t row) {
+        const auto earlier = std::ssize(figure_.marks);
+        addLogRow(figure_, *table_.log, placed_.logView(), row, placed_.textSize, isLiveLog_,
+                  table_.rows[row].isDown);
+        // Discarded entries drop below the last row, so they say whose they were.
+        const auto first =
+            std::find_if(figure_.marks.begin() + earlier, figure_.marks.end(),
+                         [](const Mark& one) { return one.id.kind() == "discarded"; });
+        if (first == figure_.marks.end()) return;
+        first->label("owner", table_.rows[row].name, {-4, 8}, size::small, Weight::semibold,
+                     Ink::no, Anchor::end);
+    }
+
     void addEntries(std::size_t row) {
-        if (!isBlank_)
-            return addLogRow(figure_, *table_.log, placed_.logView(), row, placed_.textSize,
-                             isLiveLog_, table_.rows[row].isDown);
+        if (!isBlank_) return addLoggedEntries(row);
         for (std::size_t i = 0; i < placed_.logColumns; ++i)
             addBlankCell(row, i);
     }

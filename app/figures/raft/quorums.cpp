@@ -172,7 +172,7 @@ private:
         };
         const bool hasRival =
             isCopies && std::count_if(world_.servers.begin(), world_.servers.end(), leads) > 1;
-        const std::string noun = isCopies                             ? "copies"
+        const std::string noun = isCopies                             ? "acks"
                                  : decision.counted == Counted::votes ? "votes"
                                                                       : "pre-votes";
         const Phrase index = revealing(logFact, std::to_string(decision.index), "?");

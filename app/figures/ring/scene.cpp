@@ -137,6 +137,11 @@ private:
                 for (const auto& pin : now_.servers[point.server].layout.pins)
                     if (pin.number == point.number && points.size() < maxHandles) add(point);
             }
+            // If some servers have a handle, one without any would seem to be missing.
+            for (const protocol::Point& point : now_.ring.points()) {
+                if (points.empty() || points.size() >= maxHandles) break;
+                if (point.number == 0 && now_.servers[point.server].layout.pins.empty()) add(point);
+            }
             for (const protocol::Stop& stop : scene_.stops)
                 if (isHolder(stop)) add(now_.ring.points()[stop.at]);
         }

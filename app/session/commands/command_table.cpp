@@ -97,10 +97,11 @@ constexpr CommandSpec speedSection[] = {
     {"pace", "Switch between Guided and Steady", "Shift+G", needsRun},
 };
 constexpr CommandSpec scenarioSection[] = {
-    {"restart", "Restart the scenario", "Ctrl+Home", needsRun | startsGroup, "reset start over"},
-    {"scenarios", "Scenario", "", needsRun | isList, "example"},
-    {"actions", "Actions", "", needsRun | isList},
+    {"actions", "Actions", "", needsRun | isList | startsGroup},
     {"flaws", "Break a rule", "", needsRun | isList, "flaw bug"},
+    {"restart", "Restart the scenario", "Ctrl+Home", needsRun, "reset start over"},
+    {"scenarios", "Scenario", "", needsRun | isList, "example"},
+    {"topics", "Topic", "", isList, "switch sandbox"},
 };
 constexpr CommandSpec networkSection[] = {
     {"type", "Type an action…", "A", needsRun, "script"},

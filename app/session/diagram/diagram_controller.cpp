@@ -165,7 +165,6 @@ bool DiagramController::isInteractive() const {
 
 void DiagramController::beginInteraction() {
     aboutToInteract.notify();
-    state_->builder.hasPresenterInteracted = simulation_.flow.isPresenting();
     simulation_.sandbox.openMenu();
     state_->isSuspended = true;
 }

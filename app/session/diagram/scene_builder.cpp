@@ -44,10 +44,8 @@ ScenePointer SceneBuilder::build(const EditPreview* preview) {
     view_.state.controls = simulation_.diagram.isInteractive() ? &scene->controls : nullptr;
     if (preview) view_.state.animation = {};
     scene->figure = figures::buildFigure(*topic_, moment, view_);
-    // A slide looks like its export until the presenter starts to experiment.
-    if (!flow.isPresenting()) hasPresenterInteracted = false;
-    const bool isSlide = flow.isPresenting() && (flow.isOnPage() || !hasPresenterInteracted);
-    if (scene->controls.canChangeHeader && !isSlide && !view_.work)
+    // The audience sees no button. The presenter adds servers from the cluster's menu.
+    if (scene->controls.canChangeHeader && !flow.isPresenting() && !view_.work)
         addButton(*scene, !preview && (button_.isEmpty() || view_.state.animation.steps.empty()));
     if (flow.isPresenting()) drawing::strengthenForProjector(scene->figure);
     return scene;

@@ -23,7 +23,6 @@ public:
     std::uint32_t firstColumn = 0;  // of the table in Set up
     drawing::ItemId selected;       // the tab in Set up
     figures::View draftView;        // of the last figure in Set up, without controls
-    bool hasPresenterInteracted = false;
 
 private:
     void drawDraft(DiagramScene& scene, const Moment& moment, bool isPreview);

@@ -63,8 +63,12 @@ Narration CaptionLines::narrateCause(const Timeline& timeline, const lesson::Vie
         return result;
     const Event& cause = timeline.events().front();
     if (&cause == result.event) return result;
-    const Telling text = told(cause, timeline.setup(), citations);
-    return unlessHidden({text.what, text.why, &cause}, view);
+    const Events alone{cause};
+    Moment moment = timeline.moment();
+    moment.events = &alone;
+    result = session::narrate(moment, citations);
+    result.event = &cause;
+    return unlessHidden(std::move(result), view);
 }
 
 }  // namespace lockstep::session

@@ -38,7 +38,7 @@ CommandSearch::CommandSearch(const Commands& commands, const Look& look, Sheets&
         }
     }
     query_->setAccessibleName(tr("Search commands"));
-    query_->setPlaceholderText(tr("Type a command, an action or a scenario"));
+    query_->setPlaceholderText(tr("Type a command, an action, a scenario or a topic"));
     query_->installEventFilter(this);
     setFocusProxy(query_);
     results_->setAccessibleName(tr("Commands"));

@@ -73,8 +73,8 @@ void FailureBar::refresh() {
     if (!isHere) where += tr(" At that step:");
     if (step_ == 0) where = tr("is violated in the starting state.");
     text_->setText(
-        u"<b>%1</b> %2 %3"_s.arg(QString::fromUtf8(promise.title).toHtmlEscaped(), where,
-                                 QString::fromStdString(first->explanation).toHtmlEscaped()));
+        u"<b>“%1”</b> %2 %3"_s.arg(QString::fromUtf8(promise.title).toHtmlEscaped(), where,
+                                   QString::fromStdString(first->explanation).toHtmlEscaped()));
     text_->setToolTip(QString::fromUtf8(promise.claim));
     go_->setVisible(!isHere);
     watch_->setVisible(isHere && step_ > 0);

@@ -41,14 +41,18 @@ void ScenarioChooser::fill(QMenu& menu) {
     addScenarios(menu);
     menu.addSeparator();
     menu.addAction(commandButtonLabel("restart"), this, &ScenarioChooser::restart);
-    // The main topics are listed directly, and the other groups in a submenu.
+    addTopics(menu);
+}
+
+// The main topics are listed directly, and the other groups in a submenu.
+void ScenarioChooser::addTopics(QMenu& menu) {
     auto* others = new QMenu(tr("Other topics"), &menu);
     for (const auto& group : lesson::groupTopics(session_.catalog(), lesson::embeddedCourses())) {
         QMenu& list = group.isMain ? menu : *others;
         list.addSeparator();
         for (const TopicInterface* topic : group.topics) {
             const TopicInfo& info = topic->info();
-            if (&info == &session_.topic()) continue;
+            if (isVisible() && &info == &session_.topic()) continue;
             list.addAction(withoutKey(QString::fromStdString(info.title)), this,
                            [this, &info] { Q_EMIT topicChosen(QString::fromStdString(info.id)); });
         }

@@ -16,6 +16,7 @@ public:
     // `place` names a run that is not a scenario. A compact button shows only the topic.
     void refresh(const QString& place, bool isCompact);
     void addScenarios(QMenu& menu);
+    void addTopics(QMenu& menu);
     // Opens the current scenario again. Any other run goes back to its start.
     void restart();
 

@@ -4,6 +4,7 @@
 #include <QMenu>
 #include <algorithm>
 
+#include "session/sandbox/rerun.h"
 #include "window/widgets/command_button.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
@@ -56,7 +57,10 @@ StatusLine::StatusLine(Session& session, const Look& look, QWidget* parent)
     connect(&session_, &Session::setUpToggled, this, [this] { setHint({}); });
     connect(&session_, &Session::told, this, &StatusLine::say);
     connect(&session_, &Session::playbackChanged, this, &StatusLine::refresh);
-    connect(&session_, &Session::runChanged, &passing_, &QTimer::stop);
+    connect(&session_, &Session::runChanged, this, [this] {
+        passing_.stop();
+        lateChange_ = 0;
+    });
     connect(&look_, &Look::changed, this, [this] { write(words_); });
     refresh();
 }
@@ -79,8 +83,14 @@ void StatusLine::offer(const QString& words, std::function<void()> way) {
     goWay_ = std::move(way);
 }
 
-// Offers nothing unless a scenario has played to its end.
+// Offers nothing unless a scenario has been changed on the way, or has played to its end.
 void StatusLine::offerReplay() {
+    if (lateChange_ > 0 && !session_.isSettingUp()) {
+        return offer(tr("Rerun with the change"), [this] {
+            session_.run().tell(session::rerunWithChanges(session_.simulation()));
+            if (!look_.reducedMotion() && session_.run().canStep()) session_.playback().play();
+        });
+    }
     if (session_.isSettingUp() || !session_.sandbox().scenario() || session_.run().canStep())
         return offer({}, {});
     offer(tr("Replay"), [this] {
@@ -94,6 +104,8 @@ void StatusLine::refresh() {
     showBranch();
     const bool inLesson = session_.lesson().isOnPage();
     lesson_->setVisible(inLesson && !session_.isSettingUp());
+    if (session_.timeline().step() < lateChange_) lateChange_ = 0;
+    if (session::isAtLateChange(session_.simulation())) lateChange_ = session_.timeline().step();
     if (passing_.isActive()) return;
     // A scenario's script is recorded ahead of the user, who has not stepped back to get here.
     const bool isInPast = !session_.timeline().atTip() && !session_.playback().isPlaying() &&
@@ -110,9 +122,12 @@ void StatusLine::refresh() {
     } else if (isInPast && !inLesson) {
         text = tr("Viewing an earlier step. An action here starts a new branch.");
         offer(tr("Go to end"), [this] { session_.run().goToTip(); });
+    } else if (lateChange_ > 0) {
+        text = tr("The results include what happened before your change.");
+        offerReplay();
     } else if (session_.timeline().branches().size() > 1) {
         const auto branches = session_.timeline().branches();
-        text = tr("You are on %1. The run’s other branches are kept.")
+        text = tr("You are on %1. The original steps are kept.")
                    .arg(QString::fromStdString(
                        branches[static_cast<std::size_t>(session_.timeline().branch())].name));
         offer({}, {});

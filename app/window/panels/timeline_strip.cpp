@@ -83,7 +83,8 @@ TimelineStrip::TimelineStrip(Session& session, const Look& look,
         model_.handle() < trackWidth() ? update() : follow();
     });
     const auto applyLook = [this] {
-        setMinimumHeight(flags_ || look_.height() == Look::Height::usual ? sizeHint().height() : 0);
+        setMinimumHeight(flags_ || look_.height() != Look::Height::lowest ? sizeHint().height()
+                                                                          : 0);
         updateGeometry();
         follow();
     };
@@ -104,7 +105,7 @@ void TimelineStrip::setStopFlags(std::optional<std::vector<StopFlag>> flags) {
         std::stable_sort(flags_->begin(), flags_->end(),
                          [](const StopFlag& a, const StopFlag& b) { return a.step < b.step; });
     }
-    setMinimumHeight(flags_ || look_.height() == Look::Height::usual ? sizeHint().height() : 0);
+    setMinimumHeight(flags_ || look_.height() != Look::Height::lowest ? sizeHint().height() : 0);
     updateGeometry();
     layOut();
 }

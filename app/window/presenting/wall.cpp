@@ -383,7 +383,10 @@ void PresentationWindow::say(const QString& sentence) {
     QString rules = u"color: %1; background: %2; border-radius: %3px; padding: %3px;"_s.arg(
         look_.color(Ink::ground).name(), look_.color(Ink::text).name(),
         QString::number(margin / 2));
-    if (isSmall) rules += u"font-size: %1px;"_s.arg(std::max(13L, std::lround(16 * slideScale())));
+    if (isSmall)
+        rules =
+            u"color: %1; font-size: %2px; font-weight: 600;"_s.arg(look_.color(Ink::accent).name())
+                .arg(std::max(13L, std::lround(16 * slideScale())));
     told_->setStyleSheet(rules);
     told_->setAlignment(isSmall ? Qt::AlignCenter : Qt::AlignLeft);
     told_->setText(sentence);

@@ -83,6 +83,7 @@ void Sections::show(SectionPage& page, const QString& introduction, ActionGrid* 
     page.setContent(introduction, grid);
     Q_EMIT pageRequested(&page, false);
     if (auto* first = grid->findChild<EntryButton*>()) first->setFocus();
+    page.findChild<QScrollArea*>()->ensureVisible(0, 0);
 }
 
 // --- Sandbox ------------------------------------------------------------------------------------

@@ -20,6 +20,7 @@ SectionPage::SectionPage(const QString& title, const Look& look, QWidget* parent
       tools_(rowIn(nullptr, {}, 8)),
       views_(new QStackedWidget(this)) {
     setAccessibleName(title);
+    if (parent) resize(parent->size());  // so that its first layout is the final one
     // A click on the background must not take Escape away from the page.
     setFocusPolicy(Qt::ClickFocus);
     setRole(title_, "title");
