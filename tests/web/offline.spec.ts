@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the service worker saves for students and for teachers, and installing the site as an app.
+import { hash } from 'node:crypto';
 import { cpSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { gunzipSync, gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { button, expect, reducedMotion, test as base } from './support/fixtures';
 import { player } from './support/programs';
@@ -46,12 +48,21 @@ async function expectToTeachOffline(page: Page, site: Site) {
 /** Renames the teaching engine and everything that leads to it, as a new release would. */
 function release(folder: string) {
     const renamed = (text: string) =>
-        text.replace(/\b(teaching|main)-(?=[0-9a-f]{12})/g, '$1-next');
+        text.replace(/\b(teaching|main|loader)-(?=[0-9a-f]{12})/g, '$1-next');
     for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
         const path = `${folder}/${name}`;
         if (/\.(js|html)$/.test(name)) {
             const text = renamed(readFileSync(path, 'utf8'));
             writeFileSync(path, name === 'sw.js' ? text.replace(/[0-9a-f]{64}/, 'next') : text);
+        } else if (name.startsWith('assets/main-')) {
+            const script = gunzipSync(readFileSync(path)).toString();
+            writeFileSync(path, gzipSync(renamed(script)));
+            const index = `${folder}/index.html`;
+            const digest = (text: string) => hash('sha256', text, 'base64');
+            writeFileSync(
+                index,
+                readFileSync(index, 'utf8').replace(digest(script), digest(renamed(script))),
+            );
         }
         renameSync(path, `${folder}/${renamed(name)}`);
     }
