@@ -28,7 +28,8 @@ TourPanel::TourPanel(const Catalog& catalog, const figures::FigureCatalog& figur
     for (QPushButton* button : {proceed_, lesson_, sandbox_, pause_})
         buttons->layout()->addWidget(button);
     addToBox(columnIn(this, {20, 16, 20, 14}, 4), {headline_, detail_, {diagram_, 1}, buttons});
-    diagram_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    // Its size hint follows its last size, which would keep the page from shrinking.
+    diagram_->stage()->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     diagram_->stage()->setFocusPolicy(Qt::TabFocus);
     diagram_->stage()->setInputHandler(this);
     diagram_->setClickTaker([this](const QString& mark) {

@@ -81,12 +81,14 @@ TEST(Names, StayUniqueOnTheRingAndMayContainJoiners) {
     EXPECT_THAT(user.type("key-label/k1", "k2"), ::testing::HasSubstr("already in use"));
 }
 
-TEST(Gestures, APresentedRunHasNoAddButtonUntilItIsTouched) {
+TEST(Gestures, APresentedRunAddsServersFromAMenuInsteadOfAButton) {
     Driver user("topic raft");
     session::PresentationController presenter(user, {}, [] { return false; });
     EXPECT_FALSE(user.has("add-node"));
-    user.click("server/S1");
-    EXPECT_TRUE(user.has("add-node"));
+    user.openMenu("");
+    user.press("Add a server");
+    EXPECT_TRUE(user.has("server/S6"));
+    EXPECT_FALSE(user.has("add-node"));
 }
 
 TEST(Gestures, RefusalsUseLabels) {

@@ -169,7 +169,7 @@ TEST_F(Shell, NextMilestoneStopsAtAViolationAndFinishesTheBallot) {
 
 TEST_F(Shell, TheNarrationNamesASettingByItsLabel) {
     enter("balance");
-    ASSERT_EQ(session().act(u"set policy least-connections"_s), QString());
+    ASSERT_EQ(session().act(u"policy least-connections"_s), QString());
     EXPECT_TRUE(workspace().narration().what().contains(u"Algorithm"_s));
 }
 
@@ -180,7 +180,7 @@ TEST_F(Shell, ALateChangeCanBeRerunFromTheStart) {
     while (fact("state") != "open")
         ASSERT_TRUE(session().run().step());
     ASSERT_EQ(buttonIn(&workspace().status(), rerun), nullptr);
-    ASSERT_EQ(session().sandbox().act("set wait 7 s"), "");
+    ASSERT_EQ(session().sandbox().act("wait 7 s"), "");
     const std::string wait = fact("dial.wait");
     session().run().step();
     QPushButton* button = buttonIn(&workspace().status(), rerun);
@@ -190,6 +190,17 @@ TEST_F(Shell, ALateChangeCanBeRerunFromTheStart) {
     EXPECT_EQ(fact("dial.wait"), wait);
     EXPECT_EQ(fact("dial.errors"), errors) << "the scenario's own changes stay in its script";
     EXPECT_GT(session().timeline().stepCount(), 0U);
+}
+
+TEST_F(Shell, TheThemeCanChangeWhileAServersMenuIsOpen) {
+    enter();
+    ASSERT_NE(menuFor(u"server/S1"_s), nullptr);
+    for (const QString& id : {u"rules"_s, u"theme"_s, u"theme"_s, u"fullScreen"_s}) {
+        window->commands().find(id)->trigger();
+        settle();
+    }
+    entry(menuFor(u"server/S1"_s), u"Crash"_s)->trigger();
+    EXPECT_EQ(fact("S1.role"), "down");
 }
 
 TEST_F(Shell, BannersMoveAndCoverNeitherControlsNorNarration) {

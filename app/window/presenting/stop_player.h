@@ -24,14 +24,14 @@ public:
         connect(&frames_, &QTimer::timeout, this,
                 [this] { tick(static_cast<double>(sinceFrame_.restart()) / 1000); });
         stopEntered.subscribe([this] { Q_EMIT stopChanged(); });
-        viewChanged.subscribe([this] {
+        viewChanged.subscribe([this] { Q_EMIT changed(); });
+        connect(this, &StopPlayer::changed, this, [this] {
             if (!isAnimating()) {
                 frames_.stop();
             } else if (!frames_.isActive()) {
                 sinceFrame_.start();
                 frames_.start(Session::frameMilliseconds);
             }
-            Q_EMIT changed();
         });
     }
 
