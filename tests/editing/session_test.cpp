@@ -82,7 +82,7 @@ TEST(Names, StayUniqueOnTheRingAndMayContainJoiners) {
 }
 
 TEST(Gestures, APresentedRunAddsServersFromAMenuInsteadOfAButton) {
-    Driver user("topic raft");
+    Driver user("topic eventual\nservers 5");
     session::PresentationController presenter(user, {}, [] { return false; });
     EXPECT_FALSE(user.has("add-node"));
     user.openMenu("");

@@ -168,7 +168,8 @@ TEST_F(Shell, NextMilestoneStopsAtAViolationAndFinishesTheBallot) {
 }
 
 TEST_F(Shell, TheNarrationNamesASettingByItsLabel) {
-    enter("balance");
+    window->startTopic(*catalog.find("balance"), false);
+    ASSERT_TRUE(session().run().step());
     ASSERT_EQ(session().act(u"policy least-connections"_s), QString());
     EXPECT_TRUE(workspace().narration().what().contains(u"Algorithm"_s));
 }

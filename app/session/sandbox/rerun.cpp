@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "session/sandbox/rerun.h"
 
+#include "script/action_text.h"
 #include "session/run/simulation.h"
 
 namespace lockstep::session {
@@ -8,6 +9,11 @@ namespace {
 
 bool changesSettingOrFlaw(const Action& action) {
     return action.verb == Verb::setDial || action.verb == Verb::setFlaw;
+}
+
+// An action refers to the names of its own run, so only its text can go to another.
+std::string scriptLineAt(const Timeline& timeline, Step step) {
+    return toText(timeline.actionAt(step), timeline.topic().info(), timeline.setup());
 }
 
 }  // namespace
@@ -31,9 +37,10 @@ std::string rerunWithChanges(Simulation& simulation) {
     // The scenario's own changes stay where its script has them.
     const std::shared_ptr<Timeline> script = simulation.run.sharedTimeline();
     for (Step step = 1; error.empty() && step <= old->stepCount(); ++step) {
-        const Action action = old->actionAt(step);
-        const bool isScripted = step <= script->stepCount() && script->actionAt(step) == action;
-        if (changesSettingOrFlaw(action) && !isScripted) error = sandbox.act(action);
+        if (!changesSettingOrFlaw(old->actionAt(step))) continue;
+        const std::string line = scriptLineAt(*old, step);
+        if (step > script->stepCount() || scriptLineAt(*script, step) != line)
+            error = sandbox.act(line);
     }
     return error;
 }

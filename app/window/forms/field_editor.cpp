@@ -118,6 +118,11 @@ FieldEditor::FieldEditor(FormField field, const figures::Form& form, Change chan
     }
 }
 
+// A text field reports its loss of focus while QWidget is destroyed, after these members are gone.
+FieldEditor::~FieldEditor() {
+    if (text_) text_->disconnect(this);
+}
+
 void FieldEditor::showField(const FormField& field) {
     field_ = field;
     setEnabled(field.isEnabled);

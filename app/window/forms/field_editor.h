@@ -24,6 +24,7 @@ public:
     // In a live form, typed text is reported only once it is complete.
     FieldEditor(figures::FormField field, const figures::Form& form, Change change,
                 const Look& look, QWidget* parent);
+    ~FieldEditor() override;
 
     // The field must be of the same kind, with as many choices.
     void showField(const figures::FormField& field);
