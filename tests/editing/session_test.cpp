@@ -86,7 +86,7 @@ TEST(Gestures, APresentedRunAddsServersFromAMenuInsteadOfAButton) {
     session::PresentationController presenter(user, {}, [] { return false; });
     EXPECT_FALSE(user.has("add-node"));
     user.openMenu("");
-    user.press("Add a server");
+    user.press("Add a replica");
     EXPECT_TRUE(user.has("server/S6"));
     EXPECT_FALSE(user.has("add-node"));
 }
