@@ -174,6 +174,8 @@ struct Page {
     Code scenario;
     std::vector<Piece> pieces;
     std::vector<ViewBlock> views = {};
+    std::string id = {};         // for links; unique in the lesson
+    std::string writtenId = {};  // from "## Title {#id}", if it has one
 };
 
 struct Lesson {

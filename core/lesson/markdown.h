@@ -22,6 +22,7 @@ struct Block {
     Origin body;       // where a fence's text begins
     Node prose;
     bool isUnderlined = false;  // a heading without number signs
+    std::string id;             // of a page: "## Title {#id}"
 };
 
 // The fences that are ours; any other is a listing, and prose.

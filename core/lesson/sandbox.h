@@ -17,6 +17,7 @@ struct Sandbox {
         std::string description;
         Code script;
         Reference chart = {};  // shown first; by default, the topic's first
+        std::string id = {};   // for links and bookmarks; unique in the topic
     };
     // While `when` holds, a control stays visible but says why it does nothing.
     struct NoEffect {
