@@ -67,6 +67,8 @@ struct Composition {
     std::string warning;  // one sentence of advice if the text is too small
     std::vector<PlacedNote> notes;
     double scale = 1;
+    // A sentence for each item or panel that the document names and the figure lacks.
+    std::vector<std::string> missing = {};
 };
 
 struct ComposeOptions {

@@ -64,7 +64,8 @@ std::optional<Document> openDocument(const GalleryEntry& entry, const Catalog& c
 
 // The steps that lead up to a question hide its answer too.
 bool couldRevealAnswer(const lesson::View& view) {
-    return view.isAsking || view.hidesResults || !view.hiddenFacts.empty();
+    return view.isAsking || view.hidesResults || !view.hiddenFacts.empty() ||
+           !view.askedFacts.empty();
 }
 
 void addLessonEmphasis(Document& document, const lesson::View& view) {

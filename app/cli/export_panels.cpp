@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "builder/compose.h"
 #include "cli/console.h"
+#include "figures/aliases.h"
 #include "figures/edits.h"
 #include "figures/picture.h"
 #include "figures/view.h"

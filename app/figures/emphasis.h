@@ -15,13 +15,15 @@ struct Callout {
     bool operator==(const Callout&) const = default;
 };
 
-// The mark with this id. The kind may be left out for a server, a link or a message: "S1".
+// The mark with this id. The kind may be left out for a server, a link or a message: "S1". An
+// id of an earlier release finds the item that has taken its place (aliases.h).
 const drawing::Mark* findItem(const drawing::Figure& figure, const std::string& item);
 
-// These two do nothing if the item is not in the figure.
+// Does nothing if the item is not in the figure.
 void addHighlight(drawing::Figure& figure, const std::string& item);
 // Puts the callout near its item within `area`, where it covers no text, node or message. Returns
-// false, and adds nothing, if there is no such place.
+// false, and adds nothing, if there is no such place. If the item is not in the figure, the callout
+// has no leader line.
 bool addCallout(drawing::Figure& figure, const Callout& callout, const drawing::Rect& area);
 
 // The height of a free strip that is sure to hold the callout.

@@ -5,6 +5,7 @@
 
 #include "drawing/spoilers.h"
 #include "drawing/transform.h"
+#include "figures/aliases.h"
 #include "figures/caption.h"
 #include "figures/controls.h"
 #include "figures/edits.h"

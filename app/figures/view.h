@@ -51,9 +51,6 @@ struct PanelFigure {
 PanelFigure buildPanelAt(const TopicFigures& topic, const Moment& moment, const View& view,
                          drawing::Point point);
 
-// Lessons written for 0.5.0 call the still cluster `roles` and the still logs `terms`.
-std::string_view currentPanelName(std::string_view name);
-
 // For menus: "Logs", "Vector clocks".
 std::string panelTitle(std::string_view name);
 

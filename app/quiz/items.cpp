@@ -345,7 +345,7 @@ private:
         Item item;
         item.context = contextOf(lesson_, page, question.piece);
         item.prompt = ask.text;
-        lesson::View view = viewOfQuestion(lesson_, page, question.piece);
+        lesson::View view = question.view;
         if (question.sheet) {
             setSheet(item, question.sheet);
             view.work = lesson::displayedSheet(question.sheet, true);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "slides/lesson_view.h"
 
+#include <algorithm>
+
 #include "drawing/spoilers.h"
 
 namespace lockstep::slides {
@@ -33,6 +35,11 @@ void applyLessonView(figures::View& view, const lesson::View& wanted, const Topi
     if (wanted.hidesResults) view.hiddenFacts.emplace_back(drawing::everyFact);
     addFacts(view.hiddenFacts, wanted.hiddenFacts);
     addFacts(view.shownFacts, wanted.shownFacts);
+    for (const std::string& pattern : wanted.askedFacts) {
+        for (std::string& name : factNames(pattern, topic))
+            if (std::count(view.shownFacts.begin(), view.shownFacts.end(), name) == 0)
+                view.hiddenFacts.push_back(std::move(name));
+    }
 }
 
 }  // namespace lockstep::slides

@@ -10,6 +10,7 @@ find_library(LOCKSTEP_CMARK_EXTENSIONS cmark-gfm-extensions REQUIRED) # tables
 
 add_library(lockstep_lesson STATIC
   ahead.cpp ahead.h
+  asked_facts.cpp asked_facts.h
   attempts.cpp
   checker.cpp checker.h
   choice_order.cpp choice_order.h

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "lesson/asked_facts.h"
 #include "lesson/run.h"
 #include "lesson/sheet_builder.h"
 
@@ -25,7 +26,8 @@ void moveTo(Timeline& run, const RunPosition& position) {
 PagePlayer::PagePlayer(const Lesson& lesson, std::size_t page,
                        std::shared_ptr<Timeline> run, Progress before,
                        Change change)
-    : page_(lesson.pages[page]),
+    : lesson_(lesson),
+      page_(lesson.pages[page]),
       number_(page),
       run_(std::move(run)),
       before_(std::move(before)),
@@ -62,6 +64,9 @@ void PagePlayer::ask(const Ask& ask, std::size_t piece) {
         goHome();
         question.sheet = previewSheet(page_, piece, *run_, faults_);
     }
+    question.view = viewOfQuestion(lesson_, number_, piece);
+    if (isHome())
+        question.view.askedFacts = askedFacts(page_, piece, run_.get());
     now_.questions.push_back(std::move(question));
     now_.state = State::asking;
     const auto given = before_.answers.find({number_, piece});

@@ -70,6 +70,7 @@ public:
         std::optional<Recording> recording;  // what can be watched again
         // Of `fill` and `mark`, from the start. Null if the lesson is wrong.
         std::shared_ptr<const exercises::Sheet> sheet = {};
+        View view = {};  // while it is open
     };
 
     struct OpenGoal {
@@ -151,6 +152,7 @@ private:
     RunPosition position() const { return positionOf(*run_); }
     void goTo(const RunPosition& position);
 
+    const Lesson& lesson_;
     const Page& page_;
     std::size_t number_;
     std::shared_ptr<Timeline> run_;

@@ -114,7 +114,7 @@ private:
             sheet_ = player.questions().back().sheet;
             open(Kind::question);
             stop_.ask = *ask;
-            stop_.view = viewOfQuestion(lesson_, page_, piece_);
+            stop_.view = player.questions().back().view;
             stop_.view.work = displayedSheet(sheet_, false);
             // Right below a question they are for it, and for its answer.
             const auto& pieces = lesson_.pages[page_].pieces;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "lesson/asked_facts.h"
 #include "lesson/lesson.h"
 #include "script/expression.h"
 
@@ -129,6 +130,7 @@ View viewAt(const Lesson& lesson, std::size_t page, std::size_t piece) {
     view.hidesResults = question.hidesResults && !lesson.meta.isLecture;
     view.hiddenFacts = question.hiddenFacts;
     view.shownFacts = question.shownFacts;
+    if (!lesson.meta.isLecture) view.askedFacts = question.askedFacts;
     return view;
 }
 
@@ -141,6 +143,7 @@ View viewOfQuestion(const Lesson& lesson, std::size_t page, std::size_t piece) {
     view.hiddenFacts = ask.hiddenFacts;
     hideFlawsAskedFrom(here, piece + 1, view);
     view.shownFacts = ask.shownFacts;
+    view.askedFacts = askedFacts(here, piece);
     // A goal needs the whole diagram, and it stays open below this question.
     if (ask.role == AskRole::apply && hasPiece<Goal>(here, 0, piece))
         return view;

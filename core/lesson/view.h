@@ -85,7 +85,8 @@ struct View {
     bool hidesResults = false;     // counters, verdicts and the like
     bool hidesInvariants = false;  // the question is about them
     std::vector<Reference> hiddenFacts;
-    std::vector<Reference> shownFacts;  // exceptions to hidesResults
+    // Exceptions to hidesResults and askedFacts.
+    std::vector<Reference> shownFacts;
 
     // Both last until the page ends or another block starts a slide.
     SlideLayout layout = SlideLayout::automatic;
@@ -95,6 +96,9 @@ struct View {
     std::shared_ptr<const exercises::Work> work = {};
     // A comparison's chart, which replaces the diagram, or null.
     std::shared_ptr<const experiment::Findings> findings = {};
+    // The patterns of the facts that an open question asks about. They are
+    // hidden, and so is whatever restates them.
+    std::vector<std::string> askedFacts = {};
 
     bool operator==(const View&) const = default;
 };
@@ -103,7 +107,8 @@ struct View {
 // for the end of the page.
 View viewAt(const Lesson& lesson, std::size_t page, std::size_t piece);
 
-// The view while the question at `piece` is open, and beside its feedback.
+// The view on the way to the question at `piece`, and beside its feedback. Once
+// the question is open, PagePlayer::Question knows its view more exactly.
 View viewOfQuestion(const Lesson& lesson, std::size_t page, std::size_t piece);
 View viewOfFeedback(const Lesson& lesson, std::size_t page, std::size_t piece);
 

@@ -173,7 +173,7 @@ lesson::View PageScreens::view() const {
         if (!isAtRest()) view.emphasis = {};
     } else if (ask()) {
         // The text and the scene before a question must not show its answer either.
-        view = lesson::viewOfQuestion(lesson_, page_, piece);
+        view = question() ? question()->view : lesson::viewOfQuestion(lesson_, page_, piece);
         view.isAsking = isTaskReady();
     } else {
         view = lesson::viewAt(lesson_, page_, piece);

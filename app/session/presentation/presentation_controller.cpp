@@ -285,6 +285,7 @@ void PresentationController::noticeMove() {
         if (stop()->run != run_.sharedTimeline() || here.branch != stop()->at.branch ||
             here.step > stop()->at.step) {
             view.hidesResults = view.hidesInvariants = false;
+            view.askedFacts.clear();
             std::erase_if(view.hiddenFacts, [](const auto& fact) { return fact.name != "flaws"; });
         }
         flow_.setView(view);
