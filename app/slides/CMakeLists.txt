@@ -17,6 +17,7 @@ add_library(lockstep_slides STATIC
     rich_text.cpp
     sheet_options.cpp
     slide.cpp
+    slide_links.cpp
     summary_diagram.cpp
     table_layout.cpp
     text_column.cpp

@@ -359,8 +359,10 @@ void Document::removeId() {
 Document::Error Document::setStopTitle(std::string_view title) {
     const Span heading = source().trimmed(page().heading);
     const std::string line = escapedLiteral(title, true);
-    return edit({{heading, "## " + (line.empty() ? "Untitled stop" : line)}},
-                "heading");
+    const std::string id = page().id.empty() ? "" : " {#" + page().id + '}';
+    return edit(
+        {{heading, "## " + (line.empty() ? "Untitled stop" : line) + id}},
+        "heading");
 }
 
 Document::Error Document::setText(std::size_t slot, std::string_view typed) {

@@ -271,6 +271,13 @@ Document::Error Document::duplicateStop() {
     const Source doubled(withPages(pages));
     if (doubled.pages().size() != pages.size()) return checkPlayable();
     Splices splices;
+    // Links keep leading to the original.
+    if (const PageSource& copy = doubled.pages()[index]; !copy.id.empty()) {
+        const std::string suffix = " {#" + copy.id + '}';
+        const std::size_t at = doubled.text().rfind(suffix, copy.heading.end);
+        if (at >= copy.heading.begin && at < copy.heading.end)
+            splices.push_back({{at, at + suffix.size()}, {}});
+    }
     std::vector<std::string> ids;
     for (const Fence& fence : doubled.pages()[index].fences) {
         if (!fence.isTask()) continue;

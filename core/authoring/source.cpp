@@ -81,7 +81,7 @@ void Source::findBlocks() {
             const Span heading = block.isUnderlined
                                      ? headingAt(begin)
                                      : Span{begin, nextLine(begin)};
-            pages_.push_back({{begin, text_.size()}, heading, {}});
+            pages_.push_back({{begin, text_.size()}, heading, {}, block.id});
         }
         if (block.kind != Kind::fence) continue;
         const auto lines =

@@ -43,6 +43,7 @@ struct PageSource {
     Span whole;
     Span heading;  // includes its line ending
     std::vector<Fence> fences;
+    std::string id = {};  // as the heading has it; otherwise empty
 
     // The number of fences before the first question or goal.
     std::size_t leadIn() const;

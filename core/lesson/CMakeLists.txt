@@ -32,6 +32,7 @@ add_library(lockstep_lesson STATIC
   lesson.cpp lesson.h
   limits.h
   link.cpp link.h
+  link_ids.cpp link_ids.h
   markdown.cpp markdown.h cmark_tree.cpp cmark_tree.h
   math.cpp math.h
   math_spans.cpp math_spans.h

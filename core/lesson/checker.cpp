@@ -127,6 +127,7 @@ void checkFile(const LessonFile& file, const Reading& reading,
     Faults warnings;
     const Lesson& lesson = reading.lesson;
     warnAboutMarkup(lesson, warnings);
+    warnAboutPageIds(lesson, warnings);
     warnAboutSkills(lesson, file, warnings);
     warnAboutHtml(file.text, warnings);
     if (found.empty()) warnAboutSkippedPages(lesson, around.catalog, warnings);

@@ -58,9 +58,9 @@ std::string spacedWords(const std::string& text) {
 }
 
 // A title gives an answer away if it names that, and no wrong one beside it.
-bool standsInTitle(const Observed::Asked& asked) {
+bool standsInTitle(const Observed::Asked& asked, const std::string& text) {
     const Ask& ask = *asked.ask;
-    const std::string title = spacedWords(asked.page->title);
+    const std::string title = spacedWords(text);
     const auto isNamed = [&](const std::string& answer) {
         const std::string words = spacedWords(answer);
         const bool isCommon = words == " " || words == " a " || words == " no ";
@@ -76,7 +76,13 @@ bool standsInTitle(const Observed::Asked& asked) {
 
 void checkFairness(const Observed::Asked& asked, Faults& faults) {
     const Ask& ask = *asked.ask;
-    faults.require(ask.role != AskRole::predict || !standsInTitle(asked),
+    const bool isPrediction = ask.role == AskRole::predict;
+    faults.require(
+        !isPrediction || !standsInTitle(asked, asked.page->writtenId),
+        asked.page->place,
+        "the page's id gives away the answer in the address bar; "
+        "use an id that describes the situation");
+    faults.require(!isPrediction || !standsInTitle(asked, asked.page->title),
                    ask.place,
                    "the page title gives away the answer; use a title that "
                    "asks the question or describes the situation");

@@ -8,6 +8,7 @@
 #include "base/message.h"
 #include "lesson/cmark_tree.h"
 #include "lesson/link.h"
+#include "lesson/link_ids.h"
 #include "lesson/markdown_source.h"
 #include "lesson/math_spans.h"
 #include "lesson/source_lines.h"
@@ -91,6 +92,25 @@ public:
     bool isUnderlined(cmark_node* heading) const {
         const int line = cmark_node_get_start_line(heading);
         return !lines_.fromIndentOf(line).starts_with('#');
+    }
+
+    // Moves the "{#id}" at the end of a page's heading out of its title.
+    void takePageId(cmark_node* heading, Block& block) const {
+        const std::size_t open = block.text.rfind("{#");
+        if (open == 0 || open == std::string::npos ||
+            !block.text.ends_with('}'))
+            return;
+        const std::string suffix = block.text.substr(open);
+        const std::string id = suffix.substr(2, suffix.size() - 3);
+        // It is part of the title if it is escaped, or formatted as code.
+        const std::string_view rest =
+            lines_.fromIndentOf(cmark_node_get_start_line(heading));
+        std::string_view line = rest.substr(0, rest.find('\n'));
+        line = line.substr(0, line.find_last_not_of(" \t#") + 1);
+        if (!isLinkId(id) || !line.ends_with(' ' + suffix)) return;
+        block.id = id;
+        block.text.erase(open);
+        block.text.erase(block.text.find_last_not_of(' ') + 1);
     }
 
     // Whether a block between fences ends, and has no mistyped name.
@@ -253,6 +273,7 @@ std::vector<Block> readMarkdown(std::string_view source, int firstLine,
             block.kind = level == 1 ? Block::Kind::title : Block::Kind::page;
             block.text = plainText(reader.children(node, 1));
             block.isUnderlined = reader.isUnderlined(node);
+            if (level == 2) reader.takePageId(node, block);
         } else {
             for (Node& prose : splitAtDisplayMath(reader.convert(node, 0))) {
                 blocks.push_back(block);

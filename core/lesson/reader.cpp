@@ -12,6 +12,7 @@
 #include "lesson/ids.h"
 #include "lesson/images.h"
 #include "lesson/limits.h"
+#include "lesson/link_ids.h"
 #include "lesson/markdown.h"
 #include "lesson/math_spans.h"
 #include "lesson/stopwatch.h"
@@ -182,6 +183,7 @@ public:
         for (Page& page : lesson_.pages)
             finishPage(page);
         checkIdsAreUnique();
+        assignPageIds(lesson_);
     }
 
 private:
@@ -246,6 +248,7 @@ private:
     void takePage(const Block& block) {
         Page page;
         page.title = block.text;
+        page.writtenId = block.id;
         page.place = block.place;
         if (block.text.empty()) {
             faults_.add(block.place,

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lesson/sandbox.h"
 
-#include <map>
-
 #include <algorithm>
+#include <map>
+#include <set>
 
+#include "base/message.h"
 #include "catalog/embedded.h"
+#include "kernel/characters.h"
+#include "lesson/link_ids.h"
 #include "lesson/view_reader.h"
 #include "lesson/yaml.h"
 
@@ -83,19 +86,35 @@ Sandbox::Milestone readMilestone(Fields& fields) {
             {fields.textIfAny("overlaps"), fields.placeOf("overlaps")}};
 }
 
+std::vector<Sandbox::Example> readScenarios(Fields& file, Faults& faults) {
+    std::set<std::string> ids;
+    return readEach(file, "scenarios", "a scenario", faults, [&](Fields& one) {
+        Sandbox::Example scenario{
+            one.text("name"),
+            one.text("description"),
+            one.code("script", true),
+            {one.textIfAny("chart"), one.placeOf("chart")},
+            one.textIfAny("id")};
+        const std::string& id = scenario.id;
+        if (!id.empty() && !(isLinkId(id) && ids.insert(id).second)) {
+            faults.add(one.placeOf("id"),
+                       text::message(
+                           isLinkId(id)
+                               ? "the id {id} is already taken; choose another"
+                               : "invalid id {id}; use a name that starts with "
+                                 "a letter, such as leader-crashes",
+                           {{"id", shown(id)}}));
+        }
+        return scenario;
+    });
+}
+
 Sandbox readSandboxFile(std::string_view text, Faults& faults) {
     const auto node = text.empty() ? std::nullopt : readYaml(text, {}, faults);
     if (!node) return {};
     Fields file(*node, "a sandbox file", faults);
     Sandbox sandbox{
-        readEach(file, "scenarios", "a scenario", faults,
-                 [](Fields& one) {
-                     return Sandbox::Example{
-                         one.text("name"),
-                         one.text("description"),
-                         one.code("script", true),
-                         {one.textIfAny("chart"), one.placeOf("chart")}};
-                 }),
+        readScenarios(file, faults),
         readEach(file, "actions", "an action", faults,
                  [&](Fields& one) {
                      return Sandbox::Button{requiredReference(one, "verb"),
@@ -120,6 +139,7 @@ Sandbox readSandboxFile(std::string_view text, Faults& faults) {
         readEach(file, "milestones", "a milestone", faults, readMilestone);
     sandbox.lookAhead = file.code("look-ahead", false);
     file.finish();
+    assignScenarioIds(sandbox);
     return sandbox;
 }
 

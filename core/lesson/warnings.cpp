@@ -164,6 +164,17 @@ void warnAboutSkippedPages(const Lesson& lesson, const Catalog& catalog,
     }
 }
 
+void warnAboutPageIds(const Lesson& lesson, Faults& warnings) {
+    for (const Page& page : lesson.pages) {
+        if (page.writtenId.empty() || page.writtenId == page.id) continue;
+        warnings.add(page.place,
+                     text::message("the id {id} is already taken, so links "
+                                   "call this page {used}; choose another id",
+                                   {{"id", script::shown(page.writtenId)},
+                                    {"used", script::shown(page.id)}}));
+    }
+}
+
 void warnAboutMarkup(const Lesson& lesson, Faults& warnings) {
     for (const Page& page : lesson.pages) {
         for (const Piece& piece : page.pieces)

@@ -15,6 +15,9 @@ void warnAboutIdleActions(const Lesson& lesson, const Catalog& catalog,
 // Reports formulas that cannot be typeset as written, and Markdown tables.
 void warnAboutMarkup(const Lesson& lesson, Faults& warnings);
 
+// Reports the pages that do not get the id in their heading.
+void warnAboutPageIds(const Lesson& lesson, Faults& warnings);
+
 // Reports the pages of a lecture that a presentation skips.
 void warnAboutSkippedPages(const Lesson& lesson, const Catalog& catalog,
                            Faults& warnings);

@@ -1,5 +1,6 @@
 scenarios:
   - name: One slow server
+    id: one-slow-server
     description: Round robin keeps sending server b a third of the requests, so its queue grows.
     chart: queue
     script: |
@@ -10,6 +11,7 @@ scenarios:
       service 150..450 ms
       given b slow=3
   - name: Least connections
+    id: least-connections
     description: With the same traffic and the same slow server, the load balancer picks the server with the fewest open requests.
     chart: queue
     script: |
@@ -21,6 +23,7 @@ scenarios:
       service 150..450 ms
       given b slow=3
   - name: Weighted servers
+    id: weighted-servers
     description: Server a is three times as fast and has weight 3. Smooth weighted round robin spreads out its turns.
     script: |
       topic balance
@@ -30,6 +33,7 @@ scenarios:
       service 600..1200 ms
       given a speed=3
   - name: A server crashes
+    id: a-server-crashes
     description: Requests to server b fail until it has failed three consecutive health checks and is taken out of rotation.
     chart: lost
     script: |
@@ -41,6 +45,7 @@ scenarios:
       health-check 1 s
       crash b
   - name: A backup server
+    id: a-backup-server
     description: Servers a and b have crashed. Once health checks find them down, the backup server c takes over. Restart one to take the traffic back.
     chart: shares
     script: |
@@ -55,6 +60,7 @@ scenarios:
       crash a
       crash b
   - name: Sticky sessions
+    id: sticky-sessions
     description: Source hash sends each client's requests to the same server, however busy that server is.
     chart: active
     script: |
@@ -65,6 +71,7 @@ scenarios:
       arrivals 4
       service 150..450 ms
   - name: Power of two choices
+    id: power-of-two-choices
     description: The load balancer samples two of eight servers and picks the less busy one.
     chart: active
     script: |

@@ -1,6 +1,7 @@
 # How the sandbox presents this topic. See resources/manual/writing-lessons.md for the format.
 scenarios:
   - name: Trip and recover
+    id: trip-and-recover
     description: Three failures in a row open the breaker for 2 s, and one successful probe closes it.
     script: |
       topic breaker
@@ -15,6 +16,7 @@ scenarios:
       errors 0 %
       run until state = closed
   - name: Flaky dependency
+    id: flaky-dependency
     description: With 40% errors, three failures in a row happen by chance, so the breaker keeps opening.
     script: |
       topic breaker
@@ -24,6 +26,7 @@ scenarios:
       service 200 ms
       errors 40 %
   - name: Outage
+    id: outage
     description: The dependency is down, so every probe fails. Start the dependency to see the breaker recover.
     script: |
       topic breaker
@@ -34,6 +37,7 @@ scenarios:
       run 1 s
       down
   - name: Bad requests
+    id: bad-requests
     description: The breaker ignores HTTP 400 errors. Set Client errors to Failure, and it cuts off a healthy dependency.
     chart: answers
     script: |
@@ -44,6 +48,7 @@ scenarios:
       service 200 ms
       bad-requests 60 %
   - name: Stalled dependency
+    id: stalled-dependency
     description: Stuck calls use up every thread. To prevent that, go back to the start and set a timeout.
     chart: threads
     script: |
@@ -53,6 +58,7 @@ scenarios:
       arrivals 4
       service 1000 s
   - name: One bad host
+    id: one-bad-host
     description: Each host has its own breaker, so calls to the healthy hosts keep working.
     chart: answers
     script: |
@@ -65,6 +71,7 @@ scenarios:
       service 100 ms
       down b
   - name: Adaptive throttling
+    id: adaptive-throttling
     description: Instead of a breaker, the caller rejects a fraction of its calls to an overloaded dependency.
     chart: passed
     script: |

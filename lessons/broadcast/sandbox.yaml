@@ -1,6 +1,7 @@
 # How the sandbox presents broadcast protocols. See resources/manual/writing-lessons.md for the format.
 scenarios:
   - name: Sequencer
+    id: sequencer
     description: B and C broadcast concurrently. Each holds back even its own message until the sequencer, A, has numbered it.
     script: |
       topic broadcast
@@ -9,6 +10,7 @@ scenarios:
       broadcast B
       broadcast C
   - name: The sender crashes
+    id: the-sender-crashes
     description: A crashes after sending its message only to B. B relays the message, so C still delivers it.
     script: |
       topic broadcast
@@ -18,6 +20,7 @@ scenarios:
       drop data A->C
       crash A
   - name: Causal order without total order
+    id: causal-order-without-total-order
     description: A's m3 and B's m2 both follow m1, as in Kleppmann's notes. They are concurrent, so A and B deliver them in different orders. C holds them back until m1 arrives.
     script: |
       topic broadcast
@@ -31,6 +34,7 @@ scenarios:
       broadcast B
       broadcast A
   - name: Total order with Lamport timestamps
+    id: total-order-with-lamport-timestamps
     description: Both messages have time 1, so node IDs break the tie. Each node waits to hear from both of the others. Crash B to see delivery stop.
     script: |
       topic broadcast
@@ -39,6 +43,7 @@ scenarios:
       broadcast A
       broadcast C
   - name: Total order with ISIS
+    id: total-order-with-isis
     description: Every node proposes a priority for each message, and the sender picks the highest. Watch the queues change order.
     script: |
       topic broadcast
@@ -50,6 +55,7 @@ scenarios:
       broadcast C
       deliver data C->B
   - name: No relaying
+    id: no-relaying
     description: With this flaw, B does not forward the message. A crashes before reaching C, so the surviving nodes disagree.
     script: |
       topic broadcast
@@ -60,6 +66,7 @@ scenarios:
       drop data A->C
       crash A
   - name: Senders deliver immediately
+    id: senders-deliver-immediately
     description: With this flaw, B and C each deliver their own message first, without waiting for the sequencer.
     script: |
       topic broadcast
@@ -70,6 +77,7 @@ scenarios:
       broadcast C
       deliver data B->A
   - name: No tie-breaker
+    id: no-tie-breaker
     description: With this flaw, two messages with Lamport time 1 stay in order of arrival, which differs between A and C.
     script: |
       topic broadcast
@@ -79,6 +87,7 @@ scenarios:
       broadcast A
       broadcast C
   - name: An acknowledgment overtakes a message
+    id: an-acknowledgment-overtakes-a-message
     description: Without FIFO links, C gets A's acknowledgment before m1. C concludes that nothing older is coming and delivers m2 first.
     script: |
       topic broadcast
@@ -89,6 +98,7 @@ scenarios:
       delay data A->C 80 ms
       broadcast B
   - name: Skipping a tentative message
+    id: skipping-a-tentative-message
     description: With this flaw, an ISIS node delivers a message as soon as its priority is final. A and C each deliver their own message first.
     script: |
       topic broadcast

@@ -1,12 +1,14 @@
 # How the sandbox presents Byzantine faults. See resources/manual/writing-lessons.md for the format.
 scenarios:
   - name: Play the traitor
+    id: play-the-traitor
     description: You control L3, a traitor. Choose what it says to L1 and L2, then give another order. Can you make them disobey the commander? What if you add a second traitor?
     script: |
       topic byzantine
       given L3 tells=L2:retreat
       order attack
   - name: Only three generals
+    id: only-three-generals
     description: As in Figure 1 of the Byzantine generals paper, L2 lies about the order. L1 has no majority, so it retreats and disobeys a loyal commander.
     script: |
       topic byzantine
@@ -14,6 +16,7 @@ scenarios:
       given L2 tells=L1:retreat
       order attack
   - name: Seven generals, two traitors
+    id: seven-generals-two-traitors
     description: The commander and L6 both lie. OM(2) takes three rounds and 156 messages, and the five loyal lieutenants agree.
     script: |
       topic byzantine
@@ -22,6 +25,7 @@ scenarios:
       given L6 tells=L1:retreat,L4:retreat
       order attack
   - name: PBFT with a failed backup
+    id: pbft-with-a-failed-backup
     description: As in Figure 1 of the PBFT paper, a request goes through the pre-prepare, prepare, and commit phases without any help from R3.
     script: |
       topic byzantine
@@ -29,6 +33,7 @@ scenarios:
       crash R3
       request x
   - name: A lying primary
+    id: a-lying-primary
     description: R0 proposes x to R1 and R2, but proposes y to R3 at the same sequence number. Only x can gather a quorum, so R3 falls behind but executes nothing wrong.
     script: |
       topic byzantine
@@ -38,6 +43,7 @@ scenarios:
       deliver client->R0
       request y
   - name: A view change
+    id: a-view-change
     description: The primary crashes after x is executed. The client retries y, the backups time out, and R1 starts view 1 with x still at number 1.
     script: |
       topic byzantine
@@ -47,6 +53,7 @@ scenarios:
       crash R0
       request y
   - name: Only three replicas
+    id: only-three-replicas
     description: With this flaw, two of three replicas form a quorum. The traitor R0 commits x with R1 and y with R2 at the same sequence number.
     script: |
       topic byzantine
@@ -58,6 +65,7 @@ scenarios:
       deliver client->R0
       request y
   - name: Quorums of f + 1
+    id: quorums-of-f-1
     description: With this flaw, the traitor R0 and any one backup form a quorum. R3 executes y at number 1, while the others execute x.
     script: |
       topic byzantine
@@ -68,6 +76,7 @@ scenarios:
       deliver client->R0
       request y
   - name: Counting a sender twice
+    id: counting-a-sender-twice
     description: With this flaw, the traitor R0 fills R3's quorums with its own extra votes. R3 executes y at number 1, where the others executed x.
     script: |
       topic byzantine
@@ -81,6 +90,7 @@ scenarios:
       send R0 R3 prepare y
       send R0 R3 commit y
   - name: No commit phase
+    id: no-commit-phase
     description: With this flaw, R3 executes x when no other replica has prepared it. The others change views without R3 and give the same number to y.
     script: |
       topic byzantine
@@ -104,6 +114,7 @@ scenarios:
       drop request client->R1 request=x
       deliver client->R1
   - name: Trusting the first reply
+    id: trusting-the-first-reply
     description: With this flaw, the client accepts a result that the traitor R3 made up before any replica executed the request.
     script: |
       topic byzantine
@@ -113,6 +124,7 @@ scenarios:
       request x
       send R3 client reply 99
   - name: An unchecked new view
+    id: an-unchecked-new-view
     description: With this flaw, the traitor R1 becomes the primary and replaces x with y at number 1. R3, which missed x, executes y there.
     script: |
       topic byzantine

@@ -1,5 +1,6 @@
 scenarios:
   - name: Quorum reads and writes
+    id: quorum-reads-and-writes
     description: One client writes, and then another reads. Each waits for a majority of the servers, so their quorums overlap.
     script: |
       topic cap
@@ -8,6 +9,7 @@ scenarios:
       settle
       read C2 x
   - name: A read during a write
+    id: a-read-during-a-write
     description: One client writes while another reads. The read may return either value, and the history stays linearizable.
     script: |
       topic cap
@@ -19,6 +21,7 @@ scenarios:
       write C2 x=2
       read C1 x
   - name: Partition in a CP system
+    id: partition-in-a-cp-system
     description: The client on the minority side times out, while the majority side keeps working.
     chart: unavailable
     script: |
@@ -31,6 +34,7 @@ scenarios:
       write C1 x=2
       write C2 x=3
   - name: Partition in an AP system
+    id: partition-in-an-ap-system
     description: Both sides accept writes and diverge. Heal the network to see one write overwrite the other.
     chart: unavailable
     script: |
@@ -45,6 +49,7 @@ scenarios:
       read C1 x
       read C2 x
   - name: Hinted handoff
+    id: hinted-handoff
     description: S3 is down, so S4 stores a hint for it. Restart S3 to see the handoff.
     chart: unavailable
     script: |
@@ -60,6 +65,7 @@ scenarios:
       crash S3
       write C1 x=2
   - name: Clock skew
+    id: clock-skew
     description: S1's clock is fast, so an earlier write wins over a later one.
     chart: stale
     script: |

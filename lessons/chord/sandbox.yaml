@@ -1,6 +1,7 @@
 # How the sandbox presents Chord. See resources/manual/writing-lessons.md for the format.
 scenarios:
   - name: A lookup
+    id: a-lookup
     description: n1 looks up key 54. Each node forwards the query to its farthest finger before the key, until it reaches the owner. Click the ring to look up another key.
     script: |
       topic chord
@@ -9,6 +10,7 @@ scenarios:
       given n56 keys=54
       lookup n1 54
   - name: Finger tables
+    id: finger-tables
     description: n8 looks up key 54, as in Figure 4 of the 2003 Chord paper. Select a node to see its fingers, or change Routing to compare routes. Periodic stabilization is off.
     script: |
       topic chord
@@ -20,6 +22,7 @@ scenarios:
       given n56 keys=54
       lookup n8 54
   - name: A ring with 3-bit IDs
+    id: a-ring-with-3-bit-ids
     description: On this ring from the 2001 Chord paper, n3 looks up key 1. Periodic stabilization is off, so you can have n6 join and then stabilize the nodes yourself.
     script: |
       topic chord
@@ -32,6 +35,7 @@ scenarios:
       given n3 keys=2
       lookup n3 1
   - name: A node joins
+    id: a-node-joins
     description: n26 joins between n21 and n32, as in Figure 7 of the 2003 paper. Periodic stabilization links it into the ring and moves key 24.
     script: |
       topic chord
@@ -41,6 +45,7 @@ scenarios:
       given n32 keys=24,30
       join n26 n8
   - name: Concurrent joins
+    id: concurrent-joins
     description: Three nodes join the same gap, and all start with n50 as their successor. Several rounds of stabilization put them in order.
     script: |
       topic chord
@@ -54,6 +59,7 @@ scenarios:
       join n28 n8
       join n38 n8
   - name: Three neighbors crash
+    id: three-neighbors-crash
     description: n14, n21, and n32 crash, and n8 looks up key 30. After three timeouts, its successor list leads to the new owner, n38.
     script: |
       topic chord
@@ -64,6 +70,7 @@ scenarios:
       crash n32
       lookup n8 30
   - name: No successor list
+    id: no-successor-list
     description: With this flaw, n8 has only its fingers to fall back on when three neighbors crash. Its lookup for key 30 skips n38 and returns n42.
     script: |
       topic chord
@@ -75,6 +82,7 @@ scenarios:
       crash n32
       lookup n8 30
   - name: No notification
+    id: no-notification
     description: With this flaw, n26 finds its successor but never notifies it. Stabilization keeps running, but no node ever points to n26.
     script: |
       topic chord
@@ -85,6 +93,7 @@ scenarios:
       flaw no-notify
       join n26 n8
   - name: No wraparound
+    id: no-wraparound
     description: With this flaw, n56 does not see that key 60 lies between itself and n1, so the query goes in circles.
     script: |
       topic chord
@@ -93,6 +102,7 @@ scenarios:
       flaw no-wraparound
       lookup n8 60
   - name: A finger past the key
+    id: a-finger-past-the-key
     description: With this flaw, n8 forwards the query for key 34 to n42 instead of n32. The query jumps over the owner, n38.
     script: |
       topic chord
@@ -101,6 +111,7 @@ scenarios:
       flaw overshoot
       lookup n8 34
   - name: Keys left behind
+    id: keys-left-behind
     description: With this flaw, n32 keeps key 24 after n26 joins. A lookup correctly leads to n26, but the key is not there.
     script: |
       topic chord

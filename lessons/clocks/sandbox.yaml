@@ -1,5 +1,6 @@
 scenarios:
   - name: A message and its reply
+    id: a-message-and-its-reply
     description: A's message carries timestamp 3, so B's Lamport clock jumps from 1 to 4.
     script: |
       topic clocks
@@ -11,6 +12,7 @@ scenarios:
       settle
       send B A
   - name: Messages between three processes
+    id: messages-between-three-processes
     description: Each message carries timestamps that advance the receiver's logical clocks.
     script: |
       topic clocks
@@ -23,6 +25,7 @@ scenarios:
       run 40 ms
       broadcast C
   - name: Reply before question
+    id: reply-before-question
     description: Ben's reply reaches Cleo before Ann's question does.
     script: |
       topic clocks
@@ -34,6 +37,7 @@ scenarios:
       broadcast Ben
       deliver event Ben->Cleo
   - name: Causal delivery
+    id: causal-delivery
     description: Cleo holds back Ben's reply until Ann's question has arrived.
     script: |
       topic clocks
@@ -46,6 +50,7 @@ scenarios:
       broadcast Ben
       deliver event Ben->Cleo
   - name: Clock skew
+    id: clock-skew
     description: A's clock is 50 ms fast, and its message pulls B's hybrid clock ahead.
     script: |
       topic clocks
@@ -57,6 +62,7 @@ scenarios:
       event B
       send B A
   - name: Inconsistent cut
+    id: inconsistent-cut
     description: The cut includes a payment's receive event but not its send event.
     script: |
       topic clocks

@@ -1,5 +1,6 @@
 scenarios:
   - name: Crash or pause?
+    id: crash-or-pause
     description: S2 crashes and S3 only pauses. The monitor sees the same silence from both.
     script: |
       topic detector
@@ -9,6 +10,7 @@ scenarios:
       crash S2
       pause S3 6 s
   - name: Timeout too short
+    id: timeout-too-short
     description: The network delay varies so much that a 1.2 s timeout keeps raising false alarms.
     chart: false-alarms
     script: |
@@ -17,6 +19,7 @@ scenarios:
       latency 100..900 ms
       timeout 1200 ms
   - name: SWIM detects a crash
+    id: swim-detects-a-crash
     description: Five members ping each other. One crashes, is suspected, and is then declared dead.
     chart: false-alarms
     script: |
@@ -27,6 +30,7 @@ scenarios:
       run 1 s
       crash S3
   - name: Two generals
+    id: two-generals
     description: The generals exchange a plan and three acknowledgments before dawn. Select a message to drop it, or propose another attack.
     chart: false-alarms
     script: |
@@ -38,6 +42,7 @@ scenarios:
       dawn 8 s
       propose
   - name: Lease holder pauses
+    id: lease-holder-pauses
     description: C1 pauses just before a write, and its lease passes to C2. Break the fencing rule to see the stale write succeed.
     chart: false-alarms
     script: |

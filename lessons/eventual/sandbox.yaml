@@ -1,5 +1,6 @@
 scenarios:
   - name: Shared shopping list
+    id: shared-shopping-list
     description: Three replicas each add an item, and gossip merges their sets until they converge.
     script: |
       topic eventual
@@ -12,6 +13,7 @@ scenarios:
       add Cem eggs
       round
   - name: Network partition
+    id: network-partition
     description: Two replicas accept updates while they cannot reach each other. Heal the partition to let them merge.
     script: |
       topic eventual
@@ -26,6 +28,7 @@ scenarios:
       remove Ann milk
       add Bob eggs
   - name: Concurrent writes
+    id: concurrent-writes
     description: Two replicas write to an LWW register concurrently. They converge on one of the values, and the other is lost.
     script: |
       topic eventual
@@ -36,6 +39,7 @@ scenarios:
       sync Ann Bob
       sync Bob Ann
   - name: Flooding a grid
+    id: flooding-a-grid
     description: Each of 25 replicas forwards a new update to its neighbors once.
     script: |
       topic eventual
@@ -44,6 +48,7 @@ scenarios:
       links grid
       increment S1
   - name: Gossip among 100 replicas
+    id: gossip-among-100-replicas
     description: In each round, every replica that has the update sends it to one random peer.
     script: |
       topic eventual

@@ -1,6 +1,7 @@
 # How the sandbox presents the example nodes. See resources/manual/writing-lessons.md for the format.
 scenarios:
   - name: Broadcast
+    id: broadcast
     description: A client gives one node a value, and gossip spreads it to the other two.
     script: |
       topic maelstrom
@@ -9,6 +10,7 @@ scenarios:
       rate 1
       run until requests = 1
   - name: Broadcast with message loss
+    id: broadcast-with-message-loss
     description: The nodes retransmit each value until their neighbors acknowledge it.
     script: |
       topic maelstrom
@@ -18,6 +20,7 @@ scenarios:
       loss 20 %
       run until requests = 1
   - name: Echo
+    id: echo
     description: Each node returns whatever its client sends.
     chart: pending
     script: |
@@ -27,6 +30,7 @@ scenarios:
       rate 2
       run until requests = 1
   - name: Partitioned counter
+    id: partitioned-counter
     description: Both sides keep counting. Heal the network, and the nodes converge.
     script: |
       topic maelstrom
@@ -37,6 +41,7 @@ scenarios:
       partition n0 n1 | n2
       add n2 4
   - name: Stale read
+    id: stale-read
     description: A backup that cannot reach the primary answers from its own replica.
     script: |
       topic maelstrom

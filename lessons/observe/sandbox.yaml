@@ -1,11 +1,13 @@
 scenarios:
   - name: Normal traffic
+    id: normal-traffic
     description: Requests pass through five services, and each one leaves a trace.
     script: |
       topic observe
       arrivals 1
       request
   - name: Slow service
+    id: slow-service
     description: One service is ten times slower than usual. Follow the critical path to find it.
     script: |
       topic observe
@@ -13,6 +15,7 @@ scenarios:
       slow stock x10
       request
   - name: Missing header
+    id: missing-header
     description: The cart service does not propagate the traceparent header, so stock starts a separate trace.
     script: |
       topic observe
@@ -20,6 +23,7 @@ scenarios:
       propagation cart off
       request
   - name: Clock skew
+    id: clock-skew
     description: The pay service's clock is 200 ms behind, so the log shows the payment before the order.
     script: |
       topic observe
@@ -27,6 +31,7 @@ scenarios:
       offset pay -200 ms
       request
   - name: Failing payments
+    id: failing-payments
     description: Half of all payments fail, which burns the error budget and triggers a page.
     chart: burn
     script: |

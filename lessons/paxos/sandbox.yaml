@@ -1,6 +1,7 @@
 # How the sandbox presents Paxos. See resources/manual/writing-lessons.md for the format.
 scenarios:
   - name: One proposer
+    id: one-proposer
     description: A single ballot goes through both phases without interruption.
     script: |
       topic paxos
@@ -8,6 +9,7 @@ scenarios:
       seed 1
       propose P1 x
   - name: Dueling proposers
+    id: dueling-proposers
     description: Two proposers compete for the same acceptors. One is rejected, backs off, and then adopts the chosen value.
     script: |
       topic paxos
@@ -17,6 +19,7 @@ scenarios:
       run 12 ms
       propose P2 y
   - name: A late proposer
+    id: a-late-proposer
     description: P2 wants y, but x is already chosen, so the value selection rule makes it propose x.
     script: |
       topic paxos
@@ -25,6 +28,7 @@ scenarios:
       seed 1
       propose P2 y
   - name: Two acceptors crash
+    id: two-acceptors-crash
     description: Three of five acceptors are still a quorum, so a value is chosen.
     script: |
       topic paxos
@@ -35,6 +39,7 @@ scenarios:
       crash A4
       crash A5
   - name: Multi-Paxos
+    id: multi-paxos
     description: A stable leader runs phase 1 once, and then needs only phase 2 for each slot of the log.
     script: |
       topic paxos
@@ -47,6 +52,7 @@ scenarios:
       run 6 ms
       propose P1 c
   - name: Replacing acceptors
+    id: replacing-acceptors
     description: The command A3+A4+A5 is chosen in slot 2. With α = 2, those acceptors take over in slot 4.
     script: |
       topic paxos

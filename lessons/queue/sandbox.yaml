@@ -1,5 +1,6 @@
 scenarios:
   - name: Producer and consumers
+    id: producer-and-consumers
     description: Two consumers share a steady stream of messages, and the queue absorbs the bursts.
     script: |
       topic queue
@@ -8,6 +9,7 @@ scenarios:
       service 600 ms
       visibility 3 s
   - name: Consumer crashes
+    id: consumer-crashes
     description: W1 crashes before it acknowledges a message, so the queue redelivers it to W2.
     chart: age
     script: |
@@ -21,6 +23,7 @@ scenarios:
       run 400 ms
       crash W1
   - name: Poison message
+    id: poison-message
     description: Message 2 always fails, so it moves to the dead-letter queue after three attempts.
     chart: trouble
     script: |
@@ -32,6 +35,7 @@ scenarios:
 
       poison 2
   - name: Too few partitions
+    id: too-few-partitions
     description: Three consumers share two partitions, so one stays idle while the backlog grows.
     script: |
       topic queue
@@ -42,6 +46,7 @@ scenarios:
       arrivals 5
       service 500 ms
   - name: Synchronous calls vs. a queue
+    id: synchronous-calls-vs-a-queue
     description: W1 slows down. Synchronous calls time out, while the queue only builds a backlog.
     chart: latency
     script: |

@@ -1,6 +1,7 @@
 # How the sandbox presents Raft. See resources/manual/writing-lessons.md for the format.
 scenarios:
   - name: First election
+    id: first-election
     description: Five servers start as followers. The first to time out requests votes and becomes the leader.
     script: |
       topic raft
@@ -8,6 +9,7 @@ scenarios:
       seed 23
       run until count(S*.role = candidate) >= 1
   - name: Leader crashes
+    id: leader-crashes
     description: The heartbeats stop, so the followers time out and elect a new leader.
     script: |
       topic raft
@@ -17,6 +19,7 @@ scenarios:
       settle
       crash S3
   - name: Log replication
+    id: log-replication
     description: The leader copies three commands to its followers and commits each one once a majority has stored it.
     script: |
       topic raft
@@ -28,6 +31,7 @@ scenarios:
       request S1 y=2
       request S1 x=3
   - name: Network partition
+    id: network-partition
     description: The old leader is in the minority and cannot commit, while the majority elects a new leader.
     script: |
       topic raft
@@ -38,6 +42,7 @@ scenarios:
       partition S1 S2 | S3 S4 S5
       request S1 x=3
   - name: Split vote
+    id: split-vote
     description: Two candidates get two votes each. Randomized timeouts break the tie in a later term.
     script: |
       topic raft

@@ -1,6 +1,7 @@
 # How the sandbox presents this topic. See resources/manual/writing-lessons.md for the format.
 scenarios:
   - name: Exponential backoff
+    id: exponential-backoff
     description: The service is down, so one client doubles its delay after every attempt.
     chart: attempts
     script: |
@@ -11,6 +12,7 @@ scenarios:
       down
       call
   - name: Flaky service
+    id: flaky-service
     description: Some attempts fail, and the clients retry with exponential backoff.
     chart: attempts
     script: |
@@ -20,6 +22,7 @@ scenarios:
       service 200 ms
       errors 40 %
   - name: Thundering herd
+    id: thundering-herd
     description: Twelve clients fail together and retry together. Turn on jitter and call again.
     script: |
       topic retry
@@ -30,6 +33,7 @@ scenarios:
       down
       call
   - name: Retry storm
+    id: retry-storm
     description: After a short pause, retries keep the service overloaded. Try a retry budget.
     script: |
       topic retry
@@ -44,6 +48,7 @@ scenarios:
       run 1500 ms
       up
   - name: Retries in every layer
+    id: retries-in-every-layer
     description: Three layers with three attempts each turn one call into 27 attempts.
     chart: amplification
     script: |

@@ -1,6 +1,7 @@
 # How the sandbox presents this topic. See resources/manual/writing-lessons.md for the format.
 scenarios:
   - name: A server joins
+    id: a-server-joins
     description: D joins the ring and takes over one arc from C, so only 3 of the 12 keys move. A lookup of k2 then walks clockwise to D. Click a key to look it up, or the ring to add a server.
     chart: moved
     script: |
@@ -15,6 +16,7 @@ scenarios:
       add D 94%,auto
       lookup k2
   - name: Find a key
+    id: find-a-key
     description: The lookup walks clockwise to the owner and two more replicas. Then click the ring to add a server.
     script: |
       topic ring
@@ -24,6 +26,7 @@ scenarios:
       keys 12
       trace k6
   - name: Add a server with mod N
+    id: add-a-server-with-mod-n
     description: Going from three servers to four moves three quarters of the keys.
     chart: moved
     script: |
@@ -34,6 +37,7 @@ scenarios:
       keys 12
       add d
   - name: Add a server to a ring
+    id: add-a-server-to-a-ring
     description: Only the keys on the new server's arc move.
     chart: moved
     script: |
@@ -43,6 +47,7 @@ scenarios:
       keys 100
       add e
   - name: Load imbalance
+    id: load-imbalance
     description: With one point per server, the shares differ widely. After e joins, add virtual nodes to even them out.
     script: |
       topic ring
@@ -51,6 +56,7 @@ scenarios:
       keys 1000
       add e
   - name: Bounded loads
+    id: bounded-loads
     description: A key skips servers that are already full.
     script: |
       topic ring

@@ -1,5 +1,6 @@
 scenarios:
   - name: Shared queue
+    id: shared-queue
     description: Three workers share one queue at 90% utilization, so bursts of jobs have to wait.
     chart: queue
     script: |
@@ -7,6 +8,7 @@ scenarios:
       workers 3
       arrivals 27
   - name: Separate queues
+    id: separate-queues
     description: Each job goes to a random worker. Watch a worker sit idle while jobs wait for another.
     chart: queue
     script: |
@@ -15,6 +17,7 @@ scenarios:
       arrivals 24
       flaw own-queues
   - name: Amdahl's law
+    id: amdahls-law
     description: Eight workers share one job, and seven of them wait for its serial part.
     script: |
       topic scale
@@ -22,6 +25,7 @@ scenarios:
       contention 20 %
       split
   - name: All-to-all communication
+    id: all-to-all-communication
     description: Every worker sends its result to every other, so adding workers can slow the job down.
     script: |
       topic scale
@@ -29,6 +33,7 @@ scenarios:
       coherency 10 %
       split
   - name: Closed-loop load test
+    id: closed-loop-load-test
     description: The client sends nothing while the worker is stalled, so it measures only one slow job.
     chart: percentiles
     script: |

@@ -1,5 +1,6 @@
 scenarios:
   - name: Routing by hash slot
+    id: routing-by-hash-slot
     description: A client hashes each key to a slot and sends the write to the shard that owns the slot.
     script: |
       topic shard
@@ -12,6 +13,7 @@ scenarios:
       settle
       get bob
   - name: Adding a shard
+    id: adding-a-shard
     description: A fourth shard joins and takes over a quarter of the slots, row by row. The client's routing table becomes stale.
     script: |
       topic shard
@@ -25,6 +27,7 @@ scenarios:
       settle
       add S4
   - name: Range scan
+    id: range-scan
     description: With range partitioning, a scan queries only the shards whose ranges it overlaps. One of them is slow.
     chart: requests
     script: |
@@ -39,6 +42,7 @@ scenarios:
       slow S2 x4
       scan a m
   - name: Two-phase commit
+    id: two-phase-commit
     description: The router coordinates a $10 transfer between accounts on different shards. Try crashing it after the shards vote.
     script: |
       topic shard
@@ -48,6 +52,7 @@ scenarios:
       settle
       put-both ann=90 bob=110
   - name: Primary crashes
+    id: primary-crashes
     description: Each shard has two replicas. A primary crashes during a read, and its follower takes over.
     chart: load
     script: |

@@ -1,6 +1,7 @@
 # How the sandbox presents Chandy-Lamport snapshots. See resources/manual/writing-lessons.md for the format.
 scenarios:
   - name: Money in transit
+    id: money-in-transit
     description: A starts a snapshot while two transfers are on their way to it. The recorded balances and channels still add up to $300.
     chart: in-transit
     script: |
@@ -11,6 +12,7 @@ scenarios:
       snapshot A
       transfer A B 10
   - name: A busy bank
+    id: a-busy-bank
     description: Four branches keep sending money during the snapshot. When it completes, start another one from any branch.
     chart: in-transit
     script: |
@@ -20,6 +22,7 @@ scenarios:
       run 20 ms
       snapshot A
   - name: Two initiators on a ring
+    id: two-initiators-on-a-ring
     description: A and C start the same snapshot. Each process still records once, and each channel carries one marker.
     script: |
       topic snapshot
@@ -30,6 +33,7 @@ scenarios:
       snapshot A
       snapshot C
   - name: A single token
+    id: a-single-token
     description: In Example 2.1 of the paper, two processes pass one token, shown here as $1. The snapshot finds it exactly once.
     script: |
       topic snapshot
@@ -39,6 +43,7 @@ scenarios:
       transfer p q 1
       snapshot q
   - name: A state that never occurred
+    id: a-state-that-never-occurred
     description: As in Figures 7 and 8 of the paper, p sends first, but the snapshot shows only q's message as sent.
     chart: in-transit
     script: |
@@ -49,6 +54,7 @@ scenarios:
       transfer q p 20
       deliver transfer q->p
   - name: Channels are not recorded
+    id: channels-are-not-recorded
     description: With this flaw, processes record only their balances. The snapshot misses the $20 in transit.
     chart: in-transit
     script: |
@@ -58,6 +64,7 @@ scenarios:
       transfer B A 20
       snapshot A
   - name: A transfer overtakes a marker
+    id: a-transfer-overtakes-a-marker
     description: Without FIFO channels, B receives $30 that A sent after its marker. Both recorded balances include that money.
     script: |
       topic snapshot
@@ -67,6 +74,7 @@ scenarios:
       delay marker A->B 30 ms
       transfer A B 30
   - name: Markers are sent late
+    id: markers-are-sent-late
     description: With this flaw, A sends $25 after it records its balance but before its markers. The snapshot counts the money twice.
     script: |
       topic snapshot

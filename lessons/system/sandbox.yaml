@@ -1,5 +1,6 @@
 scenarios:
   - name: Server hangs
+    id: server-hangs
     description: S2 accepts requests but never responds. Timeouts and retries keep the calls succeeding.
     chart: queue
     script: |
@@ -10,6 +11,7 @@ scenarios:
 
       hang S2
   - name: Online store
+    id: online-store
     description: Calls become orders, which pass through a queue into three database shards.
     chart: orders
     script: |
@@ -22,6 +24,7 @@ scenarios:
       work 200 ms
       visibility 2 s
   - name: Retry storm
+    id: retry-storm
     description: A three-second spike fills the queues, and retries keep them full after it ends.
     script: |
       topic system
@@ -35,6 +38,7 @@ scenarios:
       run 3 s
       arrivals 20
   - name: Shard goes down
+    id: shard-goes-down
     description: Both replicas of a shard crash. Orders pile up, but customers see no errors.
     chart: orders
     script: |
@@ -50,6 +54,7 @@ scenarios:
       crash D2
       crash D2b
   - name: Night shift
+    id: night-shift
     description: One incident follows another from 22:00 to 06:00. Each hour takes five seconds.
     script: |
       topic system

@@ -128,7 +128,9 @@ void take(AutosavedRun& run, const QByteArray& key, const QByteArray& value) {
     if (key == "servers") run.servers = value.toInt();
     if (key == "step") run.step = value.toUInt();
     if (key == "steps") run.steps = value.toUInt();
-    if (key == "scenario") run.scenario = value.toUInt();
+    if (key == "scenario-id") run.scenario = value.toStdString();
+    // Up to 0.6.0, bookmarks counted from 0, and links from 1.
+    if (key == "scenario") run.scenario = std::to_string(qulonglong{value.toUInt()} + 1);
     if (key == "by-hand") run.byHand = value == "yes";
     // Older files have no count, which otherwise follows this line.
     if (key == "by-hand" && run.byHand) run.userActions = session::Autosave::substantialActions;
@@ -333,7 +335,7 @@ QByteArray writeKept(const AutosavedRun& run) {
     line("servers", QByteArray::number(run.servers));
     line("step", QByteArray::number(run.step));
     line("steps", QByteArray::number(run.steps));
-    if (run.scenario) line("scenario", QByteArray::number(qulonglong{*run.scenario}));
+    if (run.scenario) line("scenario-id", QByteArray::fromStdString(*run.scenario));
     const int actions = countManualActions(run.recording);
     line("by-hand", yes(actions > 0));
     // Outside a scenario, the starting state is the user's work, too.

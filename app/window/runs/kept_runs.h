@@ -41,8 +41,8 @@ struct AutosavedRun {
     bool byHand = false;
     int userActions = 0;  // also read off the recording; see Autosave::keysToDelete()
     std::optional<std::size_t> scriptedActions;  // see SandboxController::scriptedActions()
-    // Set for a scenario that was only watched, which needs no recording.
-    std::optional<std::size_t> scenario;
+    // Set for a scenario that was only watched, which needs no recording. It is named as in a link.
+    std::optional<std::string> scenario;
     QDateTime when;
     session::RunFile file;
 

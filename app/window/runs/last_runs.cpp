@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "lesson/link_ids.h"
 #include "script/recording.h"
 #include "window/lesson/panel.h"
 #include "window/runs/run_files.h"
@@ -217,7 +218,9 @@ void RunKeeper::saveBookmarks() {
         if (!hasBegun(latest) || !session_.sandbox().isUnchangedScenario(*latest.timeline))
             continue;
         AutosavedRun bookmark = describe(*latest.timeline, {});
-        bookmark.scenario = latest.scenario;
+        if (latest.scenario)
+            bookmark.scenario =
+                lesson::builtInSandbox(topic->info().id).scenarios[*latest.scenario].id;
         if (std::exchange(latest.bookmarkedStep, bookmark.step) != bookmark.step)
             runs_.saveBookmark(bookmark);
     }
@@ -295,12 +298,17 @@ bool RunKeeper::resume(const TopicInterface& topic) {
     return true;
 }
 
-void RunKeeper::openBookmark(const TopicInterface& topic, std::size_t scenario, Step step) {
+void RunKeeper::openBookmark(const TopicInterface& topic, const std::string& scenario, Step step) {
     // A scenario that was left playing for hours would take too long to replay.
     constexpr Step maxSteps = 50'000;
     session::SandboxController& sandbox = session_.sandbox();
-    if (!sandbox.openTopic(topic).empty() || scenario >= sandbox.content().scenarios.size()) return;
-    if (scenario > 0 && !sandbox.openScenario(scenario).empty()) return;
+    if (!sandbox.openTopic(topic).empty()) return;
+    const lesson::LinkTarget found = lesson::findScenario(topic.info().id, scenario);
+    if (!found.error.empty()) {
+        Q_EMIT failed(tr("Could not resume. %1").arg(QString::fromStdString(found.error)));
+        return;
+    }
+    if (found.index > 0 && !sandbox.openScenario(found.index).empty()) return;
     session_.run().change([last = std::min(step, maxSteps)](Timeline& timeline) {
         timeline.seek(std::min(last, timeline.stepCount()));
         while (timeline.step() < last)

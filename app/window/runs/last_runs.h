@@ -78,7 +78,7 @@ private:
     // False for a topic's first scenario that has not begun.
     bool hasBegun(const LatestRun& run) const;
     void saveBookmarks();
-    void openBookmark(const TopicInterface& topic, std::size_t scenario, Step step);
+    void openBookmark(const TopicInterface& topic, const std::string& scenario, Step step);
     void takeLeft(const session::LeftRun& gone);
     void noticeOpened(OpenedRun& opened, const AutosavedRun& run);
 

@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lesson/link_ids.h"
+
+#include <algorithm>
+#include <charconv>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "base/message.h"
+#include "kernel/characters.h"
+#include "lesson/files.h"
+#include "lesson/ids.h"
+#include "lesson/lesson.h"
+#include "lesson/sandbox.h"
+#include "script/text.h"
+#include "script/words.h"
+
+namespace lockstep::lesson {
+namespace {
+
+struct IdSource {
+    std::string title;
+    std::string writtenId;
+};
+
+std::string defaultLinkId(std::string title, const std::string& noun) {
+    constexpr std::size_t maxLength = 48;
+    std::erase(title, '\'');
+    const std::string slug = slugOf(title, maxLength);
+    return script::isDigits(slug) ? noun + '-' + slug : slug;
+}
+
+// Written ids go first, and numbered duplicates last, so that a new page cannot
+// take the id of a page with another title.
+std::vector<std::string> uniqueLinkIds(const std::vector<IdSource>& sources,
+                                       const std::string& noun,
+                                       std::set<std::string> taken = {}) {
+    std::vector<std::string> ids(sources.size());
+    const auto claim = [&](std::size_t at, const std::string& id) {
+        if (ids[at].empty() && !id.empty() && taken.insert(id).second)
+            ids[at] = id;
+    };
+    std::vector<std::string> wanted;
+    for (std::size_t at = 0; at < sources.size(); ++at) {
+        const auto& [title, written] = sources[at];
+        wanted.push_back(written.empty() ? defaultLinkId(title, noun)
+                                         : written);
+        claim(at, written);
+    }
+    for (std::size_t at = 0; at < sources.size(); ++at)
+        claim(at, wanted[at]);
+    std::map<std::string, int> duplicates;
+    for (std::size_t at = 0; at < sources.size(); ++at) {
+        while (ids[at].empty()) {
+            const int number = ++duplicates[wanted[at]] + 1;
+            claim(at, wanted[at] + '-' + std::to_string(number));
+        }
+    }
+    return ids;
+}
+
+// A slide's own title can hide a heading that gives a prediction away, and the
+// address bar must not show that heading either.
+std::string titleAbovePrediction(const Page& page) {
+    for (std::size_t piece = 0; piece < page.pieces.size(); ++piece) {
+        const Ask* ask = askAt(page, piece);
+        if (!ask || ask->role != AskRole::predict) continue;
+        std::string title;
+        for (const ViewBlock& block : page.views)
+            if (block.before <= piece && block.startsSlide())
+                title = block.title;
+        if (!title.empty()) return title;
+    }
+    return page.title;
+}
+
+std::string_view takeLinkWord(std::string_view& line) {
+    const std::string_view word = line.substr(0, line.find(' '));
+    line.remove_prefix(std::min(word.size() + 1, line.size()));
+    return word;
+}
+
+// Returns the number of items if `name` means none of them.
+template <class Item>
+std::size_t indexOfLinked(const std::vector<Item>& items,
+                          const LinkHistory& history, std::string_view name) {
+    if (const std::size_t number = numberInLink(name)) {
+        if (history.numbered.empty()) return std::min(number - 1, items.size());
+        if (number > history.numbered.size()) return items.size();
+        name = history.numbered[number - 1].id;
+    }
+    // A replacement can have been replaced in turn.
+    for (std::size_t hop = 0; hop <= history.aliases.size(); ++hop) {
+        const auto item = std::ranges::find(items, name, &Item::id);
+        if (item != items.end())
+            return static_cast<std::size_t>(item - items.begin());
+        const auto alias = std::ranges::find(history.aliases, name,
+                                             &LinkHistory::Alias::removed);
+        if (alias == history.aliases.end()) break;
+        name = alias->replacement;
+    }
+    return items.size();
+}
+
+std::string quotedLinkName(std::string_view name) {
+    return script::isDigits(name) && name.size() < 10 ? std::string(name)
+                                                      : shown(name);
+}
+
+}  // namespace
+
+bool isLinkId(std::string_view id) {
+    constexpr std::size_t maxLength = 64;
+    const auto isAsciiLetter = [](char c) {
+        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+    };
+    return !id.empty() && id.size() <= maxLength && isAsciiLetter(id[0]) &&
+           std::ranges::all_of(id, [&](char c) {
+               return isAsciiLetter(c) ||
+                      std::string_view("0123456789-_.:").find(c) !=
+                          std::string_view::npos;
+           });
+}
+
+void assignPageIds(Lesson& lesson) {
+    std::vector<IdSource> sources;
+    sources.reserve(lesson.pages.size());
+    for (const Page& page : lesson.pages)
+        sources.push_back({titleAbovePrediction(page), page.writtenId});
+    std::vector<std::string> ids =
+        uniqueLinkIds(sources, "page", {std::string(reportId)});
+    for (std::size_t at = 0; at < ids.size(); ++at)
+        lesson.pages[at].id = std::move(ids[at]);
+}
+
+void assignScenarioIds(Sandbox& sandbox) {
+    std::vector<IdSource> sources;
+    sources.reserve(sandbox.scenarios.size());
+    for (const Sandbox::Example& scenario : sandbox.scenarios)
+        sources.push_back({scenario.name, scenario.id});
+    std::vector<std::string> ids = uniqueLinkIds(sources, "scenario");
+    for (std::size_t at = 0; at < ids.size(); ++at)
+        sandbox.scenarios[at].id = std::move(ids[at]);
+}
+
+LinkHistory parseLinkHistory(std::string_view text, std::string_view owner) {
+    LinkHistory history;
+    for (std::string_view line : script::linesOf(text)) {
+        const std::string_view kind = takeLinkWord(line);
+        if (takeLinkWord(line) != owner) continue;
+        if (kind == "alias") {
+            const std::string removed(takeLinkWord(line));
+            history.aliases.push_back({removed, std::string(line)});
+        }
+        while (kind == "numbers" && !line.empty()) {
+            const std::string_view word = takeLinkWord(line);
+            const std::size_t colon = word.find(':');
+            history.numbered.push_back(
+                {std::string(word.substr(0, colon)),
+                 colon < word.size() ? numberInLink(word.substr(colon + 1))
+                                     : 0});
+        }
+    }
+    return history;
+}
+
+LinkHistory linkHistoryOfTopic(const std::string& topic) {
+    return parseLinkHistory(embeddedText("lessons/links.txt"), topic);
+}
+
+LinkHistory linkHistoryOfLesson(const LessonFile& file) {
+    if (!file.embedded) return {};
+    return parseLinkHistory(
+        embeddedText((file.folder / "links.txt").generic_string()),
+        builtInLessonId(file.name));
+}
+
+LinkTarget findPage(const Lesson& lesson, const LinkHistory& history,
+                    std::string_view name) {
+    const std::size_t index = indexOfLinked(lesson.pages, history, name);
+    if (index < lesson.pages.size()) return {index};
+    return {0, text::message("The lesson “{lesson}” has no page {page}. The "
+                             "page may have been renamed or removed.",
+                             {{"lesson", lesson.meta.title},
+                              {"page", quotedLinkName(name)}})};
+}
+
+LinkTarget findScenario(const Sandbox& sandbox, const LinkHistory& history,
+                        std::string_view name) {
+    const std::size_t index = indexOfLinked(sandbox.scenarios, history, name);
+    if (index < sandbox.scenarios.size()) return {index};
+    return {0, text::message("This topic has no scenario {scenario}. It may be "
+                             "from another version of Lockstep.",
+                             {{"scenario", quotedLinkName(name)}})};
+}
+
+LinkTarget findScenario(const std::string& topic, std::string_view name) {
+    return findScenario(builtInSandbox(topic), linkHistoryOfTopic(topic), name);
+}
+
+std::size_t numberInLink(std::string_view name) {
+    std::size_t number = 0;
+    if (script::isDigits(name))
+        std::from_chars(name.data(), name.data() + name.size(), number);
+    return number;
+}
+
+}  // namespace lockstep::lesson
