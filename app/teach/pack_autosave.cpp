@@ -18,6 +18,12 @@ namespace {
 constexpr const char* packAutosavePrefix = "unsaved-pack.";
 constexpr std::size_t packHeaderRecords = 3;
 
+constexpr io::DocumentFormat packDraftFormat{
+    "pack-draft", "course pack draft", 1, [](std::string_view text) -> std::optional<std::string> {
+        if (io::decodeRecords(text).size() < packHeaderRecords) return "";
+        return io::keepCompleteLines(text);
+    }};
+
 io::Record recordOfSettings(const CourseSettings& settings) {
     return {settings.title,
             settings.id,
@@ -64,7 +70,8 @@ std::vector<PackAutosave::Entry> PackAutosave::list() const {
     std::vector<Entry> entries;
     for (const std::filesystem::path& file : files_.list(folder_)) {
         if (!file.filename().string().starts_with(packAutosavePrefix)) continue;
-        const std::vector<io::Record> records = io::decodeRecords(files_.read(file));
+        const std::vector<io::Record> records =
+            io::decodeRecords(files_.read(file, packDraftFormat));
         if (records.size() < packHeaderRecords) continue;
         const std::string& location = records[0].front();
         std::error_code ignored;
@@ -76,7 +83,7 @@ std::vector<PackAutosave::Entry> PackAutosave::list() const {
 
 bool PackAutosave::restore(PackDraft& draft) {
     const std::filesystem::path file = fileFor(draft.location());
-    const std::vector<io::Record> records = io::decodeRecords(files_.read(file));
+    const std::vector<io::Record> records = io::decodeRecords(files_.read(file, packDraftFormat));
     if (records.size() < packHeaderRecords) return false;
     current_ = file;
     const CourseSettings base = settingsOfRecord(records[1]);
@@ -108,11 +115,11 @@ void PackAutosave::save(const PackDraft& draft) {
     }
     if (fileFor(draft.location()) != current_) discard();
     current_ = fileFor(draft.location());
-    files_.write(current_, io::encodeRecords(records));
+    files_.write(current_, packDraftFormat, io::encodeRecords(records));
 }
 
 void PackAutosave::discard() {
-    if (!current_.empty()) files_.remove(std::exchange(current_, {}));
+    if (!current_.empty()) files_.remove(std::exchange(current_, {}), packDraftFormat);
 }
 
 }  // namespace lockstep::teach

@@ -66,7 +66,7 @@ MainWindow::MainWindow(const Catalog& catalog, const figures::FigureCatalog& fig
     build();
     buildCompareMode();
     saveWarning_ = new SaveWarning(
-        {[this] { return QString::fromStdString(lessonPanel_->shelf().retrySaving()); },
+        {[this] { return session_.retrySaving(); },
          [this] { return lastRuns_->keeper().retrySaving(); },
          [this] { return author_->retrySaving(); },
          [this] { return figureScreens_->retrySaving(); }},
@@ -227,6 +227,8 @@ void MainWindow::connectParts() {
         if (const TopicInterface* topic = catalog_.find(id.toStdString())) startTopic(*topic);
     });
     connect(files_.get(), &FileActions::opened, this, &MainWindow::showOpened);
+    connect(&session_, &Session::savedFileReported, banner_,
+            [this](const QString& message) { banner_->complain(message); });
     connect(&sheets_, &Sheets::changed, this, &MainWindow::enableCommands);
     rememberSpeeds(session_, settings_, figures_);
     connect(&session_, &Session::told, this,
@@ -387,6 +389,7 @@ void MainWindow::closeEvent(QCloseEvent* event) {
     keepSettings();
     lastRuns_->keeper().keepNow();
     author_->keepNow();
+    session_.savedFiles()->finish();
     if (!saveWarning_->allowsClosing()) return event->ignore();
     presenting_->end();
     QMainWindow::closeEvent(event);

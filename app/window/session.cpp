@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "window/call_later.h"
+
 namespace lockstep::window {
 
 namespace {
@@ -22,6 +24,11 @@ bool isEveryWindowHidden() {
 
 Session::Session(const Catalog& catalog, QObject* parent)
     : QObject(parent), simulation_(catalog), reach_(simulation_.setUp, catalog) {
+    const auto showReports = [this] {
+        for (const std::string& report : savedFiles_->takeReports())
+            Q_EMIT savedFileReported(QString::fromStdString(report));
+    };
+    savedFiles_->setReportListener([this, showReports] { callQueued(this, showReports); });
     frameTimer_.setTimerType(Qt::PreciseTimer);
     frameTimer_.setInterval(frameMilliseconds);
     connect(&frameTimer_, &QTimer::timeout, this, [this] {
@@ -74,6 +81,13 @@ Session::Session(const Catalog& catalog, QObject* parent)
     lesson().runLeft.subscribe([this](const session::LeftRun& left) {
         if (!sandbox().isUnchangedScenario(*left.timeline)) Q_EMIT runLeft(left);
     });
+}
+
+Session::~Session() { savedFiles_->setReportListener({}); }
+
+QString Session::retrySaving() {
+    const auto failure = savedFiles_->failure() ? savedFiles_->flush() : std::nullopt;
+    return failure ? QString::fromStdString(failure->message()) : QString();
 }
 
 void Session::runFramesIfNeeded() {

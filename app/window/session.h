@@ -10,6 +10,7 @@
 #include <QTimer>
 
 #include "session/run/simulation.h"
+#include "window/background_writer.h"
 #include "window/reach_thread.h"
 
 namespace lockstep::window {
@@ -22,6 +23,7 @@ public:
 
     // The catalog must outlive the session.
     explicit Session(const Catalog& catalog, QObject* parent = nullptr);
+    ~Session() override;
 
     session::Simulation& simulation() { return simulation_; }
     session::Run& run() { return simulation_.run; }
@@ -35,6 +37,10 @@ public:
     session::DiagramController& diagram() { return simulation_.diagram; }
     session::SetUpController& setUp() { return simulation_.setUp; }
     ReachThread& reach() { return reach_; }
+    // Everything that this window autosaves goes through this.
+    const std::shared_ptr<io::SavedFiles>& savedFiles() const { return savedFiles_; }
+    // Repeats the autosaves that have failed, if any. Returns an error if one fails again.
+    QString retrySaving();
 
     bool isSettingUp() const { return simulation_.setUp.isOpen(); }
     // The draft during Set up, and otherwise the run.
@@ -99,10 +105,13 @@ Q_SIGNALS:
     void selectionForgotten();
     void pointed(const QStringList& markIds);
     void told(const QString& message);
+    // An autosaved file was damaged or could not be read.
+    void savedFileReported(const QString& message);
 
 private:
     void runFramesIfNeeded();
 
+    std::shared_ptr<io::SavedFiles> savedFiles_ = makeBackgroundFiles();
     session::Simulation simulation_;
     ReachThread reach_;
     const QObject* inputWindow_ = nullptr;

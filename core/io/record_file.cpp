@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "io/record_file.h"
 
+#include <set>
 #include <utility>
 
 namespace lockstep::io {
@@ -36,6 +37,21 @@ std::vector<Record> decodeRecords(std::string_view text) {
         }
     }
     return records;
+}
+
+std::string mergeRecords(std::string_view base, std::string_view ours,
+                         std::string_view theirs) {
+    if (theirs == base) return std::string(ours);
+    const std::vector<Record> before = decodeRecords(base);
+    std::vector<Record> both = decodeRecords(ours);
+    const std::set<Record> old(before.begin(), before.end());
+    const std::set<Record> own(both.begin(), both.end());
+    std::erase_if(both, [&](const Record& one) { return old.contains(one); });
+    for (Record& record : decodeRecords(theirs)) {
+        const bool isChangedHere = old.contains(record) != own.contains(record);
+        if (!isChangedHere) both.push_back(std::move(record));
+    }
+    return encodeRecords(both);
 }
 
 }  // namespace lockstep::io

@@ -15,4 +15,9 @@ std::string encodeRecords(const std::vector<Record>& records);
 // Every record has at least one field. An incomplete last line is ignored.
 std::vector<Record> decodeRecords(std::string_view text);
 
+// Returns `theirs` with the records that `ours` has added to `base` in front,
+// and without those that it has removed.
+std::string mergeRecords(std::string_view base, std::string_view ours,
+                         std::string_view theirs);
+
 }  // namespace lockstep::io

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <array>
 #include <sstream>
-#include <system_error>
 #include <utility>
 
 #include "base/message.h"
@@ -354,7 +353,16 @@ std::string mergedText(const std::string& text, const Outline& lesson,
     return toText(kept);
 }
 
+std::optional<std::string> repairProgress(std::string_view text) {
+    const std::string_view firstLine = text.substr(0, text.find('\n'));
+    if (firstLine != heading && firstLine != firstHeading) return "";
+    return io::keepCompleteLines(text);
+}
+
 }  // namespace
+
+const io::DocumentFormat progressFormat{"lesson", "lesson progress", 1,
+                                        repairProgress};
 
 Progress translated(const Progress& progress, const Outline& before,
                     const Outline& now) {
@@ -373,7 +381,10 @@ Progress readProgress(const std::string& text, const Outline& lesson) {
     return kept ? translated(*kept, lesson, former) : Progress();
 }
 
-ProgressStore::ProgressStore(fs::path folder) : folder_(std::move(folder)) {}
+ProgressStore::ProgressStore(fs::path folder,
+                             std::shared_ptr<io::SavedFiles> files)
+    : folder_(std::move(folder)),
+      files_(files ? std::move(files) : std::make_shared<io::SavedFiles>()) {}
 
 fs::path ProgressStore::fileOf(const std::string& lesson) const {
     std::string name;
@@ -386,28 +397,20 @@ fs::path ProgressStore::fileOf(const std::string& lesson) const {
 }
 
 Progress ProgressStore::load(const Outline& lesson) const {
-    return readProgress(files_->read(fileOf(lesson.lesson)), lesson);
+    return readProgress(files_->read(fileOf(lesson.lesson), progressFormat),
+                        lesson);
 }
 
 bool ProgressStore::save(const Outline& lesson, const Progress& before,
                          Progress& progress, std::string& why) const {
     const fs::path target = fileOf(lesson.lesson);
-    const std::string present = files_->read(target);
-    const std::string firstLine = present.substr(0, present.find('\n'));
-    std::error_code error;
-    if (firstLine != heading && firstLine != firstHeading &&
-        fs::file_size(target, error) > 0 && !error) {
-        // A later release may have written it, and may read it again.
-        fs::rename(target, target.string() + ".old", error);
-    }
-    const auto merge = [lesson](const std::string& base,
-                                const std::string& ours,
-                                const std::string& theirs) {
-        Progress own = readProgress(ours, lesson);
-        return mergedText(theirs, lesson, readProgress(base, lesson), own);
+    const auto change = [lesson, before, progress](const std::string& text) {
+        Progress own = progress;
+        return mergedText(text, lesson, before, own);
     };
-    const auto failure = files_->write(
-        target, mergedText(present, lesson, before, progress), merge);
+    mergedText(files_->read(target, progressFormat), lesson, before, progress);
+    files_->update(target, progressFormat, change);
+    const auto failure = files_->failure(target);
     if (!failure) return true;
     why = text::message(
         "cannot save your progress in {folder} ({reason})",

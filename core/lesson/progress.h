@@ -100,21 +100,22 @@ std::string writeProgress(const Progress& progress, const Outline& lesson);
 // The progress that the text of a progress file holds for this lesson.
 Progress readProgress(const std::string& text, const Outline& lesson);
 
-// Keeps progress in a folder, one small text file a lesson. Answers belong to
-// their questions: they are found again in a text that was improved since, see
-// outline.h. An answer whose question is gone waits in the file, should it
-// come back. A file is replaced whole or not at all, and one that is broken
-// costs no more than what it held.
+extern const io::DocumentFormat progressFormat;
+
+// Keeps progress in a folder, with one small text file per lesson. Answers
+// belong to their questions, so they survive edits to the lesson (outline.h).
+// An answer whose question is gone stays in the file in case it comes back.
 class ProgressStore {
 public:
-    explicit ProgressStore(std::filesystem::path folder);
+    // Without `files`, the store writes through its own, synchronously.
+    explicit ProgressStore(std::filesystem::path folder,
+                           std::shared_ptr<io::SavedFiles> files = nullptr);
 
     Progress load(const Outline& lesson) const;
 
-    // Merges with what another window has kept since `before` was loaded or
-    // saved; `progress` is then what stands in the file. False, and why, if it
-    // could not be written; it then waits in files(), and load() returns it.
-    // Two programs must not save at the same time.
+    // Merges with what another window has saved since `before` was loaded or
+    // saved, and leaves the result in `progress`. Returns false, and why, if a
+    // write has failed. The progress then waits in files(), for load() too.
     bool save(const Outline& lesson, const Progress& before, Progress& progress,
               std::string& why) const;
 
@@ -125,7 +126,7 @@ public:
 
 private:
     std::filesystem::path folder_;
-    std::shared_ptr<io::SavedFiles> files_ = std::make_shared<io::SavedFiles>();
+    std::shared_ptr<io::SavedFiles> files_;
 };
 
 }  // namespace lockstep::lesson

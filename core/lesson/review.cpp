@@ -6,14 +6,9 @@
 #include <optional>
 #include <set>
 #include <sstream>
-#include <system_error>
 #include <utility>
 
-#include "base/message.h"
-
 namespace lockstep::lesson {
-
-namespace fs = std::filesystem;
 
 namespace {
 
@@ -160,25 +155,25 @@ Review Review::read(std::string_view text) {
     return review;
 }
 
-Review loadReview(const fs::path& folder, const io::SavedFiles& files) {
-    return Review::read(files.read(folder / fileName));
+const io::DocumentFormat reviewFormat{
+    "review", "list of review questions", 1,
+    [](std::string_view text) -> std::optional<std::string> {
+        if (text.substr(0, text.find('\n')) != reviewHeading) return "";
+        return io::keepCompleteLines(text);
+    }};
+
+Review loadReview(const ProgressStore& store) {
+    return Review::read(
+        store.files().read(store.folder() / fileName, reviewFormat));
 }
 
-bool saveReview(const ProgressStore& store, const Review& review,
-                std::string& why) {
-    const auto merge = [](const std::string&, const std::string& ours,
-                          const std::string& theirs) {
-        Review both = Review::read(ours);
-        both.add(Review::read(theirs));
-        return both.text();
-    };
-    const auto failure =
-        store.files().write(store.folder() / fileName, review.text(), merge);
-    if (!failure) return true;
-    why = text::message(
-        "cannot save your review questions in {folder} ({reason})",
-        {{"folder", store.folder().string()}, {"reason", failure->reason}});
-    return false;
+void saveReview(const ProgressStore& store, const Review& review) {
+    store.files().update(store.folder() / fileName, reviewFormat,
+                         [review](const std::string& text) {
+                             Review both = Review::read(text);
+                             both.add(review);
+                             return both.text();
+                         });
 }
 
 }  // namespace lockstep::lesson

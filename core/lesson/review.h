@@ -50,12 +50,11 @@ private:
 // and its outcome, and all that came before has happened.
 Lesson cutTo(const Lesson& lesson, PieceKey question);
 
-// The review in a folder, beside the progress. One that cannot be read is
-// empty. Two programs must not save at the same time.
-Review loadReview(const std::filesystem::path& folder,
-                  const io::SavedFiles& files = {});
-// False, and why, if it could not be written; it then waits in the store.
-bool saveReview(const ProgressStore& store, const Review& review,
-                std::string& why);
+extern const io::DocumentFormat reviewFormat;
+
+// The review that an earlier release saved beside the progress.
+Review loadReview(const ProgressStore& store);
+// Adds to the saved review.
+void saveReview(const ProgressStore& store, const Review& review);
 
 }  // namespace lockstep::lesson

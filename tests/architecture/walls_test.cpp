@@ -209,8 +209,8 @@ TEST(Walls, SessionAndSlidesDoNotDependOnQt) {
 TEST(Walls, TheWindowsDependenciesPointDown) {
     // The files and folders of app/window, from the bottom up.
     std::istringstream names(
-        "call_later commands folder_lock look panel_choice quit_on_signal reach_thread "
-        "session settings widgets menus "
+        "call_later commands folder_lock background_writer look panel_choice quit_on_signal "
+        "reach_thread session settings widgets menus "
         "forms diagram_input columns hand_in manual quiz grade stage_menu stage_view side_by_side "
         "lesson "
         "tour_panel start_page learn teach "

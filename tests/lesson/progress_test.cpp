@@ -238,9 +238,10 @@ TEST_F(LessonProgress, WhatALaterReleaseWroteIsPutAside) {
     write("lockstep progress 9\nall of it\n");
     Progress progress = sample();
     ASSERT_TRUE(store.save(outlineWith(leadsPage + followsPage + lastPage), {}, progress, why_));
-    fs::path aside = store.fileOf("raft/sample");
-    aside += ".old";
-    std::ifstream file(aside);
+    const std::vector<std::string> reports = store.files().takeReports();
+    ASSERT_EQ(reports.size(), 1U);
+    const std::size_t name = reports[0].find(folder_.string());
+    std::ifstream file(reports[0].substr(name, reports[0].size() - name - 1));
     std::string line;
     std::getline(file, line);
     EXPECT_EQ(line, "lockstep progress 9");

@@ -66,7 +66,7 @@ TEST(QuestionIds, ProgressOfEveryReleaseSurvivesARewrite) {
 
 TEST(QuestionIds, TheReleasedReviewSurvivesARewrite) {
     for (const char* version : {"0.3.0", "0.4.0"}) {
-        const Review review = loadReview(releasedProgress(version));
+        const Review review = loadReview(ProgressStore(releasedProgress(version)));
         ASSERT_FALSE(review.missed().empty());
         for (const LessonFile& file : embeddedLessonFiles()) {
             const Lesson lesson = rewritten(readLesson(file.name, file.text).lesson);

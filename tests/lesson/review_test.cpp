@@ -34,11 +34,10 @@ TEST(LessonReview, TheScheduleTellsWhenAQuestionWasLastAnswered) {
 TEST(LessonReview, IsKeptInAFile) {
     std::string folder = (fs::temp_directory_path() / "review-XXXXXX").string();
     ASSERT_NE(mkdtemp(folder.data()), nullptr);
-    EXPECT_THAT(loadReview(folder).missed(), IsEmpty());
+    EXPECT_THAT(loadReview(ProgressStore(folder)).missed(), IsEmpty());
     const std::string saved = savedReview("20003 1");
-    std::string why;
-    EXPECT_TRUE(saveReview(ProgressStore(folder), Review::read(saved), why)) << why;
-    EXPECT_EQ(loadReview(folder).text(), saved);
+    saveReview(ProgressStore(folder), Review::read(saved));
+    EXPECT_EQ(loadReview(ProgressStore(folder)).text(), saved);
     fs::remove_all(folder);
     EXPECT_THAT(Review::read("lockstep review 9\nlesson x\n").missed(), IsEmpty());
     EXPECT_THAT(Review::read("lockstep review 1\nmissed 1 2 M3\nnonsense\n").missed(), IsEmpty());

@@ -39,7 +39,8 @@ protected:
         return all.at(0);
     }
     void write(const std::string& name, const std::string& contents) {
-        ASSERT_FALSE(shelf.files().write(folder / name, contents));
+        fs::create_directories(folder);
+        ASSERT_FALSE(io::writeFile((folder / name).string(), contents));
     }
     // The first question of raft/election, as release 0.3.0 saved it.
     void writeReviewed(const std::string& answer, const std::string& schedule) {
@@ -79,7 +80,7 @@ protected:
         shelf.addPack(lesson::readPack(compat / "0.5.0/home/packs/cs-500").pack);
         const fs::path saved = compat / GetParam().path;
         if (fs::is_directory(saved)) return fs::copy(saved, folder);
-        ASSERT_TRUE(importProgress(shelf, shelf.files().read(saved)).succeeded);
+        ASSERT_TRUE(importProgress(shelf, readFile(saved)).succeeded);
     }
 
     void expectEachAnswerOnce() {
@@ -129,7 +130,7 @@ TEST_P(SkillsOfARelease, PracticeChangesNoOldFileOrScore) {
     // A file's time decides which lesson Continue opens.
     std::map<fs::path, std::pair<std::string, fs::file_time_type>> files;
     for (const fs::path& file : shelf.files().list(folder))
-        files[file] = {shelf.files().read(file), fs::last_write_time(file)};
+        files[file] = {readFile(file), fs::last_write_time(file)};
     const std::vector<grading::Score> before = scores();
     const auto seeded = results();
 
@@ -148,7 +149,7 @@ TEST_P(SkillsOfARelease, PracticeChangesNoOldFileOrScore) {
     EXPECT_NE(results(), seeded);
     EXPECT_EQ(scores(), before);
     for (const auto& [file, saved] : files) {
-        EXPECT_EQ(shelf.files().read(file), saved.first) << file;
+        EXPECT_EQ(readFile(file), saved.first) << file;
         EXPECT_TRUE(fs::last_write_time(file) == saved.second) << file;
     }
 }

@@ -135,12 +135,13 @@ TEST_F(ProgressArchive, AddsReviewQuestionsAndKeepsTheSavedDates) {
                " 0\n";
     };
     const std::string heading = "lockstep review 1\n";
-    target.files().write(target.progressFolder() / "review.txt", heading + missed("a", "201"));
-    source.files().write(source.progressFolder() / "review.txt",
+    target.files().write(target.progressFolder() / "review.txt", lesson::reviewFormat,
+                         heading + missed("a", "201"));
+    source.files().write(source.progressFolder() / "review.txt", lesson::reviewFormat,
                          heading + missed("a", "101") + missed("b", "101"));
 
     ASSERT_TRUE(importProgress(target, exportProgress(source)).succeeded);
-    const lesson::Review review = lesson::loadReview(target.progressFolder());
+    const lesson::Review review = lesson::loadReview(target.store());
     ASSERT_EQ(review.missed().size(), 2U);
     EXPECT_EQ(review.missed()[0].due, 201);
     EXPECT_EQ(review.missed()[1].due, 101);
@@ -234,8 +235,8 @@ TEST_F(ProgressArchive, CarriesTheProgressOfEveryRelease) {
             EXPECT_EQ(imported.progressOf(*one).done, released.progressOf(*one).done)
                 << one->lesson.meta.id;
         }
-        EXPECT_EQ(lesson::loadReview(imported.progressFolder()).missed().size(),
-                  lesson::loadReview(released.progressFolder()).missed().size());
+        EXPECT_EQ(lesson::loadReview(imported.store()).missed().size(),
+                  lesson::loadReview(released.store()).missed().size());
     }
 }
 

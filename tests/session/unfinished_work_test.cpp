@@ -271,7 +271,7 @@ TEST_F(UnfinishedWork, ADamagedDraftStartsTheGoalOver) {
     const auto start = app->state();
     ASSERT_EQ(app->simulation.run.act("crash S3"), "");
     const fs::path file = draftFileOf(app->shelf, shown->lesson.meta.id);
-    io::Record draft = io::decodeRecords(app->shelf.files().read(file)).at(0);
+    io::Record draft = io::decodeRecords(app->shelf.files().read(file, taskDraftFormat)).at(0);
     for (const char* script : {"crash S1\ncrash S1", "crash S9", "\xff", "go 999"}) {
         draft.back() = script;
         std::ofstream(file) << "\n\t\n" << io::encodeRecords({draft}) << "cut off\\";

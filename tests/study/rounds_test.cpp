@@ -146,11 +146,12 @@ TEST_F(Rounds, AMistakeCountsAgainstTheRuleThatDecidesIt) {
 }
 
 TEST_F(Rounds, DamagedLinesAreIgnoredAndUnknownRulesAreKept) {
-    shelf.files().write(folder / "node-rules.txt", "node-rule \nnode-rule a/b/c missed\n\xff");
+    shelf.files().write(folder / "node-rules.txt", oldRulesFormat,
+                        "node-rule \nnode-rule a/b/c missed\n\xff");
     const SkillProgress first = book.skillsOf("paxos").front();
     std::string name = first.skill.id;
     std::replace(name.begin(), name.end(), '/', '.');
-    shelf.files().write(folder / ("skill." + name + ".txt"),
+    shelf.files().write(folder / ("skill." + name + ".txt"), skillFormat,
                         "-1 p a 1 0 1\n5 p a 1\n\xff\n5 p a 1 0 1\r\n");
     EXPECT_EQ(book.skillsOf("paxos").front().history.size(), 1U);
     EXPECT_THAT(exportProgress(shelf), HasSubstr("node-rule a/b/c missed\n"));

@@ -127,7 +127,7 @@ TEST_F(ReleasedData, Version030KeepsItsProgressAndReview) {
 
     const window::LessonShelf& shelf = window->lessonPanel().shelf();
     EXPECT_GE(weakSkillsIn(u"raft"_s), 2);
-    EXPECT_EQ(lesson::loadReview(shelf.progressFolder()).missed().size(), 8U);
+    EXPECT_EQ(lesson::loadReview(shelf.store()).missed().size(), 8U);
 }
 
 TEST_F(ReleasedData, Version040KeepsItsSettingsAndRuns) {
@@ -155,7 +155,7 @@ TEST_F(ReleasedData, Version040KeepsItsProgressAndReview) {
 
     const window::LessonShelf& shelf = window->lessonPanel().shelf();
     EXPECT_EQ(weakSkillsIn(u"raft"_s), 1);
-    EXPECT_EQ(lesson::loadReview(shelf.progressFolder()).missed().size(), 9U);
+    EXPECT_EQ(lesson::loadReview(shelf.store()).missed().size(), 9U);
 }
 
 TEST_F(ReleasedData, Version050KeepsItsSettingsRunsAndDraft) {

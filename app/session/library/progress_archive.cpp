@@ -81,15 +81,14 @@ bool isProgressFileName(std::string_view name, std::string_view prefix) {
 }
 
 std::string exportProgress(const LessonShelf& shelf) {
-    const auto lock = shelf.lockProgress();
     std::ostringstream archive;
     archive << archiveHeading << '\n';
     for (const std::filesystem::path& path : shelf.files().list(shelf.progressFolder())) {
         if (!isArchived(path.filename().string())) continue;
-        archive << filePrefix << path.filename().string() << '\n';
-        std::istringstream file(shelf.files().read(path));
-        for (std::string line; std::getline(file, line);)
-            archive << line << '\n';
+        const std::string contents = shelf.files().read(
+            path, path.filename() == reviewName ? lesson::reviewFormat : lesson::progressFormat);
+        if (!contents.empty())
+            archive << filePrefix << path.filename().string() << '\n' << contents;
     }
     return archive.str() + "end\n" + exportEvidence(shelf);
 }
@@ -99,13 +98,9 @@ ImportResult importProgress(const LessonShelf& shelf, std::string_view archive) 
     std::string error = readArchive(archive, files);
     if (!error.empty()) return {false, error};
 
-    const auto lock = shelf.lockProgress();
     const std::filesystem::path& folder = shelf.progressFolder();
-    if (const auto imported = files.extract(std::string(reviewName))) {
-        lesson::Review review = lesson::loadReview(folder, shelf.files());
-        review.add(lesson::Review::read(imported.mapped()));
-        lesson::saveReview(shelf.store(), review, error);
-    }
+    if (const auto imported = files.extract(std::string(reviewName)))
+        lesson::saveReview(shelf.store(), lesson::Review::read(imported.mapped()));
     const bool hasSkills = importEvidence(shelf, archive);
     std::size_t count = 0;
     for (const auto& one : shelf.startedLessons()) {
@@ -123,7 +118,7 @@ ImportResult importProgress(const LessonShelf& shelf, std::string_view archive) 
     // Everything that is new here is copied as it is, including lessons that are not installed.
     for (const auto& [name, contents] : files) {
         if (!holdsProgress(contents) || shelf.files().exists(folder / name)) continue;
-        shelf.files().write(folder / name, contents);
+        shelf.files().write(folder / name, lesson::progressFormat, contents);
         ++count;
     }
     if (const auto failure = shelf.files().flush()) {

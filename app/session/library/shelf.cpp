@@ -102,8 +102,9 @@ int ShelfCourse::minutes() const {
     });
 }
 
-LessonShelf::LessonShelf(std::filesystem::path progressFolder, Lock lock, Listing listing)
-    : store_(std::move(progressFolder)), lock_(std::move(lock)), listing_(listing) {}
+LessonShelf::LessonShelf(std::filesystem::path progressFolder,
+                         std::shared_ptr<io::SavedFiles> files, Listing listing)
+    : store_(std::move(progressFolder), std::move(files)), listing_(listing) {}
 
 const LessonShelf::Contents& LessonShelf::contents() const {
     if (!contents_) {
@@ -383,10 +384,6 @@ void LessonShelf::setLearner(std::string_view token) {
     choiceSeed_ = token.empty() || token == "0" ? 0 : Digest().add(token).value();
 }
 
-std::shared_ptr<void> LessonShelf::lockProgress() const {
-    return lock_ ? lock_(store_.folder()) : nullptr;
-}
-
 lesson::Progress LessonShelf::progressOf(const ShelfLesson& lesson) const {
     if (!lesson.lesson.pages.empty()) return store_.load(lesson.outline);
     const auto complete =
@@ -400,7 +397,6 @@ std::filesystem::file_time_type LessonShelf::lastOpened(const ShelfLesson& lesso
 
 std::string LessonShelf::keep(const ShelfLesson& lesson, lesson::Progress& before,
                               lesson::Progress& progress) const {
-    const auto lock = lockProgress();
     std::string error;
     store_.save(lesson.outline, before, progress, error);
     before = progress;
@@ -408,8 +404,6 @@ std::string LessonShelf::keep(const ShelfLesson& lesson, lesson::Progress& befor
 }
 
 std::string LessonShelf::retrySaving() const {
-    if (!files().hasUnsaved()) return {};
-    const auto lock = lockProgress();
     const auto failure = files().flush();
     return failure ? failure->message() : std::string();
 }

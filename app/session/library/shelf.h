@@ -3,7 +3,6 @@
 #pragma once
 
 #include <filesystem>
-#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -50,12 +49,11 @@ struct ShelfCourse {
 // Parsing every built-in lesson is too slow for startup, so each is parsed when it is first needed.
 class LessonShelf {
 public:
-    // Keeps other programs out of the progress folder until the result is destroyed.
-    using Lock = std::function<std::shared_ptr<void>(const std::filesystem::path&)>;
     // With `frontMatter`, listing is fast but the listed lessons have no pages; find() has them.
     enum class Listing { complete, frontMatter };
 
-    explicit LessonShelf(std::filesystem::path progressFolder, Lock lock = {},
+    explicit LessonShelf(std::filesystem::path progressFolder,
+                         std::shared_ptr<io::SavedFiles> files = nullptr,
                          Listing listing = Listing::complete);
 
     // The built-in lessons in course order, without the lectures.
@@ -120,8 +118,7 @@ public:
     const lesson::ProgressStore& store() const { return store_; }
     const std::filesystem::path& progressFolder() const { return store_.folder(); }
     io::SavedFiles& files() const { return store_.files(); }
-    std::shared_ptr<void> lockProgress() const;
-    // Writes whatever failed writes have left in memory. Returns an error if that fails again.
+    // Writes whatever is still in memory, and waits. Returns an error if that fails.
     std::string retrySaving() const;
     // True once the lesson has been opened.
     bool hasProgress(const std::string& id) const;
@@ -146,7 +143,6 @@ private:
     void refreshPacks();
 
     lesson::ProgressStore store_;
-    Lock lock_;
     Listing listing_;
     std::uint64_t choiceSeed_ = 0;
     bool hasNotes_ = true;

@@ -28,8 +28,8 @@ std::string skillOfQuestion(const ShelfLesson& shown, lesson::PieceKey place) {
 EarlierAnswers::EarlierAnswers(const LessonShelf& shelf, lesson::Day today)
     : shelf_(shelf),
       today_(today),
-      review_(lesson::loadReview(shelf.progressFolder(), shelf.files())),
-      rules_(shelf.files().read(shelf.progressFolder() / oldRulesFile)) {}
+      review_(lesson::loadReview(shelf.store())),
+      rules_(shelf.files().read(shelf.progressFolder() / oldRulesFile, oldRulesFormat)) {}
 
 std::vector<practice::Evidence> EarlierAnswers::collect(SkillProgress& skill) {
     knownSources_.clear();

@@ -95,7 +95,7 @@ std::vector<const SkillProgress*> examinedSkills(const std::vector<SkillProgress
 ProblemSet loadExam(const LessonShelf& shelf) {
     ProblemSet exam{.isExam = true};
     for (const io::Record& line :
-         io::decodeRecords(shelf.files().read(shelf.progressFolder() / examFileName))) {
+         io::decodeRecords(shelf.files().read(shelf.progressFolder() / examFileName, examFormat))) {
         if (line.size() >= 4 && line[0] == "exam") {
             exam.isFinished = line[1] == "finished";
             exam.current = examNumber(line[2]);

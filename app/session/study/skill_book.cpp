@@ -136,7 +136,8 @@ std::vector<std::string> SkillBook::startedCourses() const {
     for (const ShelfCourse& course : shelf_.courses())
         keys.insert(course.pack ? keys.begin() : keys.end(), course.key());
     keys.emplace_back(separateLessonsKey);
-    const std::string oldRules = shelf_.files().read(shelf_.progressFolder() / oldRulesFile);
+    const std::string oldRules =
+        shelf_.files().read(shelf_.progressFolder() / oldRulesFile, oldRulesFormat);
     std::erase_if(keys, [&](const std::string& key) {
         for (const auto& listed : lessonsOf(key)) {
             if (shelf_.hasProgress(listed->lesson.meta.id)) return false;
@@ -227,7 +228,7 @@ void SkillBook::record(SkillProgress& skill, const std::vector<practice::Evidenc
 }
 
 void SkillBook::saveFile(const std::string& name, const std::string& contents) {
-    shelf_.files().write(shelf_.progressFolder() / name, contents);
+    shelf_.files().write(shelf_.progressFolder() / name, examFormat, contents);
     saved.notify();
 }
 

@@ -56,8 +56,7 @@ std::string withFinalNewline(std::string lines) {
     return lines;
 }
 
-std::string mergeLogs(const std::string& /*base*/, const std::string& ours,
-                      const std::string& theirs) {
+std::string mergeLogs(const std::string& ours, const std::string& theirs) {
     const auto own = script::linesOf(ours);
     const std::set<std::string_view> known(own.begin(), own.end());
     std::string both = withFinalNewline(ours);
@@ -69,7 +68,7 @@ std::string mergeLogs(const std::string& /*base*/, const std::string& ours,
 }  // namespace
 
 std::vector<Evidence> loadEvidence(const LessonShelf& shelf, const std::string& skill) {
-    const std::string contents = shelf.files().read(skillFileOf(shelf, skill));
+    const std::string contents = shelf.files().read(skillFileOf(shelf, skill), skillFormat);
     std::vector<Evidence> history;
     std::set<std::string> questions;
     for (const std::string_view line : script::linesOf(contents)) {
@@ -89,29 +88,32 @@ bool hasEvidence(const LessonShelf& shelf, const std::string& skill) {
 
 void appendEvidence(const LessonShelf& shelf, const std::string& skill,
                     const std::vector<Evidence>& answers) {
-    const auto lock = shelf.lockProgress();
-    const std::filesystem::path file = skillFileOf(shelf, skill);
-    std::string contents = withFinalNewline(shelf.files().read(file));
-    lesson::Day latest = 0;
-    for (const std::string_view line : script::linesOf(contents))
-        if (const auto saved = parseEvidence(line)) latest = std::max(latest, saved->day);
-    for (const Evidence& answer : answers) {
-        // Otherwise, a mistake that was saved while the clock was ahead would stay the last answer.
-        const lesson::Day day =
-            answer.origin == Evidence::Origin::lesson ? answer.day : std::max(answer.day, latest);
-        contents +=
-            fmt::format("{} {} {} {} {} {:d}\n", day, static_cast<char>(answer.origin),
-                        answer.source, answer.fingerprint, answer.guessPercent, answer.isCorrect);
-    }
-    shelf.files().write(file, std::move(contents), mergeLogs);
+    const auto append = [answers](const std::string& log) {
+        std::string contents = log;
+        lesson::Day latest = 0;
+        for (const std::string_view line : script::linesOf(contents))
+            if (const auto saved = parseEvidence(line)) latest = std::max(latest, saved->day);
+        for (const Evidence& answer : answers) {
+            // Otherwise, a mistake that was saved while the clock was ahead would stay the last
+            // answer.
+            const lesson::Day day = answer.origin == Evidence::Origin::lesson
+                                        ? answer.day
+                                        : std::max(answer.day, latest);
+            contents += fmt::format("{} {} {} {} {} {:d}\n", day, static_cast<char>(answer.origin),
+                                    answer.source, answer.fingerprint, answer.guessPercent,
+                                    answer.isCorrect);
+        }
+        return contents;
+    };
+    shelf.files().update(skillFileOf(shelf, skill), skillFormat, append);
 }
 
 std::string exportEvidence(const LessonShelf& shelf) {
-    std::string lines = withFinalNewline(shelf.files().read(shelf.progressFolder() / oldRulesFile));
+    std::string lines = shelf.files().read(shelf.progressFolder() / oldRulesFile, oldRulesFormat);
     for (const std::filesystem::path& file : shelf.files().list(shelf.progressFolder())) {
         const std::string name = file.filename().string();
         if (isProgressFileName(name, "skill."))
-            lines += name + '\n' + withFinalNewline(shelf.files().read(file));
+            lines += name + '\n' + shelf.files().read(file, skillFormat);
     }
     return lines;
 }
@@ -130,10 +132,9 @@ bool importEvidence(const LessonShelf& shelf, std::string_view archive) {
         }
     }
     for (const auto& [name, lines] : files) {
-        const std::filesystem::path file = shelf.progressFolder() / name;
-        const std::string saved = shelf.files().read(file);
-        std::string both = mergeLogs({}, saved, lines);
-        if (both != saved) shelf.files().write(file, std::move(both), mergeLogs);
+        shelf.files().update(
+            shelf.progressFolder() / name, name == oldRulesFile ? oldRulesFormat : skillFormat,
+            [added = lines](const std::string& log) { return mergeLogs(log, added); });
     }
     return !files.empty();
 }

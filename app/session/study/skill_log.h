@@ -22,9 +22,13 @@ void appendEvidence(const LessonShelf& shelf, const std::string& skill,
 
 // Release 0.5.0 saved one line per rule here: "node-rule TOPIC/ROLE/RULE correct".
 inline constexpr const char* oldRulesFile = "node-rules.txt";
+inline constexpr io::DocumentFormat oldRulesFormat{"node-rules", "practice history", 1,
+                                                   io::keepCompleteLines};
+inline constexpr io::DocumentFormat skillFormat{"skill", "skill history", 1, io::keepCompleteLines};
+inline constexpr io::DocumentFormat examFormat{"exam", "exam", 1, io::keepCompleteLines};
 
-// Lock the progress folder before calling these two. Importing ignores the lines of an archive that
-// are not its own, and returns true if there were any that are.
+// Importing ignores the lines of an archive that are not its own, and returns true if there were
+// any that are.
 std::string exportEvidence(const LessonShelf& shelf);
 bool importEvidence(const LessonShelf& shelf, std::string_view archive);
 

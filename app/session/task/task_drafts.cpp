@@ -54,21 +54,10 @@ void restoreAnswer(TaskState& task, const lesson::Ask& ask, const std::string& d
         if (task.targets()[at].name == answer.typed) task.pick(at);
 }
 
-// Applies our changes since `base` to their drafts.
-std::string mergeDraftFiles(const std::string& base, const std::string& ours,
-                            const std::string& theirs) {
-    const std::vector<io::Record> before = io::decodeRecords(base);
-    const auto isOld = [&](const io::Record& record) {
-        return std::find(before.begin(), before.end(), record) != before.end();
-    };
-    const std::vector<io::Record> own = io::decodeRecords(ours);
-    std::vector<io::Record> both = own;
-    std::erase_if(both, isOld);
-    for (const io::Record& record : io::decodeRecords(theirs)) {
-        if (!isOld(record) || std::find(own.begin(), own.end(), record) != own.end())
-            both.push_back(record);
-    }
-    return io::encodeRecords(both);
+std::vector<io::Record> decodeTaskDrafts(const std::string& text) {
+    std::vector<io::Record> records = io::decodeRecords(text);
+    std::erase_if(records, [](const io::Record& record) { return record.size() <= draftText; });
+    return records;
 }
 
 }  // namespace
@@ -81,23 +70,21 @@ TaskDrafts::TaskDrafts(const LessonShelf& shelf, const std::string& lessonId)
     : shelf_(&shelf), file_(draftFileOf(shelf, lessonId)) {}
 
 std::vector<io::Record> TaskDrafts::read() const {
-    if (!shelf_) return inMemory_;
-    std::vector<io::Record> records = io::decodeRecords(shelf_->files().read(file_));
-    std::erase_if(records, [](const io::Record& record) { return record.size() <= draftText; });
-    return records;
+    return decodeTaskDrafts(shelf_ ? shelf_->files().read(file_, taskDraftFormat) : inMemory_);
 }
 
-// The file is read again because another window may have saved a draft of another task.
 void TaskDrafts::write(const std::optional<std::string>& draft) {
-    const auto lock = shelf_ ? shelf_->lockProgress() : nullptr;
-    std::vector<io::Record> records = read();
-    std::erase_if(records, [this](const io::Record& record) { return record[draftTask] == task_; });
-    if (draft) records.insert(records.begin(), {task_, context_, *draft});
-    records.resize(std::min(records.size(), maxDraftsPerLesson));
+    const auto change = [task = task_, context = context_, draft](const std::string& text) {
+        std::vector<io::Record> records = decodeTaskDrafts(text);
+        std::erase_if(records, [&](const io::Record& record) { return record[draftTask] == task; });
+        if (draft) records.insert(records.begin(), {task, context, *draft});
+        records.resize(std::min(records.size(), maxDraftsPerLesson));
+        return io::encodeRecords(records);
+    };
     if (shelf_) {
-        shelf_->files().write(file_, io::encodeRecords(records), mergeDraftFiles);
+        shelf_->files().update(file_, taskDraftFormat, change);
     } else {
-        inMemory_ = std::move(records);
+        inMemory_ = change(inMemory_);
     }
 }
 

@@ -15,6 +15,9 @@
 
 namespace lockstep::session {
 
+inline constexpr io::DocumentFormat taskDraftFormat{"unfinished-work", "unfinished answer", 1,
+                                                    io::keepCompleteLines};
+
 // Each line of this file is one draft, and the newest comes first.
 std::filesystem::path draftFileOf(const LessonShelf& shelf, const std::string& lessonId);
 
@@ -50,7 +53,7 @@ private:
 
     const LessonShelf* shelf_ = nullptr;
     std::filesystem::path file_;
-    std::vector<io::Record> inMemory_;
+    std::string inMemory_;
     std::string task_;     // identifies the current task; empty if there is none
     std::string context_;  // a hash of what gives its draft a meaning
     std::optional<std::string> saved_;

@@ -233,6 +233,8 @@ void Engine::addDiagrams(msg::Reply& reply) {
 std::string Engine::call(const char* request, const Reporter& reporter) {
     reporter_ = reporter;
     msg::Reply reply{};
+    io::SavedFiles& files = context_.shelf.files();
+    const std::int64_t writesBefore = files.writeCount();
     try {
         if (dispatch(Json::parse(request), reply))
             reply.view = screen_ ? screen_->view() : msg::NoView{error_};
@@ -242,9 +244,11 @@ std::string Engine::call(const char* request, const Reporter& reporter) {
         reply.failure = failure.what();
     }
     reply.notice = std::exchange(context_.notice, {});
+    for (const std::string& report : files.takeReports())
+        reply.notice += (reply.notice.empty() ? "" : "\n") + report;
     const bool hasSavedDraft = std::exchange(context_.hasSavedDraft, false);
     reply.isOnlyDraft = hasSavedDraft && !context_.hasSaved;
-    reply.hasSaved = std::exchange(context_.hasSaved, false) || hasSavedDraft;
+    reply.hasSaved = std::exchange(context_.hasSaved, false) || files.writeCount() != writesBefore;
     return encode(reply).text;
 }
 

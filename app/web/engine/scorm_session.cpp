@@ -87,7 +87,8 @@ Nullable<msg::ScormStart> ScormSession::resume(const request::ScormResume& reque
         grading::LessonWork& work = lessons[at];
         const std::string drafts = decodeDrafts(data, work.outline.lesson);
         if (work.progress == lesson::Progress() && drafts.empty()) continue;
-        shelf.files().write(session::draftFileOf(shelf, work.outline.lesson), drafts);
+        shelf.files().write(session::draftFileOf(shelf, work.outline.lesson),
+                            session::taskDraftFormat, drafts);
         for (const lesson::AskedMark& task : work.outline.asked)
             if (isAttempted(task, work.progress))
                 reported_.emplace(work.outline.lesson, task.place);
@@ -130,8 +131,8 @@ msg::ScormReport ScormSession::report() {
     for (std::size_t at = 0; at < lessons.size(); ++at) {
         const grading::LessonWork& work = lessons[at];
         if (work.outline.lesson == context_.lastLesson) current = context_.lastLesson;
-        drafts[work.outline.lesson] =
-            context_.shelf.files().read(session::draftFileOf(context_.shelf, work.outline.lesson));
+        drafts[work.outline.lesson] = context_.shelf.files().read(
+            session::draftFileOf(context_.shelf, work.outline.lesson), session::taskDraftFormat);
         if (lessons_[at]->lesson.meta.isLecture && !hasOnlyLectures) continue;
         const grading::Score own = grading::scoreOf(work.outline, work.progress);
         score += own;

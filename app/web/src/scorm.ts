@@ -3,7 +3,7 @@
 // (engine/scorm_session.cpp). Nothing graded goes to local storage, which students may share.
 import type { ScormReport, Student } from './protocol';
 import { type ScormApi, ScormChannel, succeeds } from './scorm_channel';
-import { type FileOwner, FolderMirror, type ProgressStorage } from './storage';
+import { type FileOwner, FolderMirror, PROGRESS_FOLDER, type ProgressStorage } from './storage';
 
 const MAX_FRAME_DEPTH = 500;
 const TYPING_PAUSE_MS = 1000;
@@ -135,7 +135,12 @@ export class ScormStorage implements ProgressStorage {
     keepSkillsOf(owner: FileOwner): void {
         if (!this.learner) return;
         const prefix = `lockstep/learner/${encodeURIComponent(this.learner)}/`;
-        this.skills = new FolderMirror(owner, prefix, /^(skill\.[\w.-]+|exam)\.txt$/, true);
+        this.skills = new FolderMirror(owner, {
+            folder: PROGRESS_FOLDER,
+            prefix,
+            names: /^(skill\.|exam|practice)[\w.-]*$/,
+            isOptional: true,
+        });
     }
 
     /** Only this page changes the platform's data during a session. */

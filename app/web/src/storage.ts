@@ -2,7 +2,7 @@
 // Keeps preferences and the engine's progress folder in the browser's local storage.
 import type { FileSystem } from 'lockstep-engine';
 import type { Student } from './protocol';
-import { itemNames, readItem, saveError, saveItem } from './saved_items';
+import { isUnsaved, itemNames, readItem, removeItem, saveError, saveItem } from './saved_items';
 
 export const PROGRESS_FOLDER = '/progress';
 const PREFIX = 'lockstep/progress/';
@@ -59,31 +59,52 @@ export interface FileOwner {
     readonly files: FileSystem;
 }
 
+export interface MirroredFolder {
+    folder: string;
+    /** Each file is the item with this prefix and its name. */
+    prefix: string;
+    names?: RegExp;
+    /** Whether an item starts with a line that holds the file's time. */
+    hasTimes?: boolean;
+    /** An optional item never keeps the tab from closing. */
+    isOptional?: boolean;
+}
+
 /**
- * The engine merges its changes with what is in the folder, just as two desktop windows do. So two
+ * The engine applies each change to what is in the folder, just as a desktop window does. So two
  * tabs stay consistent if each calls `pull` before a command and `push` after it.
  */
 export class FolderMirror {
-    /** Each file's stored value when it was last read or written: its time, then its text. */
+    /** Each file's item when it was last read or written. */
     private readonly stored = new Map<string, string>();
+    private readonly options: Required<MirroredFolder>;
 
     /** The file system changes when the teaching engine takes over. */
     constructor(
         private readonly owner: FileOwner,
-        private readonly prefix: string,
-        private readonly names: RegExp,
-        private readonly isOptional = false,
-    ) {}
+        options: MirroredFolder,
+    ) {
+        this.options = { names: /^\w[\w.-]*$/, hasTimes: true, isOptional: false, ...options };
+    }
 
     pull(): void {
-        for (const name of itemNames(this.prefix)) {
-            const value = readItem(this.prefix + name) ?? '';
-            if (value === this.stored.get(name) || !this.names.test(name)) continue;
-            this.stored.set(name, value);
-            const time = parseInt(value) || 0;
+        const { folder, prefix, names, hasTimes } = this.options;
+        const { files } = this.owner;
+        const present = itemNames(prefix).filter((name) => names.test(name));
+        for (const name of new Set([...present, ...this.stored.keys()])) {
+            const value = readItem(prefix + name) ?? undefined;
+            if (value === this.stored.get(name)) continue;
+            const path = `${folder}/${name}`;
             try {
-                this.owner.files.writeFile(`${PROGRESS_FOLDER}/${name}`, textOf(value));
-                this.owner.files.utime(`${PROGRESS_FOLDER}/${name}`, time, time);
+                if (value === undefined) {
+                    this.stored.delete(name);
+                    files.unlink(path);
+                    continue;
+                }
+                files.writeFile(path, this.textOf(value));
+                this.stored.set(name, value);
+                const time = parseInt(value) || 0;
+                if (hasTimes) files.utime(path, time, time);
             } catch {
                 // A key that cannot be a file name is not one of ours.
             }
@@ -91,16 +112,28 @@ export class FolderMirror {
     }
 
     push(): void {
-        for (const name of this.owner.files.readdir(PROGRESS_FOLDER)) {
-            if (!this.names.test(name)) continue;
-            const text = this.owner.files.readFile(`${PROGRESS_FOLDER}/${name}`, {
-                encoding: 'utf8',
-            });
-            if (text === textOf(this.stored.get(name) ?? '')) continue;
-            const value = `${Date.now()}\n${text}`;
-            saveItem(this.prefix + name, value, this.isOptional);
+        const { folder, prefix, names, hasTimes, isOptional } = this.options;
+        const present = this.owner.files.readdir(folder).filter((name) => names.test(name));
+        for (const name of present) {
+            const text = this.owner.files.readFile(`${folder}/${name}`, { encoding: 'utf8' });
+            const known = this.stored.get(name);
+            if (known !== undefined && text === this.textOf(known)) continue;
+            const value = hasTimes ? `${Date.now()}\n${text}` : text;
+            saveItem(prefix + name, value, isOptional);
             this.stored.set(name, value);
         }
+        for (const [name, value] of [...this.stored]) {
+            if (present.includes(name)) continue;
+            this.stored.delete(name);
+            // The file that replaces this one must be safe first, and so must another tab's edit.
+            const mayRemove = isUnsaved(prefix + name) || saveError(prefix) === undefined;
+            if (mayRemove && readItem(prefix + name) === value) removeItem(prefix + name);
+        }
+    }
+
+    private textOf(value: string): string {
+        if (!this.options.hasTimes) return value;
+        return value.replace(/^\d+\n/, '');
     }
 }
 
@@ -108,7 +141,7 @@ export class BrowserStorage extends FolderMirror implements ProgressStorage {
     readonly learner = readPreference('shuffle') || String(Math.random());
 
     constructor(owner: FileOwner) {
-        super(owner, PREFIX, /^\w[\w.-]*$/);
+        super(owner, { folder: PROGRESS_FOLDER, prefix: PREFIX });
         writePreference('shuffle', this.learner);
     }
 
@@ -126,8 +159,4 @@ export class BrowserStorage extends FolderMirror implements ProgressStorage {
         writePreference('name', name);
         writePreference('student-id', id);
     }
-}
-
-function textOf(value: string): string {
-    return value.slice(value.indexOf('\n') + 1);
 }

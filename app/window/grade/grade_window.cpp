@@ -26,6 +26,10 @@ namespace {
 
 constexpr const char* decisionsFile = "grading-decisions.txt";
 constexpr const char* lastClassFile = "grading-last-class.txt";
+constexpr io::DocumentFormat decisionsFormat{"grading-decisions", "list of grading decisions", 1,
+                                             io::keepCompleteLines};
+constexpr io::DocumentFormat lastClassFormat{"last-class", "grading set-up", 1,
+                                             io::keepCompleteLines};
 // The records of that file.
 constexpr std::size_t lastClassTitle = 0;
 constexpr std::size_t lastClassInputs = 1;
@@ -54,7 +58,8 @@ GradeWindow::GradeWindow(const Look& look, const Catalog& catalog,
       look_(look),
       catalog_(catalog),
       shelf_(shelf),
-      lastClass_(io::decodeRecords(shelf.files().read(shelf.progressFolder() / lastClassFile))),
+      lastClass_(io::decodeRecords(
+          shelf.files().read(shelf.progressFolder() / lastClassFile, lastClassFormat))),
       pages_(new QStackedLayout(this)),
       inputs_(inputs) {
     setObjectName(u"grade"_s);
@@ -180,16 +185,19 @@ void GradeWindow::continueGrading() {
 
 void GradeWindow::autosave() {
     const grades::GradeController& controller = results_->controller();
-    const auto lock = shelf_.lockProgress();
     const std::filesystem::path decisions = shelf_.progressFolder() / decisionsFile;
-    const std::string saved = shelf_.files().read(decisions);
-    if (const std::string now = recordDecisions(saved, controller); now != saved)
-        shelf_.files().write(decisions, now);
+    const std::string saved = shelf_.files().read(decisions, decisionsFormat);
+    if (const std::string now = recordDecisions(saved, controller); now != saved) {
+        shelf_.files().update(decisions, decisionsFormat, [saved, now](const std::string& found) {
+            return io::mergeRecords(saved, now, found);
+        });
+    }
     const std::vector<io::Record> current{{controller.graded().title},
                                           describeRequest(controller.graded().request),
                                           results_->typedOptions()};
     if (std::exchange(lastClass_, current) != current)
-        shelf_.files().write(shelf_.progressFolder() / lastClassFile, io::encodeRecords(current));
+        shelf_.files().write(shelf_.progressFolder() / lastClassFile, lastClassFormat,
+                             io::encodeRecords(current));
 }
 
 // The earlier results stay if grading fails, or if the teacher would rather not lose a decision.
@@ -207,7 +215,8 @@ void GradeWindow::finish(const std::string& error) {
     }
     const auto controller =
         std::make_shared<grades::GradeController>(std::move(pipeline->result()));
-    restoreDecisions(shelf_.files().read(shelf_.progressFolder() / decisionsFile), *controller);
+    restoreDecisions(shelf_.files().read(shelf_.progressFolder() / decisionsFile, decisionsFormat),
+                     *controller);
     if (!results_) controller->markDecisionsSaved();
     const std::size_t lost = results_ ? controller->keepDecisionsOf(results_->controller()) : 0;
     const auto proceed = [this, controller] { showResults(std::move(*controller)); };

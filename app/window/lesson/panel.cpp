@@ -38,7 +38,7 @@ LessonPanel::LessonPanel(Session& session, const Look& look, const QString& prog
       session_(session),
       look_(look),
       readingLook_(readingLookOf(*this, look)),
-      shelf_(progressFolder),
+      shelf_(progressFolder, session.savedFiles()),
       pageView_(new LessonPage(session, readingLook_)),
       controller_(pageView_->controller(), shelf_) {
     setRole(this, "panel");

@@ -4,17 +4,15 @@
 #include <algorithm>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
-#include "window/folder_lock.h"
 #include "window/settings.h"
 
 namespace lockstep::window {
 
-LessonShelf::LessonShelf(const QString& progressFolder)
-    : session::LessonShelf(progressFolder.toStdWString(), [](const std::filesystem::path& folder) {
-          return std::make_shared<FolderLock>(QString::fromStdWString(folder.wstring()));
-      }) {
+LessonShelf::LessonShelf(const QString& progressFolder, std::shared_ptr<io::SavedFiles> files)
+    : session::LessonShelf(progressFolder.toStdWString(), std::move(files)) {
     setLearner(Settings().shuffleSeed().toStdString());
     loadAssignedCourses();
 }

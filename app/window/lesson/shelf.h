@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The lesson shelf as the window uses it: with Qt strings, and a lock on the progress folder.
+// The lesson shelf as the window uses it: with Qt strings, and the learner's settings.
 #pragma once
 
 #include <QString>
@@ -14,7 +14,8 @@ using session::WayOn;
 
 class LessonShelf : public session::LessonShelf {
 public:
-    explicit LessonShelf(const QString& progressFolder);
+    explicit LessonShelf(const QString& progressFolder,
+                         std::shared_ptr<io::SavedFiles> files = nullptr);
 
     using session::LessonShelf::isAssigned;
     // A lesson file is assigned even if it was opened without being added to the shelf.

@@ -8,7 +8,10 @@ import type { Store } from '../store';
 /** If the browser's storage is blocked or full, this is the only copy. */
 function copyProgress({ files: from }: Engine, { files: to }: Engine) {
     to.mkdirTree(PROGRESS_FOLDER);
-    for (const name of from.readdir(PROGRESS_FOLDER)) {
+    const names = from.readdir(PROGRESS_FOLDER);
+    for (const name of to.readdir(PROGRESS_FOLDER))
+        if (!names.includes(name)) to.unlink(`${PROGRESS_FOLDER}/${name}`);
+    for (const name of names) {
         if (name.startsWith('.')) continue;
         const path = `${PROGRESS_FOLDER}/${name}`;
         const time = from.stat(path).mtime.getTime();
