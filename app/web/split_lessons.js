@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Copies the lessons folder for embedding: node split_lessons.js FROM TO PATH...
-// A lesson keeps only its front matter, which is enough to list it. The whole lessons and the
-// practice questions go into TO/courses.json, from which build.js makes one download per course.
+// A lesson keeps only its front matter, which is enough to list it. The whole lessons, their old
+// links and the practice questions go into TO/courses.json, from which build.js makes one download
+// per course.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 
@@ -33,7 +34,7 @@ for (const path of paths) {
     if (LESSON.test(path)) {
         (courses[basename(dirname(path))] ??= {})[path] = bytes.toString();
         bytes = bytes.subarray(0, bytes.indexOf('\n## '));
-    } else if (basename(path) === 'practice.md') {
+    } else if (/^lessons\/\w+\/(practice\.md|links\.txt)$/.test(path)) {
         (courses[basename(dirname(path))] ??= {})[path] = bytes.toString();
         bytes = bytes.subarray(0, 1);
     } else if (basename(path) === 'released.txt') {

@@ -27,4 +27,14 @@ export default defineConfig(
             '@typescript-eslint/restrict-template-expressions': ['error', { allowNumber: true }],
         },
     },
+    {
+        files: ['app/web/src/**/*.{ts,tsx}'],
+        ignores: ['app/web/src/history.ts'],
+        rules: {
+            'no-restricted-globals': [
+                'error',
+                { name: 'history', message: 'Use history.ts, which knows the overlays’ entries.' },
+            ],
+        },
+    },
 );

@@ -151,15 +151,10 @@ std::string Engine::openLesson(const request::OpenLesson& request) {
     const std::string& id = request.id;
     const auto found = context_.shelf.find(id);
     if (!found) return text::message("There is no lesson named {id}.", {{"id", shown(id)}});
-    const std::optional<std::size_t> page = request.page;
-    if (page >= found->lesson.pages.size()) {
-        return text::message("This lesson has no page {page}. Its last page is {last}.",
-                             {{"page", *page + 1}, {"last", found->lesson.pages.size()}});
-    }
     auto lesson = std::make_unique<LessonScreen>(context_, found);
-    lesson->start(request);
-    screen_ = std::move(lesson);
-    return {};
+    std::string error = lesson->start(request);
+    if (error.empty()) screen_ = std::move(lesson);
+    return error;
 }
 
 void Engine::redrawDiagrams() {

@@ -2,6 +2,8 @@
 #include "web/engine/lesson_screen.h"
 
 #include <utility>
+
+#include "lesson/link_ids.h"
 #include "session/library/forfeit.h"
 #include "session/task/task_text.h"
 #include "web/engine/coursework.h"
@@ -52,18 +54,29 @@ LessonScreen::LessonScreen(Context& shared, std::shared_ptr<const session::Shelf
     });
 }
 
-void LessonScreen::start(const request::OpenLesson& request) {
-    if (request.atEnd) return controller_.finish();
-    const std::size_t number = request.page.value_or(controller_.progress().page);
+std::string LessonScreen::start(const request::OpenLesson& request) {
+    if (request.page == lesson::reportId) {
+        controller_.finish();
+        return {};
+    }
+    const lesson::LinkTarget target =
+        request.page
+            ? lesson::findPage(shelfLesson_->lesson,
+                               lesson::linkHistoryOfLesson(shelfLesson_->file), *request.page)
+            : lesson::LinkTarget{controller_.progress().page};
+    if (!target.error.empty()) return target.error;
     if (request.bookmark) {
         const msg::LessonBookmark& place = *request.bookmark;
-        controller_.openPage(number,
+        controller_.openPage(target.index,
                              {place.section, place.atTask, place.isOnlySection, place.attempt});
-        const std::string& draft = place.draft;
-        if (!draft.empty()) page().skipAnimation();
-        return setUp().restore(draft);
+        if (!place.draft.empty()) page().skipAnimation();
+        setUp().restore(place.draft);
+    } else if (target.index == controller_.progress().page) {
+        controller_.resume();
+    } else {
+        controller_.openPage(target.index);
     }
-    number == controller_.progress().page ? controller_.resume() : controller_.openPage(number);
+    return {};
 }
 
 msg::Page LessonScreen::gradedPageView() {
@@ -113,7 +126,8 @@ msg::ViewUpdate LessonScreen::view() {
     msg::LessonView view{.id = meta.id,
                          .title = meta.title,
                          .number = controller_.view().page + 1,
-                         .pages = shelfLesson_->lesson.pages.size()};
+                         .pages = shelfLesson_->lesson.pages.size(),
+                         .pageId = std::string(lesson::reportId)};
     if (const session::ShelfCourse* course = courseFor(*shelfLesson_, context)) {
         view.course = {.topic = course->key(),
                        .name = course->name(),
@@ -121,7 +135,10 @@ msg::ViewUpdate LessonScreen::view() {
     }
     using Part = session::LessonView::Part;
     switch (controller_.view().part) {
-        case Part::page: view.page = gradedPageView(); break;
+        case Part::page:
+            view.page = gradedPageView();
+            view.pageId = shelfLesson_->lesson.pages[controller_.view().page].id;
+            break;
         case Part::unfinished: view.unfinished = unfinishedView(); break;
         case Part::report: view.report = reportView(); break;
     }

@@ -15,7 +15,8 @@ public:
     ~LessonScreen() override { page().simulation().playback.pause(); }
 
     // Continues where the learner left off, unless the request names a page or the end.
-    void start(const request::OpenLesson& request);
+    // Returns an error message if the lesson has no such page.
+    std::string start(const request::OpenLesson& request);
     msg::ViewUpdate view() override;
 
 private:

@@ -6,6 +6,7 @@
 
 #include "base/message.h"
 #include "kernel/characters.h"
+#include "lesson/link_ids.h"
 #include "script/recording.h"
 #include "session/diagram/item_menu.h"
 #include "session/playback/narration.h"
@@ -126,21 +127,23 @@ std::string SandboxScreen::open(const request::OpenSandbox& request) {
         request.script ? openScript(*request.script) : openTopic(request.topic, request.scenario);
     if (!request.resumes) return error;
     // The page saved this run in an earlier visit, so it may no longer be valid.
-    if (!error.empty()) return openTopic(request.topic, 0);
+    if (!error.empty()) {
+        if (!request.scenario.empty())
+            context_.tell(text::message("Could not resume. {reason}", {{"reason", error}}));
+        return openTopic(request.topic);
+    }
     if (request.script) resumeTopic(request.topic);
     return {};
 }
 
-std::string SandboxScreen::openTopic(const std::string& id, std::size_t scenario) {
+std::string SandboxScreen::openTopic(const std::string& id, const std::string& scenario) {
     const TopicInterface* topic = context_.catalog.find(id);
     if (!topic) return text::message("There is no topic named {topic}.", {{"topic", shown(id)}});
+    const auto found = scenario.empty() ? lesson::LinkTarget() : lesson::findScenario(id, scenario);
+    if (!found.error.empty()) return found.error;
     std::string error = stage_.sandbox.openTopic(*topic, !context_.reducesMotion);
-    if (error.empty() && scenario > 0) {
-        if (scenario >= stage_.sandbox.content().scenarios.size())
-            return text::message("This topic has no scenario {number}.",
-                                 {{"number", scenario + 1}});
-        error = stage_.sandbox.openScenario(scenario, !context_.reducesMotion);
-    }
+    if (error.empty() && found.index > 0)
+        error = stage_.sandbox.openScenario(found.index, !context_.reducesMotion);
     return error;
 }
 
@@ -206,7 +209,8 @@ std::optional<msg::SandboxControls> SandboxScreen::changedControls() {
     for (const double speed : stage_.playback.speedChoices())
         view.speeds.push_back(stage_.playback.speedLabel(speed));
     for (const lesson::Sandbox::Example& example : content.scenarios)
-        view.scenarios.push_back({.name = example.name, .description = example.description});
+        view.scenarios.push_back(
+            {.id = example.id, .name = example.name, .description = example.description});
     for (const std::size_t index : shownActions) {
         const session::SandboxView::Button& button = controls.buttons[index];
         view.actions.push_back({.index = index,

@@ -14,7 +14,7 @@ public:
 
     // These return an error message, which is empty on success. One must succeed before any use.
     std::string open(const request::OpenSandbox& request);
-    std::string openTopic(const std::string& id, std::size_t scenario);
+    std::string openTopic(const std::string& id, const std::string& scenario = {});
     std::string openScript(const std::string& source);
     // This can take the place of them.
     void openRun(std::shared_ptr<OpenedRun> opened);

@@ -8,6 +8,7 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "grading/score.h"
+#include "lesson/link_ids.h"
 #include "session/task/task_drafts.h"
 #include "web/engine/coursework.h"
 #include "web/scorm/suspend_data.h"
@@ -23,6 +24,28 @@ std::string scormIdentifier(std::string text) {
     std::replace_if(
         text.begin(), text.end(), [](char byte) { return byte <= ' ' || byte > '~'; }, '_');
     return text.substr(0, maxScormText);
+}
+
+// The value of cmi.core.lesson_location. Up to 0.6.0, it had only the lesson's id.
+constexpr std::string_view pageInLocation = "?page=";
+
+std::string locationOf(const lesson::Lesson& shown, std::size_t page) {
+    const std::string id = scormIdentifier(shown.meta.id);
+    return page < shown.pages.size() ? id + std::string(pageInLocation) + shown.pages[page].id : id;
+}
+
+// The suspend data has only a position, which is wrong once a teacher has moved pages.
+void goToLocation(std::string_view location, const session::ShelfLesson& shown,
+                  lesson::Progress& progress) {
+    const std::size_t at = location.find(pageInLocation);
+    // The first page also stands for a lesson that is not in progress.
+    if (at == std::string_view::npos || progress.page == 0) return;
+    const lesson::LinkTarget page =
+        lesson::findPage(shown.lesson, lesson::linkHistoryOfLesson(shown.file),
+                         location.substr(at + pageInLocation.size()));
+    if (!page.error.empty()) return;
+    progress.page = page.index;
+    progress.furthest = std::max(progress.furthest, page.index);
 }
 
 // "0 2" becomes "a,c", in the order of the lesson file.
@@ -92,9 +115,12 @@ Nullable<msg::ScormStart> ScormSession::resume(const request::ScormResume& reque
         for (const lesson::AskedMark& task : work.outline.asked)
             if (isAttempted(task, work.progress))
                 reported_.emplace(work.outline.lesson, task.place);
+        const bool isCurrent = scormIdentifier(work.outline.lesson) ==
+                               location.substr(0, location.find(pageInLocation));
+        if (isCurrent) goToLocation(location, *lessons_[at], work.progress);
         lesson::Progress nothing;
         context_.tell(shelf.keep(*lessons_[at], nothing, work.progress));
-        if (scormIdentifier(work.outline.lesson) == location) {
+        if (isCurrent) {
             context_.lastLesson = work.outline.lesson;
         } else {
             // Continue leads to the lesson whose file is the newest.
@@ -126,11 +152,15 @@ msg::ScormReport ScormSession::report() {
     grading::Score score;
     bool isComplete = true;
     std::string current;
+    std::string location;
     DraftFiles drafts;
     std::vector<msg::ScormInteraction> interactions;
     for (std::size_t at = 0; at < lessons.size(); ++at) {
         const grading::LessonWork& work = lessons[at];
-        if (work.outline.lesson == context_.lastLesson) current = context_.lastLesson;
+        if (work.outline.lesson == context_.lastLesson) {
+            current = context_.lastLesson;
+            location = locationOf(lessons_[at]->lesson, work.progress.page);
+        }
         drafts[work.outline.lesson] = context_.shelf.files().read(
             session::draftFileOf(context_.shelf, work.outline.lesson), session::taskDraftFormat);
         if (lessons_[at]->lesson.meta.isLecture && !hasOnlyLectures) continue;
@@ -148,7 +178,7 @@ msg::ScormReport ScormSession::report() {
     const std::string percentage = text::decimal(100 * score.fraction());
     return {
         .suspendData = encodeSuspendData(lessons, current, drafts),
-        .location = scormIdentifier(current),
+        .location = location,
         .isComplete = isComplete,
         .score = score.attempted > 0 ? percentage : "",
         .interactions = std::move(interactions),

@@ -54,6 +54,7 @@ struct LessonView {
     std::string title;
     std::size_t number;
     std::size_t pages;
+    std::string pageId;  // for a link to this screen
     std::optional<CourseLink> course = {};
     std::optional<Page> page = {};
     std::optional<Unfinished> unfinished = {};
@@ -75,8 +76,7 @@ namespace lockstep::web::request {
 
 struct OpenLesson : Command {
     std::string id;
-    std::optional<std::size_t> page;
-    bool atEnd = false;
+    std::optional<std::string> page;  // as in a link
     std::optional<msg::LessonBookmark> bookmark;
 };
 struct OpenTask : Command, msg::Task {};

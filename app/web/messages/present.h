@@ -87,6 +87,7 @@ struct PresentView {
     bool isAnimating;  // also while a headline fades in
     PresentationMode mode;
     std::string whatIfHint;
+    std::string slideName = {};  // for a link; empty if that needs none
     std::vector<PresentationAction> actions = {};
     std::optional<Area> diagram = {};
     std::optional<Prediction> prediction = {};
@@ -144,7 +145,7 @@ namespace lockstep::web::request {
 
 struct OpenPresentation : Command {
     msg::PresentationSource source;
-    std::size_t slide;
+    std::string slide;  // as in a link
     std::uint32_t seed;
     msg::PresentationBookmark bookmark = {};
 };

@@ -95,6 +95,7 @@ struct Chart {
 };
 
 struct Scenario {
+    std::string id;
     std::string name;
     std::string description;
 };
@@ -198,8 +199,8 @@ namespace lockstep::web::request {
 struct OpenSandbox : Command {
     std::optional<std::string> script;
     std::string topic = {};
-    std::size_t scenario = 0;
-    bool resumes = false;  // prefers the topic's latest run to `script` and `scenario`
+    std::string scenario = {};  // as in a link; by default, the first
+    bool resumes = false;       // prefers the topic's latest run to `script` and `scenario`
     bool isSetUp = false;
     std::string draft = {};
 };

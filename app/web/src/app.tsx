@@ -5,6 +5,7 @@ import { FormView } from './components/form';
 import { Notice } from './components/notice';
 import { Header, Problem, Title } from './components/shell';
 import { coursesFor, coursesForFirstVisit } from './courses';
+import { finishPageChange } from './history';
 import { LessonScreen } from './lesson/lesson';
 import { CoursePage, SummaryPage } from './library/course';
 import { LearnPage, TopicsPage } from './library/learn';
@@ -187,6 +188,9 @@ export function App({ store }: { store: Store }) {
         });
         void open();
     }, [store]);
+    useLayoutEffect(() => {
+        if (current) finishPageChange();
+    }, [current]);
     const isEmbedded = current?.route.page === 'screen' && current.route.isEmbedded;
     return (
         <StoreContext.Provider value={store}>

@@ -3,6 +3,7 @@
 import type { VNode } from 'preact';
 import { fromBase64, toBase64, transform } from './bytes';
 import { holdRun, readHeldRun } from './held_runs';
+import { entryLink, entryState, openLink, replaceEntry } from './history';
 import type { Command, LessonBookmark, StudyAction } from './protocol';
 import { readPreference, writePreference } from './storage';
 
@@ -36,7 +37,7 @@ export type Route =
     | { page: 'loadingTeaching'; error: string }
     | { page: 'error'; message: string };
 
-const path = (...parts: (string | number)[]) =>
+const path = (...parts: string[]) =>
     '#/' + parts.join('/').split('/').map(encodeURIComponent).join('/');
 
 const withCourse = (page: string, course: string) => (course ? path(page, course) : path(page));
@@ -60,9 +61,9 @@ export const links = {
     course: (key: string) => (key && key !== '_instructor' ? path('course', key) : '#/'),
     summary: (topic: string) => path('summary', topic),
     search: (text: string) => `#/search/${encodeURIComponent(text)}`,
-    lesson: (id: string, page?: number | 'report') =>
-        path('lesson', id) + (page ? `?page=${page}` : ''),
-    sandbox: (topic: string, scenario = 0) => path('sandbox', topic, scenario + 1),
+    lesson: (id: string, pageId = '') => path('lesson', id) + (pageId && `?page=${pageId}`),
+    sandbox: (topic: string, scenarioId = '') =>
+        scenarioId ? path('sandbox', topic, scenarioId) : path('sandbox', topic),
     /** Continues the topic's latest run, or else opens its first scenario. */
     resume: (topic: string) => path('sandbox', topic) + '?resume',
     teach: '#/teach',
@@ -107,27 +108,21 @@ export async function unpackScript(packed: string): Promise<string> {
     return new TextDecoder('utf-8', { fatal: true }).decode(script);
 }
 
-/** Links count from 1, and the engine from 0. */
-export function toIndex(number: string): number {
-    if (!/^[1-9]\d{0,3}$/.test(number)) throw new SyntaxError(number);
-    return Number(number) - 1;
+/** The engine looks up the id of a page, slide or scenario, or the number in an older link. */
+export function checkedName(name: string): string {
+    if (/^(-|$)/.test(name)) throw new SyntaxError(name);
+    return name;
 }
 
 function lessonCommand(id: string, page: string | null): Command {
     if (page === null) return { call: 'openLesson', id };
-    return page === 'report'
-        ? { call: 'openLesson', id, atEnd: true }
-        : {
-              call: 'openLesson',
-              id,
-              page: toIndex(page),
-              bookmark: history.state as LessonBookmark,
-          };
+    const bookmark = entryState() as LessonBookmark;
+    return { call: 'openLesson', id, page: checkedName(page), bookmark };
 }
 
 /** The history entry of a draft holds a link to the run that Cancel returns to. */
 async function runCommand(script: string, isSetUp: boolean): Promise<Command> {
-    const earlier: unknown = history.state;
+    const earlier = entryState();
     if (isSetUp && typeof earlier === 'string') {
         const route = await routeOf(earlier.replace(/\?.*/, ''));
         if (route.page === 'screen' && route.open.call === 'openSandbox')
@@ -190,7 +185,7 @@ async function parse(fragment: string, teachingPage?: TeachingPage): Promise<Rou
             return screen(
                 query?.startsWith('resume')
                     ? await resumeCommand(name, query === 'resume&setup')
-                    : { call: 'openSandbox', topic: name, scenario: toIndex(rest[0] ?? '1') },
+                    : { call: 'openSandbox', topic: name, scenario: rest[0] ?? '' },
             );
         case 'file':
             return screen({ call: 'openRunFile' });
@@ -213,7 +208,7 @@ export async function routeOf(fragment: string, teachingPage?: TeachingPage): Pr
 
 /** Updates the address bar without opening anything. */
 export function showInAddressBar(link: string, earlierRun: string | null = null): void {
-    if (location.hash !== link) history.replaceState(earlierRun, '', link);
+    if (entryLink() !== link) replaceEntry(earlierRun, link);
 }
 
 let nextNotice = '';
@@ -228,8 +223,7 @@ export function takeNotice(): string {
 /** Opens a link, even if it is the current one. */
 export function navigate(link: string, notice = ''): void {
     nextNotice = notice;
-    if (location.hash === link) dispatchEvent(new HashChangeEvent('hashchange'));
-    else location.hash = link;
+    openLink(link);
 }
 
 export const absolute = (link: string) => location.href.replace(/#.*/, '') + link;

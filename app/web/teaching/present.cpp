@@ -85,7 +85,7 @@ std::string PresentationSource::loadRun() {
     std::string error = saved_.script ? sandbox_->openScript(*saved_.script)
                         : linked
                             ? sandbox_->openScript(linked->script)
-                            : sandbox_->openTopic(std::get<msg::TopicId>(request_.source).topic, 0);
+                            : sandbox_->openTopic(std::get<msg::TopicId>(request_.source).topic);
     if (!error.empty()) return error;
     Stage& stage = *sandbox_->stages().front();
     stage.playback.pause();
@@ -134,11 +134,12 @@ std::unique_ptr<Screen> PresentationSource::open(std::string& error) {
     if (!error.empty()) return nullptr;
     restoreProgress();
     presentation_.endMessage = "End of presentation.";
-    if (context_.notice.empty())
-        context_.tell(openingHint(presentation_, session::FrontEnd::browser));
+    const std::string hint = openingHint(presentation_, session::FrontEnd::browser);
     auto screen = std::make_unique<PresentScreen>(context_, std::move(sandbox_),
                                                   std::move(presentation_), lesson_);
-    screen->goToSlide(request_.slide);
+    error = screen->openLinkedSlide(request_.slide);
+    if (!error.empty()) return nullptr;
+    if (context_.notice.empty()) context_.tell(hint);
     addBookmarkQuery(*screen);
     return screen;
 }

@@ -83,7 +83,17 @@ PresentScreen::PresentScreen(Context& context, std::unique_ptr<SandboxScreen> sa
     deck_.pageChanged.subscribe(closeTools);
     player_.stopEntered.subscribe(closeTools);
     if (player_.elapsedSeconds() > 0) player_.startTimer();
-    if (source_) deck_.addTitleSlide(source_->lesson.meta.subtitle);
+    if (!source_) return;
+    deck_.addTitleSlide(source_->lesson.meta.subtitle);
+    links_.emplace(source_->lesson, player_.presentation().stops, deck_);
+}
+
+std::string PresentScreen::openLinkedSlide(const std::string& name) {
+    const lesson::LinkTarget slide =
+        links_ ? links_->find(lesson::linkHistoryOfLesson(source_->file), name)
+               : lesson::LinkTarget{lesson::numberInLink(name)};
+    if (slide.error.empty()) goToSlide(slide.index);
+    return slide.error;
 }
 
 session::PresentationMode PresentScreen::mode() const {
@@ -356,6 +366,8 @@ msg::ViewUpdate PresentScreen::view() {
                           .isAnimating = isAnimating(),
                           .mode = mode(),
                           .whatIfHint = session::whatIfHint(session::FrontEnd::browser, mode())};
+    if (view.number > 0)
+        view.slideName = links_ ? links_->nameOf(view.number) : std::to_string(view.number);
     if (const auto area = diagramArea())
         view.diagram = {area->x, area->y, area->width, area->height};
     if (prediction_.isOn() && !showsLegend_)

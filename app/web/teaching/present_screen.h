@@ -8,6 +8,7 @@
 #include "session/sandbox/prediction_controller.h"
 #include "slides/live_deck.h"
 #include "slides/number_input.h"
+#include "slides/slide_links.h"
 #include "web/engine/sandbox_screen.h"
 
 namespace lockstep::web {
@@ -21,7 +22,8 @@ public:
                   std::shared_ptr<const session::ShelfLesson> source);
 
     const session::PresentationController& player() const { return player_; }
-    void goToSlide(std::size_t number);
+    // Returns an error message if there is no such slide.
+    std::string openLinkedSlide(const std::string& name);
 
     msg::ViewUpdate view() override;
     std::vector<Stage*> stages() override { return {&stage_}; }
@@ -31,6 +33,7 @@ public:
 private:
     session::PresentationMode mode() const;
     void addRequests();
+    void goToSlide(std::size_t number);
     void runCommand(const std::string& id);
     bool runViewCommand(const std::string& id);
     void openServerMenu(int number);
@@ -59,6 +62,7 @@ private:
     slides::NumberInput numbers_{deck_, player_, prediction_, stage_.run};
     slides::LiveDeck::Options options_;
     std::shared_ptr<const session::ShelfLesson> source_;
+    std::optional<slides::SlideLinks> links_;  // of `source_`; other slides only have numbers
     std::set<lesson::PieceKey> recorded_;
     msg::SandboxControls sandboxControls_{};
     drawing::Figure page_;

@@ -2,6 +2,7 @@
 import type { ComponentChildren, Ref } from 'preact';
 import { useEffect, useImperativeHandle, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { FigurePlayer } from '../../../../resources/web/figure_player.js';
+import { useOverlay } from '../history';
 import type { DiagramUpdate, Figure, Item } from '../protocol';
 import { type DiagramListener, prefersStill, useStore } from '../store';
 import { isSame } from './cached';
@@ -193,6 +194,7 @@ export function Diagram({
         setEnlarged((wasEnlarged) => !wasEnlarged);
     };
     useImperativeHandle(tools, () => ({ listItems, enlarge }), [store]);
+    useOverlay(enlarge, isEnlarged);
 
     useEffect(() => {
         const shrink = (event: KeyboardEvent) => {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
+import { useOverlay } from '../history';
 import { IconButton } from './icon';
 import { caseClass } from './letter_case';
 
@@ -59,6 +60,8 @@ interface DialogProps {
     /** A popup opens beside the pointer. On a phone, every dialog is a sheet at the bottom. */
     isPopup?: boolean;
     isNarrow?: boolean;
+    /** There is nothing behind it, so the browser's Back button leaves the page. */
+    isWholePage?: boolean | undefined;
     kind?: string;
     /** Returns from a submenu. */
     onBack?: () => void;
@@ -75,6 +78,7 @@ export function Dialog({
     onClose,
     isPopup = false,
     isNarrow = false,
+    isWholePage = false,
     kind = '',
     onBack,
     anchor,
@@ -84,6 +88,7 @@ export function Dialog({
 }: DialogProps) {
     const ref = useRef<HTMLDialogElement>(null);
     const titleId = useId();
+    useOverlay(onClose, !isWholePage);
     useLayoutEffect(() => {
         const dialog = ref.current;
         if (!dialog) return;

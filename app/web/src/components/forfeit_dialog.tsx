@@ -6,14 +6,15 @@ export type Forfeit = NonNullable<Question['forfeit']>;
 
 interface ForfeitDialogProps {
     warning: Forfeit;
+    isWholePage?: boolean;
     onConfirm: () => void;
     onCancel: () => void;
 }
 
 /** Asks before showing answers that can still earn points. */
-export function ForfeitDialog({ warning, onConfirm, onCancel }: ForfeitDialogProps) {
+export function ForfeitDialog({ warning, isWholePage, onConfirm, onCancel }: ForfeitDialogProps) {
     return (
-        <Dialog title={warning.question} isNarrow onClose={onCancel}>
+        <Dialog title={warning.question} isNarrow isWholePage={isWholePage} onClose={onCancel}>
             <div class="stack">
                 <p class="lines">{warning.details}</p>
                 <div class="row">

@@ -2,6 +2,7 @@
 // The form that the engine has open: a menu, a popup with fields, or one field on top of its item.
 import { Fragment } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useOverlay } from '../history';
 import type { Command, Form, FormField } from '../protocol';
 import { type Store, uprightPhone, useStore } from '../store';
 import { nodeNamesAt, pointerAt, toScreen } from './diagram_pointer';
@@ -97,6 +98,10 @@ function InPlace({ form, field, anchor }: { form: Form; field: FormField; anchor
     const finish = () => {
         send(form.isBlank ? { call: 'submitAndMove', direction: 1 } : { call: 'submitForm' });
     };
+    const cancel = () => {
+        send({ call: 'closeForm' });
+    };
+    useOverlay(cancel);
     const ref = useRef<HTMLDialogElement>(null);
     const tools = useRef<HTMLDivElement>(null);
     const isPressedOutside = useRef(false);
@@ -156,9 +161,7 @@ function InPlace({ form, field, anchor }: { form: Form; field: FormField; anchor
             onPointerDown={(event) => {
                 isPressedOutside.current = event.target === ref.current;
             }}
-            onCancel={() => {
-                send({ call: 'closeForm' });
-            }}
+            onCancel={cancel}
         >
             <TextInput {...props} form={form} />
             <div ref={tools} class="chips" tabIndex={-1}>

@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { Diagram } from '../components/diagram';
 import { IconButton } from '../components/icon';
 import { Title } from '../components/shell';
+import { useOverlay } from '../history';
 import type { Comparison } from '../protocol';
 import { useStore } from '../store';
 
@@ -18,6 +19,7 @@ export function ComparisonView({ comparison }: { comparison: Comparison }) {
     const close = () => {
         send({ call: 'closeComparison' });
     };
+    useOverlay(close);
     const isAtEnd = frame + 1 === frames;
     return (
         <main

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Header } from '../components/shell';
+import { entryLink, replaceEntry } from '../history';
 import type { LessonView, Page } from '../protocol';
 import { links, showInAddressBar } from '../routes';
 import { useStore } from '../store';
@@ -18,8 +19,8 @@ function useBookmark(view: LessonView, link: string) {
         const { page } = view;
         if (!page) return;
         const save = () => {
-            if (store.view === view && location.hash === link)
-                history.replaceState(store.query('bookmark', {}), '');
+            if (store.view === view && entryLink() === link)
+                replaceEntry(store.query('bookmark', {}));
         };
         const screen = [page.visit, page.goal?.result, !page.setUp].join();
         if (screen !== savedScreen.current) save();
@@ -43,7 +44,7 @@ export function Progress({ number, count, page }: { number: number; count: numbe
 
 export function LessonScreen({ view }: { view: LessonView }) {
     const { course, page } = view;
-    const link = links.lesson(view.id, page ? view.number : 'report');
+    const link = links.lesson(view.id, view.pageId);
     useLayoutEffect(() => {
         showInAddressBar(link);
     }, [link]);

@@ -7,6 +7,7 @@ import { Icon, IconButton } from '../components/icon';
 import { RichText } from '../components/rich_text';
 import { Title } from '../components/shell';
 import { Narration, Transport } from '../components/transport';
+import { pushEntry } from '../history';
 import { revealInPlatformFrame } from '../platform_frame';
 import type { Page } from '../protocol';
 import { FROM_LESSON, links, navigate, packScript, runLink } from '../routes';
@@ -39,7 +40,7 @@ function Experiment({ page }: { page: Page }) {
 function OpenInCompare({ source }: { source: string }) {
     const open = async () => {
         const link = links.compare(await packScript(source));
-        history.pushState(FROM_LESSON, '', link);
+        await pushEntry(FROM_LESSON, link);
         navigate(link);
     };
     if (!useStore().canTeach) return null;

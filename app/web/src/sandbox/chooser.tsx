@@ -8,12 +8,12 @@ import { links, navigate } from '../routes';
 import { type Store, useStore } from '../store';
 
 export const scenarioEntries = (view: SandboxView, isEmbedded: boolean): Entry[] =>
-    view.scenarios.map(({ name, description }, index) => ({
+    view.scenarios.map(({ id, name, description }, index) => ({
         label: name,
         detail: description,
         isCurrent: index === view.scenario,
         run: () => {
-            const link = links.sandbox(view.topic, index);
+            const link = links.sandbox(view.topic, id);
             navigate(isEmbedded ? links.embedded(link) : link);
         },
     }));

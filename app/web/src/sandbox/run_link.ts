@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Turns the sandbox's run into a link, and keeps that link in the address bar.
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { entryLink, entryState } from '../history';
 import type { SandboxView } from '../protocol';
 import { links, packScript, runLink, saveLatestRun, SET_UP, showInAddressBar } from '../routes';
 import { type Store, useStore } from '../store';
@@ -10,10 +11,13 @@ const MAX_STEPS_WHILE_PLAYING = 2000;
 const MAX_STEPS_IN_ADDRESS_BAR = 20_000;
 const LINK_DELAY_MS = 700;
 
+const linkToScenario = ({ topic, scenarios, scenario = 0 }: SandboxView) =>
+    links.sandbox(topic, scenarios[scenario]?.id);
+
 async function linkToRun(view: SandboxView, store: Store): Promise<string | null> {
     const isAtStart = view.isUnchanged && view.stage.step === 0;
     return isAtStart
-        ? links.sandbox(view.topic, view.scenario)
+        ? linkToScenario(view)
         : runLink(store.query('script', { ignoresDraft: true }));
 }
 
@@ -37,15 +41,18 @@ export function useRunInAddressBar(view: SandboxView, isEmbedded: boolean): bool
     const earlierRun = useRef<Promise<string | null> | null>(null);
     if (!view.setUp) earlierRun.current = null;
     const isResumable = !isEmbedded && !store.platform;
-    const scenarioLink = view.isUnchanged && links.sandbox(view.topic, view.scenario);
+    const scenarioLink = view.isUnchanged && linkToScenario(view);
     useLayoutEffect(() => {
         if (isResumable && scenarioLink) saveLatestRun(view.topic, scenarioLink);
+        // An older link's number or alias gives way to the id.
+        if (scenarioLink && !store.isOpeningLink && /\/sandbox\/[^/?]+\/./.test(entryLink()))
+            showInAddressBar(isEmbedded ? links.embedded(scenarioLink) : scenarioLink);
     }, [scenarioLink]);
     const pausedView = isPlaying ? null : view;
     useLayoutEffect(() => {
         if (!isDue) return;
         let isCurrent = true;
-        let address = location.hash;
+        let address = entryLink();
         const update = async () => {
             const latest = store.view;
             if (latest.kind !== 'sandbox' || (pausedView && pausedView !== latest)) return;
@@ -54,7 +61,7 @@ export function useRunInAddressBar(view: SandboxView, isEmbedded: boolean): bool
             const [link, earlier] = await Promise.all([linkTo(latest, store), earlierRun.current]);
             if (!link) setMaxSteps(latest.stage.steps - 1);
             // The user may have followed another link that has not opened yet.
-            if (!link || !isCurrent || store.isOpeningLink || location.hash !== address) return;
+            if (!link || !isCurrent || store.isOpeningLink || entryLink() !== address) return;
             address = isEmbedded ? links.embedded(link) : link;
             showInAddressBar(address, earlier);
             if (isResumable && !latest.setUp) saveLatestRun(latest.topic, link);
@@ -73,7 +80,7 @@ export async function packRun(store: Store): Promise<string> {
     const { view } = store;
     const packed = await packScript(store.query('script', {}));
     if (view.kind !== 'sandbox') return packed;
-    if (view.setUp) showInAddressBar(links.run(packed) + SET_UP, history.state as string | null);
+    if (view.setUp) showInAddressBar(links.run(packed) + SET_UP, entryState() as string | null);
     else if (!view.fileName || location.hash !== links.runFile) showInAddressBar(links.run(packed));
     return packed;
 }

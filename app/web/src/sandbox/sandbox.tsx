@@ -6,6 +6,7 @@ import { useShortcuts } from '../components/commands';
 import { Diagram, type DiagramTools } from '../components/diagram';
 import { Notice } from '../components/notice';
 import { Narration } from '../components/transport';
+import { useOverlay } from '../history';
 import type { SandboxView } from '../protocol';
 import { useStore } from '../store';
 import { LOADING_TEACHING, messageOf } from '../teaching_loader';
@@ -65,6 +66,24 @@ function Banners({ view, isEmbedded }: { view: SandboxView; isEmbedded: boolean 
     );
 }
 
+/** The style sheet decides whether the screen is so small that the open side panel is a sheet. */
+function useIsSheet(isOpen: boolean): boolean {
+    const [isSheet, setSheet] = useState(false);
+    useLayoutEffect(() => {
+        if (!isOpen) return;
+        const update = () => {
+            const panel = document.querySelector('.side-panel');
+            setSheet(!!panel && getComputedStyle(panel).getPropertyValue('--is-sheet') !== '');
+        };
+        update();
+        addEventListener('resize', update);
+        return () => {
+            removeEventListener('resize', update);
+        };
+    }, [isOpen]);
+    return isOpen && isSheet;
+}
+
 export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbedded: boolean }) {
     const store = useStore();
     const [dialog, open] = useState('');
@@ -109,6 +128,8 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
     };
     const run = (id: string) => workOf(id)?.();
     useShortcuts(workOf);
+    const isSheet = useIsSheet(panel === 'open' && !view.setUp && !comparison);
+    useOverlay(setPanel.bind(null, 'default'), isSheet);
 
     // Preact would skip the same element.
     if (comparison) return cloneElement(comparison);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import { useMemo, useState } from 'preact/hooks';
 import { Header, Title } from '../components/shell';
+import { openLink } from '../history';
 import type { ExamOptions } from '../protocol';
 import { links, randomSeed } from '../routes';
 import { useStore } from '../store';
@@ -51,7 +52,7 @@ export function NewExamPage({ course }: { course: string }) {
         event.preventDefault();
         if (!description) return;
         store.query('createExam', { options, seed: randomSeed() });
-        location.replace(links.exam(options.courses.includes(course) ? course : ''));
+        openLink(links.exam(options.courses.includes(course) ? course : ''), { replaces: true });
     };
     const parent = { link: links.course(origin?.id ?? ''), label: origin?.title ?? 'Learn' };
     return (

@@ -49,10 +49,8 @@ function copyScreen(store: Store, engine: Engine): Command[] {
     const { view } = store;
     if (view.kind === 'sandbox') return copySandbox(store, view, engine);
     if (view.kind !== 'lesson') return [];
-    const place = view.page
-        ? { page: view.number - 1, bookmark: store.query('bookmark', {}) }
-        : { atEnd: true };
-    return [{ call: 'openLesson', id: view.id, ...place }];
+    const place = view.page && { bookmark: store.query('bookmark', {}) };
+    return [{ call: 'openLesson', id: view.id, page: view.pageId, ...place }];
 }
 
 /**

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import type { VNode } from 'preact';
 import { Problem } from '../../components/shell';
+import { entryLink, pushEntry } from '../../history';
 import { isHeldRun, links, saveLatestRun, unpackScript } from '../../routes';
 import { packRun } from '../../sandbox/run_link';
 import type { Store } from '../../store';
@@ -26,14 +27,13 @@ export async function compareRun(store: Store, onClose: () => void): Promise<VNo
     const [run, link] = await Promise.all([packRun(store), linkToComparison(store)]);
     // After a reload, Run finds it here.
     if (!isHeldRun(run)) saveLatestRun(view.topic, links.run(run));
-    const runAddress = location.hash;
+    const runAddress = entryLink();
     // Unlike navigating, this leaves the sandbox open.
-    history.pushState(null, '', link);
+    await pushEntry(null, link);
     return (
         <ComparePage
             onReturn={() => {
-                history.pushState(null, '', runAddress);
-                onClose();
+                void pushEntry(null, runAddress).then(onClose);
             }}
         />
     );

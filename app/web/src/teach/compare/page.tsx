@@ -5,6 +5,7 @@ import { IconTool, type RunCommand, Tool, useShortcuts } from '../../components/
 import { FormPopup } from '../../components/form';
 import { Icon, IconButton } from '../../components/icon';
 import { Notice } from '../../components/notice';
+import { entryState, goToPreviousPage, useOverlay } from '../../history';
 import { FROM_LESSON, links, navigate } from '../../routes';
 import { ModeSwitch } from '../../sandbox/set_up';
 import { useStore } from '../../store';
@@ -20,6 +21,7 @@ import { CompareSession } from './session';
 function usePresenting() {
     const state = useState(false);
     const [isPresenting, setPresenting] = state;
+    useOverlay(setPresenting.bind(null, false), isPresenting);
     useLayoutEffect(() => {
         if (!isPresenting) return;
         const onFullScreenChange = () => {
@@ -55,14 +57,8 @@ function CompareHeader({ host, run }: { host: CompareHost; run: RunCommand }) {
             </a>
             <strong class="compare-topic">{topic.title}</strong>
             <Control session={session} control={layout.chooser} />
-            {history.state === FROM_LESSON ? (
-                <button
-                    type="button"
-                    class="primary"
-                    onClick={() => {
-                        history.back();
-                    }}
-                >
+            {entryState() === FROM_LESSON ? (
+                <button type="button" class="primary" onClick={goToPreviousPage}>
                     Back to the lesson
                 </button>
             ) : (
@@ -117,7 +113,7 @@ export function ComparePage({ onReturn }: { onReturn?: () => void }) {
         leave: (isSetUp) => {
             if (onReturn && isSetUp) store.send({ call: 'openSetUp' });
             if (onReturn) onReturn();
-            else if (history.state === FROM_LESSON) history.back();
+            else if (entryState() === FROM_LESSON) goToPreviousPage();
             else navigate(links.resume(topic.id) + (isSetUp ? '&setup' : ''));
         },
         togglePresenting: () => {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The comparison on screen: its latest view and pictures, its animation, and its link.
 import { updateMarks } from '../../components/diagram';
+import { entryLink, entryState, replaceEntry } from '../../history';
 import type { Command, CompareUpdate, Figure } from '../../protocol';
 import { links, packScript } from '../../routes';
 import { LONGEST_FRAME_SECONDS, type Store } from '../../store';
@@ -21,7 +22,7 @@ export class CompareSession {
     onChange: () => void = () => undefined;
     onExit: () => void = () => undefined;
     private readonly workers: SweepWorkers;
-    private address = location.hash;
+    private address = entryLink();
     private linkedText: string;
     private linkTimer: ReturnType<typeof setTimeout> | undefined;
     private frame = 0;
@@ -93,8 +94,8 @@ export class CompareSession {
         if (text === this.linkedText) return;
         const link = links.compare(await packScript(text));
         // The user may have followed another link that has not opened yet.
-        if (this.isClosed || this.store.isOpeningLink || location.hash !== this.address) return;
-        history.replaceState(history.state, '', link);
+        if (this.isClosed || this.store.isOpeningLink || entryLink() !== this.address) return;
+        replaceEntry(entryState(), link);
         this.address = link;
         this.linkedText = text;
     }

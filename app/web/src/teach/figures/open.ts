@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Opens a figure from a link or a file. The engine holds one at a time, with its undo history.
+import { entryState } from '../../history';
 import { navigate, unpackScript } from '../../routes';
 import type { Store } from '../../store';
 import type { Source } from './protocol';
@@ -29,7 +30,7 @@ export async function openPath(store: Store, path: string): Promise<FigureSessio
         return openSource(store, { script: await unpackScript(name) }, { link, parent });
     }
     if (kind !== 'my') return openSource(store, { id: path }, { link });
-    const entry: unknown = history.state;
+    const entry = entryState();
     const [figure] = [readSaved(name), entry]
         .filter(isSavedFigure)
         .filter(({ id }) => id === name)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The figure that the engine has open: its latest view, its link and its autosave.
 import { saveFile } from '../../assets';
+import { entryLink, replaceEntry } from '../../history';
 import { links } from '../../routes';
 import type { Store } from '../../store';
 import type { Exporter } from '../export/files';
@@ -111,15 +112,10 @@ export class FigureSession {
         const isElsewhere = this.isSaved
             ? !isOnlyInMemory(this.id)
             : this.origin.link !== undefined;
-        try {
-            history.replaceState(
-                isElsewhere ? null : { ...this.snapshot(), isAutosave: this.isSaved },
-                '',
-                this.link,
-            );
-        } catch {
-            // Browsers limit the size and the rate of history entries.
-        }
+        replaceEntry(
+            isElsewhere ? null : { ...this.snapshot(), isAutosave: this.isSaved },
+            this.link,
+        );
     }
 
     private snapshot(): SavedFigure {
@@ -134,7 +130,7 @@ export class FigureSession {
     private autosave() {
         clearTimeout(this.timer);
         this.timer = undefined;
-        const isOnScreen = location.hash === this.link;
+        const isOnScreen = entryLink() === this.link;
         // Two tabs that edit one figure each keep their own version.
         if (this.isOutdated) this.id = newFigureId();
         const figure = this.isKept || this.view.content.isModified ? this.snapshot() : null;

@@ -2,6 +2,7 @@
 // The window with the slides. It never shows speaker notes, or an answer ahead of its slide.
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { FormView } from '../../components/form';
+import { useOverlay } from '../../history';
 import { SetUpFooter, SetUpTools } from '../../sandbox/set_up';
 import { useStore } from '../../store';
 import { useBookmark } from './bookmark';
@@ -52,6 +53,7 @@ function Toolbar({ show, run, onExit }: ControlProps & { onExit: () => void }) {
     const { votes, slideVersion } = show.view;
     const [votingOn, setVotingOn] = useState<number | null>(null);
     const isVoting = votingOn === slideVersion;
+    useOverlay(setVotingOn.bind(null, null), isVoting && !!votes);
     return (
         <div class={`present-dock ${show.view.isLive ? 'above-headline' : ''}`}>
             {votes && isVoting && <VoteEntry votes={votes} />}
@@ -146,6 +148,9 @@ export function Audience({
     const [run, dialog] = useCommands(show, () => host.showPresenter());
     const isIdle = useIdle(view.position);
     useBookmark(view);
+    useOverlay(() => {
+        run('black');
+    }, view.isBlack);
     useLayoutEffect(keepScreenAwake, []);
     useLayoutEffect(() => {
         document.title = `${view.title} · Lockstep`;

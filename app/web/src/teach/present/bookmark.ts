@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The address bar holds the slide, and its history entry holds the votes. Neither needs storage.
 import { useLayoutEffect, useMemo } from 'preact/hooks';
+import { entryLink, entryState, replaceEntry } from '../../history';
 import type { PresentationBookmark } from '../../protocol';
 import { useStore } from '../../store';
 import type { PresentView } from './protocol';
@@ -10,11 +11,11 @@ const TIMER_SAVE_MS = 5000;
 // A presenter who leaves and comes back by a link gets a new history entry.
 const bookmarks = new Map<string, PresentationBookmark>();
 
-const currentLink = () => location.hash.replace(/\?.*/, '');
+const currentLink = () => entryLink().replace(/\?.*/, '');
 
 /** Null unless this history entry has been presented before, as after a reload. */
 export const entryBookmark = () =>
-    (history.state as { presentation?: PresentationBookmark } | null)?.presentation ?? null;
+    (entryState() as { presentation?: PresentationBookmark } | null)?.presentation ?? null;
 
 export const savedBookmark = () => bookmarks.get(currentLink()) ?? entryBookmark() ?? undefined;
 
@@ -27,20 +28,15 @@ export function useBookmark(view: PresentView): void {
             if (store.view.kind !== 'present' || currentLink() !== link) return;
             const presentation = store.query('presentationBookmark', {});
             bookmarks.set(link, presentation);
-            try {
-                history.replaceState(
-                    { presentation },
-                    '',
-                    view.number > 0 ? `${link}?slide=${view.number}` : link,
-                );
-            } catch {
-                // Safari limits how often this may be called. The next attempt catches up.
-            }
+            replaceEntry(
+                { presentation },
+                view.slideName ? `${link}?slide=${view.slideName}` : link,
+            );
         };
         save();
         const timer = setInterval(save, TIMER_SAVE_MS);
         return () => {
             clearInterval(timer);
         };
-    }, [store, link, view.number, view.slideVersion, JSON.stringify(view.votes), pausedRun]);
+    }, [store, link, view.slideName, view.slideVersion, JSON.stringify(view.votes), pausedRun]);
 }

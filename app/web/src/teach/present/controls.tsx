@@ -3,6 +3,7 @@
 import type { ComponentProps } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { Icon, IconButton, type IconName } from '../../components/icon';
+import { useOverlay } from '../../history';
 import type { SandboxUpdate, SandboxView } from '../../protocol';
 import { SidePanel } from '../../sandbox/panels';
 import { Actions } from '../../sandbox/actions';
@@ -133,6 +134,9 @@ export function WhatIfBar({ show, run }: ControlProps) {
 
 export function WhatIfPanel({ sandbox, run }: { sandbox: SandboxUpdate; run: Run }) {
     const view = completeView(sandbox) as SandboxView;
+    useOverlay(() => {
+        run('whatIf');
+    });
     return (
         <aside class="what-if-panel" aria-label="Actions, flaws and settings">
             <div class="row nowrap">

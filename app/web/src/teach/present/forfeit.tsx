@@ -22,6 +22,7 @@ export function ForfeitGate({ lesson, action, onCancel, children }: ForfeitGateP
     return (
         <ForfeitDialog
             warning={warning}
+            isWholePage={action === 'present'}
             onCancel={onCancel}
             onConfirm={() => {
                 setWarning(null);

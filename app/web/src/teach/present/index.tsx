@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { Problem } from '../../components/shell';
-import { navigate, toIndex, unpackScript } from '../../routes';
+import { checkedName, navigate, unpackScript } from '../../routes';
 import { useStore } from '../../store';
 import { Audience } from './audience';
 import { entryBookmark, savedBookmark } from './bookmark';
@@ -14,7 +14,7 @@ import './present.css';
 
 interface PresentProps {
     source: Source;
-    slide: number;
+    slide: string;
 }
 
 function Presentation({ source, slide, onExit }: PresentProps & { onExit: () => void }) {
@@ -55,11 +55,6 @@ async function sourceOf(parts: string[]): Promise<Source> {
 /** The page for the parts of a link after `#/present/`. Throws if the link is damaged. */
 export async function presentPage(parts: string[], query: URLSearchParams): Promise<VNode> {
     if (parts.join('/') === PRESENTER_VIEW) return <PresenterPage />;
-    const slide = query.get('slide') ?? '0';
-    return (
-        <PresentPage
-            source={await sourceOf(parts)}
-            slide={slide === '0' ? 0 : toIndex(slide) + 1}
-        />
-    );
+    const slide = checkedName(query.get('slide') ?? '0');
+    return <PresentPage source={await sourceOf(parts)} slide={slide} />;
 }
