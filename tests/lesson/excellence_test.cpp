@@ -119,6 +119,10 @@ TEST(LessonExcellence, AQuestionIsFair) {
     EXPECT_THAT(faultsOfChecking(without(who, "A page", "S1 wins"), true), told("page title"));
     EXPECT_THAT(faultsOfChecking(without(who, "A page", "S12 wins"), true),
                 Not(told("page title")));
+    EXPECT_THAT(faultsOfChecking(without(who, "A page", "A page {#s1-wins}"), true),
+                told("id gives away"));
+    EXPECT_THAT(faultsOfChecking(without(who, "A page", "A page {#election}"), true),
+                Not(told("id gives away")));
     EXPECT_THAT(faultsOfChecking(who, true), Not(told("no clickable item")));
     EXPECT_THAT(faultsOfChecking(asking("click", "S1.role"), true), told("no clickable item"));
     EXPECT_THAT(faultsOfChecking(asking("number", "1.234"), true), told("too precise to type"));

@@ -65,7 +65,7 @@ test('the chooser opens scenarios and topics', async ({ page }) => {
     await expectAccessible(page);
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Enter');
-    await expect(page).toHaveURL(/raft\/2$/);
+    await expect(page).toHaveURL(/raft\/leader-crashes$/);
     await page.getByTitle('Choose a topic or scenario').click();
     await button(page, /^Paxos/).click();
     await expect(page).toHaveTitle(/^Paxos/);

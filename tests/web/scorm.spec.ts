@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+import { readFileSync, writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, reducedMotion, test } from './support/fixtures';
 import { advance, answer, press, reachGoal, writePack } from './support/pack';
@@ -25,6 +26,31 @@ async function expectFinishedOnce(page: Page) {
     ]);
 }
 
+test('a student resumes on the same page after the teacher has inserted one', async ({ page }) => {
+    let frame = await launch(page, site, {});
+    await frame.getByRole('link', { name: 'Start here' }).click();
+    await answer(frame, 'Two');
+    await advance(frame);
+    await expect(frame.getByRole('heading', { name: 'Crashes' })).toBeVisible();
+    const { committed } = await stateOf(page);
+
+    const pack = writePack();
+    const file = `${pack}/week 1/quorums.md`;
+    writeFileSync(file, readFileSync(file, 'utf8').replace('## Crashes', '## New\n\nWords.\n\n$&'));
+    const edited = await servePackage(pack);
+    frame = await launch(page, edited, committed);
+    await expect(frame.getByRole('heading', { name: 'Crashes' })).toBeVisible();
+    await expect(frame.locator('.page-count')).toContainText('3 of 3');
+
+    // Back closes a menu here too, instead of leaving the platform's page.
+    await press(frame, 'Menu');
+    await expect(frame.getByRole('dialog')).toBeVisible();
+    await page.evaluate('history.back()');
+    await expect(frame.getByRole('dialog')).toBeHidden();
+    await expect(frame.getByRole('heading', { name: 'Crashes' })).toBeVisible();
+    edited.close();
+});
+
 test('a package reports the first-attempt score and resumes from the platform', async ({
     page,
 }) => {
@@ -43,7 +69,7 @@ test('a package reports the first-attempt score and resumes from the platform', 
     const { committed } = await stateOf(page);
     expect(committed).toMatchObject({
         'cmi.core.lesson_status': 'incomplete',
-        'cmi.core.lesson_location': 'cs451/week-1-quorums',
+        'cmi.core.lesson_location': 'cs451/week-1-quorums?page=crashes',
         'cmi.core.score.raw': '33.33',
         'cmi.core.score.max': '100',
         'cmi.core.exit': 'suspend',

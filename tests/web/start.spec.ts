@@ -20,7 +20,7 @@ test('a click crashes the leader, and the election leads to its lesson', async (
     await button(page, 'Pause animation').click();
     await expect(button(page, 'Play animation')).toBeVisible();
     await page.getByRole('link', { name: 'Take the lesson' }).click();
-    await expect(page).toHaveURL(/lesson\/raft\/election\?page=1/);
+    await expect(page).toHaveURL(/lesson\/raft\/election\?page=a-cluster-without-a-leader$/);
 });
 
 test.describe('with reduced motion', () => {

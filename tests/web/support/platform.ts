@@ -29,7 +29,7 @@ export async function servePackage(source: string): Promise<Site> {
     const folder = test.info().outputPath('platform');
     const zip = test.info().outputPath('package.zip');
     lockstep('publish', source, '--scorm', '-o', zip);
-    execFileSync('unzip', ['-q', zip, '-d', folder]);
+    execFileSync('unzip', ['-qo', zip, '-d', folder]);
     cpSync(`${root}/tests/web/node_modules/scorm-again/dist/scorm12.js`, `${folder}/scorm12.js`);
     const head = '<!doctype html><link rel="icon" href="data:,">';
     writeFileSync(`${folder}/platform.html`, `${head}<script src="scorm12.js"></script><body>`);
