@@ -120,6 +120,13 @@ TEST_P(Consumer, BuildsTheDocumentedProgramsWithoutExceptions) {
     if (exists(program())) run("lockstep run election.lockstep && lockstep run failover.lockstep");
 }
 
+TEST_P(Consumer, BuildsAProgramWrittenFor060) {
+    install();
+    run(R"(cp "$source"/tests/compat/0.6.0/library/* .)");
+    configure(".");
+    EXPECT_EQ(run("ninja -C out >&2 && out/homework"), contentOf(folder.path("expected.txt")));
+}
+
 TEST_P(Consumer, KeepsItsOwnSettingsWithAddSubdirectory) {
     writeParentProject("add_subdirectory(lockstep)\n");
     configure(".");

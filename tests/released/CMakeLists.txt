@@ -13,6 +13,11 @@ lockstep_test(test_released
   saved_work_test.cpp
   seeded_skills_test.cpp
   LIBS lockstep_test_archive lockstep_session lockstep_suspend_data)
+lockstep_test(test_released_links
+  documents_test.cpp
+  link_ids_test.cpp
+  released_links_test.cpp
+  LIBS lockstep_authoring lockstep_builder lockstep_compare lockstep_deck_import lockstep_slides)
 
 add_executable(archive_lessons archive_lessons.cpp)
 target_link_libraries(archive_lessons PRIVATE lockstep_test_archive lockstep_io)

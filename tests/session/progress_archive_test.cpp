@@ -225,10 +225,16 @@ TEST_F(ProgressArchive, CarriesTheProgressOfEveryRelease) {
         // This lesson is merged, and the others are copied.
         const auto merged = released.find(version < "0.4.0"   ? "raft/election"
                                           : version < "0.5.0" ? "raft/figure-8"
-                                                              : "cs-500/week1");
+                                          : version < "0.6.0" ? "cs-500/week1"
+                                                              : "balance/least-connections");
         save(imported, *merged, {});
         ASSERT_TRUE(importProgress(imported, exportProgress(released)).succeeded);
-        ASSERT_FALSE(released.progressOf(*merged).answers.empty());
+        // The answers of 0.6.0 are from practice instead of lessons.
+        if (version == "0.6.0") {
+            EXPECT_THAT(exportProgress(imported), HasSubstr("closed-loop-wait"));
+        } else {
+            ASSERT_FALSE(released.progressOf(*merged).answers.empty());
+        }
         for (const auto& one : released.startedLessons()) {
             EXPECT_EQ(imported.progressOf(*one).answers, released.progressOf(*one).answers)
                 << one->lesson.meta.id;

@@ -131,6 +131,22 @@ test('a link shared by 0.5.0 opens at its step', async ({ page }) => {
     await expect(page.getByRole('log')).toContainText('n42 acknowledges the ping from n1.');
 });
 
+test('a comparison shared by 0.6.0 opens with the same results', async ({ page }) => {
+    await useStorageOf(page, '0.6.0');
+    await page.goto(read('0.6.0', 'compare-fragment.txt').trim());
+    const rows = page.getByRole('region', { name: 'Verdict' }).locator('tbody tr');
+    await expect(rows).toHaveText([/13\.9 s/, /1\.68 s/, /1\.92 s/]);
+    await expect(rows).toHaveText([/Round robin/, /Least connections/, /two choices/i]);
+    await expect(page.getByRole('slider', { name: /Request rate/ })).toHaveAttribute(
+        'aria-valuetext',
+        /^5\b/,
+    );
+    await expect(page.getByText('60 s of 60 s')).toBeVisible();
+    expect(await page.evaluate(() => localStorage.getItem('lockstep/shuffle'))).toBe(
+        '0.2910770446677564',
+    );
+});
+
 test('each learner keeps an order of choices of their own', async ({ page }) => {
     const orderFor = async (seed: string) => {
         await page.evaluate((value) => {

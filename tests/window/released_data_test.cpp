@@ -37,6 +37,14 @@ protected:
         window->show();
     }
 
+    std::string bookmarkOf(const std::string& topic) const {
+        return home.filePath(u"lockstep/runs/"_s).toStdString() + topic + ".bookmark";
+    }
+    std::string scenarioId() {
+        const auto index = session().sandbox().scenario();
+        return index ? session().sandbox().content().scenarios[*index].id : "none";
+    }
+
     lesson::Progress progressOf(const QString& id) {
         const window::LessonShelf& shelf = window->lessonPanel().shelf();
         return shelf.progressOf(*shelf.find(id));
@@ -201,6 +209,99 @@ TEST_F(ReleasedData, Version050KeepsItsPackProgressAndFigure) {
     QString error;
     EXPECT_TRUE(window::loadFigure({{}, saved.front().absoluteFilePath()}, catalog, error))
         << error.toStdString();
+}
+
+TEST_F(ReleasedData, Version060KeepsItsSettingsAndRuns) {
+    openHomeOf("0.6.0");
+    EXPECT_FALSE(window->lastRuns().restore()) << "it was left on the start page";
+    EXPECT_EQ(session().playback().pace(), session::Pace::Kind::steady);
+    EXPECT_EQ(window->settings().shuffleSeed(), u"2503828027"_s);
+
+    window::RunKeeper& keeper = window->lastRuns().keeper();
+    std::vector<std::string> runs;
+    for (const window::AutosavedRun& run : keeper.runs()) {
+        keeper.bringBack(run.kept);
+        runs.push_back(session().topic().id + ' ' + std::to_string(step()));
+    }
+    EXPECT_THAT(runs, ::testing::ElementsAre("raft 74", "raft 0", "breaker 21", "balance 41"));
+}
+
+TEST_F(ReleasedData, Version060ResumesEachTopic) {
+    openHomeOf("0.6.0");
+    window->lastRuns().restore();
+    const auto resume = [this](const char* topic, Step expected, double speed) {
+        window->startTopic(*catalog.find(topic), false);
+        EXPECT_EQ(step(), expected) << topic;
+        EXPECT_DOUBLE_EQ(session().playback().speed(), speed) << topic;
+    };
+    resume("raft", 74, 0.01);
+    EXPECT_EQ(fact("S3.role"), "down");
+    resume("balance", 41, 1);
+    resume("breaker", 21, 0.5);
+    resume("paxos", 5, 0.01);
+    EXPECT_EQ(scenarioId(), "a-late-proposer");
+
+    // From now on, the bookmark names the scenario.
+    session().run().step();
+    window->close();
+    window.reset();
+    EXPECT_THAT(readFile(bookmarkOf("paxos")),
+                ::testing::HasSubstr("scenario-id a-late-proposer\n"));
+    open();
+    resume("paxos", 6, 0.01);
+    EXPECT_EQ(scenarioId(), "a-late-proposer");
+}
+
+TEST_F(ReleasedData, ABookmarkOfAnUnknownScenarioIsReported) {
+    openHomeOf("0.6.0");
+    std::ofstream(bookmarkOf("paxos"))
+        << "# kept topic paxos\n# kept step 5\n# kept scenario-id gone\n"
+           "# kept when 2027-01-01T09:06:08.006Z\n";
+    window->startTopic(*catalog.find("paxos"), false);
+    settle();
+    EXPECT_EQ(step(), 0U);
+    QStringList shown;
+    for (const auto* banner : window->findChildren<window::Banner*>())
+        if (banner->isVisible()) shown << banner->text();
+    EXPECT_THAT(shown.join(u' ').toStdString(), ::testing::HasSubstr("no scenario 'gone'"));
+}
+
+TEST_F(ReleasedData, Version060ListsItsFilesIfTheyExist) {
+    openHomeOf("0.6.0");
+    EXPECT_THAT(window->settings().recentFiles(), ::testing::IsEmpty());
+
+    const std::filesystem::path saved = sourceFolder() / "tests/compat/0.6.0";
+    const QString folder = QString::fromStdString(saved.string());
+    openHomeOf("0.6.0", QString::fromStdString(readFile(saved / "home/lockstep.ini"))
+                            .replace(u"/home/student"_s, folder)
+                            .toStdString());
+    const QStringList files = window->settings().recentFiles();
+    EXPECT_EQ(files.size(), 6);
+    EXPECT_EQ(window->settings().lectureFiles(), QStringList(folder + u"/deck/week3.md"_s));
+    window->lastRuns().restore();
+    settle();
+    QStringList listed;
+    for (const auto* button : window->startPage().findChildren<QAbstractButton*>())
+        if (button->isVisible()) listed << button->accessibleName();
+    EXPECT_THAT(listed.join(u'\n').toStdString(),
+                ::testing::AllOf(::testing::HasSubstr("Present: Elections in Raft"),
+                                 ::testing::HasSubstr("election.lockstep-figure")));
+    for (const QString& file : files)
+        EXPECT_TRUE(window->files().open(file)) << file.toStdString();
+}
+
+TEST_F(ReleasedData, Version060KeepsAnAnswerThatWasNotChecked) {
+    openHomeOf("0.6.0");
+    ASSERT_EQ(window->lessonPanel().openLesson(u"balance/least-connections"_s), QString());
+    settle();
+    EXPECT_EQ(window->lessonPanel().pageNumber(), 0U);
+    const auto work = session().lesson().view().work;
+    ASSERT_NE(work, nullptr);
+    std::vector<std::string> entered = work->values;
+    std::erase(entered, "");
+    EXPECT_THAT(entered, ::testing::ElementsAre("b", "1", "1"));
+    EXPECT_FALSE(work->check);
+    EXPECT_FALSE(progressOf(u"balance/least-connections"_s).hasWork());
 }
 
 }  // namespace
