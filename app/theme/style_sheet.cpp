@@ -36,7 +36,7 @@ QFrame[role="toast"] QLabel { color: $ground; }
 QFrame[state="lit"], QLabel[state="lit"] { background: $lit; border-left: 3px solid $candidate; }
 QFrame[state="warning"] { background: $candidateSoft; border: none; border-radius: {8}; }
 QFrame[state="failure"] { background: $noSoft; border: none; }
-QFrame[isFloating="true"] { border: 1px solid $candidate; border-radius: {8}; }
+QFrame[role="banner"] { border: none; border-bottom: 1px solid $line; border-radius: 0; }
 QLabel { background: transparent; }
 QLabel[role="title"] { font-size: {20}; font-weight: 700; }
 QLabel[role="heading"] { font-size: {15}; font-weight: 600; }

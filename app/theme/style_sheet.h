@@ -16,7 +16,7 @@ QPalette palette(const Theme& theme);
 // Widgets say what they are by dynamic properties, set before they are shown (or polished again):
 //   role   on buttons: "primary", "quiet", "link", "tool"; without one: secondary
 //          on labels: "heading", "title", "body", "muted", "small", "caps", "code"
-//          on frames: "panel", "card", "callout", "bar", "toast", "ground"
+//          on frames: "panel", "card", "callout", "bar", "banner", "toast", "ground"
 //   state  on labels and frames: "yes", "no", "lit", "warning"
 QString styleSheet(const Theme& theme, double scale);
 

@@ -36,7 +36,7 @@ add_library(lockstep_window STATIC
     runs/kept_runs.cpp runs/last_runs.cpp runs/row_files.cpp runs/run_files.cpp
     runs/pack_files.cpp runs/recorded_copy.cpp runs/run_opening.cpp
     sections/own_lectures.cpp sections/sections.cpp tour_panel.cpp
-    widgets/announce.cpp widgets/banner.cpp widgets/button_frame.cpp widgets/choice_box.cpp
+    widgets/announce.cpp widgets/banner.cpp widgets/message_label.cpp widgets/button_frame.cpp widgets/choice_box.cpp
     widgets/dial_editor.cpp widgets/entry_button.cpp widgets/icons.cpp widgets/plain_text.cpp
     widgets/grouped_grid.cpp widgets/menu_button.cpp widgets/picture_menu.cpp widgets/still_figure.cpp
     widgets/roles.cpp widgets/sheet.cpp widgets/toggle_switch.cpp widgets/section_page.cpp

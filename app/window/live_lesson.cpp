@@ -116,7 +116,7 @@ void LiveLesson::apply(const LessonCheck& check) {
         Q_EMIT opened();
     }
     // The list replaces the single error that was reported when the file failed to open.
-    if (parts_.banner.text().startsWith(path_)) parts_.banner.hide();
+    if (parts_.banner.text().startsWith(path_)) parts_.banner.dismiss(parts_.banner.text());
     list(check);
 }
 

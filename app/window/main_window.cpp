@@ -20,6 +20,7 @@
 #include "window/live_lesson.h"
 #include "window/next/asker.h"
 #include "window/next/card.h"
+#include "window/panels/failure_bar.h"
 #include "window/panels/header_bar.h"
 #include "window/panels/status_line.h"
 #include "window/presenting/presenting.h"
@@ -35,6 +36,7 @@
 #include "window/widgets/application_style.h"
 #include "window/widgets/banner.h"
 #include "window/widgets/focus_return.h"
+#include "window/widgets/notice_area.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 #include "window/widgets/save_warning.h"
@@ -73,9 +75,12 @@ MainWindow::MainWindow(const Catalog& catalog, const figures::FigureCatalog& fig
         {{commands_->find(u"handIn"_s), commands_->entryFor(u"handIn"_s)->isRelevant},
          {commands_->find(u"exportProgress"_s)}},
         centralWidget());
-    notices_ = std::make_unique<NoticeArea>(
-        *pages_, *workspace_->stage().stage(),
-        std::vector<QWidget*>{saveWarning_, &lastRuns_->offer(), banner_}, look_);
+    auto* catchingUp = new CatchingUpNote(look_, centralWidget());
+    catchingUp->follow(files_->opening());
+    catchingUp->follow(lastRuns_->keeper().opening());
+    notices_ = new NoticeArea(*static_cast<QBoxLayout*>(centralWidget()->layout()), 1,
+                              {saveWarning_, banner_, &lastRuns_->offer(), catchingUp});
+    notices_->prefer(*workspace_->failure().parentWidget());
     connectParts();
     connectLearning();
     connectCourses();
@@ -142,9 +147,6 @@ void MainWindow::build() {
         {session_, *lessonPanel_, *presenting_, *banner_, [this] { return author_->isEditing(); }},
         centre);
     layout->addWidget(liveLesson_);
-    auto* catchingUp = new CatchingUpNote(look_, pages_);
-    catchingUp->follow(files_->opening());
-    catchingUp->follow(lastRuns_->keeper().opening());
     auto* program = new ProgramActions(session_, look_, *workspace_, *this);
     connect(program, &ProgramActions::workspaceRequested, this, &MainWindow::showOpened);
     buildFigureScreens();
@@ -279,7 +281,7 @@ bool MainWindow::isInWorkspace() const { return pages_->currentWidget() == works
 void MainWindow::leaveRunFor(QWidget* page, bool keepsSetUp) {
     if (session_.isSettingUp() && !keepsSetUp) session_.setUp().cancel();
     session_.playback().pause();
-    lastRuns_->offer().hide();
+    lastRuns_->offer().clear();
     pages_->setCurrentWidget(page);
     header_->setRunShown(false);
     enableCommands();
@@ -315,6 +317,7 @@ void MainWindow::showOpened() {
 void MainWindow::moveFocus(int by) {
     std::vector<QWidget*> areas =
         compare_->page() ? compare_->page()->areas() : figureScreens_->areas();
+    if (notices_->parentWidget() == centralWidget()) areas.insert(areas.begin(), notices_);
     areas.insert(areas.begin(), header_);
     if (isInWorkspace()) {
         for (QWidget* area : workspace_->areas())
@@ -366,7 +369,7 @@ void MainWindow::startTopic(const TopicInterface& topic, bool playing) {
     if (showsTopic(topic) || !lastRuns_->keeper().resume(topic))
         error = session_.sandbox().openTopic(topic, playing && !look_.reducedMotion());
     if (!error.empty()) return banner_->complain(QString::fromStdString(error));
-    if (isSwitch) lastRuns_->offer().hide();  // the other topic will resume where it was left
+    if (isSwitch) lastRuns_->offer().clear();  // the other topic will resume where it was left
     showOpened();
 }
 

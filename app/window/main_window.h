@@ -17,7 +17,6 @@
 #include "window/runs/run_files.h"
 #include "window/session.h"
 #include "window/settings.h"
-#include "window/widgets/notice_area.h"
 #include "window/widgets/sheet.h"
 #include "window/window_commands.h"
 
@@ -33,6 +32,7 @@ class LearnPage;
 class LessonPanel;
 class LiveLesson;
 class NextAsker;
+class NoticeArea;
 class Presenting;
 class StudyPage;
 class SaveWarning;
@@ -150,7 +150,7 @@ private:
     std::unique_ptr<RowFiles> rows_;
     std::unique_ptr<LastRuns> lastRuns_;
     std::unique_ptr<WindowCommands> commands_;
-    std::unique_ptr<NoticeArea> notices_;
+    NoticeArea* notices_ = nullptr;
     std::unique_ptr<FocusKeys> focusKeys_;
     std::unique_ptr<Presenting> presenting_;
     std::unique_ptr<CourseActions> courses_;

@@ -17,6 +17,7 @@
 
 #include "grading/sample_class.h"
 #include "window/grade/grade_table.h"
+#include "window/widgets/banner.h"
 
 namespace lockstep::testing {
 namespace {
@@ -59,6 +60,7 @@ protected:
     std::string textOf(const QString& name) const {
         return screen->findChild<QLabel*>(name)->text().toStdString();
     }
+    std::string error() const { return screen->findChild<window::Banner*>()->text().toStdString(); }
     void show(Tab tab) const {
         screen->findChild<QTabWidget*>()->setCurrentIndex(static_cast<int>(tab));
     }
@@ -171,7 +173,7 @@ TEST_F(GradingWindow, AsksBeforeClosingWithOutdatedGrades) {
     drop({folder.write("class.xlsx", "PK\x03\x04")});
     press(u"Grade"_s);
     wait();
-    EXPECT_THAT(textOf(u"error"_s), HasSubstr("as CSV"));
+    EXPECT_THAT(error(), HasSubstr("as CSV"));
     press(u"Back to results"_s);
     EXPECT_THAT(textOf(u"totals"_s), HasSubstr("1 submission left out"));
     EXPECT_FALSE(owner.close());
@@ -240,7 +242,7 @@ TEST_F(GradingWindow, CanBeCanceledOrClosedWhileGrading) {
 TEST_F(GradingWindow, SuggestsTheLastPackOnlyIfNoCourseIsSelected) {
     const auto* courses = named<QComboBox>(u"Course"_s);
     screen->suggestPack(QString::fromStdString(folder.path("deleted")));
-    EXPECT_EQ(textOf(u"error"_s), "");
+    EXPECT_EQ(error(), "");
     const QString pack =
         QString::fromStdString(folder.write("course.md", "---\ntitle: CS 451\n---\n"));
     screen->suggestPack(pack);
@@ -254,7 +256,7 @@ TEST_F(GradingWindow, ExplainsAWrongCourse) {
     named<QComboBox>(u"Course"_s)->setCurrentIndex(0);
     named<QComboBox>(u"Lesson"_s)->setCurrentIndex(1);
     grade({download});
-    EXPECT_THAT(textOf(u"error"_s), HasSubstr("no results files"));
+    EXPECT_THAT(error(), HasSubstr("no results files"));
     EXPECT_TRUE(named<QTextEdit>(u"Warnings"_s)->toPlainText().contains(u"Week 1"_s));
 }
 

@@ -131,17 +131,20 @@ for (const [width, height] of [
     [683, 384],
     [360, 740],
 ] as const) {
-    test(`at ${width}×${height}, a banner moves nothing and leaves the narration clear`, async ({
+    test(`at ${width}×${height}, a banner moves no control and leaves the narration clear`, async ({
         page,
     }) => {
         await page.setViewportSize({ width, height });
         await page.goto(linkTo('topic raft\nservers 3\n'));
         await expect(server(page, 'S1')).toBeVisible();
-        const before = await places(page);
+        // The diagram follows these controls, and gives up the banner's row.
+        const controlPlaces = async () => (await places(page)).filter((_, i) => i !== canvas);
+        const canvas = await page.locator('.actions button, .export-button').count();
+        const before = await controlPlaces();
         await button(page, 'Send a command').click();
         const banner = page.locator('.notice p');
         await expect(banner).toContainText('no leader');
-        expect(await places(page)).toEqual(before);
+        expect(await controlPlaces()).toEqual(before);
         expect((await pointOf(banner, 0, 1)).y).toBeLessThan(
             (await pointOf(page.getByRole('log'), 0, 0)).y,
         );

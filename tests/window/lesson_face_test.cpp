@@ -154,8 +154,9 @@ TEST_F(LessonFace, ABannerCoversNoControlAndEndsWithItsScreen) {
     enter();
     ASSERT_TRUE(banner.isVisible());
     const QWidget& diagram = *workspace().stage().stage();
-    EXPECT_TRUE(QRect(diagram.mapToGlobal(QPoint()), diagram.size())
-                    .contains(QRect(banner.mapToGlobal(QPoint()), banner.size())));
+    EXPECT_FALSE(QRect(diagram.mapToGlobal(QPoint()), diagram.size())
+                     .intersects(QRect(banner.mapToGlobal(QPoint()), banner.size())));
+    key(Qt::Key_Shift);
     window->goHome();
     EXPECT_FALSE(banner.isVisible());
 }

@@ -205,7 +205,7 @@ TEST_F(Starting, ARunThatContinuesAfterAnEditIsNotOffered) {
     enter();
     window->startTopic(*catalog.find("chord"));
     ASSERT_EQ(session().act(u"stabilize-all"_s), QString());
-    window->lastRuns().offer().hide();
+    window->lastRuns().offer().clear();
     const Step before = session().timeline().step();
     ASSERT_EQ(session().sandbox().changeServerCount(session().sandbox().serverCount() + 1), "");
     EXPECT_EQ(session().timeline().step(), before + 1);
@@ -238,13 +238,8 @@ TEST_F(Starting, ARunThatWasLeftIsOfferedAtOnceAndOneKeyBringsItBack) {
     settle();
     const QWidget& notice = window->lastRuns().offer();
     const QWidget& diagram = *workspace().stage().stage();
-    EXPECT_TRUE(QRect(diagram.mapToGlobal(QPoint()), diagram.size())
-                    .contains(QRect(notice.mapToGlobal(QPoint()), notice.size())))
-        << "it covers neither the actions nor the narration";
-    const QSize withNotice = diagram.size();
-    window->lastRuns().offer().hide();
-    settle();
-    EXPECT_EQ(diagram.size(), withNotice);
+    EXPECT_FALSE(QRect(diagram.mapToGlobal(QPoint()), diagram.size())
+                     .intersects(QRect(notice.mapToGlobal(QPoint()), notice.size())));
     const QString said = window->lastRuns().offer().text();
     EXPECT_TRUE(said.startsWith(u"Your previous run was autosaved: Raft, 5 servers, step "_s))
         << said.toStdString();

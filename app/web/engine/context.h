@@ -51,7 +51,8 @@ struct Context {
     bool hasSavedDraft = false;
 
     void tell(const std::string& message) {
-        if (!message.empty()) notice = message;
+        if (notice.find(message) != std::string::npos) return;
+        notice += (notice.empty() ? "" : "\n") + message;
     }
 };
 

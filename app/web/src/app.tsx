@@ -2,7 +2,7 @@
 import { cloneElement } from 'preact';
 import { useLayoutEffect, useReducer, useState } from 'preact/hooks';
 import { FormView } from './components/form';
-import { Notice } from './components/notice';
+import { NoticeRows, useWarning } from './components/notice';
 import { Header, Problem, Title } from './components/shell';
 import { coursesFor, coursesForFirstVisit } from './courses';
 import { finishPageChange } from './history';
@@ -143,6 +143,13 @@ function Content({ route }: { route: Route }) {
     }
 }
 
+function StorageWarning() {
+    const { storage, platform } = useStore();
+    // The browser's own storage asks whenever something is unsaved.
+    useWarning(platform?.hasFinished ? '' : storage.problem, { asksBeforeLeaving: !!platform });
+    return null;
+}
+
 /** Downloads what the link needs. */
 async function prepareRoute(link: string, store: Store, isFirst: boolean): Promise<Route> {
     if (isTeachingLink(link)) {
@@ -175,7 +182,8 @@ export function App({ store }: { store: Store }) {
                 setCurrent({ route, visit });
                 store.open(route.page === 'screen' ? route.open : { call: 'close' });
             };
-            if (visit > 1) store.tell(notice);
+            store.notices.leavePage();
+            if (notice) store.tell(notice);
             if (isTeachingLink(link) && store.canTeach && !store.teaching)
                 show({ page: 'loadingTeaching', error: '' });
             const route = await prepareRoute(link, store, visit === 1);
@@ -194,12 +202,13 @@ export function App({ store }: { store: Store }) {
     const isEmbedded = current?.route.page === 'screen' && current.route.isEmbedded;
     return (
         <StoreContext.Provider value={store}>
+            {store.view.kind !== 'sandbox' && <NoticeRows />}
+            {current && !isEmbedded && <StorageWarning />}
             {current && <Content key={current.visit} route={current.route} />}
             {store.form && store.view.kind !== 'present' && (
                 <FormView key={store.form.id} form={store.form} />
             )}
             {!isEmbedded && runFileOpener}
-            {store.view.kind !== 'sandbox' && <Notice />}
         </StoreContext.Provider>
     );
 }

@@ -76,7 +76,8 @@ async function start() {
     if (store.platform) fitToPlatformFrame();
     installInputRules();
     document.getElementById('loading')?.remove();
-    render(<App store={store} />, document.body.appendChild(document.createElement('div')));
+    const root = Object.assign(document.createElement('div'), { className: 'app' });
+    render(<App store={store} />, document.body.appendChild(root));
     setTimeout(() => void prefetchCourses(store), PREFETCH_DELAY_MS);
     if (!teaching) void (installation.isInstalled ? cacheTeaching() : cacheForStudent());
     void lessonsUpdated.then(() => {

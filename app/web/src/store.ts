@@ -7,6 +7,7 @@ import { once, type Published } from './assets';
 import { fromBase64 } from './bytes';
 import { allCourses, installCourses } from './courses';
 import { createFile, type Engine, type EngineCode } from './engine';
+import { Notices } from './notices';
 import { cacheTeaching } from './offline';
 import type {
     Command,
@@ -63,7 +64,9 @@ export function completeView(next: ViewUpdate, previous?: View): View {
 export class Store {
     view: View = { kind: 'none', error: '' };
     form: Form | null = null;
-    notice: { text: string } | null = null;
+    readonly notices = new Notices(() => {
+        this.onChange();
+    });
     theme = readPreference('theme') || 'auto';
     /** Changes whenever the results of the library's queries may have changed. */
     revision = 0;
@@ -196,7 +199,8 @@ export class Store {
                 this.send({ call: 'close' });
                 platform.finish();
             }
-            this.tell(isSaved ? '' : 'Your latest work is not saved yet.');
+            this.tell('');
+            if (!isSaved) this.tell('Your latest work is not saved yet.');
         });
     };
 
@@ -222,9 +226,15 @@ export class Store {
         );
     }
 
+    /** Shows a notice, which disappears by itself. An empty text removes the notices. */
     tell(text: string): void {
-        this.notice = text ? { text } : null;
-        this.onChange();
+        if (text) this.notices.add(text, 'notice');
+        else this.notices.remove(({ kind }) => kind === 'notice');
+    }
+
+    /** Shows an error, which stays until the user closes it or leaves the page. */
+    complain(text: string): void {
+        this.notices.add(text, 'error');
     }
 
     refresh(): void {
@@ -247,7 +257,7 @@ export class Store {
             createFile(this.files, `${folder}/${path}`, fromBase64(data));
         const paths = files.map(({ path }) => path);
         const errors = this.query('addPublished', { folder, files: paths, courses, hasNotes });
-        if (errors.length > 0) this.tell(errors.join('\n'));
+        for (const error of errors) this.complain(error);
     }
 
     private applyLook() {
@@ -280,7 +290,7 @@ export class Store {
         if (reply.hasSaved) this.storage.push(request.call === 'note' || reply.isOnlyDraft);
         if (reply.view) this.view = completeView(reply.view, this.view);
         if (reply.view) this.form = reply.form ?? null;
-        if (reply.notice) this.notice = { text: reply.notice };
+        if (reply.notice) this.tell(reply.notice);
         for (const update of reply.diagrams) this.diagrams.get(update.slot)?.update(update);
         if (reply.timelineHandle !== undefined) this.onTimelineHandle?.(reply.timelineHandle);
         this.isAnimating = reply.isAnimating;
@@ -288,7 +298,7 @@ export class Store {
             this.lastFrameTime = performance.now();
             this.frame = requestAnimationFrame(this.animate);
         }
-        if (reply.view ?? reply.notice) this.onChange();
+        if (reply.view) this.onChange();
         return reply;
     }
 

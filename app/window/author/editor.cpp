@@ -74,7 +74,7 @@ void Editor::setActive(bool active) {
 // --- Editing ------------------------------------------------------------------------------------
 
 bool Editor::report(const Document::Error& error) {
-    if (!lastError_.isEmpty() && parts_.banner.text() == lastError_) parts_.banner.hide();
+    parts_.banner.dismiss(lastError_);
     lastError_ = QString::fromStdString(error);
     if (!error.empty()) parts_.banner.complain(lastError_);
     return error.empty();

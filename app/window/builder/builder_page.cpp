@@ -105,10 +105,8 @@ QWidget* BuilderPage::buildPreview(QWidget* parent) {
     auto* row = rowIn(nullptr);
     addToBox(row, {heading, solution, {status_, 1}, undo_, redo_, buttonFor(save, "link", area)});
     preview_ = new FigurePreview(controller_, look_, area);
-    warning_ = plainLabel({}, "body", "warning", area);
-    warning_->setObjectName(u"figureWarning"_s);
-    warning_->setMargin(7);
-    warning_->setAlignment(Qt::AlignCenter);
+    warning_ = new BannerRow(area);
+    warning_->label().setObjectName(u"figureWarning"_s);
     addToBox(columnIn(area, {24, 8, 24, 14}, 6), {row, {preview_->scrollArea(), 1}, warning_});
     return area;
 }
@@ -207,10 +205,7 @@ void BuilderPage::applyLook() {
 }
 
 void BuilderPage::refresh() {
-    const QString warning = QString::fromStdString(previewWarning(controller_));
-    if (!warning.isEmpty() && warning != warning_->text()) announce(*warning_, warning);
-    warning_->setText(warning);
-    warning_->setVisible(!warning.isEmpty());
+    warning_->setText(QString::fromStdString(previewWarning(controller_)));
     undo_->setEnabled(controller_.canUndo());
     redo_->setEnabled(controller_.canRedo());
     showOptions();

@@ -10,6 +10,7 @@
 #include "window/builder/figure_files.h"
 #include "window/forms/hosted_popups.h"
 #include "window/look.h"
+#include "window/widgets/banner.h"
 
 class QMenu;
 class QMimeData;
@@ -66,7 +67,7 @@ private:
     QString format_;  // see FigureFormat::id()
     QWidget* side_ = nullptr;
     QLabel* status_ = nullptr;
-    QLabel* warning_ = nullptr;
+    BannerRow* warning_ = nullptr;
     QWidget* undo_ = nullptr;
     QWidget* redo_ = nullptr;
     QTimer statusTimer_;

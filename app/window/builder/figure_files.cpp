@@ -195,7 +195,7 @@ bool FigureFiles::saveAs(const QString& path, bool isBuild) {
         if (controller_.document().isWorksheet)
             message = tr("Saved as %1 and %2.").arg(name, publish::solutionPath(name));
     }
-    banner_.hide();
+    banner_.dismissIfSeen();
     // The preview already shows the composition's own warning.
     if (!advice.empty() && advice != controller_.composition().warning)
         banner_.inform(QString::fromStdString(advice));

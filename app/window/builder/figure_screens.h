@@ -10,8 +10,14 @@
 
 class QMenu;
 
+namespace lockstep {
+class TopicInterface;
+}
 namespace lockstep::builder {
 struct Document;
+}
+namespace lockstep::experiment {
+struct Findings;
 }
 namespace lockstep::figures {
 class FigureCatalog;

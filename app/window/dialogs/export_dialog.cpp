@@ -14,6 +14,7 @@
 #include "window/settings.h"
 #include "window/stage_view.h"
 #include "window/widgets/banner.h"
+#include "window/widgets/message_label.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -38,7 +39,7 @@ ExportDialog::ExportDialog(const Look& look, const figures::FigureCatalog& figur
           look, this,
           [this](std::size_t index, const std::string& value, bool) { setField(index, value); })),
       path_(new QLineEdit(this)),
-      fault_(new QLabel(this)),
+      fault_(new MessageLabel(this, "no")),
       size_(new QLabel(this)),
       preview_(new PicturePreview(this)),
       progress_(new QProgressBar(this)),
@@ -63,9 +64,6 @@ ExportDialog::ExportDialog(const Look& look, const figures::FigureCatalog& figur
 
 void ExportDialog::build() {
     setRole(size_, "small");
-    setRole(fault_, "body");
-    setState(fault_, "no");
-    fault_->setWordWrap(true);
     fault_->hide();
     setRole(save_, "primary");
     save_->setDefault(true);

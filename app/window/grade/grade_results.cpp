@@ -13,6 +13,7 @@
 #include "window/grade/grade_table.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/choice_box.h"
+#include "window/widgets/message_label.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -46,11 +47,8 @@ GradeResults::GradeResults(const Look& look, grades::GradeController controller,
     auto* header = rowIn(nullptr, {}, 16);
     addToBox(header, {{titles, 1}, back_});
     auto* body = columnIn(nullptr, {24, 16, 24, 12}, 8);
-    auto* banner = new QFrame(this);
-    setState(banner, "warning");
-    newColumn_ = plainLabel({}, "body", nullptr, banner);
-    rowIn(banner, {14, 10, 14, 10})->addWidget(newColumn_);
-    addToBox(body, {header, {tabs_, 1}, banner});
+    newColumn_ = new BannerRow(this);
+    addToBox(body, {header, {tabs_, 1}, newColumn_});
     auto* footer = new QWidget(this);
     setRole(footer, "footer");
     footer->setLayout(buildFooter(look));
@@ -138,7 +136,7 @@ QLayout* GradeResults::buildFooter(const Look& look) {
     points_ = new QLineEdit(this);
     points_->setToolTip(tr("What a perfect score is worth"));
     addField(tr("Points"), points_, 76);
-    status_ = plainLabel({}, "small", nullptr, this);
+    status_ = new MessageLabel(this, nullptr, "small");
     status_->setObjectName(u"status"_s);
     status_->setMinimumWidth(1);
     save_ = makeButton(tr("Save grades…"), "primary", this);
@@ -174,7 +172,6 @@ void GradeResults::refresh() {
                          : tr("Points must be a number above 0 and at most 1,000,000."));
     setState(status_, !hasValidPoints_ || output.tone == grades::Tone::attention ? "no" : "");
     newColumn_->setText(QString::fromStdString(grades::describeNewColumn(controller_)));
-    newColumn_->parentWidget()->setVisible(!newColumn_->text().isEmpty());
     refreshTab();
     Q_EMIT edited();
 }

@@ -12,6 +12,7 @@
 #include "grades/controller.h"
 #include "io/record_file.h"
 #include "window/look.h"
+#include "window/widgets/banner.h"
 
 namespace lockstep::window {
 
@@ -60,7 +61,7 @@ private:
     GradeSummary* summary_ = nullptr;
     QComboBox* column_ = nullptr;
     QLineEdit* points_ = nullptr;
-    QLabel* newColumn_ = nullptr;
+    BannerRow* newColumn_ = nullptr;
     QLabel* status_ = nullptr;
     QPushButton* save_ = nullptr;
 };

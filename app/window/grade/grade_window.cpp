@@ -15,6 +15,8 @@
 #include "window/grade/grade_notices.h"
 #include "window/grade/grade_results.h"
 #include "window/widgets/announce.h"
+#include "window/widgets/banner.h"
+#include "window/widgets/notice_area.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 
@@ -60,7 +62,7 @@ GradeWindow::GradeWindow(const Look& look, const Catalog& catalog,
       shelf_(shelf),
       lastClass_(io::decodeRecords(
           shelf.files().read(shelf.progressFolder() / lastClassFile, lastClassFormat))),
-      pages_(new QStackedLayout(this)),
+      pages_(new QStackedLayout),
       inputs_(inputs) {
     setObjectName(u"grade"_s);
     setWindowTitle(tr("Grade submissions"));
@@ -69,6 +71,10 @@ GradeWindow::GradeWindow(const Look& look, const Catalog& catalog,
     setRole(this, "ground");
     resize(QSize(look.pixels(1300), look.pixels(760)).boundedTo(parent->size() - QSize(40, 40)));
     if (lastClass_.size() <= lastClassOptions) lastClass_.clear();
+    QVBoxLayout* column = columnIn(this);
+    column->addLayout(pages_, 1);
+    banner_ = new Banner(this);
+    new NoticeArea(*column, 0, {banner_});
     pages_->addWidget(buildForm());
     parent->installEventFilter(this);
     poll_.setInterval(100);
@@ -118,8 +124,6 @@ QWidget* GradeWindow::buildForm() {
     grade_ = makeButton(tr("Grade"), "primary", form);
     grade_->setMinimumWidth(look_.pixels(100));
     grade_->setAutoDefault(true);
-    error_ = plainLabel({}, "body", "no", form);
-    error_->setObjectName(u"error"_s);
     rejected_ = new GradeNotices(form);
     rejected_->setFixedHeight(look_.pixels(140));
     auto* buttons = rowIn(nullptr, {}, 10);
@@ -130,7 +134,7 @@ QWidget* GradeWindow::buildForm() {
          makeLabel(
              tr("Choose your files, or drop them anywhere in this window. Nothing is uploaded."),
              "muted", form),
-         inputs_, buttons, error_, rejected_, flexibleSpace});
+         inputs_, buttons, rejected_, flexibleSpace});
     addToBox(rowIn(page, {24, 24, 24, 12}), {flexibleSpace, {form, 100}, flexibleSpace});
     QScrollArea* area = makeScrollArea(page, this);
     area->setFocusPolicy(Qt::NoFocus);
@@ -146,15 +150,11 @@ void GradeWindow::refreshForm() {
     progress_->setVisible(isGrading());
     activity_->setText(
         inputs_->isComplete() ? QString() : tr("Choose a course and add submissions to continue."));
-    error_->hide();
+    banner_->dismissIfSeen();
     rejected_->hide();
 }
 
-void GradeWindow::showError(const QString& error) {
-    error_->setText(error);
-    error_->show();
-    announce(*this, error);
-}
+void GradeWindow::showError(const QString& error) { banner_->complain(error); }
 
 void GradeWindow::showProgress() {
     activity_->setText(QString::fromStdString(grades::describeProgress(pipeline_->progress())));

@@ -26,6 +26,7 @@ class Pipeline;
 
 namespace lockstep::window {
 
+class Banner;
 class GradeInputs;
 class GradeNotices;
 class GradeResults;
@@ -77,7 +78,7 @@ private:
     QStackedLayout* pages_;
     GradeInputs* inputs_;
     GradeResults* results_ = nullptr;
-    QLabel* error_ = nullptr;
+    Banner* banner_ = nullptr;
     GradeNotices* rejected_ = nullptr;
     QLabel* activity_ = nullptr;
     QProgressBar* progress_ = nullptr;

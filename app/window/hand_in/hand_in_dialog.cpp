@@ -19,6 +19,7 @@
 #include "io/atomic_write.h"
 #include "window/settings.h"
 #include "window/widgets/announce.h"
+#include "window/widgets/message_label.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -56,7 +57,7 @@ HandInDialog::HandInDialog(const session::LessonShelf& shelf, std::vector<Scope>
       name_(new QLineEdit(Settings().learnerName(), this)),
       id_(new QLineEdit(handInSettings().value(studentIdKey).toString(), this)),
       summary_(plainLabel({}, "body", nullptr, this)),
-      error_(plainLabel({}, "body", "no", this)) {
+      error_(new MessageLabel(this, "no")) {
     setWindowTitle(tr("Hand in"));
     QLayout* form = buildForm();
     auto* cancel = new QPushButton(tr("Cancel"), this);

@@ -10,6 +10,7 @@
 #include "window/lesson/text.h"
 #include "window/settings.h"
 #include "window/widgets/announce.h"
+#include "window/widgets/message_label.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 #include "window/widgets/still_figure.h"
@@ -27,7 +28,7 @@ SummaryView::SummaryView(const Catalog& catalog, const figures::FigureCatalog& f
       paper_(new QFrame(this)),
       title_(readLabel({}, "title", nullptr, paper_)),
       problem_(readLabel({}, "muted", nullptr, paper_)),
-      status_(plainLabel({}, "body", nullptr, paper_)),
+      status_(new MessageLabel(paper_)),
       export_(new QPushButton(tr("Export as PDF"), paper_)),
       sections_(new QVBoxLayout) {
     setRole(paper_, "panel");

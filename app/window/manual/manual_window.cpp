@@ -7,7 +7,6 @@
 #include <QScreen>
 #include <QScrollBar>
 
-#include "window/widgets/announce.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -20,7 +19,7 @@ ManualWindow::ManualWindow(const Look& look, const QString& folder, QWidget* par
       list_(new QListWidget(this)),
       view_(new ManualView(look, folder, this)),
       back_(makeButton(tr("‹ Back"), "link", this)),
-      notice_(makeLabel({}, "body", this)) {
+      notice_(new BannerRow(this)) {
     setWindowTitle(tr("User manual – Lockstep"));
     list_->setAccessibleName(tr("Pages"));
     list_->setWordWrap(true);
@@ -31,9 +30,6 @@ ManualWindow::ManualWindow(const Look& look, const QString& folder, QWidget* par
         list_->addItem(page.title);
     back_->setAutoDefault(false);
     back_->setShortcut(QKeySequence(Qt::ALT | Qt::Key_Left));
-    setState(notice_, "warning");
-    notice_->setMargin(10);
-    notice_->setTextInteractionFlags(Qt::TextSelectableByMouse);
 
     auto* side = new QWidget(this);
     auto* navigation = columnIn(side, {10, 10, 10, 10}, 6);
@@ -65,7 +61,7 @@ void ManualWindow::showPage(int page) {
     view_->setAccessibleName(shown.title);
     view_->setPage(shown.html);
     back_->setEnabled(!history_.empty());
-    notice_->hide();
+    notice_->setText({});
 }
 
 void ManualWindow::visit(int page) {
@@ -106,8 +102,7 @@ void ManualWindow::followLink(const QUrl& url) {
 
 void ManualWindow::showNotice(const QString& message) {
     notice_->setText(message);
-    notice_->show();
-    announce(*this, message);
+    notice_->show();  // even if the same message has been closed
 }
 
 }  // namespace lockstep::window

@@ -11,6 +11,7 @@
 
 #include "window/manual/manual_pages.h"
 #include "window/manual/manual_view.h"
+#include "window/widgets/banner.h"
 
 namespace lockstep::window {
 
@@ -27,7 +28,7 @@ public:
     QListWidget* pageList() { return list_; }
     ManualView* view() { return view_; }
     QPushButton* backButton() { return back_; }
-    QLabel* notice() { return notice_; }
+    BannerRow* notice() { return notice_; }
 
 private:
     struct Visit {
@@ -46,7 +47,7 @@ private:
     QListWidget* list_;
     ManualView* view_;
     QPushButton* back_;
-    QLabel* notice_;
+    BannerRow* notice_;
 };
 
 }  // namespace lockstep::window

@@ -8,6 +8,7 @@
 #include "window/panels/narration_bar.h"
 #include "window/widgets/command_button.h"
 #include "window/widgets/icons.h"
+#include "window/widgets/message_label.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -21,7 +22,7 @@ LessonBar::LessonBar(Session& session, const Look& look, QWidget* parent)
       parts_(rowIn(this)),
       buttons_(new QHBoxLayout),
       narration_(new NarrationBar(session, look, 1, this)),
-      message_(makeLabel({}, "body", this)),
+      message_(new MessageLabel(this)),
       back_(new QPushButton(u"‹"_s, this)),
       step_(new QPushButton(tr("Step ›"), this)),
       play_(new QPushButton(this)),

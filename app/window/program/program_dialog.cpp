@@ -20,6 +20,7 @@
 #include "window/program/command_line.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/choice_box.h"
+#include "window/widgets/message_label.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -175,10 +176,8 @@ void ProgramDialog::buildLayout() {
          std::initializer_list<QWidget*>{tabs_, hint_, workloadFields_, searchFields_})
         fields->addWidget(part);
 
-    message_ = makeLabel({}, "body", this);
+    message_ = new MessageLabel(this);
     message_->setObjectName(u"message"_s);
-    message_->setTextFormat(Qt::PlainText);
-    message_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     progress_ = new QProgressBar(this);
     progress_->setTextVisible(false);
     progress_->setAccessibleName(tr("Progress"));

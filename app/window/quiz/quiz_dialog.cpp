@@ -21,6 +21,7 @@
 #include "session/lesson/lesson_status.h"
 #include "window/hand_in/confirm_forfeit.h"
 #include "window/widgets/choice_box.h"
+#include "window/widgets/message_label.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -120,7 +121,7 @@ QuizDialog::QuizDialog(const Look& look, const Catalog& catalog,
       key_(new ChoiceBox(look, form_)),
       path_(new QLineEdit(form_)),
       hint_(makeLabel({}, "small", this)),
-      error_(makeLabel({}, "body", this)),
+      error_(new MessageLabel(this, "no")),
       progress_(new QProgressBar(this)),
       export_(new QPushButton(tr("Export"), this)) {
     setWindowTitle(tr("Export quiz or exam"));
@@ -181,9 +182,7 @@ void QuizDialog::buildLayout(const Look& look) {
     connect(cancel, &QPushButton::clicked, this, &QuizDialog::reject);
     setRole(export_, "primary");
     export_->setDefault(true);
-    setState(error_, "no");
     error_->setObjectName(u"error"_s);
-    error_->setTextFormat(Qt::PlainText);
     hint_->setTextFormat(Qt::PlainText);
     hint_->setAlignment(Qt::AlignTop);
     hint_->setMinimumHeight(look.pixels(54));

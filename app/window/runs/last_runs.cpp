@@ -40,7 +40,7 @@ LastRuns::LastRuns(Session& session, Settings& settings, FileActions& files, Les
     connect(offer_->button(), &QPushButton::clicked, this, &LastRuns::bringBackLast,
             Qt::QueuedConnection);
     connect(&session_, &Session::setUpToggled, offer_, [this](bool isOpen) {
-        if (isOpen) offer_->hide();
+        if (isOpen) offer_->clear();
     });
     connect(&startPage_, &StartPage::runAsked, this, &LastRuns::bringBack);
 }
@@ -52,12 +52,12 @@ void LastRuns::offerRun(const AutosavedRun& run) {
 
 // What is offered by then is the run that is left for this one.
 void LastRuns::bringBack(const QString& kept) {
-    offer_->hide();
+    offer_->clear();
     keeper_.bringBack(kept);
 }
 
 void LastRuns::bringBackLast() {
-    offer_->hide();
+    offer_->clear();
     if (!keeper_.bringBackLast()) banner_.inform(tr("There is no previous run to restore."));
 }
 
@@ -126,7 +126,7 @@ bool LastRuns::restore() {
                 offerRun(*last);
         } else {
             keeper_.bringBack(last->kept);
-            offer_->hide();
+            offer_->clear();
         }
     }
     // An unchanged scenario is not autosaved, but its draft is.

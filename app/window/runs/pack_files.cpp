@@ -31,8 +31,8 @@ std::filesystem::path packsFolder() {
 PackFiles::PackFiles(LessonShelf& shelf, Settings& settings, Banner& banner, QWidget* window)
     : shelf_(shelf), settings_(settings), banner_(banner), window_(window) {
     for (lesson::Pack& pack : packs::installedPacks(packsFolder())) {
-        const std::vector<std::string> leftOut = shelf_.addPack(std::move(pack));
-        if (!leftOut.empty()) banner_.complain(QString::fromStdString(leftOut.front()));
+        for (const std::string& error : shelf_.addPack(std::move(pack)))
+            banner_.complain(QString::fromStdString(error));
     }
 }
 
@@ -50,11 +50,10 @@ bool PackFiles::open(const QString& path) {
     settings_.addRecentFile(QDir::cleanPath(path));
     settings_.setLastCourse(key);
     Q_EMIT changed(key);
-    if (leftOut.empty()) {
+    if (leftOut.empty())
         banner_.inform(QString::fromStdString(packs::installedNotice(title, isUpdate)));
-    } else {
-        banner_.complain(QString::fromStdString(leftOut.front()));
-    }
+    for (const std::string& problem : leftOut)
+        banner_.complain(QString::fromStdString(problem));
     return true;
 }
 

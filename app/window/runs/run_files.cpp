@@ -305,7 +305,7 @@ bool FileActions::open(const QString& path) {
             if (!run.fault.isEmpty()) banner_.complain(run.fault);
             if (!run.timeline) return;
             if (run.isImported) imported_.add(QFile::encodeName(path).toStdString());
-            if (run.fault.isEmpty()) banner_.hide();
+            if (run.fault.isEmpty()) banner_.dismissIfSeen();
             if (run.fault.isEmpty() && !run.remark.isEmpty()) banner_.complain(run.remark);
             settings_.addRecentFile(path);
         });
@@ -346,6 +346,7 @@ bool FileActions::saveAs(const QString& path) {
     }
     settings_.addRecentFile(path);
     if (!session_.isSettingUp()) session_.run().setFile(saved);
+    banner_.dismissIfSeen();
     banner_.inform(tr("Saved as %1.").arg(QFileInfo(path).fileName()));
     return true;
 }

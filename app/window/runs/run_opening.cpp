@@ -132,19 +132,20 @@ void RunOpening::abandon() {
     Q_EMIT catchingUp(false);
 }
 
-CatchingUpNote::CatchingUpNote(const Look& look, QWidget* over)
-    : QFrame(over),
+CatchingUpNote::CatchingUpNote(const Look& look, QWidget* parent)
+    : QFrame(parent),
       look_(look),
       text_(new QLabel(this)),
       bar_(new QProgressBar(this)),
       stop_(new QPushButton(this)) {
-    setRole(this, "callout");
+    setRole(this, "banner");
+    setState(this, "lit");
     setAccessibleName(tr("Opening a run"));
     setRole(stop_, "link");
     bar_->setTextVisible(false);
     bar_->setAccessibleName(tr("Progress"));
-    auto* row = rowIn(this, {16, 4, 6, 4}, 8);
-    row->addWidget(text_);
+    auto* row = rowIn(this, {20, 4, 8, 4}, 8);
+    row->addWidget(text_, 1);
     row->addWidget(bar_);
     row->addWidget(stop_);
     connect(stop_, &QPushButton::clicked, this, [this] {
@@ -154,7 +155,6 @@ CatchingUpNote::CatchingUpNote(const Look& look, QWidget* over)
     constexpr int often = 200;
     timer_.setInterval(often);
     connect(&timer_, &QTimer::timeout, this, &CatchingUpNote::refresh);
-    over->installEventFilter(this);
     hide();
 }
 
@@ -182,15 +182,6 @@ void CatchingUpNote::refresh() {
     stop_->setText(isImporting ? tr("Cancel") : tr("Stop"));
     stop_->setToolTip(isImporting ? tr("Cancel the import")
                                   : tr("Keep the steps that have been replayed so far"));
-    adjustSize();
-    const QWidget* over = parentWidget();
-    move((over->width() - width()) / 2, look_.pixels(8));
-    raise();
-}
-
-bool CatchingUpNote::eventFilter(QObject* watched, QEvent* event) {
-    if (watched == parentWidget() && event->type() == QEvent::Resize && isVisible()) refresh();
-    return QFrame::eventFilter(watched, event);
 }
 
 }  // namespace lockstep::window

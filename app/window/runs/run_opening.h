@@ -74,19 +74,16 @@ private:
     QThreadPool pool_;
 };
 
-// Shows the progress of a run that is still opening, above whichever page is on screen.
+// Shows the progress of a run that is still opening, in a row like a banner's.
 class CatchingUpNote final : public QFrame {
     Q_OBJECT
 
 public:
-    CatchingUpNote(const Look& look, QWidget* over);
+    CatchingUpNote(const Look& look, QWidget* parent);
 
     void follow(RunOpening& opening);
     QString text() const { return text_->text(); }
     QPushButton* stopButton() { return stop_; }
-
-protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     void refresh();

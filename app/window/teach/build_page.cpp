@@ -5,6 +5,7 @@
 
 #include "window/teach/problem_list.h"
 #include "window/widgets/announce.h"
+#include "window/widgets/message_label.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -15,7 +16,7 @@ PlayerBuildPage::PlayerBuildPage(const Look& look, QWidget* parent)
     : QWidget(parent),
       reason_(plainLabel({}, "body", nullptr, this)),
       plan_(plainLabel({}, "muted", nullptr, this)),
-      status_(plainLabel({}, "body", nullptr, this)),
+      status_(new MessageLabel(this)),
       progress_(new QProgressBar(this)),
       log_(new QPlainTextEdit(this)),
       back_(makeButton({}, nullptr, this)),

@@ -59,7 +59,7 @@ PackDialog::PackDialog(const Look& look, const session::LessonShelf& shelf, QStr
     for (QLabel* label : {idHint_, where_, extras_})
         fillLabel(label, {}, "small", nullptr);
     fillLabel(status_, {}, "body", nullptr)->setObjectName(u"status"_s);
-    fillLabel(message_, {}, "body", nullptr)->setObjectName(u"message"_s);
+    message_->setObjectName(u"message"_s);
     message_->hide();
     auto* heading = columnIn(nullptr, {}, 2);
     addToBox(heading, {makeLabel(tr("Course pack"), "title", body_), where_});

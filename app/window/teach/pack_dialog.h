@@ -16,6 +16,7 @@
 #include "window/teach/background_task.h"
 #include "window/teach/lesson_list.h"
 #include "window/teach/problem_list.h"
+#include "window/widgets/message_label.h"
 
 namespace lockstep::window {
 
@@ -97,7 +98,7 @@ private:
     QLabel* where_ = new QLabel(body_);
     QLabel* extras_ = new QLabel(body_);
     QLabel* status_ = new QLabel(body_);
-    QLabel* message_ = new QLabel(body_);
+    QLabel* message_ = new MessageLabel(body_);
     PackLessonList* lessons_ = nullptr;
     ProblemList* problems_ = nullptr;
     QPushButton* edit_ = nullptr;

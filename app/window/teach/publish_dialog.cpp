@@ -11,6 +11,7 @@
 #include "packs/archive.h"
 #include "window/call_later.h"
 #include "window/widgets/announce.h"
+#include "window/widgets/message_label.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -78,7 +79,7 @@ PublishDialog::PublishDialog(const Look& look, const session::LessonShelf& shelf
       pages_(new QStackedWidget(this)),
       formPage_(new QWidget(pages_)),
       form_(new PublishForm(look, shelf, folder, formPage_)),
-      message_(plainLabel({}, "body", nullptr, formPage_)),
+      message_(new MessageLabel(formPage_)),
       problems_(new ProblemList(look, formPage_)),
       progress_(new QProgressBar(formPage_)),
       cancel_(makeButton(tr("Cancel"), nullptr, formPage_)),

@@ -4,42 +4,70 @@
 #include <QEvent>
 #include <algorithm>
 
+#include "window/call_later.h"
+#include "window/widgets/roles.h"
+
 namespace lockstep::window {
 
-NoticeArea::NoticeArea(QWidget& pages, QWidget& diagram, const std::vector<QWidget*>& notices,
-                       const Look& look)
-    : pages_(pages), diagram_(diagram), notices_(notices), look_(look) {
-    pages.installEventFilter(this);
-    diagram.installEventFilter(this);
-    for (QWidget* notice : notices) {
-        notice->setProperty("isFloating", true);
+NoticeArea::NoticeArea(QBoxLayout& home, int index, const std::vector<QWidget*>& notices)
+    : home_(home), index_(index) {
+    auto* content = new QWidget;
+    QVBoxLayout* column = columnIn(content);
+    for (QWidget* notice : notices)
+        column->addWidget(notice);
+    setWidget(content);
+    setWidgetResizable(true);
+    setFrameShape(QFrame::NoFrame);
+    setFocusPolicy(Qt::NoFocus);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    viewport()->setAutoFillBackground(false);
+    content->setAutoFillBackground(false);
+    home_.insertWidget(index_, this);
+    for (QWidget* notice : notices)
         notice->installEventFilter(this);
-    }
+    window()->installEventFilter(this);
+    fit();
 }
 
-bool NoticeArea::eventFilter(QObject*, QEvent* event) {
-    const QEvent::Type type = event->type();
-    if (type == QEvent::Show || type == QEvent::Hide || type == QEvent::Resize ||
-        type == QEvent::LayoutRequest)
-        place();
-    return false;
+void NoticeArea::prefer(QWidget& slot) {
+    slot_ = &slot;
+    slot.installEventFilter(this);
 }
 
 void NoticeArea::place() {
-    const int gap = look_.pixels(8);
-    const int footerHeight = look_.pixels(76);
-    const QRect area = diagram_.isVisible()
-                           ? QRect(diagram_.mapTo(pages_.parentWidget(), QPoint()), diagram_.size())
-                           : pages_.geometry().adjusted(0, 0, 0, -footerHeight);
-    const int width = std::min(look_.pixels(680), area.width() - 2 * gap);
-    int top = area.bottom();
-    for (QWidget* notice : notices_) {
-        if (notice->isHidden()) continue;
-        const int height = notice->heightForWidth(width);
-        top = std::max(0, top - height - gap);
-        notice->setGeometry(area.center().x() - width / 2, top, width, height);
-        notice->raise();
+    const bool usesSlot = slot_ && slot_->isVisible();
+    if (usesSlot == (parentWidget() == slot_)) return;
+    usesSlot ? slot_->layout()->addWidget(this) : home_.insertWidget(index_, this);
+    show();
+}
+
+void NoticeArea::fit() {
+    const QLayout* rows = widget()->layout();
+    const int needed = rows->isEmpty()             ? 0
+                       : rows->hasHeightForWidth() ? rows->totalHeightForWidth(width())
+                                                   : rows->totalSizeHint().height();
+    const int limit = window()->height() * 2 / 5;
+    setVerticalScrollBarPolicy(needed > limit ? Qt::ScrollBarAlwaysOn : Qt::ScrollBarAlwaysOff);
+    setFixedHeight(std::min(needed, limit));
+}
+
+void NoticeArea::resizeEvent(QResizeEvent* event) {
+    QScrollArea::resizeEvent(event);
+    fit();
+}
+
+bool NoticeArea::eventFilter(QObject* watched, QEvent* event) {
+    const QEvent::Type type = event->type();
+    if (watched == slot_) {
+        // Not at once, because Qt is still showing or hiding the slot's children.
+        if (type == QEvent::Show || type == QEvent::Hide) callQueued(this, [this] { place(); });
+    } else if ((watched == widget() && type == QEvent::LayoutRequest) ||
+               (watched == window() && type == QEvent::Resize) ||
+               (watched->parent() == widget() && type == QEvent::HideToParent)) {
+        fit();
     }
+    return QScrollArea::eventFilter(watched, event);
 }
 
 }  // namespace lockstep::window

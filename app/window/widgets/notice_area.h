@@ -1,31 +1,35 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Floats the window's banners over the lower edge of the diagram, so that they move no control and
-// leave the narration readable. On a page without a diagram, they float above its footer.
+// The rows of a window's layout that hold its banners. It is as tall as their text needs, so they
+// cover nothing. If they would take most of the window, it scrolls.
 #pragma once
 
-#include <QObject>
-#include <QWidget>
+#include <QBoxLayout>
+#include <QPointer>
+#include <QScrollArea>
 #include <vector>
-
-#include "window/look.h"
 
 namespace lockstep::window {
 
-class NoticeArea final : public QObject {
+class NoticeArea final : public QScrollArea {
 public:
-    // The notices are siblings of `pages`, and are stacked from the bottom up.
-    NoticeArea(QWidget& pages, QWidget& diagram, const std::vector<QWidget*>& notices,
-               const Look& look);
+    // Inserts itself into `home` at this index. The notices are stacked from the top down.
+    NoticeArea(QBoxLayout& home, int index, const std::vector<QWidget*>& notices);
 
+    // Moves into this widget's layout whenever it is visible. Below a diagram, which can give up
+    // the space, a banner then moves no control.
+    void prefer(QWidget& slot);
+
+protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     void place();
+    void fit();
 
-    QWidget& pages_;
-    QWidget& diagram_;
-    std::vector<QWidget*> notices_;
-    const Look& look_;
+    QBoxLayout& home_;
+    int index_;
+    QPointer<QWidget> slot_;
 };
 
 }  // namespace lockstep::window

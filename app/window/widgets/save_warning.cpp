@@ -21,23 +21,21 @@ constexpr int saveRetryMilliseconds = 3000;
 
 SaveWarning::SaveWarning(std::vector<Retry> stores, const std::vector<Fallback>& fallbacks,
                          QWidget* parent)
-    : QFrame(parent), stores_(std::move(stores)), text_(plainLabel({}, "body", nullptr, this)) {
+    : BannerRow(parent), stores_(std::move(stores)) {
     setObjectName(u"saveWarning"_s);
     setAccessibleName(tr("Unsaved work"));
-    setState(this, "warning");
-    rowIn(this, {24, 6, 12, 6}, -1)->addWidget(text_, 1);
+    connect(this, &BannerRow::closed, this, [this] { isClosed_ = true; });
     for (const Fallback& fallback : fallbacks) {
         QPushButton* button = makeButton(fallback.command->text(), "link", this);
         button->setFocusPolicy(Qt::TabFocus);
         connect(button, &QPushButton::clicked, fallback.command, &QAction::trigger);
-        layout()->addWidget(button);
+        addControl(button);
         if (!fallback.isOffered) continue;
         connect(this, &SaveWarning::saveFailed, button,
                 [button, fallback] { button->setVisible(fallback.isOffered()); });
     }
     connect(&timer_, &QTimer::timeout, this, &SaveWarning::check);
     timer_.start(saveCheckMilliseconds);
-    hide();
 }
 
 bool SaveWarning::check() {
@@ -48,18 +46,19 @@ bool SaveWarning::check() {
     }
     const bool isSaved = error_.isEmpty();
     timer_.start(isSaved ? saveCheckMilliseconds : saveRetryMilliseconds);
-    setVisible(!isSaved);
     if (isSaved) {
+        isClosed_ = false;
+        setText({});
         if (!wasSaved) announce(*window(), tr("Your work is saved."));
         return true;
     }
+    if (isClosed_) return false;
     Q_EMIT saveFailed();
     // The error ends with its cause, such as "No space left on device".
-    text_->setText(tr("Your latest work is not saved (%1). Lockstep will keep trying. Before you "
-                      "quit, fix the problem or save your work on another drive.")
-                       .arg(error_.section(u": "_s, -1)));
-    text_->setToolTip(error_.toHtmlEscaped());
-    if (wasSaved) announce(*this, text_->text());
+    setText(tr("Your latest work is not saved (%1). Lockstep will keep trying. Before you "
+               "quit, fix the problem or save your work on another drive.")
+                .arg(error_.section(u": "_s, -1)));
+    label().setToolTip(error_.toHtmlEscaped());
     return false;
 }
 

@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Retries failed autosaves, warns for as long as any work is only in memory, and asks before the
-// window closes on it.
+// window closes on it. Closing the warning hides it until everything has been saved and another
+// save fails. It does not turn off the question.
 #pragma once
 
-#include <QFrame>
-#include <QLabel>
 #include <QMessageBox>
 #include <QPointer>
 #include <QTimer>
 #include <functional>
 #include <vector>
 
+#include "window/widgets/banner.h"
+
 namespace lockstep::window {
 
-class SaveWarning final : public QFrame {
+class SaveWarning final : public BannerRow {
     Q_OBJECT
 
 public:
@@ -38,10 +39,10 @@ Q_SIGNALS:
 
 private:
     std::vector<Retry> stores_;
-    QLabel* text_;
     QString error_;
     QTimer timer_;
     QPointer<QMessageBox> question_;
+    bool isClosed_ = false;
     bool isLossAccepted_ = false;
 };
 

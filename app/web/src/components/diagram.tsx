@@ -10,6 +10,7 @@ import { useDiagramKeyboard } from './diagram_keyboard';
 import { DiagramPointer } from './diagram_pointer';
 import { Dialog, MenuEntry } from './dialog';
 import { IconButton } from './icon';
+import { NoticeRows } from './notice';
 
 /** The markup comes from the engine's SVG writer, which escapes all text. */
 function parseMarks(markup: string[]): SVGElement[] {
@@ -210,6 +211,7 @@ export function Diagram({
     const hidesPanels = panels.some((panel) => !panel.isShown);
     return (
         <div class={`diagram ${isEnlarged ? 'enlarged' : ''}`}>
+            {isEnlarged && <NoticeRows />}
             {hidesPanels && (
                 <div class="panel-tabs" role="group" aria-label="Diagram panels">
                     {panels.map(({ name, label, isShown }) => (

@@ -212,11 +212,6 @@ export function Header({ parent, title, handIn, children }: HeaderProps) {
                     }}
                 />
             </div>
-            {store.storage.problem && (
-                <p class="banner" role="alert">
-                    {store.storage.problem}
-                </p>
-            )}
             {isMenuOpen && (
                 <MainMenu
                     handIn={handIn}

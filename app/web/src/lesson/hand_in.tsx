@@ -115,7 +115,7 @@ export function HandInButton({ target, kind }: { target: HandInTarget; kind?: st
                 onClick={() => {
                     // A pack's results cover built-in lessons that may still be downloading.
                     void store.loadCourses().then((error) => {
-                        if (error) store.tell(error);
+                        if (error) store.complain(error);
                         else setOpen(true);
                     });
                 }}

@@ -22,7 +22,7 @@ function Experiment({ page }: { page: Page }) {
     const openSandbox = async () => {
         const link = await runLink(store.query('script', {}));
         if (link) navigate(link);
-        else store.tell('This run is too large to open in the sandbox.');
+        else store.complain('This run is too large to open in the sandbox.');
     };
     return (
         <p class="hint row">

@@ -123,7 +123,7 @@ async function copyScript(store: Store) {
         await navigator.clipboard.writeText(store.query('script', {}));
         store.tell('Script copied to the clipboard.');
     } catch {
-        store.tell('The browser did not allow copying. Download the run instead.');
+        store.complain('The browser did not allow copying. Download the run instead.');
     }
 }
 

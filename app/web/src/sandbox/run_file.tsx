@@ -101,10 +101,9 @@ export function RunFileOpener() {
             if (!first) return;
             const name = others.length > 0 ? `${others.length + 1} files` : first;
             setFailure(null);
-            store.tell(`Opening ${name}…`);
-            const status = store.notice;
+            const status = store.notices.add(`Opening ${name}…`, 'notice');
             const lines = await openChosen(chosen, store);
-            if (store.notice === status) store.tell('');
+            store.notices.dismiss(status);
             const isOneFile = chosen.length === 1 && chosen[0] instanceof File;
             if (lines.length > 0) setFailure({ name: isOneFile ? name : '', lines });
         };

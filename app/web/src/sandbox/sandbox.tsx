@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Cached } from '../components/cached';
 import { useShortcuts } from '../components/commands';
 import { Diagram, type DiagramTools } from '../components/diagram';
-import { Notice } from '../components/notice';
+import { NoticeRows, useWarning } from '../components/notice';
 import { Narration } from '../components/transport';
 import { useOverlay } from '../history';
 import type { SandboxView } from '../protocol';
@@ -33,37 +33,29 @@ function useTeaching(): CommandHost['withTeaching'] {
         if (!store.teaching) store.tell(LOADING_TEACHING);
         store
             .loadTeachingForScreen()
+            .finally(() => {
+                store.notices.remove(({ text }) => text === LOADING_TEACHING);
+            })
             .then((teaching) => {
                 if (wanted.current !== work) return;
-                store.tell('');
                 return work(teaching);
             })
             .catch((error: unknown) => {
-                store.tell(messageOf(error));
+                store.complain(messageOf(error));
             });
     };
 }
 
-/** They float over the diagram's lower edge, so they move nothing and never cover the narration. */
+const TOO_LARGE = 'This run is too large to autosave, so reloading the page loses your changes.';
+
+/** They take their space from the diagram, so no control moves. */
 function Banners({ view, isEmbedded }: { view: SandboxView; isEmbedded: boolean }) {
-    const { problem } = useStore().storage;
-    const fitsInAddressBar = useRunInAddressBar(view, isEmbedded);
-    return (
-        <div class="banners">
-            <Notice />
-            {problem && !isEmbedded && (
-                <p class="banner" role="alert">
-                    {problem}
-                </p>
-            )}
-            {!fitsInAddressBar && !view.isUnchanged && !view.isAsOpened && (
-                <p class="banner" role="alert">
-                    This run is too large to autosave, so reloading the page loses your changes.{' '}
-                    <DownloadButton view={view} kind="link" />
-                </p>
-            )}
-        </div>
-    );
+    const isSaved = useRunInAddressBar(view, isEmbedded) || view.isUnchanged || view.isAsOpened;
+    useWarning(isSaved ? '' : TOO_LARGE, {
+        action: <DownloadButton view={view} kind="link" />,
+        asksBeforeLeaving: true,
+    });
+    return <NoticeRows />;
 }
 
 /** The style sheet decides whether the screen is so small that the open side panel is a sheet. */
@@ -145,6 +137,7 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
                     </div>
                 </Cached>
                 <section class="stage" aria-label="Simulation">
+                    <Banners view={view} isEmbedded={isEmbedded} />
                     <Diagram hasActions tools={diagram} hasCaption={!!setUp}>
                         {setUp ? (
                             <p class="muted small grow">{setUp.hint}</p>
@@ -152,7 +145,6 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
                             <Narration stage={view.stage} />
                         )}
                     </Diagram>
-                    <Banners view={view} isEmbedded={isEmbedded} />
                     {setUp && <SetUpFooter setUp={setUp} />}
                 </section>
                 {!setUp && <SandboxFooter view={view} run={run} />}

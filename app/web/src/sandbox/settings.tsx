@@ -85,11 +85,11 @@ function QuickSetting({ setting, stepper, presets, preset }: CompactSetting) {
 }
 
 export function QuickSettings({ settings }: { settings: CompactSettings }) {
-    const { form, notice } = useStore();
+    const { form, notices } = useStore();
     if (!settings.servers && settings.rows.length === 0) return null;
     // A question or a refusal leaves the value as it was, and the control must show it again.
     return (
-        <Cached by={(form ?? notice) ? Symbol() : settings}>
+        <Cached by={(form ?? notices.latest) ? Symbol() : settings}>
             <section class="quick-settings" aria-label="Main settings">
                 {settings.servers && <Servers value={settings.servers} />}
                 {settings.rows.map((row) => (

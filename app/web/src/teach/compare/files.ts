@@ -36,7 +36,7 @@ export function chooseLaneFile(store: Store, lane: number, send: (command: Comma
         if (!file) return;
         const bytes = await readBytes(file);
         if (typeof bytes === 'string') {
-            store.tell(bytes);
+            store.complain(bytes);
             return;
         }
         const path = '/lane-file';

@@ -4,7 +4,7 @@ import { useLayoutEffect, useReducer, useState } from 'preact/hooks';
 import { IconTool, type RunCommand, Tool, useShortcuts } from '../../components/commands';
 import { FormPopup } from '../../components/form';
 import { Icon, IconButton } from '../../components/icon';
-import { Notice } from '../../components/notice';
+import { NoticeRows } from '../../components/notice';
 import { entryState, goToPreviousPage, useOverlay } from '../../history';
 import { FROM_LESSON, links, navigate } from '../../routes';
 import { ModeSwitch } from '../../sandbox/set_up';
@@ -134,6 +134,7 @@ export function ComparePage({ onReturn }: { onReturn?: () => void }) {
     useShortcuts(workOf);
     return (
         <>
+            {onReturn && <NoticeRows />}
             <div class="screen sandbox-screen compare-screen">
                 <CompareHeader host={host} run={run} />
                 <div class={isPresenting ? 'compare-title' : 'unseen'}>
@@ -155,7 +156,6 @@ export function ComparePage({ onReturn }: { onReturn?: () => void }) {
             </div>
             {popup && <FormPopup key={popup.id} form={popup} send={session.send} />}
             {dialog && <CompareDialog key={dialog} id={dialog} host={host} />}
-            {onReturn && <Notice />}
         </>
     );
 }

@@ -34,7 +34,7 @@ export class CompareSession {
         this.linkedText = this.text;
         this.workers = new SweepWorkers(store, (message) => {
             this.send({ call: 'stopSweep' });
-            store.tell(message);
+            store.complain(message);
         });
     }
 

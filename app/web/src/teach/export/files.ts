@@ -104,7 +104,7 @@ const reported = (store: Store, work: Promise<void>) =>
     work.then(
         () => true,
         (error: unknown) => {
-            store.tell(failureOf(error));
+            store.complain(failureOf(error));
             return false;
         },
     );

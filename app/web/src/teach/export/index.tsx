@@ -14,7 +14,7 @@ export function openExport(store: Store, source: Source, format?: 'pptx' | 'pdf'
     if (store.view.kind === 'sandbox' && store.view.stage.isPlaying) store.send({ call: 'play' });
     const names = store.query('beginExport', { source, ...(format && { format }) });
     if ('error' in names) {
-        store.tell(names.error);
+        store.complain(names.error);
         return;
     }
 

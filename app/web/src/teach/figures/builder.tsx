@@ -3,6 +3,7 @@
 import { useLayoutEffect, useReducer, useState } from 'preact/hooks';
 import { FormPanel } from '../../components/form_panel';
 import { IconButton } from '../../components/icon';
+import { useWarning } from '../../components/notice';
 import { Header, Title } from '../../components/shell';
 import { readPreference, writePreference } from '../../storage';
 import { useStore } from '../../store';
@@ -165,6 +166,11 @@ export function BuilderPage({ session }: { session: FigureSession }) {
     };
     useShortcuts({ s: save });
     const isUnstored = isOnlyInMemory(session.id);
+    useWarning(
+        isUnstored
+            ? 'This figure was not autosaved, because the browser’s storage is blocked or full. To keep it, choose Save for editing before you close this tab.'
+            : '',
+    );
     return (
         <div class="screen figure-screen">
             <Header parent={session.parent} title={title}>
@@ -180,12 +186,6 @@ export function BuilderPage({ session }: { session: FigureSession }) {
                     Save for editing
                 </button>
             </Header>
-            {isUnstored && (
-                <p class="banner" role="alert">
-                    This figure was not autosaved, because the browser’s storage is blocked or full.
-                    To keep it, choose Save for editing before you close this tab.
-                </p>
-            )}
             <main class="figure-builder">
                 <div class="unseen">
                     <Title>Make a figure</Title>

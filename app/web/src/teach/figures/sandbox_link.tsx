@@ -86,7 +86,7 @@ async function resumeFigure(store: Store, link: string) {
     setLinked('');
     store.isEditingFigure = false;
     store.refresh();
-    if (error) store.tell(error);
+    if (error) store.complain(error);
     else navigate(link);
 }
 
@@ -97,7 +97,7 @@ function startFigure(store: Store) {
     };
     const session = openSource(store, { screen: true }, { parent });
     setLinked('');
-    if (typeof session === 'string') store.tell(session);
+    if (typeof session === 'string') store.complain(session);
     else navigate(session.link);
 }
 

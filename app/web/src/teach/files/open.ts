@@ -100,7 +100,7 @@ export async function restoreOwnFiles(store: Store): Promise<void> {
         if (!error) continue;
         // A copy that is not listed could never be removed.
         await deleteSaved(key);
-        store.tell(`One of your files could not be restored. Open it again. (${error})`);
+        store.complain(`One of your files could not be restored. Open it again. (${error})`);
     }
 }
 

@@ -18,7 +18,7 @@ import {
 import { useCommands } from './dialogs';
 import { Host } from './host';
 import type { PresentView, Source } from './protocol';
-import { Slide } from './slide';
+import { Slide, SlidePrompt } from './slide';
 import { keepScreenAwake, post, setFullScreen } from './windows';
 
 const IDLE_MS = 2000;
@@ -117,7 +117,7 @@ function useHost(view: PresentView, source: Source): Host {
     }, [host, view.slideVersion, ...view.size]);
     useLayoutEffect(() => {
         // A slide keeps its layout when a bar or panel opens. A live run fills the remaining space.
-        const area = document.querySelector(view.isLive ? '.slide-frame' : '.presentation');
+        const area = document.querySelector(view.isLive ? '.slide-frame' : '.app');
         const observer = new ResizeObserver(([entry]) => {
             if (!entry || store.view.kind !== 'present') return;
             const { width, height } = entry.contentRect;
@@ -158,7 +158,6 @@ export function Audience({
     const { tools, form } = show;
     const setUp = view.sandbox?.setUp;
     const panel = setUp || tools.isPanelPrivate ? undefined : view.sandbox;
-    const hasBar = !setUp && view.count > 0 && (view.mode !== 'slide' || panel !== undefined);
     return (
         <main
             class={`presentation ${isIdle ? 'idle' : ''} ${tools.isPrivate ? 'private' : ''}`}
@@ -166,7 +165,8 @@ export function Audience({
             aria-busy={view.isAnimating}
         >
             <h1 class="unseen">{view.title}</h1>
-            {hasBar && <WhatIfBar show={show} run={run} />}
+            {!setUp && view.mode === 'whatIf' && <WhatIfBar show={show} run={run} />}
+            <SlidePrompt view={view} />
             {setUp && (
                 <div class="what-if-bar set-up">
                     <SetUpTools setUp={setUp} />

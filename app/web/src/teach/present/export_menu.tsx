@@ -21,7 +21,7 @@ export function exportSlide(store: Store, show: Show, format: PictureFormat): vo
             ? copyFile(store, picture)
             : picture.then((files) => saveFiles(store, files));
     work.catch((error: unknown) => {
-        store.tell(failureOf(error));
+        store.complain(failureOf(error));
     });
 }
 

@@ -74,11 +74,11 @@ export class Host {
 
     /** Sends the presenter view whatever has changed. */
     publish(): void {
-        const { view, notice } = this.store;
+        const { view, notices } = this.store;
         if (!this.presenter || view.kind !== 'present') return;
         const state: PresenterState = {
             ...this.stateOf(view),
-            notice,
+            notice: notices.latest,
             details: this.details(
                 [view.slideVersion, view.position, view.size, view.isLive && view.text].join(),
             ),

@@ -17,7 +17,7 @@ import {
 import { useCommands } from './dialogs';
 import type { PresenterDetails, PresenterState, Show, Timer } from './protocol';
 import { Remote } from './remote';
-import { Slide, SlidePicture } from './slide';
+import { Slide, SlidePicture, SlidePrompt } from './slide';
 import { keepScreenAwake } from './windows';
 
 function Times({ timer }: { timer: Timer }) {
@@ -83,7 +83,8 @@ function PresenterView({ show }: { show: PresenterState & Show }) {
                     {view.position + view.state + (tools.isFrozen ? ' · Screen is frozen' : '')}
                 </h2>
                 <Slide show={show} />
-                {!isSetUp && view.count > 0 && (view.mode !== 'slide' || panel) && (
+                <SlidePrompt view={view} />
+                {!isSetUp && view.mode === 'whatIf' && (
                     <WhatIfBar show={show} run={run} />
                 )}
                 {view.votes && !panel && (

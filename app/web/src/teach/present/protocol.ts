@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The messages between a presentation's two windows, and short names for those of the engine.
+import type { Notice } from '../../notices';
 import type {
     Command,
     DiagramUpdate,
@@ -46,7 +47,7 @@ export interface ShowState {
 export interface PresenterState extends ShowState {
     details: PresenterDetails;
     timer: Timer;
-    notice: { text: string } | null;
+    notice: Notice | null;
 }
 
 export type Action =

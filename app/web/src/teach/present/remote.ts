@@ -90,7 +90,9 @@ export class Remote {
         if (message.kind === 'diagram') this.store.diagrams.get(0)?.update(message.update);
         if (message.kind === 'state' && (this.state || message.isComplete)) {
             const { changes } = message;
-            if (this.state && 'notice' in changes) this.local.tell(changes.notice?.text ?? '');
+            if (changes.notice && this.state)
+                this.local.notices.add(changes.notice.text, changes.notice.kind);
+            else if (changes.notice === null) this.local.tell('');
             this.setState({ ...this.state, ...changes } as PresenterState);
         }
         this.animate();

@@ -75,6 +75,15 @@ function Ink({
     );
 }
 
+/** Shows a slide number while it is typed. */
+export function SlidePrompt({ view }: { view: PresentView }) {
+    return view.prompt ? (
+        <p class="slide-prompt" role="status">
+            {view.prompt}
+        </p>
+    ) : null;
+}
+
 export function Slide({ show, onUpdate }: SlideProps) {
     const { view, page, tools, act } = show;
     const [width, height] = view.size;
@@ -151,11 +160,6 @@ export function Slide({ show, onUpdate }: SlideProps) {
                     )}
                     <Ink view={view} tools={tools} />
                 </div>
-                {view.prompt && (
-                    <p class="slide-prompt" role="status">
-                        {view.prompt}
-                    </p>
-                )}
             </div>
         </div>
     );
