@@ -43,6 +43,7 @@ add_library(lockstep_session STATIC
     presentation/presentation_actions.cpp
     presentation/presentation_controller.cpp
     presentation/presentation_keys.cpp
+    presentation/presentation_what_if.cpp
     run/autosave.cpp
     run/fact_table.cpp
     run/mend.cpp

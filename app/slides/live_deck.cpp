@@ -37,6 +37,11 @@ LiveDeck::LiveDeck(session::PresentationController& player, session::Simulation&
         showsTitle_ = false;
     });
     simulation_.run.replaced.subscribe(lifetime_, [this] { liveFigures_.reset(); });
+    // On a slide, a stray click must not start a "what if".
+    simulation_.diagram.takesBackgroundClick = [this](bool hasEffect) {
+        const bool isSlide = player_.mode() == session::PresentationMode::slide;
+        return !simulation_.setUp.isOpen() && (isSlide || !hasEffect) && runCommand("forward");
+    };
 }
 
 void LiveDeck::addTitleSlide(const std::string& subtitle) {
@@ -152,7 +157,7 @@ void LiveDeck::layOutSlide(drawing::Size size) {
 void LiveDeck::layOut(const Options& options) {
     options_ = options;
     arrangeNewStops();
-    if (player_.view().isExploring || !player_.hasStops()) showsTitle_ = false;
+    if (player_.mode() != session::PresentationMode::slide) showsTitle_ = false;
     const drawing::Size size = pageFor(options.screen);
     // On a wider screen, longer lines of text would only be harder to read.
     isLive() ? layOutLiveRun(size) : layOutSlide({drawing::slideSize.width, size.height});
@@ -199,7 +204,7 @@ drawing::Figure LiveDeck::drawChart(const figures::ChartSpec& spec) const {
 bool LiveDeck::turnPage(int by) {
     const int wanted = static_cast<int>(page_) + by;
     const session::PresentationView& view = player_.view();
-    if (view.isBlack) return false;
+    if (view.isBlack || view.isWhatIf) return false;
     const std::size_t steps = revealStepCount(pages_[page_]);
     const std::size_t shown = std::min(revealed_, steps);
     if (!showsTitle_ && (by > 0 ? shown < steps : shown > 0)) {
@@ -300,30 +305,38 @@ void LiveDeck::goToNumber(std::size_t wanted) {
     pageChanged.notify();
 }
 
+// An earlier slide is entered on its last page, as it was left.
+void LiveDeck::goBack() {
+    if (turnPage(-1)) return;
+    const int left = player_.view().number;
+    player_.back();
+    if (player_.view().number >= left) return;
+    page_ = allRevealed;
+    layOut(options_);
+    pageChanged.notify();
+}
+
 bool LiveDeck::runCommand(std::string_view id) {
-    // On a black screen, these only show the diagram again.
-    if (player_.view().isBlack && (id == "previous" || id == "actions")) id = "black";
+    if (id == "enter" || id == "erase") id = id == "enter" ? "forward" : "back";
+    const bool movesRun = id == "step" || id == "stepBack" || id == "play" || id == "next" ||
+                          id == "previous" || id == "undo";
+    if (player_.view().isBlack && (movesRun || id == "actions")) {
+        id = "black";  // they only show the diagram again
+    } else if (movesRun && player_.stop() && !player_.view().isWhatIf) {
+        simulation_.run.tell("To run the simulation from this slide, choose What if? or press O.");
+        return true;
+    }
     if (session::runPresentationAction(simulation_, id)) return true;
     session::Run& run = simulation_.run;
     if (id == "first" || id == "startOver") enteredStop_ = -1;
-    // A slide without a diagram has no steps other than its items and pages.
-    if ((id == "step" || id == "stepBack") && !hasDiagram() && !showsTitle_ &&
-        turnPage(id == "step" ? 1 : -1))
-        return true;
     const int last = static_cast<int>(player_.presentation().stops.size()) - 1;
     const std::map<std::string_view, std::function<void()>> commands{
         {"forward",
          [&] {
              if (!turnPage(1)) player_.forward();
          }},
-        {"back",
-         [&] {
-             if (!turnPage(-1)) player_.back();
-         }},
-        {"return",
-         [&] {
-             if (player_.view().isExploring) player_.goTo(player_.view().number);
-         }},
+        {"back", [&] { goBack(); }},
+        {"return", [&] { player_.returnToSlide(); }},
         {"step", [&] { player_.step(); }},
         {"stepBack", [&] { player_.stepBack(); }},
         {"play", [&] { player_.togglePlay(); }},

@@ -28,6 +28,7 @@ public:
              const figures::FigureCatalog& figures, ImageDecoder decode);
     LiveDeck(const LiveDeck&) = delete;
     LiveDeck& operator=(const LiveDeck&) = delete;
+    ~LiveDeck() { simulation_.diagram.takesBackgroundClick = {}; }
 
     // Opens on the title slide that exports add, as number 0, unless the deck has its own.
     void addTitleSlide(const std::string& subtitle);
@@ -76,6 +77,7 @@ public:
     session::Notifier<LiveDeck> pageChanged;
 
 private:
+    void goBack();
     void arrangeNewStops();
     const Slide& fittedSlide(std::size_t stop);
     Slide currentSlide();

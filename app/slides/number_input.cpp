@@ -38,21 +38,23 @@ std::vector<NumberInput::Choice> NumberInput::choices() const {
 }
 
 bool NumberInput::takeCommand(std::string_view id, int digit) {
-    const bool isEnter = id == "menu";
+    const bool isEnter = id == "enter";
+    // At any other time, Enter and Backspace change slides.
+    const bool isEnteringVotes = votes() && player_.isEnteringVotes();
     if (id == "digit") {
         typeDigit(digit);
     } else if (id == "slides") {
         setTyped(std::string());
     } else if (id == "erase" && typed_) {
         typed_->size() > 1 ? setTyped(typed_->substr(0, typed_->size() - 1)) : cancel();
-    } else if (id == "erase") {
-        if (takesVotes()) player_.eraseVotes();
+    } else if (id == "erase" && isEnteringVotes) {
+        player_.eraseVotes();
     } else if (typed_) {
         const std::string digits = *typed_;
         cancel();
         if (isEnter && !digits.empty()) goTo(std::stoul(digits));
         return isEnter || id == "end" || id == "escape";
-    } else if (isEnter && takesVotes()) {
+    } else if (isEnter && isEnteringVotes) {
         player_.nextVotes();
     } else {
         return false;

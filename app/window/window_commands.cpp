@@ -406,7 +406,7 @@ void WindowCommands::toggleKeys() {
     KeyRows presenting{QString::fromStdString(essential.title), {}};
     for (const session::PresentationKey& key : essential.commands)
         presenting.rows.emplace_back(QString::fromStdString(key.label),
-                                     QString::fromStdString(key.keys.front()));
+                                     QString::fromStdString(session::keyLabel(key.keys.front())));
     sheets_.open(tr("Keyboard shortcuts"), u"?"_s, makeKeyList(look_, *this, columns, presenting),
                  400 * columns);
 }

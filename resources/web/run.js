@@ -81,7 +81,15 @@
         if (parent !== window) parent.postMessage(JSON.stringify({ method }), '*');
     }
 
+    // On a black screen, going forward or back only shows the slide again.
+    function wake() {
+        const wasBlack = document.body.classList.contains('black');
+        document.body.classList.remove('black');
+        return wasBlack;
+    }
+
     function next() {
+        if (wake()) return;
         const stop = stopAt(target);
         if (current !== target) enter(target, false); // no need to wait for the rest
         else if (stop + 1 < stops.length) goTo(stop + 1, true);
@@ -89,6 +97,7 @@
     }
 
     function previous() {
+        if (wake()) return;
         const stop = stopAt(target);
         if (stop > 0) goTo(stop - 1, false);
         else leave('prev');
@@ -148,6 +157,7 @@
         Home: () => goTo(0, false),
         End: () => goTo(stops.length - 1, false),
         b: () => document.body.classList.toggle('black'),
+        '.': () => document.body.classList.toggle('black'),
         n: () => (get('notes').hidden = !get('notes').hidden),
         s: openSpeaker,
         f: () => (document.fullscreenElement ? document.exitFullscreen()
@@ -159,7 +169,8 @@
         if (!action || event.ctrlKey || event.altKey || event.metaKey) return;
         if (event.key === 'Enter' && event.target.href) return;
         event.preventDefault();
-        action();
+        // A key that is held down must not rush through the polls.
+        if (!event.repeat) (event.key === ' ' && event.shiftKey ? previous : action)();
     }
 
     // A page for each stop, with its words and notes.
@@ -187,7 +198,7 @@
     addEventListener('message', (event) => event.data === 'slide:start' && focus());
     get('next').addEventListener('click', next);
     get('previous').addEventListener('click', previous);
-    picture.addEventListener('click', next);
+    addEventListener('click', ({ target }) => target.closest('a, button, #notes') || next());
 
     const asked = Number(location.hash.slice(1)) - 1;
     goTo(stops[asked] === undefined ? 0 : asked, false);

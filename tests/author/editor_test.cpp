@@ -437,15 +437,14 @@ TEST_F(LessonEditor, APresentationExplainsItsKeys) {
             return label->isVisible() && label->text().contains(words);
         });
     };
-    EXPECT_TRUE(shows(u"Page Down: next slide"_s));
+    EXPECT_TRUE(shows(u"Use the arrow keys or a clicker"_s));
     ASSERT_TRUE(QTest::qWaitForWindowActive(&wall));
-    QTest::keyClick(&wall, Qt::Key_Right);
-    EXPECT_TRUE(shows(u"Page Up to return"_s));
-    QTest::keyClick(&wall, Qt::Key_PageDown);
-    EXPECT_FALSE(shows(u"Page Up"_s));
-    QTest::keyClick(&wall, Qt::Key_Right);
-    QTest::keyClick(&wall, Qt::Key_Right);
-    EXPECT_TRUE(shows(u"Page Up to return"_s)) << "every time";
+    for (int time = 0; time < 2; ++time) {
+        QTest::keyClick(&wall, Qt::Key_O);
+        EXPECT_TRUE(shows(u"returns to the slide"_s)) << time;
+        QTest::keyClick(&wall, Qt::Key_Left);
+        EXPECT_FALSE(shows(u"returns to the slide"_s));
+    }
 }
 
 TEST_F(LessonEditor, RefusesFilesThatAreNotLessons) {

@@ -62,7 +62,7 @@ TEST(SlideText, ItemsAppearOneAtATimeAndNothingMoves) {
     EXPECT_EQ(TextTalk::bodyOf(first), "Below;");
     EXPECT_EQ(TextTalk::bodyOf(talk.deck.drawNext().value_or(first)), "1. a;• b;Below;");
     EXPECT_EQ(talk.press("forward"), "1. a;• b;Below;");
-    EXPECT_EQ(talk.press("step"), "1. a;• b;2. c;Below;");
+    EXPECT_EQ(talk.press("enter"), "1. a;• b;2. c;Below;");
     EXPECT_THAT(talk.deck.page().marks, ::testing::IsSupersetOf(first.marks));
     EXPECT_EQ(talk.deck.describePosition(), "1 of 2");
     EXPECT_EQ(talk.press("forward"), "End;");

@@ -6,6 +6,6 @@ lockstep_test(test_slides
   math_test.cpp
   layouts_test.cpp
   LIBS lockstep_slides lockstep_catalog)
-lockstep_test(test_projector projector_test.cpp LIBS lockstep_slides lockstep_catalog)
+lockstep_test(test_projector clicker_test.cpp projector_test.cpp LIBS lockstep_slides lockstep_catalog)
 lockstep_test(test_polls polls_test.cpp summary_diagram_test.cpp pasted_text_test.cpp
   LIBS lockstep_slides lockstep_practice lockstep_catalog)

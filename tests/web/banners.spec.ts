@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Raises each kind of message as the first one on each screen, and checks where its text is drawn.
 import type { Locator, Page } from '@playwright/test';
+import { runCommand } from './support/commands';
 import { button, expect, phone, reducedMotion, test } from './support/fixtures';
 
 const LONG_NAME = `<b>R&D ${'a_long_name_without_a_space'.repeat(6)}`;
@@ -15,7 +16,7 @@ const screens = {
     '#/sandbox/raft': '.sandbox.running',
     '#/lesson/raft/election': '.lesson-footer',
     '#/practice/raft': '.lesson-footer',
-    '#/exam/raft': '.lesson-footer',
+    '#/new-exam/raft': '.lesson-footer',
     '#/compare/balance/policies': '.compare-screen',
     '#/figure/raft/figure-8-logs': '.figure-builder',
 };
@@ -33,7 +34,8 @@ function findProblems(row: HTMLElement): string[] {
     for (const { left, right, top, bottom } of lines) {
         for (const x of [left + 1, right - 1])
             for (const y of [top + 1, bottom - 1])
-                if (!text.contains(document.elementFromPoint(x, y))) problems.push(`hidden at ${x}, ${y}`);
+                if (!text.contains(document.elementFromPoint(x, y)))
+                    problems.push(`hidden at ${x}, ${y}`);
     }
     const box = row.getBoundingClientRect();
     for (let x = box.left + 2; x < box.right; x += 16) {
@@ -83,6 +85,7 @@ for (const [device, options] of Object.entries({ laptop: {}, phone })) {
             test(`banners on ${link} are readable, cover nothing, and close`, async ({ page }) => {
                 await page.addInitScript(blockStorage);
                 await page.goto(link);
+                if (link.includes('exam')) await button(page, 'Start exam').click();
                 await expect(page.locator(content).first()).toBeVisible();
                 const warning = rowWith(page, NOT_SAVED);
                 expect(await warning.evaluate(findProblems)).toEqual([]);
@@ -99,7 +102,9 @@ for (const [device, options] of Object.entries({ laptop: {}, phone })) {
             await page.keyboard.press('t');
             await expect(page.locator('.sandbox.set-up')).toBeVisible();
             await expectReadableAndClose(rowWith(page, NOT_SAVED));
-            await button(page, /^Enlarge/).click();
+            await button(page, 'Cancel').click();
+            await runCommand(page, 'Enlarge');
+            await expect(page.locator('.enlarged')).toBeVisible();
             await dropSlowFile(page);
             await expectReadableAndClose(rowWith(page, LONG_NAME));
         });
@@ -108,7 +113,10 @@ for (const [device, options] of Object.entries({ laptop: {}, phone })) {
             await page.goto('#/present/raft/lecture?slide=1');
             await expectReadableAndClose(rowWith(page, 'Use the arrow keys or a clicker'));
             await expect(page.locator('.slide-position')).toHaveText(/^1 of/);
-            const [presenter] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('n')]);
+            const [presenter] = await Promise.all([
+                page.waitForEvent('popup'),
+                page.keyboard.press('n'),
+            ]);
             await expect(presenter.locator('.slide-position')).toBeVisible();
             await presenter.keyboard.type('99\n');
             await expectReadableAndClose(rowWith(presenter, 'There is no slide 99'));
@@ -117,7 +125,9 @@ for (const [device, options] of Object.entries({ laptop: {}, phone })) {
     });
 }
 
-test('a closed warning stays closed, and leaving with unsaved work still asks', async ({ page }) => {
+test('a closed warning stays closed, and leaving with unsaved work still asks', async ({
+    page,
+}) => {
     await page.addInitScript(blockStorage);
     await page.goto('#/lesson/raft/election');
     await expectReadableAndClose(rowWith(page, NOT_SAVED));

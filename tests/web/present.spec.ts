@@ -91,6 +91,7 @@ test.describe('without animation', () => {
                 await expect(votesFor(presenter, 'B, round 1')).toHaveValue('5');
                 await page.reload();
                 await expect(page.locator('.slide-page')).toContainText(/37.*41/);
+                await button(page, 'Select choice A').click();
                 await page.keyboard.press('Backspace');
                 await expect(votesFor(presenter, 'A, round 2')).toHaveValue('4');
                 await expect(server(presenter, 'S1').first()).toBeVisible();
@@ -181,7 +182,7 @@ test.describe('without animation', () => {
         await startDrag(presenter, await pointOf(top, -1, 0.95), await pointOf(top, 2, 0.95));
         await presenter.mouse.up();
         await expect(slideText(page)).toContainText('partition');
-        await page.keyboard.press('Shift+PageDown');
+        for (const key of ['PageUp', 'PageDown']) await page.keyboard.press(key);
         await expect(slideText(page)).toContainText('After');
     });
 
@@ -224,6 +225,7 @@ test.describe('without animation', () => {
         for (const link of [`${LECTURE}?slide=1`, '#/present/topic/raft']) {
             await page.goto('about:blank');
             await open(page, link);
+            await button(page, 'Dismiss').click();
             for (const size of [
                 { width: 1024, height: 768 },
                 { width: 1280, height: 720 },
@@ -353,6 +355,7 @@ test.describe('tools', () => {
     test('the legend, zoom, and isolating a magnified server', async ({ page }) => {
         await open(page, `${LECTURE}?slide=1`);
         await page.keyboard.press('l');
+        await expect(page.locator('.banner')).toHaveCount(0);
         await expect(page.locator('.slide-page')).toContainText(/candidate/i);
         await expect(page.locator('.slide-diagram')).toBeHidden();
         await page.keyboard.press('Escape');
@@ -365,7 +368,7 @@ test.describe('tools', () => {
         await expect(page.locator('.rings circle')).toBeVisible();
         await page.keyboard.press('x');
         await expect(slideText(page)).toContainText('partition');
-        await page.keyboard.press('Shift+PageDown');
+        await page.keyboard.press('PageUp');
         await expect.poll(width).toBe(fitted);
     });
 
@@ -377,9 +380,12 @@ test.describe('tools', () => {
             await window.evaluate(() => navigator.clipboard.writeText(''));
             await window.keyboard.press('Control+c');
             await expect(window.locator('.notice')).toContainText('copied');
-            expect(
-                await window.evaluate(async () => (await navigator.clipboard.read())[0]?.types),
-            ).toContain('image/png');
+            // The presenter view may still show the other window's notice.
+            await expect
+                .poll(() =>
+                    window.evaluate(async () => (await navigator.clipboard.read())[0]?.types),
+                )
+                .toContain('image/png');
             const download = async (name: string | RegExp) =>
                 (
                     await Promise.all([
@@ -419,7 +425,12 @@ test.describe('on a touch screen', () => {
             await swipe(from, (await pointOf(top, -2, 1.2)).x - from.x);
         };
         const tapTool = async (name: string) => {
-            await page.touchscreen.tap(20, 20);
+            // A tap would go forward, but any other touch only shows the toolbar.
+            await input.send('Input.dispatchTouchEvent', {
+                type: 'touchStart',
+                touchPoints: [{ x: 20, y: 300 }],
+            });
+            await input.send('Input.dispatchTouchEvent', { type: 'touchCancel', touchPoints: [] });
             await button(page, name).tap();
         };
         await open(page, `${LECTURE}?slide=1`);

@@ -43,6 +43,8 @@ if(TARGET lockstep_window)
     QT LIBS lockstep_window lockstep_lesson lockstep_catalog Qt6::Test)
   lockstep_test(test_window_input input_test.cpp real_input.h screen_walk_test.cpp
     QT LIBS lockstep_window lockstep_lesson lockstep_catalog Qt6::Test)
+  lockstep_test(test_window_messages banners_test.cpp clicker_keys_test.cpp painted_text.h
+    QT LIBS lockstep_window lockstep_lesson lockstep_catalog Qt6::Test)
   lockstep_test(test_every_lesson every_lesson_test.cpp learner.cpp learner.h
     QT LONG LIBS lockstep_window lockstep_lesson lockstep_catalog Qt6::Test)
 endif()

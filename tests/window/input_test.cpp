@@ -211,8 +211,8 @@ protected:
     }
     std::size_t slide() { return audience()->words().number(); }
     std::string message() {
-        const auto* label = audience()->findChild<QLabel*>(u"message"_s);
-        return label->isVisible() ? label->text().toStdString() : "";
+        const auto* prompt = audience()->findChild<window::BannerRow*>(u"prompt"_s);
+        return (prompt->text() + audience()->findChild<window::Banner*>()->text()).toStdString();
     }
     const session::Votes::Round& votes() { return audience()->player().votes()->rounds[0]; }
     QPoint placeOfChoice(std::size_t index) {

@@ -114,14 +114,15 @@ TEST_F(Presenting, TheRunThatIsOpenStaysAsItWas) {
     EXPECT_EQ(digest(), before);
 }
 
-TEST_F(Presenting, ArrowsStepAndPageUpLeadsBack) {
+TEST_F(Presenting, AWhatIfIsSteppedAndPageUpLeadsBack) {
     give("raft/lecture");
     const Step there = player().stop()->at.step;
-    press(Qt::Key_Right);
-    press(Qt::Key_Right);
+    press(Qt::Key_O);
+    press(Qt::Key_Right, Qt::ShiftModifier);
+    press(Qt::Key_Right, Qt::ShiftModifier);
     EXPECT_TRUE(player().view().isExploring);
     EXPECT_EQ(player().stop()->run->step(), there + 2);
-    press(Qt::Key_Left);
+    press(Qt::Key_Left, Qt::ShiftModifier);
     EXPECT_EQ(player().stop()->run->step(), there + 1);
     press(Qt::Key_PageUp);
     EXPECT_FALSE(player().view().isExploring);
@@ -131,9 +132,9 @@ TEST_F(Presenting, ArrowsStepAndPageUpLeadsBack) {
 
 TEST_F(Presenting, ARunWithoutNotesIsStepped) {
     presentRun();
-    press(Qt::Key_PageDown);
+    press(Qt::Key_Right, Qt::ShiftModifier);
     EXPECT_EQ(step(), 1u);
-    press(Qt::Key_PageUp);
+    press(Qt::Key_Left, Qt::ShiftModifier);
     EXPECT_EQ(step(), 0u);
     EXPECT_FALSE(words().empty());
 }
@@ -143,7 +144,7 @@ TEST_F(Presenting, AWhatIfAlwaysShowsTheWayBack) {
     auto* bar = wall().findChild<QWidget*>(u"whatIfBar"_s);
     EXPECT_FALSE(bar->isVisible());
     for (const bool usesKey : {false, true}) {
-        press(Qt::Key_Right);
+        ASSERT_EQ(wall().shownSession().act(u"crash S1"_s), QString());
         ASSERT_TRUE(bar->isVisible());
         usesKey ? press(Qt::Key_Escape) : bar->findChildren<QPushButton*>().back()->click();
         EXPECT_FALSE(player().view().isExploring);
@@ -246,6 +247,8 @@ TEST_F(Presenting, ASettingChangesOnlyTheWhatIf) {
 
 TEST_F(Presenting, ToolsLeaveTheDiagramAloneAndTheSlideCanBeCopied) {
     presentRun("balance");
+    wall().hideMessage();
+    settle();
     const QRect diagram = wall().view().geometry();
     EXPECT_EQ(diagram.width(), wall().width());
     press(Qt::Key_Q);
@@ -309,6 +312,7 @@ std::vector<std::string> linesOf(const drawing::Figure& figure) {
 
 TEST_F(Presenting, TheProjectorShowsTheExportedSlide) {
     give("raft/lecture");
+    wall().hideMessage();
     wall().showNormal();
     wall().resize(1280, 720);
     settle();

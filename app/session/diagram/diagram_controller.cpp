@@ -31,6 +31,13 @@ std::optional<drawing::Rect> formAnchor(const drawing::Mark& mark, std::optional
     return bounds.isEmpty() ? std::nullopt : std::optional(bounds);
 }
 
+// Links and marks such as a hash ring are as large as the background that they are drawn on.
+bool isClickableItem(const ScenePointer& scene, const drawing::Mark& mark) {
+    if (mark.id.empty() || mark.role == drawing::Role::link) return false;
+    const figures::Control control = controlFor(scene, &mark, {});
+    return control.click ? !control.needsPosition : hasMenu(*scene, mark);
+}
+
 }  // namespace
 
 struct DiagramController::State {
@@ -277,6 +284,9 @@ void DiagramController::click(const std::string& item, std::optional<drawing::Po
     const drawing::Mark mark = markWithKey(*scene, item);
     if (at && state_->renamesOnClick(mark, *at)) return rename(item);
     const figures::Control control = controlFor(scene, mark.id.empty() ? nullptr : &mark, at);
+    if (at && takesBackgroundClick && !isClickableItem(scene, mark) &&
+        takesBackgroundClick(control.click || hasMenu(*scene, mark)))
+        return;
     if (!control.click || (!at && control.needsPosition)) {
         if (hasMenu(*scene, mark)) openMenu(item, at);
         return;

@@ -30,8 +30,6 @@ std::string minutesAndSeconds(int signedSeconds) {
            (seconds % 60 < 10 ? ":0" : ":") + std::to_string(seconds % 60);
 }
 
-bool isTextOnly(const Stop* stop) { return stop && !lesson::showsDiagram(stop->view.layout); }
-
 // Whether the steps before a stop only set the scene for a question. A slide that introduces the
 // question in a new scenario counts too.
 bool skipsSetUp(const Stop* from, const Stop& to, const Stop* after) {
@@ -149,8 +147,9 @@ void PresentationController::setBlack(bool black) {
 }
 
 void PresentationController::forward() {
-    if (!hasStops() || view_.isMoving) return step();
     if (wake()) return;
+    if (view_.isMoving) return arrive();
+    if (mode() != PresentationMode::slide) return advanceRun();
     if (!next() && presentation_.more) addMoreStops();
     if (!next()) return run_.tell(presentation_.endMessage);
     // The steps that set up a poll's round are not part of its story.
@@ -163,8 +162,9 @@ void PresentationController::forward() {
 }
 
 void PresentationController::back() {
-    if (!hasStops()) return stepBack();
-    if (!wake()) goTo(view_.isExploring ? view_.number : view_.number - 1);
+    if (wake()) return;
+    if (mode() != PresentationMode::slide || !stop()) return rewindRun();
+    goTo(view_.isExploring ? view_.number : view_.number - 1);
 }
 
 void PresentationController::goTo(int number) {
@@ -176,19 +176,13 @@ void PresentationController::goTo(int number) {
 void PresentationController::step() {
     if (wake()) return;
     if (view_.isMoving) return arrive();
-    if (isTextOnly(stop()) && !view_.isExploring) return forward();
     run_.step();
 }
 
 void PresentationController::stepBack() {
     if (wake()) return;
     if (view_.isMoving) arrive();
-    if (isTextOnly(stop()) && !view_.isExploring) return back();
-    const bool wasExploring = view_.isExploring;
-    // Stepping back to where a "what if" began ends it, so that a clicker alone can leave it.
-    const bool hasMoved = run_.back();
-    if (wasExploring && (!hasMoved || run_.timeline().step() == stop()->at.step))
-        goTo(view_.number);
+    run_.back();
 }
 
 void PresentationController::nextMilestone() {
@@ -219,6 +213,7 @@ void PresentationController::enter(int number, bool inMotion) {
     const Stop& to = *stop();
     view_.isMoving = true;
     view_.isExploring = false;
+    endWhatIf();
     idleSeconds_ = 0;
     const RunPosition start = inMotion ? startFor(to, previous) : to.at;
     if (run_.sharedTimeline() != to.run) {
@@ -263,6 +258,7 @@ void PresentationController::arrive() {
         run_.change([&](Timeline& run) { lesson::moveTo(run, stop()->at); }, Move::step);
     flow_.setView(stop()->view);
     view_.isExploring = false;
+    endWhatIf();
     viewChanged.notify();
 }
 
@@ -274,6 +270,7 @@ void PresentationController::noticeMove() {
     view_.isMoving = false;
     view_.isExploring =
         stop() && (here != stop()->at || stop()->run != run_.sharedTimeline() || setUp_.isOpen());
+    view_.isWhatIf = view_.isWhatIf || view_.isExploring;
     if (stop() && (stop()->view.work || stop()->view.findings || stop()->view.isAsking)) {
         lesson::View view = stop()->view;
         // A sheet or chart would hide the steps that the presenter takes.
@@ -303,6 +300,7 @@ void PresentationController::findNote() {
             note->run == run_.sharedTimeline() && note->at.branch == here.branch;
         if (note->kind != Stop::Kind::note || !isOnBranch) continue;
         if (note->at == here || (view_.number < 0 && note->at <= here)) {
+            if (number != view_.number) endWhatIf();
             setNumber(number);
             view_.isExploring = note->at != here;
         }
@@ -311,6 +309,7 @@ void PresentationController::findNote() {
 
 // The stops no longer apply once the presenter has opened an unrelated run.
 void PresentationController::noticeRun() {
+    trail_.clear();
     if (std::exchange(isRestarting_, false)) {
         view_.isMoving = false;
         return;
@@ -320,6 +319,7 @@ void PresentationController::noticeRun() {
     presentation_.stops.clear();
     presentation_.ahead.clear();
     view_.isMoving = false;
+    endWhatIf();
     setNumber(-1);
 }
 
@@ -349,14 +349,19 @@ void PresentationController::typeVotes(int digit) {
 void PresentationController::nextVotes() {
     if (!votes_) return;
     const std::size_t next = (votes_->choice + 1) % votes_->rounds[0].size();
-    selectVotes(next, (votes_->round + (next == 0 ? 1 : 0)) % votes_->rounds.size());
+    if (next > 0) return selectVotes(next, votes_->round);
+    votes_->round = (votes_->round + 1) % votes_->rounds.size();
+    votes_->choice = 0;
+    isEnteringVotes_ = continuesCount_ = false;
+    viewChanged.notify();
 }
 
 void PresentationController::eraseVotes() {
     if (!votes_) return;
     std::optional<int>& count = votes_->rounds[votes_->round][votes_->choice];
+    // Erasing an empty count ends the entry, so that Backspace can go back again.
+    isEnteringVotes_ = continuesCount_ = count.has_value();
     count = count.value_or(0) >= 10 ? std::optional(*count / 10) : std::nullopt;
-    isEnteringVotes_ = continuesCount_ = true;
     viewChanged.notify();
 }
 
@@ -387,7 +392,7 @@ void PresentationController::changeMinutes(int by) {
 
 std::string PresentationController::describeState() const {
     return std::string(view_.isBlack ? " · Screen is black" : "") +
-           (view_.isExploring ? " · What if" : "");
+           (view_.isWhatIf ? " · What if" : "");
 }
 
 std::optional<lesson::PieceKey> PresentationController::revealedQuestion(

@@ -11,6 +11,7 @@
 
 #include "session/presentation/live_headline.h"
 #include "session/presentation/presentation.h"
+#include "session/presentation/presentation_keys.h"
 #include "session/run/simulation.h"
 
 namespace lockstep::session {
@@ -24,7 +25,8 @@ struct TimerView {
 struct PresentationView {
     int number = -1;           // of the current stop, from 0; -1 before the first
     bool isMoving = false;     // the diagram is still on its way to the stop
-    bool isExploring = false;  // the presenter has stepped or acted, and left the stop
+    bool isExploring = false;  // the run is no longer at the stop
+    bool isWhatIf = false;     // the presenter has asked for it, or acted on the simulation
     bool isBlack = false;
 };
 
@@ -39,6 +41,7 @@ public:
     const PresentationView& view() const { return view_; }
     const Presentation& presentation() const { return presentation_; }
     bool hasStops() const { return !presentation_.stops.empty(); }
+    PresentationMode mode() const;
     // Null if there is no such stop.
     const lesson::Stop* stop() const { return stopAt(view_.number); }
     const lesson::Stop* next() const { return stopAt(view_.number + 1); }
@@ -61,11 +64,16 @@ public:
     // Returns to the first stop, and clears the votes and the timer.
     void startOver();
 
-    // Plays to the next stop. A second call on the way jumps there.
+    // Plays to the next stop. A second call on the way jumps there. In a "what if" or a live run,
+    // it goes to the next milestone. A "what if" ends if there is none, or if reaching it would
+    // give away a poll.
     void forward();
-    // Goes to the previous stop, or back to this one after exploring.
+    // Goes to the previous stop. In a "what if", it takes back one forward() and then returns to
+    // the stop, so that a clicker can leave however far the simulation has played.
     void back();
     void goTo(int number);
+    void beginWhatIf();
+    void returnToSlide();
     void step();
     void stepBack();
     void nextMilestone();
@@ -75,7 +83,7 @@ public:
 
     // Null unless the stop is a question with choices, or its answer.
     const Votes* votes() const { return votes_; }
-    // Whether the presenter has selected or changed a count since this stop was entered.
+    // Whether the presenter has begun a round of votes on this stop, and not finished it.
     bool isEnteringVotes() const { return isEnteringVotes_; }
     // The next digit starts a new count for this choice. Without a round, that is the current one,
     // unless the first round is still being filled in.
@@ -102,6 +110,10 @@ private:
     void enter(int number, bool inMotion);
     lesson::RunPosition startFor(const lesson::Stop& to, const lesson::Stop* previous) const;
     void arrive();
+    void endWhatIf();
+    void advanceRun();
+    void rewindRun();
+    bool givesAwayPoll(Step destination) const;
     void noticeMove();
     void noticeRun();
     void findNote();
@@ -115,7 +127,8 @@ private:
     std::function<bool()> animates_;
     PresentationView view_;
     LiveHeadline headline_;
-    double idleSeconds_ = 0;  // spent on the time after the stop's last step
+    std::vector<Step> trail_;  // the steps that forward() has left in a "what if" or a live run
+    double idleSeconds_ = 0;   // spent on the time after the stop's last step
     std::optional<std::chrono::steady_clock::time_point> started_;
     std::map<std::string, Votes> votesByQuestion_;
     Votes* votes_ = nullptr;

@@ -20,60 +20,47 @@ PresentationKey sharedCommand(const char* id, unsigned flags = 0,
     return {id, spec.label, keys.empty() ? spec.keyList() : std::move(keys), flags};
 }
 
-KeyCommands navigationKeys(bool isBrowser, PresentationMode mode) {
-    using enum PresentationKey::Flag;
-    if (mode == PresentationMode::liveRun) {
-        return {sharedCommand("next", repeats, {"Right", "]"}),
-                sharedCommand("previous", repeats, {"Left", "["}),
-                sharedCommand("step", repeats | inMenu, {"PgDown", "Down", "Shift+Right"}),
-                {"stepBack", "Step back", {"PgUp", "Up", "Shift+Left", ","}, repeats | inMenu},
-                sharedCommand("play")};
-    }
-    if (isBrowser && mode == PresentationMode::slide) {
-        return {{"forward", "Next slide", {"PgDown", "Right", "Down", "Space"}},
-                {"back", "Previous slide", {"PgUp", "Left", "Up"}},
-                sharedCommand("step", repeats | inMenu, {"Shift+Right"}),
-                {"stepBack", "Step back", {"Shift+Left", ","}, repeats},
-                sharedCommand("play", 0, {"Shift+Space"})};
-    }
-    // A clicker steps through a "what if" instead of discarding it.
-    if (isBrowser) {
-        return {{"forward", "Next slide", {"Shift+PgDown"}},
-                sharedCommand("step", repeats, {"PgDown", "Right", "Down"}),
-                {"stepBack", "Step back", {"PgUp", "Left", "Up", ","}, repeats},
-                sharedCommand("play")};
-    }
-    return {{"forward", "Next slide", {"PgDown"}},
-            {"back", "Previous slide", {"PgUp"}},
-            sharedCommand("step", repeats | inMenu, {"Right"}),
-            {"stepBack", "Step back", {"Left", ","}, repeats},
-            sharedCommand("play")};
+KeyCommands clickerKeys(PresentationMode mode) {
+    const bool isSlide = mode == PresentationMode::slide;
+    const char* backLabel =
+        mode == PresentationMode::whatIf ? "Back, then return to the slide" : "Previous milestone";
+    return {{"forward",
+             isSlide ? "Next slide" : "Next milestone",
+             {"Right", "Down", "Space", "Return", "PgDown"}},
+            {"back",
+             isSlide ? "Previous slide" : backLabel,
+             {"Left", "Up", "Shift+Space", "Backspace", "PgUp"}}};
 }
 
-KeyCommands slideKeys(bool isBrowser, PresentationMode mode) {
+KeyCommands slideKeys(PresentationMode mode) {
     using enum PresentationKey::Flag;
-    KeyCommands commands = navigationKeys(isBrowser, mode);
-    const KeyCommands others{
-        {"first", "Go to start", {"Home"}},
-        {"last", "Go to end", {"End"}},
-        {"slides", "Go to slide…", {"J"}},
-        {"startOver", "Start over and clear the votes", {"Ctrl+Home"}},
-        sharedCommand("next", repeats, {"]"}),
-        sharedCommand("previous", repeats, {"["}),
-        sharedCommand("faster", inMenu | repeats),
-        sharedCommand("slower", inMenu | repeats),
-        {"askNext", "Ask the audience to predict", {"Q"}, inMenu},
-        {"notes", "Presenter view", {"N"}, worksInSetUp},
-        {"copySlide", "Copy slide", {"Ctrl+C"}, inMenu},
-        {"export", "Export slides…", {"Ctrl+E"}, inMenu},
-        {"return", "Return to the slide", {}},
-        {"end", "End presentation", {"Esc", "F5"}, worksInSetUp | desktopOnly},
-        {"escape", "Return to the slide", {"Esc"}, worksInSetUp | browserOnly}};
-    for (const PresentationKey& other : others) {
-        const auto isSame = [&](const PresentationKey& known) { return known.id == other.id; };
-        if (std::none_of(commands.begin(), commands.end(), isSame)) commands.push_back(other);
-    }
+    KeyCommands commands = clickerKeys(mode);
+    commands.insert(commands.end(),
+                    {{"first", "Go to start", {"Home"}},
+                     {"last", "Go to end", {"End"}},
+                     {"slides", "Go to slide…", {"J"}},
+                     {"startOver", "Start over and clear the votes", {"Ctrl+Home"}},
+                     {"notes", "Presenter view", {"N"}, worksInSetUp},
+                     {"copySlide", "Copy slide", {"Ctrl+C"}, inMenu},
+                     {"export", "Export slides…", {"Ctrl+E"}, inMenu},
+                     {"end", "End presentation", {"Esc", "F5"}, worksInSetUp | desktopOnly},
+                     {"escape", "Return to the slide", {"Esc"}, worksInSetUp | browserOnly}});
     return commands;
+}
+
+KeyCommands whatIfKeys(PresentationMode mode) {
+    using enum PresentationKey::Flag;
+    const bool isLive = mode == PresentationMode::liveRun;
+    return {{"whatIf", isLive ? "Settings" : "What if?", {"O"}, inMenu},
+            sharedCommand("step", repeats | inMenu, {"Shift+Right"}),
+            {"stepBack", "Step back", {"Shift+Left", ","}, repeats | inMenu},
+            sharedCommand("play", 0, {"R"}),
+            sharedCommand("next", repeats, {"]"}),
+            sharedCommand("previous", repeats, {"["}),
+            sharedCommand("faster", inMenu | repeats),
+            sharedCommand("slower", inMenu | repeats),
+            {"askNext", "Ask the audience to predict", {"Q"}, inMenu},
+            {"return", "Return to the slide", {}}};
 }
 
 KeyCommands screenToolKeys() {
@@ -91,8 +78,6 @@ KeyCommands screenToolKeys() {
 KeyCommands actionKeys() {
     using enum PresentationKey::Flag;
     KeyCommands commands{sharedCommand("setUp", worksInSetUp),
-                         {"settings", "Settings", {"O"}, inMenu | desktopOnly},
-                         {"whatIf", "What if: actions, flaws and settings", {"O"}, browserOnly},
                          sharedCommand("undo", repeats | worksInSetUp),
                          sharedCommand("redo", repeats | worksInSetUp),
                          sharedCommand("rename", repeats | worksInSetUp | desktopOnly),
@@ -113,8 +98,6 @@ KeyCommands actionKeys() {
     }
     for (int digit = 0; digit <= 9; ++digit)
         commands.push_back({"digit", {}, {std::to_string(digit)}, repeats, digit});
-    commands.push_back(sharedCommand("menu", repeats));
-    commands.push_back({"erase", "Delete the last digit", {"Backspace"}, repeats});
     return commands;
 }
 
@@ -137,7 +120,8 @@ KeyCommands viewKeys() {
 
 std::vector<PresentationKeyGroup> presentationKeys(FrontEnd frontEnd, PresentationMode mode) {
     const bool isBrowser = frontEnd == FrontEnd::browser;
-    std::vector<PresentationKeyGroup> groups{{"Presentation", slideKeys(isBrowser, mode)},
+    std::vector<PresentationKeyGroup> groups{{"Presentation", slideKeys(mode)},
+                                             {"What if, and live runs", whatIfKeys(mode)},
                                              {"Screen tools", screenToolKeys()},
                                              {"Actions", actionKeys()},
                                              {"View", viewKeys()}};
@@ -158,10 +142,19 @@ PresentationKey presentationKey(std::string_view id, FrontEnd frontEnd, Presenta
     return {};
 }
 
+std::string_view clickerCommand(std::string_view key) {
+    if (key == "Return") return "enter";
+    if (key == "Backspace") return "erase";
+    for (const PresentationKey& command : clickerKeys(PresentationMode::slide)) {
+        if (std::count(command.keys.begin(), command.keys.end(), key) > 0)
+            return command.id == "forward" ? "forward" : "back";
+    }
+    return {};
+}
+
 PresentationKeyGroup essentialPresentationKeys(FrontEnd frontEnd, PresentationMode mode) {
-    const bool isLive = mode == PresentationMode::liveRun;
     PresentationKeyGroup group{"While presenting", {}};
-    for (const char* id : {isLive ? "next" : "forward", isLive ? "play" : "back", "black", "keys"})
+    for (const char* id : {"forward", "back", "black", "keys"})
         group.commands.push_back(presentationKey(id, frontEnd, mode));
     return group;
 }
@@ -170,28 +163,26 @@ PresentationKeyGroup numberKeys() {
     return {"Numbers",
             {{{}, "Go to a slide (on a poll, press J first)", {"0 … 9, Enter"}},
              {{}, "Count the votes for a poll's choice", {"0 … 9"}},
-             {{}, "Next choice, then the second vote", {"Enter"}}}};
+             {{}, "Next choice, then the second vote", {"Enter"}},
+             {{}, "Delete the last digit", {"Backspace"}}}};
 }
 
-std::string whatIfHint(FrontEnd frontEnd, PresentationMode mode) {
-    if (mode == PresentationMode::slide) return "Your slides stay as they are.";
-    if (frontEnd == FrontEnd::browser) return "Your clicker now steps the simulation.";
-    return "The arrow keys step the simulation. Press Esc or Page Up to return.";
+std::string whatIfHint() {
+    return "→ plays to the next milestone. ← goes back, and then returns to the slide.";
 }
 
 std::string openingHint(const Presentation& shown, FrontEnd frontEnd) {
     if (shown.stops.empty())
-        return "Space: play or pause. Right arrow: next milestone. C: actions. ?: all keys.";
+        return "→ and ←: next and previous milestone. R: play or pause. C: actions. ?: all keys.";
     if (shown.isResumed)
         return "Resumed where you left off. Press Ctrl+Home to start over and clear the votes.";
     if (shown.more) {
-        return "Type each choice’s votes and press Enter. Page Down: the answer, what a wrong "
-               "choice would cause, and the next round.";
+        return "Type each choice’s votes and press Enter. →: the answer, what a wrong choice would "
+               "cause, and the next round.";
     }
     if (frontEnd == FrontEnd::browser)
         return "Use the arrow keys or a clicker. F: full screen. N: presenter view. ?: all keys.";
-    return "Page Down: next slide. Page Up: previous slide. Arrow keys: step the simulation. Press "
-           "? for all keys.";
+    return "Use the arrow keys or a clicker. O: What if? N: presenter view. ?: all keys.";
 }
 
 }  // namespace lockstep::session

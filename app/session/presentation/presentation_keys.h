@@ -37,13 +37,16 @@ struct PresentationKeyGroup {
     std::vector<PresentationKey> commands;
 };
 
-// In the browser, any clicker must work and none may end the lecture. So the arrow keys and Space
-// change slides there, and neither Esc nor F5 exits.
+// The mode changes only the labels. In the browser, neither Esc nor F5 exits.
 std::vector<PresentationKeyGroup> presentationKeys(FrontEnd frontEnd,
                                                    PresentationMode mode = PresentationMode::slide);
 // Its id is empty if the front end has no such command.
 PresentationKey presentationKey(std::string_view id, FrontEnd frontEnd,
                                 PresentationMode mode = PresentationMode::slide);
+// For a key that goes forward or back, such as "PgDown", returns "forward" or "back". Enter and
+// Backspace first serve a number that is being typed, and return "enter" and "erase". The result is
+// empty for any other key.
+std::string_view clickerCommand(std::string_view key);
 // What the digits and Enter do, for the list of keys.
 PresentationKeyGroup numberKeys();
 
@@ -51,7 +54,7 @@ PresentationKeyGroup numberKeys();
 PresentationKeyGroup essentialPresentationKeys(FrontEnd frontEnd,
                                                PresentationMode mode = PresentationMode::slide);
 
-std::string whatIfHint(FrontEnd frontEnd, PresentationMode mode);
+std::string whatIfHint();
 std::string openingHint(const Presentation& shown, FrontEnd frontEnd);
 
 }  // namespace lockstep::session

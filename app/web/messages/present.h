@@ -126,6 +126,7 @@ struct KeyCommand {
     int digit;
     bool repeats;
     bool worksInSetUp;
+    bool isClicker;  // it goes forward or back
 };
 
 struct KeyHelp {
@@ -190,7 +191,6 @@ struct PresentationTimer : Query<msg::Timer> {};
 struct PresentationBookmark : Query<msg::PresentationBookmark> {};
 struct PresentationKey : Query<Nullable<msg::KeyCommand>> {
     std::string key;
-    msg::PresentationMode mode;
 };
 struct PresentationKeys : Query<std::vector<msg::KeyGroup>> {
     msg::PresentationMode mode;

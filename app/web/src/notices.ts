@@ -28,7 +28,8 @@ export class Notices {
             this.hasInput = true;
             for (const notice of this.list) notice.isSeen = notice.shownAt !== undefined;
         };
-        for (const type of ['pointerdown', 'keydown', 'drop']) addEventListener(type, noteInput, true);
+        for (const type of ['pointerdown', 'keydown', 'drop'])
+            addEventListener(type, noteInput, true);
     }
 
     /** Leaves out warnings, which are not replies to anything. */

@@ -147,17 +147,15 @@ std::unique_ptr<Screen> PresentationSource::open(std::string& error) {
 Nullable<msg::KeyCommand> presentationCommandFor(const request::PresentationKey& request) {
     using session::PresentationKey;
     const std::string& key = request.key;
-    using Mode = session::PresentationMode;
-    // A key that means nothing in this mode keeps its meaning from the others.
-    for (const Mode mode : {request.mode, Mode::slide, Mode::whatIf}) {
-        for (const auto& group : presentationKeys(session::FrontEnd::browser, mode)) {
-            for (const PresentationKey& command : group.commands) {
-                if (std::count(command.keys.begin(), command.keys.end(), key) == 0) continue;
-                return msg::KeyCommand{.id = command.id,
-                                       .digit = command.digit,
-                                       .repeats = command.has(PresentationKey::repeats),
-                                       .worksInSetUp = command.has(PresentationKey::worksInSetUp)};
-            }
+    const std::string_view clicked = session::clickerCommand(key);
+    for (const auto& group : presentationKeys(session::FrontEnd::browser)) {
+        for (const PresentationKey& command : group.commands) {
+            if (std::count(command.keys.begin(), command.keys.end(), key) == 0) continue;
+            return msg::KeyCommand{.id = clicked.empty() ? command.id : std::string(clicked),
+                                   .digit = command.digit,
+                                   .repeats = command.has(PresentationKey::repeats),
+                                   .worksInSetUp = command.has(PresentationKey::worksInSetUp),
+                                   .isClicker = !clicked.empty()};
         }
     }
     return std::nullopt;

@@ -76,6 +76,7 @@ PresentScreen::PresentScreen(Context& context, std::unique_ptr<SandboxScreen> sa
     prediction_.viewChanged.subscribe([this] { needsLayout_ = true; });
     const auto closeTools = [this] {
         ++slideVersion_;
+        needsLayout_ = true;
         showsPanel_ = false;
         prediction_.setOn(false);
         showDiagram();
@@ -94,12 +95,6 @@ std::string PresentScreen::openLinkedSlide(const std::string& name) {
                : lesson::LinkTarget{lesson::numberInLink(name)};
     if (slide.error.empty()) goToSlide(slide.index);
     return slide.error;
-}
-
-session::PresentationMode PresentScreen::mode() const {
-    using Mode = session::PresentationMode;
-    if (!player_.hasStops()) return Mode::liveRun;
-    return player_.view().isExploring || prediction_.isOn() ? Mode::whatIf : Mode::slide;
 }
 
 void PresentScreen::addRequests() {
@@ -145,7 +140,7 @@ void PresentScreen::runCommand(const std::string& id) {
     if (id == "escape") return escape();
     if (player_.view().isBlack) return player_.setBlack(false);
     if (id == "askNext") return togglePrediction();
-    if (id == "menu" && prediction_.isOn()) {
+    if (id == "prediction" && prediction_.isOn()) {
         const bool isAsking = prediction_.state() == session::PredictionController::State::asking;
         return isAsking ? prediction_.skip() : stage_.playback.play();
     }
@@ -169,7 +164,7 @@ void PresentScreen::changeNetwork(const std::string& id) {
 }
 
 void PresentScreen::togglePrediction() {
-    if (player_.view().isMoving) player_.step();
+    player_.beginWhatIf();
     showDiagram();
     prediction_.toggle();
 }
@@ -190,7 +185,9 @@ bool PresentScreen::runViewCommand(const std::string& id) {
     } else if (id == "usualText") {
         options_.zoom = 1;
     } else if (id == "whatIf" || id == "protocol") {
-        showsPanel_ = !showsPanel_;
+        showsPanel_ =
+            !showsPanel_ || (id == "whatIf" && player_.stop() && !player_.view().isWhatIf);
+        if (id == "whatIf") player_.beginWhatIf();
         const bool showsRules = id == "protocol" && !stage_.sandbox.content().rules.empty();
         sandbox_->showTab(showsRules ? msg::Tab::rules : msg::Tab::settings);
     } else {
@@ -364,8 +361,8 @@ msg::ViewUpdate PresentScreen::view() {
                           .isLive = deck_.isLive(),
                           .isPlaying = player_.view().isMoving || stage_.playback.isPlaying(),
                           .isAnimating = isAnimating(),
-                          .mode = mode(),
-                          .whatIfHint = session::whatIfHint(session::FrontEnd::browser, mode())};
+                          .mode = player_.mode(),
+                          .whatIfHint = session::whatIfHint()};
     if (view.number > 0)
         view.slideName = links_ ? links_->nameOf(view.number) : std::to_string(view.number);
     if (const auto area = diagramArea())

@@ -31,7 +31,6 @@ public:
     bool tick(double seconds) override;
 
 private:
-    session::PresentationMode mode() const;
     void addRequests();
     void goToSlide(std::size_t number);
     void runCommand(const std::string& id);

@@ -53,10 +53,10 @@ PresentationToolbar::PresentationToolbar(PresentationWindow& audience, const Loo
         button->setIcon(iconFor(sign, look_, drawing::Ink::text));
         return button;
     };
-    const bool hasSlides = audience_.player().hasStops();
-    addIcon(hasSlides ? u"back"_s : u"previous"_s, Sign::toPrevious);
+    addIcon(u"back"_s, Sign::toPrevious);
     play_ = addIcon(u"play"_s, Sign::play);
-    addIcon(hasSlides ? u"forward"_s : u"next"_s, Sign::toNext);
+    addIcon(u"forward"_s, Sign::toNext);
+    if (audience_.player().hasStops()) addBarCommand(*row, audience_.commands(), u"whatIf"_s);
     actionRow_ = rowIn(nullptr, {8, 0, 8, 0}, 4);
     row->addLayout(actionRow_);
     QPushButton* more = addBarButton(*row, tr("More"));
@@ -68,7 +68,8 @@ PresentationToolbar::PresentationToolbar(PresentationWindow& audience, const Loo
 void PresentationToolbar::refresh() {
     if (!isVisible()) return;
     Session& shown = audience_.shownSession();
-    const bool isPlaying = shown.playback().isPlaying() || audience_.player().view().isMoving;
+    const bool isPlaying = shown.playback().isPlaying();
+    play_->setVisible(!audience_.player().stop() || audience_.player().view().isWhatIf);
     play_->setIcon(iconFor(isPlaying ? Sign::pause : Sign::play, look_, drawing::Ink::text));
     actions_ = session::presentationActions(shown.simulation());
     // The buttons are reused, because the run may move between a press and its release.
@@ -95,7 +96,7 @@ void PresentationToolbar::openMenu(const QWidget& button) {
     menu->setAttribute(Qt::WA_DeleteOnClose);
     const PresentationCommands& commands = audience_.commands();
     for (const auto& group :
-         session::presentationKeys(session::FrontEnd::desktop, audience_.mode())) {
+         session::presentationKeys(session::FrontEnd::desktop, audience_.player().mode())) {
         for (const session::PresentationKey& command : group.commands) {
             QAction* action = commands.find(QString::fromStdString(command.id));
             if (command.has(session::PresentationKey::inMenu)) menu->addAction(action);
@@ -132,7 +133,6 @@ void PresentationToolbar::wake() {
     if (audience_.shownSession().isSettingUp() || cover.hasSpotlight()) return hide();
     fade_.stop();
     graphicsEffect()->setEnabled(false);
-    if (isHidden() && !audience_.numbers().isTyping()) audience_.hideMessage();
     show();
     idle_.start();
 }
@@ -164,8 +164,7 @@ QWidget* makeWhatIfBar(PresentationWindow& audience, QWidget* parent) {
     auto* bar = new QFrame(parent);
     bar->setObjectName(u"whatIfBar"_s);
     setRole(bar, "callout");
-    const std::string hint =
-        session::whatIfHint(session::FrontEnd::desktop, session::PresentationMode::whatIf);
+    const std::string hint = session::whatIfHint();
     QLabel* title = makeLabel(PresentationToolbar::tr("What if?"), "heading", bar);
     title->setWordWrap(false);
     QHBoxLayout* row = rowIn(bar, {16, 4, 4, 4}, 10);
@@ -173,7 +172,7 @@ QWidget* makeWhatIfBar(PresentationWindow& audience, QWidget* parent) {
     addBarCommand(*row, audience.commands(), u"undo"_s);
     addBarCommand(*row, audience.commands(), u"return"_s, "primary");
     const auto follow = [bar, &audience] {
-        bar->setVisible(audience.player().view().isExploring &&
+        bar->setVisible(audience.player().view().isWhatIf &&
                         !audience.shownSession().isSettingUp());
     };
     QObject::connect(&audience.player(), &StopPlayer::changed, bar, follow);

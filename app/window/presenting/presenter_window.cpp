@@ -15,6 +15,8 @@
 #include "window/presenting/wall.h"
 #include "window/presenting/wall_commands.h"
 #include "window/presenting/wall_words.h"
+#include "window/widgets/banner.h"
+#include "window/widgets/notice_area.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -71,6 +73,7 @@ void PictureView::paintEvent(QPaintEvent*) {
 PresenterWindow::PresenterWindow(PresentationWindow& audience, const Look& look)
     : audience_(audience),
       look_(look),
+      banner_(new Banner(this)),
       place_(makeLabel({}, "caps", this)),
       now_(new PictureView(tr("Current slide"), this)),
       notes_(new QTextBrowser(this)),
@@ -87,7 +90,10 @@ PresenterWindow::PresenterWindow(PresentationWindow& audience, const Look& look)
     auto* columns = rowIn(nullptr, {}, look_.pixels(20));
     columns->addLayout(buildNow(), 3);
     columns->addLayout(buildNext(), 2);
-    auto* layout = columnIn(this, {20, 16, 20, 16}, look_.pixels(12));
+    auto* layout = columnIn(nullptr, {20, 16, 20, 16}, look_.pixels(12));
+    QVBoxLayout* outer = columnIn(this);
+    outer->addLayout(layout, 1);
+    new NoticeArea(*outer, 0, {banner_});
     layout->addLayout(columns, 1);
     layout->addWidget(new PresentationToolbar(audience_, look_, this), 0, Qt::AlignLeft);
     layout->addLayout(buildTimes());
@@ -177,12 +183,12 @@ QLayout* PresenterWindow::buildTimes() {
     return row;
 }
 
-// A choice can be clicked in the picture of the slide, too.
+// A click on the picture of the slide counts as a click on the slide.
 void PresenterWindow::mousePressEvent(QMouseEvent* event) {
     const QRect place = now_->place();
     const QPoint at = now_->mapFrom(this, event->pos()) - place.topLeft();
     if (event->button() != Qt::LeftButton || !QRect({}, place.size()).contains(at)) return;
-    audience_.selectChoiceAt(
+    audience_.clickSlide(
         {at.x() * audience_.width() / place.width(), at.y() * audience_.height() / place.height()});
 }
 

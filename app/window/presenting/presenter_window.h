@@ -16,6 +16,7 @@
 
 namespace lockstep::window {
 
+class Banner;
 class PresentationWindow;
 
 // A picture as large as its place allows.
@@ -46,6 +47,7 @@ public:
     QString hands() const { return hands_->text(); }
     QString time() const { return since_->text(); }
     QListWidget* stops() { return stops_; }
+    Banner& banner() { return *banner_; }
 
     // Beside the current slide, in global coordinates.
     QRect menuArea() const;
@@ -74,6 +76,7 @@ private:
     session::Lifetime lifetime_;
     PresentationWindow& audience_;
     const Look& look_;
+    Banner* banner_;
     QLabel* place_;
     PictureView* now_;
     QTextBrowser* notes_;

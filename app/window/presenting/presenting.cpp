@@ -79,8 +79,9 @@ void Presenting::openExport(ExportSource source, const ShelfLesson* shown, bool 
         openExportDialog(std::move(source), parts_.figures, parts_.look, parts_.settings, parent);
     connect(dialog, &ExportDialog::saved, this,
             [this](const QString& path, const QString& warning) {
-                if (warning.isEmpty()) return parts_.banner.inform(tr("Saved as %1.").arg(path));
-                parts_.banner.complain(tr("Saved as %1, but %2.").arg(path, warning));
+                Banner& banner = audience_ ? audience_->banner() : parts_.banner;
+                if (warning.isEmpty()) return banner.inform(tr("Saved as %1.").arg(path));
+                banner.complain(tr("Saved as %1, but %2.").arg(path, warning));
             });
     if (!shown) return;
     if (!shown->file.embedded) dialog->inputs().add(shown->file.name);
@@ -225,7 +226,16 @@ void Presenting::open(Session& session, NextAsker& asker, session::Presentation 
     });
     audience_->cover().setPointer(
         [this] { return presenter_ ? presenter_->pointer() : std::nullopt; });
+    // On one screen, the presenter view may be behind the slides.
+    audience_->findPrivateBanner = [this]() -> Banner* {
+        const bool isInSight =
+            presenter_ && presenter_->isVisible() &&
+            (presenter_->screen() != audience_->screen() || !audience_->isActiveWindow());
+        return isInSight ? &presenter_->banner() : nullptr;
+    };
     place();
+    audience_->banner().inform(QString::fromStdString(
+        session::openingHint(audience_->player().presentation(), session::FrontEnd::desktop)));
     audience_->activateWindow();
     audience_->view().stage()->setFocus();
 }

@@ -2,6 +2,7 @@
 #include "window/presenting/wall.h"
 
 #include <QAction>
+#include <QApplication>
 #include <QCloseEvent>
 #include <QMouseEvent>
 #include <QPainter>
@@ -13,10 +14,8 @@
 
 #include "drawing/slide_page.h"
 #include "session/playback/playback.h"
-#include "session/presentation/presentation_keys.h"
 #include "slides/live_page.h"
 #include "theme/style_sheet.h"
-#include "window/call_later.h"
 #include "window/forms/form_view.h"
 #include "window/next/asker.h"
 #include "window/next/card.h"
@@ -30,7 +29,9 @@
 #include "window/presenting/wall_cover.h"
 #include "window/presenting/wall_words.h"
 #include "window/stage_view.h"
+#include "window/widgets/banner.h"
 #include "window/widgets/focus_return.h"
+#include "window/widgets/notice_area.h"
 #include "window/widgets/picture_menu.h"
 #include "window/widgets/roles.h"
 
@@ -44,8 +45,6 @@ namespace {
 // Controls have the text size of a diagram in the standard placement.
 constexpr double controlScale =
     slides::standardLabelPoints / drawing::pointsPerPixel / drawing::size::small;
-// What is said in passing can be read, and then it is gone.
-constexpr int toldMilliseconds = 7000;
 constexpr double setUpShare = 0.87;  // Set up has too many controls for that size
 
 }  // namespace
@@ -77,33 +76,34 @@ PresentationWindow::PresentationWindow(Session& session, const Look& windowLook,
     addBars();
     connect(player_, &StopPlayer::changed, this, &PresentationWindow::refresh);
     connect(player_, &StopPlayer::stopChanged, cover_, &PresentationOverlay::wipe);
-    connect(player_, &StopPlayer::stopChanged, told_, &QWidget::hide);
-    connect(&session_, &Session::told, this, &PresentationWindow::say);
-    connect(player_, &StopPlayer::stopChanged, this, [this] {
+    connect(words_, &PresentationText::pageTurned, this, &PresentationWindow::hideMessage);
+    connect(&session_, &Session::told, this,
+            [this](const QString& message) { banner().inform(message); });
+    connect(player_, &StopPlayer::stopChanged, this, [this, &asker] {
+        hideMessage();
+        asker.setOn(false);
         settings_->hide();
         showDiagram();
     });
     connect(&asker, &NextAsker::changed, this, &PresentationWindow::refresh);
     connect(view_, &StageView::menuOpening, this,
             [this](QMenu& menu) { addSlideActions(menu, this); });
-    setUpDelay(toldTimer_, toldMilliseconds, told_, &QWidget::hide);
     connect(&session_, &Session::setUpToggled, this, &PresentationWindow::applySetUp);
     session_.isSettingUp() ? applySetUp() : refresh();
-    say(QString::fromStdString(
-        session::openingHint(player_->presentation(), session::FrontEnd::desktop)));
 }
 
 void PresentationWindow::addBars() {
-    whatIfBar_ = makeWhatIfBar(*this, content_);
+    banner_ = new Banner(this);
+    prompt_ = new BannerRow(this, "lit");
+    prompt_->setObjectName(u"prompt"_s);
+    connect(prompt_, &BannerRow::closed, this, [this] { numbers_->cancel(); });
+    notices_ = new NoticeArea(*static_cast<QBoxLayout*>(layout()), 0,
+                              {makeWhatIfBar(*this, this), prompt_, banner_});
+    notices_->lower();
     toolbar_ = new PresentationToolbar(*this, panelLook_, this);
     toolbar_->stackUnder(cover_);
     toolbar_->followPointer();
     menuMargin_->isSuspended = [this] { return toolbar_->isUnderPointer(); };
-}
-
-session::PresentationMode PresentationWindow::mode() const {
-    using enum session::PresentationMode;
-    return player_->hasStops() ? slide : liveRun;
 }
 
 PresentationWindow::~PresentationWindow() {
@@ -133,12 +133,6 @@ void PresentationWindow::build(NextAsker& asker) {
              {toolbar, {words_, 1}, new SetUpFooter(session_, look_, content_)});
     columnIn(this)->addWidget(content_);
     returnFocusAfterActions(*content_, *view_->stage());
-    told_ = new QLabel(this);
-    told_->setObjectName(u"message"_s);
-    told_->setWordWrap(true);
-    told_->setTextFormat(Qt::PlainText);
-    told_->setAttribute(Qt::WA_TransparentForMouseEvents);
-    told_->hide();
 }
 
 void PresentationWindow::fill(const QScreen& screen) {
@@ -170,7 +164,7 @@ void PresentationWindow::applySize() {
     const QString barStyle = theme::styleSheet(look_.theme(), barScale) +
                              u"QPushButton { icon-size: %1px; }"_s.arg(std::lround(16 * barScale));
     toolbar_->setStyleSheet(barStyle);
-    whatIfBar_->setStyleSheet(barStyle);
+    notices_->setStyleSheet(barStyle);
     refresh();
 }
 
@@ -193,12 +187,10 @@ void PresentationWindow::placeWidgets() {
     if (session_.isSettingUp() || !settings_->isHidden()) column.setSize({0, 0});
     question_->setGeometry(column);
     actionLine_->setGeometry(words_->toWidget(messageArea()));
-    const int margin = height() / 180;
-    const int barWidth = width() - 2 * margin;
-    whatIfBar_->setGeometry(margin, margin, barWidth, whatIfBar_->heightForWidth(barWidth));
 }
 
-// Messages take the footer's place. A live run has none, and its headline must stay visible.
+// The action line takes the footer's place. A live run has none, and its headline must stay
+// visible.
 drawing::Rect PresentationWindow::messageArea() const {
     constexpr double liveTop = 8;
     drawing::Rect area = slides::footerArea(words_->page().size);
@@ -229,7 +221,6 @@ void PresentationWindow::changeZoom(double by) {
 void PresentationWindow::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     applySize();
-    if (!told_->isHidden() && cover_->isHidden()) say(told_->text());
 }
 
 // --- What is seen -------------------------------------------------------------------------------
@@ -238,7 +229,7 @@ void PresentationWindow::applySetUp() {
     commands_->enable(true, false, session_.isSettingUp());
     actionLine_->hide();
     toolbar_->hide();
-    told_->hide();
+    hideMessage();
     settings_->hide();
     showDiagram();
     applySize();
@@ -272,7 +263,7 @@ void PresentationWindow::toggleSpaceTime() {
 }
 
 void PresentationWindow::showNextChart() {
-    told_->hide();
+    hideMessage();
     chart_ = words_->chartAfter(chart_);
     if (!chart_) return showDiagram();
     showsSpaceTime_ = false;
@@ -280,8 +271,13 @@ void PresentationWindow::showNextChart() {
     refresh();
 }
 
-void PresentationWindow::toggleSettings() {
-    settings_->setVisible(settings_->isHidden());
+void PresentationWindow::toggleWhatIf() {
+    player_->beginWhatIf();
+    showSettings(settings_->isHidden());
+}
+
+void PresentationWindow::showSettings(bool isShown) {
+    settings_->setVisible(isShown);
     refresh();
     settings_->isHidden() ? setFocus() : settings_->setFocus();
 }
@@ -301,7 +297,7 @@ drawing::Figure PresentationWindow::slideFigure() const {
 
 void PresentationWindow::copySlide() {
     copyPicture({slideFigure(), look_.theme().kind});
-    say(tr("Slide copied."));
+    banner().inform(tr("Slide copied."));
 }
 
 void PresentationWindow::addSlideActions(QMenu& menu, QWidget* parent) {
@@ -322,7 +318,7 @@ void PresentationWindow::addSlideActions(QMenu& menu, QWidget* parent) {
         },
         parent);
     menu.addSeparator();
-    menu.addAction(commands_->find(u"settings"_s));
+    menu.addAction(commands_->find(u"whatIf"_s));
 }
 
 void PresentationWindow::openSlideMenu(QPoint globalPosition, QWidget* parent) {
@@ -340,17 +336,20 @@ void PresentationWindow::contextMenuEvent(QContextMenuEvent* event) {
     if (!player_->view().isBlack && !cover_->isFrozen()) openSlideMenu(event->globalPos(), this);
 }
 
-void PresentationWindow::selectChoiceAt(QPoint at) {
+void PresentationWindow::clickSlide(QPoint at) {
+    if (session_.isSettingUp() || (cover_->hasPen() && !player_->view().isBlack)) return;
     for (const slides::NumberInput::Choice& choice : numbers_->choices()) {
-        if (!words_->toWidget(choice.area).contains(words_->mapFrom(this, at))) continue;
-        // An item that has the focus would take Enter.
-        view_->stage()->setFocusedMark({});
-        return player_->selectVotes(choice.index);
+        const bool isHit = words_->toWidget(choice.area).contains(words_->mapFrom(this, at));
+        if (isHit && !player_->view().isBlack) return player_->selectVotes(choice.index);
     }
+    commands_->find(u"forward"_s)->trigger();
 }
 
 void PresentationWindow::mousePressEvent(QMouseEvent* event) {
-    if (event->button() == Qt::LeftButton) selectChoiceAt(event->pos());
+    // A click between the controls of a bar or a panel also arrives here.
+    const QWidget* target = childAt(event->pos());
+    const bool isOnSlide = !target || target == words_ || target == cover_;
+    if (event->button() == Qt::LeftButton && isOnSlide) clickSlide(event->pos());
 }
 
 void PresentationWindow::outlineSelectedChoice() {
@@ -360,12 +359,10 @@ void PresentationWindow::outlineSelectedChoice() {
     words_->setOutline(area);
 }
 
-// On a black or frozen screen, only the presenter view shows the number.
+// The presenter view shows the number beside the slide's position.
 void PresentationWindow::showPrompt() {
-    if (!numbers_->isTyping() || cover_->isFrozen() || player_->view().isBlack)
-        return told_->hide();
-    say(QString::fromStdString(numbers_->prompt()));
-    toldTimer_.stop();
+    const bool isShown = &banner() == banner_ && !cover_->isFrozen() && !player_->view().isBlack;
+    prompt_->setText(isShown ? QString::fromStdString(numbers_->prompt()) : QString());
 }
 
 void PresentationWindow::toggleFreeze() {
@@ -376,27 +373,25 @@ QPixmap PresentationWindow::picture() {
     return cover_->isFrozen() || player_->view().isBlack ? content_->grab() : grab();
 }
 
-void PresentationWindow::say(const QString& sentence) {
-    // In a live run, a message is small enough to fit below the headline.
-    const bool isSmall = words_->isLive() && !session_.isSettingUp();
-    const int margin = isSmall ? 2 : height() / 40;
-    QString rules = u"color: %1; background: %2; border-radius: %3px; padding: %3px;"_s.arg(
-        look_.color(Ink::ground).name(), look_.color(Ink::text).name(),
-        QString::number(margin / 2));
-    if (isSmall)
-        rules =
-            u"color: %1; font-size: %2px; font-weight: 600;"_s.arg(look_.color(Ink::accent).name())
-                .arg(std::max(13L, std::lround(16 * slideScale())));
-    told_->setStyleSheet(rules);
-    told_->setAlignment(isSmall ? Qt::AlignCenter : Qt::AlignLeft);
-    told_->setText(sentence);
-    const int wide = static_cast<int>(slides::footerArea(drawing::slideSize).width * slideScale());
-    const int high = told_->heightForWidth(wide);
-    const int bottom = actionLine_->isVisible() && !isSmall ? actionLine_->y() : height() - margin;
-    told_->setGeometry((width() - wide) / 2, bottom - high, wide, high);
-    told_->show();
-    told_->raise();
-    toldTimer_.start();
+Banner& PresentationWindow::banner() {
+    Banner* other = findPrivateBanner ? findPrivateBanner() : nullptr;
+    return other ? *other : *banner_;
+}
+
+void PresentationWindow::hideMessage() {
+    banner_->clear();
+    banner().clear();
+}
+
+void PresentationWindow::closeTools() {
+    session_.diagram().closeForm();
+    for (QWidget* popup = QApplication::activePopupWidget(); popup && popup->close();)
+        popup = popup == QApplication::activePopupWidget() ? nullptr
+                                                           : QApplication::activePopupWidget();
+    sheets_->close();
+    if (actionLine_->isHidden() && settings_->isHidden()) return;
+    actionLine_->hide();
+    showSettings(false);
 }
 
 void PresentationWindow::escape() {
@@ -408,11 +403,11 @@ void PresentationWindow::escape() {
         actionLine_->hide();
         return view_->stage()->setFocus();
     }
-    if (!settings_->isHidden()) return toggleSettings();
-    told_->hide();
+    if (!settings_->isHidden()) return showSettings(false);
+    hideMessage();
     if (showsSpaceTime_ || chart_) return showDiagram();
     if (!question_->isHidden()) return commands_->find(u"askNext"_s)->trigger();
-    player_->view().isExploring ? player_->back() : void(close());
+    player_->view().isWhatIf ? player_->returnToSlide() : void(close());
 }
 
 bool PresentationWindow::eventFilter(QObject* watched, QEvent* event) {

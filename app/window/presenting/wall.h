@@ -2,10 +2,9 @@
 // The audience's window: the slide, its live diagram, and the presenter's tools.
 #pragma once
 
-#include <QLabel>
 #include <QMenu>
-#include <QTimer>
 #include <QWidget>
+#include <functional>
 #include <memory>
 #include <optional>
 
@@ -20,11 +19,14 @@
 namespace lockstep::window {
 
 class ActionLine;
+class Banner;
+class BannerRow;
 class FormView;
 class MenuMargin;
 class SettingsPanel;
 class NextAsker;
 class NextCard;
+class NoticeArea;
 class SpaceTimeView;
 class StageView;
 class PresentationCommands;
@@ -45,7 +47,6 @@ public:
     void fill(const QScreen& screen);
 
     Session& shownSession() { return session_; }
-    session::PresentationMode mode() const;
     StopPlayer& player() { return *player_; }
     PresentationCommands& commands() { return *commands_; }
     StageView& view() { return *view_; }
@@ -62,17 +63,24 @@ public:
     // Offers to copy or save the slide. `parent` is the window that the presenter has clicked in.
     void openSlideMenu(QPoint globalPosition, QWidget* parent);
     void copySlide();
-    // If a poll's choice is at this point of the window, the digits then count its votes.
-    void selectChoiceAt(QPoint at);
+    // A click at this point of the window selects a poll's choice, or else goes forward.
+    void clickSlide(QPoint at);
     // The right margin, or the toolbar's button that was clicked, in global coordinates.
     QRect menuArea() const;
     int toolbarBottom() const;
 
-    void hideMessage() { told_->hide(); }
+    // Where messages go now: the presenter view's banner if `findPrivateBanner` returns it, or else
+    // this window's.
+    Banner& banner();
+    std::function<Banner*()> findPrivateBanner;
+    void hideMessage();
+    // Closes menus, sheets and panels, so that they cannot keep a clicker's keys.
+    void closeTools();
     void toggleSpaceTime();
     // Shows each chart in turn, and then the diagram again.
     void showNextChart();
-    void toggleSettings();
+    // Begins a "what if" with the settings open, or toggles them during one.
+    void toggleWhatIf();
     void toggleFreeze();
     // All words, in parts of their usual size.
     void changeZoom(double by);
@@ -103,9 +111,9 @@ private:
     drawing::Rect messageArea() const;
     void placeWidgets();
     void showDiagram();
+    void showSettings(bool isShown);
     void showPrompt();
     void outlineSelectedChoice();
-    void say(const QString& sentence);
 
     Session& session_;
     const figures::FigureCatalog& figures_;
@@ -126,9 +134,9 @@ private:
     ActionLine* actionLine_ = nullptr;
     PresentationOverlay* cover_ = nullptr;
     PresentationToolbar* toolbar_ = nullptr;
-    QWidget* whatIfBar_ = nullptr;
-    QLabel* told_ = nullptr;
-    QTimer toldTimer_;
+    NoticeArea* notices_ = nullptr;
+    Banner* banner_ = nullptr;
+    BannerRow* prompt_ = nullptr;
     double zoom_ = 1;
     bool showsSpaceTime_ = false;
     std::optional<std::size_t> chart_;

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/presenting/wall_commands.h"
 
+#include <QAbstractSpinBox>
 #include <QApplication>
-#include <QKeyEvent>
+#include <QLineEdit>
 
 #include "window/dialogs/help_pages.h"
 #include "window/next/asker.h"
@@ -27,17 +28,21 @@ PresentationCommands::PresentationCommands(PresentationWindow& audience, Session
     Handlers handlers = windowHandlers();
     handlers.merge(viewHandlers());
     for (const auto& group :
-         session::presentationKeys(session::FrontEnd::desktop, audience.mode())) {
+         session::presentationKeys(session::FrontEnd::desktop, audience.player().mode())) {
         beginGroup(QString::fromStdString(group.title), true);
         for (const session::PresentationKey& command : group.commands)
             addCommand(command, handlers[command.id]);
     }
+    // A focused widget could take these keys from a shortcut, so eventFilter() handles them.
+    for (const QString& id : {u"forward"_s, u"back"_s})
+        find(id)->setShortcuts(QList<QKeySequence>());
     qApp->installEventFilter(this);
 }
 
 PresentationCommands::~PresentationCommands() = default;
 
 void PresentationCommands::shareWith(QWidget* window) {
+    presenter_ = window;
     for (const Command& command : all())
         window->addAction(command.action);
 }
@@ -62,7 +67,13 @@ void PresentationCommands::addCommand(const session::PresentationKey& command,
 PresentationCommands::Handlers PresentationCommands::windowHandlers() {
     PresentationOverlay& cover = audience_.cover();
     DiagramInput& input = audience_.view().input();
-    return {{"askNext", [this] { asker_.toggle(); }},
+    const auto togglePrediction = [this] {
+        audience_.player().beginWhatIf();
+        asker_.toggle();
+    };
+    return {{"forward", [this] { move("forward"); }},
+            {"back", [this] { move("back"); }},
+            {"askNext", togglePrediction},
             {"notes", [this] { Q_EMIT notesAsked(); }},
             {"copySlide", [this] { audience_.copySlide(); }},
             {"export", [this] { Q_EMIT exportAsked(); }},
@@ -71,14 +82,13 @@ PresentationCommands::Handlers PresentationCommands::windowHandlers() {
             {"spotlight", [&] { cover.setSpotlight(true); }},
             {"pen", [&] { cover.setPen(!cover.hasPen()); }},
             {"setUp", [&] { input.toggleSetUp(); }},
-            {"settings", [this] { audience_.toggleSettings(); }},
+            {"whatIf", [this] { audience_.toggleWhatIf(); }},
             {"rename", [&] { input.renameSelection(); }},
             {"type", [this] { audience_.actionLine().open(); }},
             {"world", [&] { input.openClusterMenu(); }},
             {"partition", [&] { input.partition(); }},
             {"part", [&] { input.isolateSelection(); }},
-            {"heal", [&] { input.heal(); }},
-            {"menu", [&] { input.openMenuOfSelection(); }}};
+            {"heal", [&] { input.heal(); }}};
 }
 
 PresentationCommands::Handlers PresentationCommands::viewHandlers() {
@@ -128,13 +138,83 @@ void PresentationCommands::toggleKeys() {
                 1600);
 }
 
+// --- The clicker --------------------------------------------------------------------------------
+
+void PresentationCommands::move(std::string_view id) {
+    isTabbing_ = false;
+    audience_.closeTools();
+    audience_.words().runCommand(id);
+}
+
+// A menu belongs to the window that opened it, but a dialog does not.
+bool PresentationCommands::isInPresentation(const QWidget& widget) const {
+    const QWidget* window = widget.window();
+    while (window->windowType() == Qt::Popup && window->parentWidget())
+        window = window->parentWidget()->window();
+    return window == &audience_ || window == presenter_;
+}
+
+// A control keeps Left and Right only while they lead somewhere in it, so it cannot trap a clicker.
+bool PresentationCommands::belongsToFocus(const QWidget& window, int key) const {
+    if (key == Qt::Key_PageUp || key == Qt::Key_PageDown) return false;
+    const QWidget* focus = window.focusWidget();
+    const auto* field = qobject_cast<const QAbstractSpinBox*>(focus)
+                            ? focus->findChild<QLineEdit*>()
+                            : qobject_cast<const QLineEdit*>(focus);
+    if (field && !field->isVisible()) field = nullptr;
+    const bool isPopup = window.windowType() == Qt::Popup;
+    const bool isSetUp = session_.isSettingUp();
+    if (key != Qt::Key_Left && key != Qt::Key_Right) {
+        const bool isSlide = audience_.player().mode() == session::PresentationMode::slide;
+        const bool hasSheet = audience_.sheets().current() != nullptr;
+        const bool isUsed =
+            key != Qt::Key_Backspace && (key != Qt::Key_Space || focus != audience_.view().stage());
+        return field || isPopup || isSetUp || (isTabbing_ && isUsed && (!isSlide || hasSheet));
+    }
+    const bool isRight = key == Qt::Key_Right;
+    if (isSetUp) return field || isPopup || !audience_.view().stage()->focusedMark().isEmpty();
+    if (field)
+        return field->hasSelectedText() ||
+               field->cursorPosition() != (isRight ? field->text().size() : 0);
+    const auto* menu = qobject_cast<const QMenu*>(&window);
+    if (!menu) return false;
+    return isRight ? menu->activeAction() && menu->activeAction()->menu()
+                   : qobject_cast<const QMenu*>(menu->parentWidget()) != nullptr;
+}
+
+bool PresentationCommands::takeClickerKey(const QWidget& receiver, const QKeyEvent& key) {
+    if (!isInPresentation(receiver)) return false;
+    if (key.key() == Qt::Key_Tab || key.key() == Qt::Key_Backtab) isTabbing_ = true;
+    const auto code = key.key() == Qt::Key_Enter ? Qt::Key_Return : static_cast<Qt::Key>(key.key());
+    const QKeySequence keys(QKeyCombination(key.modifiers() & ~Qt::KeypadModifier, code));
+    const std::string_view id = session::clickerCommand(keys.toString().toStdString());
+    slides::NumberInput& numbers = audience_.numbers();
+    if (id.empty() || (!numbers.isTyping() && belongsToFocus(*receiver.window(), code)))
+        return false;
+    // A key that is held down must not rush through the polls.
+    if (key.isAutoRepeat() || numbers.takeCommand(id, -1)) return true;
+    audience_.hideMessage();
+    move(id);
+    return true;
+}
+
 bool PresentationCommands::eventFilter(QObject* watched, QEvent* event) {
+    auto* widget = qobject_cast<QWidget*>(watched);
+    if (widget && event->type() == QEvent::KeyPress &&
+        takeClickerKey(*widget, *static_cast<QKeyEvent*>(event)))
+        return true;
     if (event->type() == QEvent::KeyRelease && audience_.cover().hasSpotlight()) {
         const auto* key = static_cast<QKeyEvent*>(event);
         if (key->key() == find(u"spotlight"_s)->shortcut()[0].key() && !key->isAutoRepeat())
             audience_.cover().setSpotlight(false);
     }
-    if (event->type() == QEvent::MouseButtonPress) audience_.numbers().cancel();
+    if (event->type() == QEvent::MouseButtonPress) {
+        audience_.numbers().cancel();
+        isTabbing_ = false;
+        // The click that closes a menu must not also go forward.
+        if (QWidget* popup = QApplication::activePopupWidget(); popup && isInPresentation(*popup))
+            popup->setAttribute(Qt::WA_NoMouseReplay);
+    }
     if (event->type() == QEvent::ShortcutOverride && audience_.numbers().isTyping()) {
         // The number has the keyboard, so the focused widget cannot claim Enter or a digit.
         event->ignore();

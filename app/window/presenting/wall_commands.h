@@ -3,7 +3,9 @@
 // presenter's window alike.
 #pragma once
 
+#include <QKeyEvent>
 #include <map>
+#include <string_view>
 
 #include "figures/catalog.h"
 #include "session/presentation/presentation_keys.h"
@@ -31,7 +33,8 @@ Q_SIGNALS:
     void exportAsked();
 
 protected:
-    // Ends the spotlight when its key is released, and keeps other input from a slide number.
+    // Takes the keys that go forward and back before any widget sees them, ends the spotlight when
+    // its key is released, and keeps other input from a slide number.
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
@@ -41,6 +44,10 @@ private:
     Handlers viewHandlers();
     // Without `work`, the deck runs the command.
     void addCommand(const session::PresentationKey& command, std::function<void()> work);
+    bool isInPresentation(const QWidget& widget) const;
+    bool belongsToFocus(const QWidget& window, int key) const;
+    bool takeClickerKey(const QWidget& receiver, const QKeyEvent& key);
+    void move(std::string_view id);
     void toggleProtocolSummary();
     void toggleKeys();
 
@@ -48,6 +55,8 @@ private:
     Session& session_;
     NextAsker& asker_;
     const figures::FigureCatalog& figures_;
+    const QWidget* presenter_ = nullptr;
+    bool isTabbing_ = false;  // the presenter has moved the focus with the keyboard
 };
 
 }  // namespace lockstep::window

@@ -69,13 +69,13 @@ bool PresentationOverlay::eventFilter(QObject* watched, QEvent* event) {
 }
 
 void PresentationOverlay::mousePressEvent(QMouseEvent* event) {
-    if (!hasPen_) return;
+    if (!hasPen_ || isBlack_) return event->ignore();
     const QPointF at = event->position();
     strokes_.push_back({QPointF(at.x() / width(), at.y() / height())});
 }
 
 void PresentationOverlay::mouseMoveEvent(QMouseEvent* event) {
-    if (!hasPen_ || strokes_.empty()) return;
+    if (!hasPen_ || isBlack_ || strokes_.empty()) return;
     const QPointF at = event->position();
     strokes_.back() << QPointF(at.x() / width(), at.y() / height());
     update();

@@ -41,13 +41,13 @@ void PresentationText::setOutline(std::optional<drawing::Rect> area) {
     update();
 }
 
-QTransform PresentationText::slideTransform() const {
+QTransform PresentationText::slideTransform(int menuWidth) const {
     const drawing::Size full = page().size;
     // A menu takes most of the empty side margins before the slide has to scale down.
     const bool usesMargins =
-        menuWidth_ > 0 && !isLive() && slide().layout != lesson::SlideLayout::image;
+        menuWidth > 0 && !isLive() && slide().layout != lesson::SlideLayout::image;
     const double needed = full.width - (usesMargins ? 1.5 * slides::bodyArea(full).x : 0);
-    const double available = width() - menuWidth_;
+    const double available = width() - menuWidth;
     const double scale =
         std::min({available / needed, width() / full.width, height() / full.height});
     return QTransform::fromTranslate((available - full.width * scale) / 2,
@@ -56,7 +56,9 @@ QTransform PresentationText::slideTransform() const {
 }
 
 QRect PresentationText::toWidget(const drawing::Rect& area) const {
-    return slideTransform().mapRect(QRectF(area.x, area.y, area.width, area.height)).toRect();
+    return slideTransform(menuWidth_)
+        .mapRect(QRectF(area.x, area.y, area.width, area.height))
+        .toRect();
 }
 
 void PresentationText::paintEvent(QPaintEvent*) {
@@ -64,10 +66,8 @@ void PresentationText::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     // A menu takes its room from a live run's diagram, and the headline stays as it is.
-    const double fullScale = width() / page().size.width;
     const bool keepsSize = menuWidth_ > 0 && isLive() && chart().marks.empty();
-    painter.setTransform(keepsSize ? QTransform::fromScale(fullScale, fullScale)
-                                   : slideTransform());
+    painter.setTransform(slideTransform(keepsSize ? 0 : menuWidth_));
     theme::FigurePainter(painter, look_.theme()).paint(page(), false);
     if (!outline_) return;
     constexpr double lineWidth = 3;

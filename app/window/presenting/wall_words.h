@@ -35,7 +35,7 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    QTransform slideTransform() const;
+    QTransform slideTransform(int menuWidth) const;
 
     Session& session_;
     const Look& look_;

@@ -58,15 +58,10 @@ function PlayButton({ show: { view }, run }: ControlProps) {
 export function CommonTools({ show, run }: ControlProps) {
     const { view, tools } = show;
     const hasSlides = view.count > 0;
-    const unit = hasSlides ? 'slide' : 'milestone';
+    const unit = view.mode === 'slide' ? 'slide' : 'milestone';
     return (
         <>
-            <IconTool
-                id={hasSlides ? 'back' : 'previous'}
-                icon="back"
-                label={`Previous ${unit}`}
-                run={run}
-            />
+            <IconTool id="back" icon="back" label={`Previous ${unit}`} run={run} />
             <button
                 type="button"
                 class="slide-position"
@@ -79,12 +74,7 @@ export function CommonTools({ show, run }: ControlProps) {
             >
                 {view.position}
             </button>
-            <IconTool
-                id={hasSlides ? 'forward' : 'next'}
-                icon="forward"
-                label={`Next ${unit}`}
-                run={run}
-            />
+            <IconTool id="forward" icon="forward" label={`Next ${unit}`} run={run} />
             {view.isLive && <PlayButton show={show} run={run} />}
             {view.actions.map(({ command, label, tooltip, isEnabled }) => (
                 <button

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A swipe changes slides. On a magnified slide, a finger or the wheel moves the slide instead.
+// A click or a swipe changes slides. On a magnified slide, a finger or the wheel moves the slide instead.
 import { useRef } from 'preact/hooks';
 import type { Show } from './protocol';
 
@@ -19,6 +19,13 @@ export function useGestures({ view, tools, act }: Show) {
         if (tools.zoom) act({ kind: 'pan', by: [x * scale, y * scale] });
     };
     return {
+        onClick({ target }: MouseEvent) {
+            // The engine decides what a click in the diagram means.
+            const isTaken =
+                target instanceof Element && !!target.closest('.canvas, button, .prediction');
+            if (!isTaken && !tools.hasPen && !view.sandbox?.setUp)
+                act({ kind: 'command', id: 'forward' });
+        },
         onWheel(event: FrameEvent<WheelEvent>) {
             // A sideways scroll would otherwise go back in the browser's history.
             if (tools.zoom) event.preventDefault();

@@ -20,20 +20,41 @@ function nameOf({ key, ctrlKey, metaKey, shiftKey }: KeyboardEvent): string {
     return (hasControl ? 'Ctrl+' : '') + (hasShift ? 'Shift+' : '') + name;
 }
 
+// Whether the presenter has moved the focus with the keyboard since the last click or slide.
+let isTabbing = false;
+
+const isInside = (target: EventTarget | null, selector: string) =>
+    target instanceof Element && !!target.closest(selector);
+
+/** A control keeps Left and Right only while they lead somewhere in it, so it cannot trap a clicker. */
+function keepsSidewaysKey({ key, target }: KeyboardEvent, isSetUp: boolean): boolean {
+    if (isInside(target, 'dialog .export')) return true;
+    if (isSetUp) return isInside(target, 'dialog, input, select, [aria-activedescendant]');
+    if (target instanceof HTMLInputElement && target.selectionStart !== null) {
+        const edge = key === 'ArrowLeft' ? 0 : target.value.length;
+        const isAtEdge = target.selectionStart === edge && target.selectionEnd === edge;
+        return !isAtEdge && !isInside(target, '.votes');
+    }
+    return isTabbing && isInside(target, '[role=tab]');
+}
+
 /** Whether the focused control needs this key. A clicker works wherever the focus is. */
-function belongsToControl(
-    { key, target, ctrlKey, metaKey }: KeyboardEvent,
-    isSetUp: boolean,
-): boolean {
+function belongsToControl(event: KeyboardEvent, { mode, sandbox }: Show['view']): boolean {
+    const { key, target, ctrlKey, metaKey, shiftKey } = event;
+    const isSetUp = sandbox?.setUp !== undefined;
     if (['PageDown', 'PageUp', 'F5'].includes(key)) return false;
-    const isIn = (selector: string) => target instanceof Element && !!target.closest(selector);
+    if (['ArrowLeft', 'ArrowRight'].includes(key) && !shiftKey && !ctrlKey && !metaKey)
+        return keepsSidewaysKey(event, isSetUp);
+    const isIn = (selector: string) => isInside(target, selector);
     if (document.querySelector('dialog')) return true;
     if ((ctrlKey || metaKey) && key === 'c' && getSelection()?.toString()) return true;
     if (isIn('.votes input')) return /^(\d|Enter|Backspace|Delete)$/.test(key);
-    if (isIn('input, select')) return key !== 'Escape';
-    if (isIn('[role=tab]') && key.startsWith('Arrow')) return true;
+    if (isIn('input:not([type=checkbox], [type=radio], [type=range])')) return key !== 'Escape';
     if (isSetUp && isIn('.canvas') && key.length === 1) return true;
-    if (isIn('[aria-activedescendant]')) return /^(Enter|Escape|ArrowUp|ArrowDown)$/.test(key);
+    if (!isTabbing && !isSetUp) return false;
+    if (isIn('input, select')) return key !== 'Escape';
+    if (isIn('[aria-activedescendant]'))
+        return key === 'Escape' || (mode !== 'slide' && /^(Enter|ArrowUp|ArrowDown)$/.test(key));
     return isIn('button, a, summary, [role=button]') && (key === ' ' || key === 'Enter');
 }
 
@@ -59,12 +80,15 @@ export function useKeys({ view, act }: Show, run: Run): void {
                 view.prompt !== '' &&
                 ['Enter', 'Escape'].includes(event.key) &&
                 !document.querySelector('dialog, input:focus');
-            if (event.altKey || (!startsNumber && !endsNumber && belongsToControl(event, isSetUp)))
+            if (event.key === 'Tab') isTabbing = true;
+            if (event.altKey || (!startsNumber && !endsNumber && belongsToControl(event, view)))
                 return;
-            const find = (key: string) => store.query('presentationKey', { key, mode: view.mode });
+            const find = (key: string) => store.query('presentationKey', { key });
             const name = nameOf(event);
             const command = find(name) ?? find(name.replace(/^Shift\+(?=.$)/, ''));
-            if (!command || (isSetUp && !command.worksInSetUp)) return;
+            const leavesSetUp = command?.isClicker && /^(Left|Right|Pg\w+)$/.test(name);
+            if (!command || (isSetUp && !command.worksInSetUp && !leavesSetUp)) return;
+            if (command.isClicker) isTabbing = false;
             event.preventDefault();
             // Escape also ends a drag.
             if (event.key !== 'Escape') event.stopPropagation();
@@ -72,6 +96,7 @@ export function useKeys({ view, act }: Show, run: Run): void {
         };
         // A clicked button must not keep the focus, or the clicker's Space would press it again.
         const onMouseDown = (event: MouseEvent) => {
+            isTabbing = false;
             const { target } = event;
             if (!(target instanceof Element) || !target.closest('button:not(dialog *)')) return;
             event.preventDefault();

@@ -47,7 +47,7 @@ export function PredictionCard({ prediction, act }: { prediction: Prediction; ac
                         type="button"
                         class="primary"
                         onClick={() => {
-                            act({ kind: 'command', id: 'menu' });
+                            act({ kind: 'command', id: 'prediction' });
                         }}
                     >
                         {button}

@@ -84,9 +84,7 @@ function PresenterView({ show }: { show: PresenterState & Show }) {
                 </h2>
                 <Slide show={show} />
                 <SlidePrompt view={view} />
-                {!isSetUp && view.mode === 'whatIf' && (
-                    <WhatIfBar show={show} run={run} />
-                )}
+                {!isSetUp && view.mode === 'whatIf' && <WhatIfBar show={show} run={run} />}
                 {view.votes && !panel && (
                     <VoteEntry key={`votes ${view.slideVersion}`} votes={view.votes} />
                 )}
