@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Generates practice problems, and estimates mastery. No Qt.
 add_library(lockstep_practice STATIC
+  answer_days.cpp answer_days.h
   attempt.cpp attempt.h
   check.cpp check.h
   choices.cpp choices.h
@@ -15,6 +16,7 @@ add_library(lockstep_practice STATIC
   round.cpp round.h
   scope.cpp scope.h
   source_map.h
+  stored_problem.cpp stored_problem.h
   value.cpp value.h
   variant.cpp variant.h)
 target_link_libraries(lockstep_practice

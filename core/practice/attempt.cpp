@@ -120,6 +120,7 @@ Variant Attempt::build() {
                ask.sheet.exercise.empty() ? Failure::Kind::error
                                           : Failure::Kind::rejection);
     if (key) variant.key = std::move(*key);
+    const std::vector<lesson::Choice> written = ask.choices;
     try {
         settleChoices(ask, variant.key, *timeline_);
     } catch (Failure& failure) {
@@ -129,6 +130,14 @@ Variant Attempt::build() {
     if (definition_.shufflesChoices) {
         Random random(Digest().add(seed_).add("choice order").value());
         shuffleChoices(ask, variant.key, random);
+    }
+    for (const lesson::Choice& choice : ask.choices) {
+        const auto found =
+            std::find_if(written.begin(), written.end(), [&](const auto& one) {
+                return one.place == choice.place && one.value == choice.value;
+            });
+        variant.choices.push_back(
+            static_cast<std::size_t>(found - written.begin()));
     }
     checkTrials(variant);
     variant.fingerprint = fingerprint(variant);
@@ -266,6 +275,7 @@ Variant Attempt::readPage() {
     variant.lesson = std::move(reading.lesson);
     variant.questionId = question_.id;
     variant.lessonId = question_.lesson;
+    variant.text = std::move(source.text);
     variant.sourceMap = std::move(source.map);
     const lesson::Page& page = variant.lesson.pages.front();
     variant.lesson.meta.title = page.title;

@@ -24,6 +24,9 @@ struct Evidence {
     std::uint32_t fingerprint = 0;  // equal for a repeated problem
     int guessPercent = 0;           // the chance that a blind guess is correct
     bool isCorrect = false;
+    // Where it was given, so that saving it again has no effect. It has no
+    // spaces, and is empty in what releases up to 0.6.0 saved.
+    std::string id = {};
 };
 
 enum class SkillState : std::uint8_t {
@@ -55,7 +58,8 @@ struct Mastery {
 // A skill is mastered at a probability of 0.95, provided that the last two new
 // problems were correct, at least three were in all, and so was the last one
 // from each generator. Only a mistake takes that away; time makes it due.
-// `history` is in order of time, and `sources` have not been asked yet.
+// `history` is in order of time up to `today` (see answer_days.h), and
+// `sources` have not been asked yet.
 Mastery estimateMastery(const std::vector<Evidence>& history,
                         std::vector<SourceRecord> sources, lesson::Day today);
 

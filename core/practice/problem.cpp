@@ -16,22 +16,6 @@ namespace lockstep::practice {
 
 namespace {
 
-bool solveProblem(Problem& problem, const Catalog& catalog) {
-    std::vector<Fault> faults;
-    const std::size_t page = problem.place.first;
-    auto run = lesson::openPage(problem.lesson, page, catalog, faults);
-    if (!run) return false;
-    lesson::PagePlayer player(problem.lesson, page, std::move(run));
-    while (player.forward()) {
-    }
-    for (const lesson::PagePlayer::Question& question : player.questions()) {
-        if (question.piece != problem.place.second || !question.key) continue;
-        problem.key = *question.key;
-        return true;
-    }
-    return false;
-}
-
 // Different scripts can put a node in the same situation.
 std::uint32_t fingerprintOfView(const exercises::NodeView& node) {
     Digest digest;
@@ -53,6 +37,8 @@ std::optional<Problem> makeRuleProblem(const Source& source, std::uint64_t seed,
     if (!round) return {};
     Problem problem{std::move(round->lesson), {0, round->piece}};
     if (!solveProblem(problem, catalog)) return {};
+    problem.kind = Problem::Kind::round;
+    problem.text = std::move(round->text);
     problem.fingerprint = fingerprintOfView(problem.key.sheet->node);
     for (const auto& [item, rule] : round->otherRules)
         problem.otherSources[item] = sourceIdOf(*source.role, rule);
@@ -140,6 +126,22 @@ std::string Problem::sourceToBlame(const std::string& answer) const {
     return first;
 }
 
+bool solveProblem(Problem& problem, const Catalog& catalog) {
+    std::vector<Fault> faults;
+    const std::size_t page = problem.place.first;
+    auto run = lesson::openPage(problem.lesson, page, catalog, faults);
+    if (!run) return false;
+    lesson::PagePlayer player(problem.lesson, page, std::move(run));
+    while (player.forward()) {
+    }
+    for (const lesson::PagePlayer::Question& question : player.questions()) {
+        if (question.piece != problem.place.second || !question.key) continue;
+        problem.key = *question.key;
+        return true;
+    }
+    return false;
+}
+
 std::optional<Problem> makeProblem(const Source& source, std::uint64_t seed,
                                    const Catalog& catalog) {
     std::optional<Problem> problem;
@@ -149,11 +151,15 @@ std::optional<Problem> makeProblem(const Source& source, std::uint64_t seed,
         problem = {
             *source.fixed, source.mark.place, {}, fingerprintOf(source.mark)};
         if (!solveProblem(*problem, catalog)) return {};
+        problem->kind = Problem::Kind::fixed;
+        if (source.fixedFile) problem->text = source.fixedFile->text;
     } else if (auto variant = Sampler(source.question, seed, catalog).next()) {
         problem = {std::move(variant->lesson),
                    {0, variant->piece},
                    std::move(variant->key),
                    static_cast<std::uint32_t>(variant->fingerprint)};
+        problem->text = std::move(variant->text);
+        problem->choices = std::move(variant->choices);
     }
     if (!problem) return {};
     const lesson::Ask& ask = problem->ask();

@@ -8,6 +8,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "catalog/catalog.h"
 #include "exercises/registry.h"
@@ -26,6 +27,7 @@ struct Source {
     std::size_t rule = 0;
     std::shared_ptr<const lesson::Lesson> fixed = {};
     lesson::AskedMark mark = {};  // of the question in `fixed`
+    std::shared_ptr<const lesson::LessonFile> fixedFile = {};
 };
 
 std::string sourceIdOf(const exercises::Role& role, std::size_t rule);
@@ -37,6 +39,9 @@ std::uint32_t fingerprintOf(const lesson::AskedMark& question);
 int guessPercentOf(lesson::AskKind kind, std::size_t choices);
 
 struct Problem {
+    // These numbers are saved.
+    enum class Kind : std::uint8_t { variant = 0, round = 1, fixed = 2 };
+
     lesson::Lesson lesson;
     lesson::PieceKey place;
     lesson::AnswerKey key = {};
@@ -44,6 +49,9 @@ struct Problem {
     int guessPercent = 0;
     // By item id, the source that a mistake in that item counts against.
     std::map<std::string, std::string> otherSources = {};
+    Kind kind = Kind::variant;
+    std::string text = {};                  // `lesson` as a file
+    std::vector<std::size_t> choices = {};  // Variant::choices
 
     const lesson::Ask& ask() const;
     // From 0 to 1. Only fill-in and mark questions earn partial credit.
@@ -51,6 +59,9 @@ struct Problem {
     // Empty unless all the mistakes belong to other sources.
     std::string sourceToBlame(const std::string& answer) const;
 };
+
+// Plays the lesson to find `key`. Returns false if that fails.
+bool solveProblem(Problem& problem, const Catalog& catalog);
 
 // The same seed gives the same problem. Nothing if the source has errors.
 std::optional<Problem> makeProblem(const Source& source, std::uint64_t seed,

@@ -34,6 +34,8 @@ struct Variant {
     // A hash of what the student sees, ignoring the order of the choices.
     std::uint64_t fingerprint = 0;
     SourceMap sourceMap;  // from places in `lesson` to the practice file
+    std::string text;     // `lesson` as a file, with all its choices
+    std::vector<std::size_t> choices;  // where each choice is in `text`
 
     const lesson::Ask& ask() const;
     // The correct answer as plain text: "3", "S2" or "first; second".
