@@ -10,7 +10,7 @@ add_library(lockstep_window STATIC
     forms/field_editor.cpp forms/form_menu.cpp forms/form_popup.cpp forms/form_view.cpp forms/hosted_popups.cpp
     forms/form_fields.cpp forms/form_widget.cpp forms/in_place_editor.cpp
     learn/card.cpp learn/course_view.cpp learn/learn_page.cpp learn/overview.cpp
-    learn/scenes.cpp learn/search_page.cpp learn/skill_list.cpp learn/summary_view.cpp learn/words.cpp
+    learn/scenes.cpp learn/search_page.cpp learn/set_rows.cpp learn/skill_list.cpp learn/summary_view.cpp learn/words.cpp
     lesson/ask_card.cpp lesson/choice.cpp lesson/condition_row.cpp lesson/feedback_card.cpp
     lesson/flow_layout.cpp lesson/footer.cpp lesson/goal_card.cpp lesson/page.cpp lesson/panel.cpp
     lesson/answer_view.cpp lesson/task_bar.cpp lesson/watcher.cpp

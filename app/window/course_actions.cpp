@@ -14,6 +14,7 @@
 
 #include "platform/platform.h"
 #include "session/lesson/lesson_status.h"
+#include "session/study/set_store.h"
 #include "window/author/author.h"
 #include "window/grade/grade_window.h"
 #include "window/hand_in/confirm_forfeit.h"
@@ -123,7 +124,7 @@ void CourseActions::study(const session::StudyAction& action) {
     if (action.kind == Kind::lesson)
         return Q_EMIT lessonRequested(QString::fromStdString(action.target));
     if (action.kind == Kind::setUpExam) return setUpExam(action.course);
-    // Ctrl+R must not discard a set that is in progress.
+    // Ctrl+R must not interrupt a set that is in progress.
     const bool isAnyPractice = action.kind == Kind::practice && action.course.empty();
     if (isAnyPractice && parts_.study.page().isVisible()) return;
     Q_EMIT studyPageRequested();
@@ -149,10 +150,22 @@ void CourseActions::setUpExam(const std::string& course) {
         },
         Qt::QueuedConnection);
     connect(
-        setup, &ExamSetup::resumed, this,
-        [this] {
+        setup, &ExamSetup::examChosen, this,
+        [this](const session::StudyAction& action) {
             parts_.sheets.close();
-            study({session::StudyAction::Kind::openExam});
+            study(action);
+        },
+        Qt::QueuedConnection);
+    connect(
+        setup, &ExamSetup::discarded, this,
+        [this, course] {
+            // Working on it would save it again.
+            const session::ProblemSet& open = parts_.study.controller().set();
+            if (parts_.study.isVisible() &&
+                !session::loadSet(parts_.lessons.shelf(), open.isExam, open.id))
+                study({session::StudyAction::Kind::leave, course});
+            if (parts_.learn.isVisible()) parts_.learn.refresh();
+            setUpExam(course);
         },
         Qt::QueuedConnection);
     parts_.sheets.open(tr("Practice exam"), {}, setup, 860)->focusFirst();

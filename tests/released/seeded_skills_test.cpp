@@ -62,6 +62,8 @@ struct SavedData {
     std::string path;
     std::size_t correct = 0;
     std::size_t missed = 0;
+    std::size_t sources = correct + missed;  // practice can ask a source more than once
+    std::vector<std::string> mastered = {};
 
     friend std::ostream& operator<<(std::ostream& out, const SavedData& saved) {
         return out << saved.path;
@@ -69,9 +71,13 @@ struct SavedData {
 };
 
 std::vector<SavedData> allSavedData() {
-    return {{"0.2.0/home/progress", 28, 5}, {"0.3.0/home/progress", 1, 8},
-            {"0.4.0/home/progress", 35, 9}, {"0.4.0/browser/lockstep-progress.txt", 17, 7},
-            {"0.5.0/home/progress", 2, 2},  {"0.5.0/browser/lockstep-progress.txt", 0, 3}};
+    return {{"0.2.0/home/progress", 28, 5},
+            {"0.3.0/home/progress", 1, 8},
+            {"0.4.0/home/progress", 35, 9},
+            {"0.4.0/browser/lockstep-progress.txt", 17, 7},
+            {"0.5.0/home/progress", 2, 2},
+            {"0.5.0/browser/lockstep-progress.txt", 0, 3},
+            {"0.6.0/home/progress", 4, 1, 3, {"scale/concurrency"}}};
 }
 
 class SkillsOfARelease : public SeededSkills, public ::testing::WithParamInterface<SavedData> {
@@ -80,16 +86,17 @@ protected:
         shelf.addPack(lesson::readPack(compat / "0.5.0/home/packs/cs-500").pack);
         const fs::path saved = compat / GetParam().path;
         if (fs::is_directory(saved)) return fs::copy(saved, folder);
-        ASSERT_TRUE(importProgress(shelf, readFile(saved)).succeeded);
+        ASSERT_TRUE(importProgress(shelf, testing::readFile(saved)).succeeded);
     }
 
     void expectEachAnswerOnce() {
-        std::multiset<std::string> all;
-        for (const auto& source : results())
-            all.insert(source.second);
-        EXPECT_EQ(all.count("+"), GetParam().correct);
-        EXPECT_EQ(all.count("-"), GetParam().missed);
-        EXPECT_EQ(all.size(), GetParam().correct + GetParam().missed);
+        const std::map<std::string, std::string> bySource = results();
+        std::multiset<char> all;
+        for (const auto& source : bySource)
+            all.insert(source.second.begin(), source.second.end());
+        EXPECT_EQ(all.count('+'), GetParam().correct);
+        EXPECT_EQ(all.count('-'), GetParam().missed);
+        EXPECT_EQ(bySource.size(), GetParam().sources);
     }
     std::vector<grading::Score> scores() const {
         std::vector<grading::Score> all;
@@ -101,13 +108,15 @@ protected:
 
 TEST_P(SkillsOfARelease, EachAnswerCountsOnceAndEachMistakeNeedsWork) {
     expectEachAnswerOnce();
+    std::vector<std::string> mastered;
     for (const session::SkillProgress& skill : skills()) {
         const practice::Mastery& mastery = skill.mastery;
         EXPECT_EQ(mastery.answered, skill.history.size()) << skill.skill.id;
         EXPECT_EQ(mastery.state == SkillState::needsWork, mastery.correct < mastery.answered)
             << skill.skill.id;
-        EXPECT_NE(mastery.state, SkillState::mastered) << skill.skill.id;
+        if (mastery.state == SkillState::mastered) mastered.push_back(skill.skill.id);
     }
+    EXPECT_EQ(mastered, GetParam().mastered);
     const std::string seeded = exportProgress(shelf);
     ++today;
     EXPECT_THAT(planOverview(book).title, ::testing::EndsWith(" work"));
@@ -130,7 +139,7 @@ TEST_P(SkillsOfARelease, PracticeChangesNoOldFileOrScore) {
     // A file's time decides which lesson Continue opens.
     std::map<fs::path, std::pair<std::string, fs::file_time_type>> files;
     for (const fs::path& file : shelf.files().list(folder))
-        files[file] = {readFile(file), fs::last_write_time(file)};
+        files[file] = {testing::readFile(file), fs::last_write_time(file)};
     const std::vector<grading::Score> before = scores();
     const auto seeded = results();
 
@@ -149,7 +158,7 @@ TEST_P(SkillsOfARelease, PracticeChangesNoOldFileOrScore) {
     EXPECT_NE(results(), seeded);
     EXPECT_EQ(scores(), before);
     for (const auto& [file, saved] : files) {
-        EXPECT_EQ(readFile(file), saved.first) << file;
+        EXPECT_EQ(testing::readFile(file), saved.first) << file;
         EXPECT_TRUE(fs::last_write_time(file) == saved.second) << file;
     }
 }

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "session/library/progress_archive.h"
+#include "session/study/skill_log.h"
 #include "session/task/sheet_text.h"
 #include "study/student.h"
 

@@ -6,7 +6,9 @@
 
 #include <filesystem>
 #include <functional>
+#include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "exercises/checking.h"
@@ -18,10 +20,12 @@ namespace lockstep::session {
 
 class Student {
 public:
-    explicit Student(std::uint64_t seed)
+    // Students with the same seed share their progress folder, like two windows.
+    explicit Student(std::uint64_t seed, std::shared_ptr<io::SavedFiles> files = nullptr)
         : folder(std::filesystem::temp_directory_path() /
                  ("lockstep-student-" + std::to_string(getpid()) + '-' + std::to_string(seed))),
-          random(seed) {}
+          random(seed),
+          shelf(folder, std::move(files), LessonShelf::Listing::frontMatter) {}
     Student(const Student&) = delete;
     Student& operator=(const Student&) = delete;
     ~Student() {
@@ -129,7 +133,7 @@ public:
     Random random;
     lesson::Day today = 21000;
     const Catalog catalog = allTopics();
-    LessonShelf shelf{folder, {}, LessonShelf::Listing::frontMatter};
+    LessonShelf shelf;
     SkillBook book{shelf, [this] { return today; }};
     Simulation simulation{catalog};
     PageController page{simulation, [] { return true; }};

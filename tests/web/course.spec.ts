@@ -138,7 +138,7 @@ test.describe('on a phone', () => {
         const url = await publish(writePack());
         await page.goto(`${url}#/course/cs451`);
         await page.getByRole('link', { name: 'Practice', exact: true }).click();
-        await expect(page).toHaveURL(/#\/practice\/cs451$/);
+        await expect(page).toHaveURL(/#\/practice\/cs451\?set=\w+$/);
         const sizes = new Set<number>();
         for (let round = 1; round <= 3; ++round) {
             const size = Number(/\d/.exec(await page.locator('#question').innerText()));

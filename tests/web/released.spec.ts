@@ -147,6 +147,19 @@ test('a comparison shared by 0.6.0 opens with the same results', async ({ page }
     );
 });
 
+test('the skills and the exam of 0.6.0 are restored', async ({ page }) => {
+    await useStorageOf(page, '0.6.0');
+    await page.goto('#/course/scale');
+    const skill = page.locator('.skills a[href$="scale%2Fconcurrency"]');
+    await expect(skill).toContainText('Needs work');
+    await expect(skill).toContainText('1 of 2 correct');
+    await page.getByRole('link', { name: 'Resume exam' }).click();
+    await new Student(page, 'mouse').continueToTask();
+    await expect(page.locator('header')).toContainText('1 of 5');
+    await expect(page.getByRole('timer')).toHaveCount(0);
+    await expect(page.getByLabel('Your answer')).toHaveValue('12');
+});
+
 test('each learner keeps an order of choices of their own', async ({ page }) => {
     const orderFor = async (seed: string) => {
         await page.evaluate((value) => {

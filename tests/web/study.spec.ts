@@ -14,7 +14,7 @@ const savedAnswers = (page: Page) =>
     page.evaluate(() =>
         Object.entries<string>(localStorage)
             .filter(([key]) => key.includes('/skill.'))
-            .flatMap(([, value]) => value.trim().split('\n').slice(1))
+            .flatMap(([, value]) => value.match(/^\d+ [lpe] .*/gm) ?? [])
             .sort(),
     );
 
@@ -58,20 +58,104 @@ test('an exam survives a reload, and explains its mistakes only at the end', asy
     await expect(page.locator('.skills')).toContainText('Needs work');
 });
 
-test('a timed exam ends by itself, and runs in one tab at a time', async ({ page, context }) => {
+test('a timed exam ends by itself, in both of its tabs', async ({ page, context }) => {
     await page.goto('#/new-exam/ring');
     await page.getByLabel('Use a timer').check();
     await press(page, 'Start exam');
     await expect(page.getByRole('timer')).toHaveText(/:5\d left/);
     const other = await context.newPage();
     await other.addInitScript(() => {
-        const key = 'lockstep/progress/exam.txt';
+        const key = Object.keys(localStorage).find((name) => name.includes('/exam.')) ?? '';
         const saved = localStorage.getItem(key) ?? '';
-        localStorage.setItem(key, saved.replace(/\d+(?=\W+ring)/, '2'));
+        localStorage.setItem(key, saved.replace(/(?<=\topen\t\d+\t)\d+/, '2'));
     });
     await other.goto('#/exam');
-    await expect(page).toHaveURL(/#\/course\/ring$/);
     await expect(other.getByText('Time is up.')).toBeVisible();
+    await expect(page.getByText('Time is up.')).toBeVisible();
+});
+
+test('two tabs add to one exam, and count its answers once', async ({ page, context }) => {
+    await page.goto('#/new-exam/ring');
+    await press(page, 'Start exam');
+    await answerProblem(page);
+    const other = await context.newPage();
+    await other.goto(page.url());
+    await answerProblem(other);
+    await press(other, 'Finish or pause');
+    await press(page, 'Finish or pause', 'Finish and see results');
+    for (const tab of [page, other])
+        await expect(tab.getByRole('heading', { level: 1 })).toContainText('of 2 points');
+    expect(await savedAnswers(other)).toHaveLength(2);
+});
+
+test('exams are a history that can be exported, and discarding asks first', async ({ page }) => {
+    await page.goto('#/new-exam/ring');
+    await press(page, 'Start exam');
+    await answerProblem(page);
+    await press(page, 'Finish or pause', 'Finish and see results');
+    const score = await page.getByRole('heading', { level: 1 }).innerText();
+    await page.goto('#/new-exam/raft');
+    await press(page, 'Start exam');
+    await expect(page.locator('.lesson')).toBeVisible();
+    await page.goto('#/');
+    const [download] = await Promise.all([
+        page.waitForEvent('download'),
+        press(page, 'Menu', 'Export progress'),
+    ]);
+    await page.evaluate(() => {
+        localStorage.clear();
+    });
+    await page.reload();
+    await press(page, 'Menu');
+    await page.locator('input[type=file]').setInputFiles(await download.path());
+    await expect(page.getByText('Imported your progress in 2 exams.')).toBeVisible();
+    await press(page, 'Close');
+    for (const address of ['#/', '#/course/raft', '#/new-exam/raft']) {
+        await page.goto(address);
+        await expect(page.getByRole('group', { name: 'Unfinished exam: Raft' })).toBeVisible();
+    }
+    await expect(page.locator('main .primary')).toHaveText('Resume exam');
+    await expectAccessible(page);
+    await press(page, 'Discard…', 'Cancel', 'Discard…', 'Discard exam');
+    await expect(button(page, 'Start exam')).toBeVisible();
+    await page.reload();
+    await expect(link(page, 'View results')).toBeVisible();
+    await expect(link(page, 'Resume exam')).toHaveCount(0);
+    await link(page, 'View results').click();
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(score);
+});
+
+test('practice survives a reload, Back, and the lesson of a mistake', async ({ page }) => {
+    await page.goto('#/course/scale');
+    await page.locator('.skills a[href$="scale%2Fconcurrency"]').click();
+    const student = new Student(page, 'mouse');
+    await student.continueToTask();
+    await press(page, 'I’m not sure, show me');
+    await student.continueToTask();
+    await press(page, 'Continue');
+    await student.continueToTask();
+    await page.getByLabel('Your answer').fill('12');
+    const expectSamePlace = async () => {
+        await student.continueToTask();
+        await expect(page.locator('header')).toContainText('2 of 5');
+        await expect(page.getByLabel('Your answer')).toHaveValue('12');
+    };
+    await page.reload();
+    await expectSamePlace();
+    await page.goBack();
+    await link(page, 'Resume practice').click();
+    await expectSamePlace();
+
+    await press(page, 'End practice');
+    await page.getByRole('link', { name: /^Lesson: / }).click();
+    await expect(page.locator('.lesson')).toBeVisible();
+    await page.goBack();
+    await expect(button(page, 'Explain and run')).toHaveCount(1);
+    await page.goto('#/course/scale');
+    await link(page, 'Review mistakes').click();
+    await page.reload();
+    await expect(button(page, 'Explain and run')).toHaveCount(1);
+    expect(await savedAnswers(page)).toHaveLength(1);
 });
 
 test('the clock leaves a half-typed blank alone', async ({ page }) => {
@@ -96,7 +180,8 @@ test('practice in two tabs adds up, and can be exported', async ({ page, context
     await page.goto('#/course/raft');
     await page.locator('.skills a').first().click();
     const other = await context.newPage();
-    await other.goto(page.url());
+    await other.goto('#/course/raft');
+    await other.locator('.skills a').last().click();
     await new Student(other, 'mouse').continueToTask();
     await answerProblem(page);
     await answerProblem(other);

@@ -216,7 +216,7 @@ std::vector<ScreenWalk::Move> ScreenWalk::studyMoves() {
         trigger("exam");
         activate();
         QPushButton* button = buttonIn(window->sheet(), u"Start exam"_s);
-        clickOn(button ? button : buttonIn(window->sheet(), u"Discard it and start"_s));
+        clickOn(button ? button : buttonIn(window->sheet(), u"Start a new exam"_s));
         study().startExam({{"raft"}}, random_.next());
         return true;
     };
@@ -225,7 +225,7 @@ std::vector<ScreenWalk::Move> ScreenWalk::studyMoves() {
         const std::string entered = examWork_;
         trigger("exam");
         activate();
-        clickOn(buttonIn(window->sheet(), u"Resume unfinished exam"_s));
+        clickOn(buttonIn(window->sheet(), u"Resume exam"_s));
         finishInput();
         EXPECT_EQ(work().at("study"), entered);
         return true;

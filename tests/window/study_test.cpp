@@ -3,8 +3,10 @@
 #include <QCheckBox>
 #include <QDir>
 #include <QLineEdit>
+#include <QMessageBox>
 #include <fstream>
 
+#include "session/study/set_list.h"
 #include "window/learn/learn_page.h"
 #include "window/lesson_steps.h"
 #include "window/opened_window.h"
@@ -189,6 +191,61 @@ TEST_F(StudyScreens, AnExamLeadsFromItsOptionsToTheExplanationOfAMistake) {
     EXPECT_EQ(page().controller().task().answer().typed, "987654");
     press(u"Back to results"_s);
     EXPECT_EQ(window->focusWidget()->objectName(), name);
+}
+
+TEST_F(StudyScreens, AnUnfinishedExamIsOfferedEverywhereAndIsDiscardedOnlyAfterAQuestion) {
+    study().startExam({{"raft"}}, 1);
+    const std::uint32_t problem = study().entry().fingerprint;
+    for (const QString& course : {QString(), u"raft"_s}) {
+        window->showLessons(course);
+        press(u"Resume exam"_s);
+        EXPECT_TRUE(page().isVisible());
+        EXPECT_EQ(study().entry().fingerprint, problem);
+    }
+    showRaft();
+    press(u"Practice exam…"_s);
+    const QPushButton* resume = buttonIn(window->sheet(), u"Resume exam"_s);
+    ASSERT_NE(resume, nullptr);
+    EXPECT_EQ(resume->property("role"), u"primary"_s);
+    EXPECT_EQ(window->focusWidget(), resume);
+    for (const QString& reply : {u"Cancel"_s, u"Discard exam"_s}) {
+        EXPECT_EQ(session::listExams(screen().book()).unfinished.size(), 1U);
+        press(u"Discard…"_s);
+        auto* question = window->sheet()->findChild<QMessageBox*>();
+        ASSERT_NE(question, nullptr);
+        buttonIn(question, reply)->click();
+        settle();
+        QApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+    }
+    EXPECT_EQ(session::listExams(screen().book()).unfinished.size(), 0U);
+    EXPECT_EQ(buttonIn(window.get(), u"Resume exam"_s), nullptr);
+    EXPECT_NE(buttonIn(window->sheet(), u"Start exam"_s), nullptr);
+}
+
+TEST_F(StudyScreens, TheExamDialogReopensEarlierResults) {
+    study().startExam({{"ring"}}, 1);
+    study().start({session::StudyAction::Kind::finishExam}, 0);
+    const std::string finished = study().set().id;
+    showRaft();
+    press(u"Practice exam…"_s);
+    press(u"Start exam"_s);
+    showRaft();
+    press(u"Practice exam…"_s);
+    press(u"View results"_s);
+    EXPECT_TRUE(screen().isVisible());
+    EXPECT_EQ(study().set().id, finished);
+}
+
+TEST_F(StudyScreens, TheMistakesAreStillThereAfterTheirLesson) {
+    ASSERT_TRUE(startStudy(*window, {session::StudyAction::Kind::practice, "raft"}, 1));
+    readToTask(page());
+    revealAnswer(page());
+    press(u"End practice"_s);
+    press(QString::fromStdString(study().summary().mistakes.at(0).lesson.label));
+    ASSERT_TRUE(window->isInWorkspace());
+    window->lessonPanel().showLessons();
+    press(u"Review mistakes"_s);
+    EXPECT_NE(buttonIn(&screen(), u"Explain and run"_s), nullptr);
 }
 
 TEST_F(StudyScreens, TheDiagramHidesWhatWouldAnswerTheQuestion) {

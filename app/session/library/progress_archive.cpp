@@ -9,16 +9,21 @@
 //     ...
 //     end
 //
-// The skills (skill_log.h) follow "end", where older releases stop reading.
+// The skills (skill_log.h), exams and practice sets (set_store.h) follow "end", where older
+// releases stop reading. Two more lines, "study" and "end study", show that this part is complete.
 #include "session/library/progress_archive.h"
 
+#include <algorithm>
+#include <limits>
 #include <map>
 #include <sstream>
+#include <vector>
 
 #include "base/message.h"
 #include "base/text.h"
 #include "lesson/review.h"
 #include "session/lesson/lesson_status.h"
+#include "session/study/set_store.h"
 #include "session/study/skill_log.h"
 
 namespace lockstep::session {
@@ -38,8 +43,8 @@ bool isArchived(std::string_view name) {
 
 bool holdsProgress(std::string_view contents) { return contents.starts_with("lockstep progress "); }
 
-// Returns an error message, which is empty on success.
-std::string readArchive(std::string_view archive, ArchiveFiles& files) {
+// `study` gets the lines after "end". Returns an error message, which is empty on success.
+std::string readArchive(std::string_view archive, ArchiveFiles& files, std::string& study) {
     constexpr std::string_view byteOrderMark = "\xEF\xBB\xBF";
     if (archive.size() > maxArchiveMegabytes << 20) {
         return text::message("This file is larger than {limit} MB, so it is not a progress file.",
@@ -57,7 +62,12 @@ std::string readArchive(std::string_view archive, ArchiveFiles& files) {
         return "This is not a progress file. Choose a file that was saved with Export progress.";
     std::string* contents = nullptr;
     for (std::size_t number = 2; nextLine(); ++number) {
-        if (line == "end") return {};
+        if (line == "end") {
+            while (nextLine())
+                study += line + '\n';
+            if (study.starts_with("study\n") && study.find("\nend study\n") == study.npos) break;
+            return {};
+        }
         const bool isName = line.starts_with(filePrefix);
         if (isName && isArchived(line.substr(filePrefix.size()))) {
             contents = &files[line.substr(filePrefix.size())];
@@ -69,6 +79,19 @@ std::string readArchive(std::string_view archive, ArchiveFiles& files) {
         }
     }
     return "This progress file is incomplete. Export it again.";
+}
+
+std::string describeImport(std::size_t lessons, const std::vector<ProblemSet>& sets,
+                           bool hasSkills) {
+    const auto exams =
+        std::count_if(sets.begin(), sets.end(), [](const ProblemSet& set) { return set.isExam; });
+    std::vector<std::string> parts;
+    if (lessons > 0) parts.push_back(text::count(lessons, "lesson"));
+    if (exams > 0) parts.push_back(text::count(exams, "exam"));
+    if (!parts.empty())
+        return text::message("Imported your progress in {parts}.", {{"parts", text::list(parts)}});
+    return hasSkills || !sets.empty() ? "Imported your practice results."
+                                      : "This file contains no lesson progress.";
 }
 
 }  // namespace
@@ -90,18 +113,26 @@ std::string exportProgress(const LessonShelf& shelf) {
         if (!contents.empty())
             archive << filePrefix << path.filename().string() << '\n' << contents;
     }
-    return archive.str() + "end\n" + exportEvidence(shelf);
+    archive << "end\n";
+    const std::string study = exportEvidence(shelf) + exportSets(shelf);
+    if (!study.empty()) archive << "study\n" << study << "end study\n";
+    return archive.str();
 }
 
 ImportResult importProgress(const LessonShelf& shelf, std::string_view archive) {
     ArchiveFiles files;
-    std::string error = readArchive(archive, files);
+    std::string study;
+    std::string error = readArchive(archive, files, study);
     if (!error.empty()) return {false, error};
 
     const std::filesystem::path& folder = shelf.progressFolder();
     if (const auto imported = files.extract(std::string(reviewName)))
         lesson::saveReview(shelf.store(), lesson::Review::read(imported.mapped()));
-    const bool hasSkills = importEvidence(shelf, archive);
+    const bool hasSkills = importEvidence(shelf, study);
+    const std::vector<ProblemSet> sets = importSets(shelf, study);
+    // An exam that was finished on one device can have gained answers from the other. They have
+    // their own days, so none of them is today's.
+    recordAnswers(shelf, sets, std::numeric_limits<lesson::Day>::max());
     std::size_t count = 0;
     for (const auto& one : shelf.startedLessons()) {
         const auto found =
@@ -125,10 +156,7 @@ ImportResult importProgress(const LessonShelf& shelf, std::string_view archive) 
         return {false, text::message("The imported progress is not saved yet. {error}",
                                      {{"error", failure->message()}})};
     }
-    if (count == 0 && hasSkills) return {true, "Imported your practice results."};
-    if (count == 0) return {true, "This file contains no lesson progress."};
-    return {true, text::message("Imported your progress in {lessons}.",
-                                {{"lessons", text::count(count, "lesson")}})};
+    return {true, describeImport(count, sets, hasSkills)};
 }
 
 }  // namespace lockstep::session

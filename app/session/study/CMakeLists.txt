@@ -3,6 +3,10 @@
 target_sources(lockstep_session PRIVATE
     earlier_answers.cpp
     problem_set.cpp
+    set_file.cpp
+    set_list.cpp
+    set_problems.cpp
+    set_store.cpp
     skill_book.cpp
     skill_log.cpp
     study_controller.cpp

@@ -65,7 +65,8 @@ bool EarlierAnswers::collectLesson(SkillProgress& skill,
         skill.sources.push_back({.id = practice::sourceIdOf(id, mark),
                                  .lessonId = id,
                                  .fixed = {shown, &shown->lesson},
-                                 .mark = mark});
+                                 .mark = mark,
+                                 .fixedFile = {shown, &shown->file}});
     }
     return hasMet;
 }
@@ -88,6 +89,7 @@ void EarlierAnswers::collectQuestion(const lesson::Outline& outline, std::size_t
     if (!missed || missed->right == 0) return;
     answer.origin = practice::Evidence::Origin::practice;
     answer.isCorrect = true;
+    answer.id = source + "/review";
     found_.push_back(answer);
 }
 

@@ -2,25 +2,15 @@
 #include "session/study/problem_set.h"
 
 #include <algorithm>
-#include <cstdlib>
 #include <map>
 #include <utility>
 
 #include "base/message.h"
 #include "base/text.h"
-#include "io/record_file.h"
 
 namespace lockstep::session {
 
 namespace {
-
-constexpr const char* examFileName = "exam.txt";
-constexpr std::size_t examMinutesPerProblem = 2;
-
-std::uint32_t examNumber(const std::string& field, std::uint32_t limit = UINT32_MAX) {
-    return static_cast<std::uint32_t>(
-        std::min<unsigned long long>(std::strtoull(field.c_str(), nullptr, 10), limit));
-}
 
 // From 0 for the source that was asked last, to 1 for one that never was.
 double stalenessOf(const SkillProgress& skill, std::size_t source) {
@@ -92,39 +82,37 @@ std::vector<const SkillProgress*> examinedSkills(const std::vector<SkillProgress
 
 }  // namespace
 
-ProblemSet loadExam(const LessonShelf& shelf) {
-    ProblemSet exam{.isExam = true};
-    for (const io::Record& line :
-         io::decodeRecords(shelf.files().read(shelf.progressFolder() / examFileName, examFormat))) {
-        if (line.size() >= 4 && line[0] == "exam") {
-            exam.isFinished = line[1] == "finished";
-            exam.current = examNumber(line[2]);
-            if (line[3] != "untimed") exam.secondsLeft = examNumber(line[3], INT32_MAX);
-            exam.courses.assign(line.begin() + 4, line.end());
-        } else if (line.size() >= 12 && line[0] == "problem") {
-            exam.entries.push_back({line[1], line[2], examNumber(line[3]), examNumber(line[4]),
-                                    static_cast<int>(examNumber(line[5], 100)),
-                                    static_cast<int>(examNumber(line[6], 100)), line[7], line[8],
-                                    line[9], line[10], examNumber(line[11])});
-        }
-    }
-    return exam;
+bool ProblemSet::hasWork() const {
+    return std::any_of(entries.begin(), entries.end(),
+                       [](const SetEntry& entry) { return entry.hasWork(); });
 }
 
-void saveExam(SkillBook& book, const ProblemSet& exam) {
-    using std::to_string;
-    io::Record header{
-        "exam", exam.isFinished ? "finished" : "open", to_string(exam.current),
-        exam.secondsLeft ? to_string(static_cast<int>(*exam.secondsLeft)) : "untimed"};
-    header.insert(header.end(), exam.courses.begin(), exam.courses.end());
-    std::vector<io::Record> lines{header};
-    for (const SetEntry& entry : exam.entries) {
-        lines.push_back({"problem", entry.skill, entry.source, to_string(entry.seed),
-                         to_string(entry.fingerprint), to_string(entry.guessPercent),
-                         to_string(entry.creditPercent), entry.answer, entry.question,
-                         entry.verdict, entry.blamed, to_string(entry.emptyBlanks)});
-    }
-    book.saveFile(examFileName, io::encodeRecords(lines));
+bool ProblemSet::covers(const std::string& key) const {
+    return key.empty() || std::count(courses.begin(), courses.end(), key) > 0;
+}
+
+std::size_t ProblemSet::countSubmitted() const {
+    return static_cast<std::size_t>(std::count_if(
+        entries.begin(), entries.end(), [](const SetEntry& entry) { return entry.isSubmitted; }));
+}
+
+std::size_t ProblemSet::plannedCount() const {
+    if (isExam || !isFinished) return std::max(length, entries.size());
+    return entries.size() - (entries.empty() || entries.back().isSubmitted ? 0 : 1);
+}
+
+StudyAction ProblemSet::action() const {
+    using Kind = StudyAction::Kind;
+    const Kind kind = isExam ? Kind::openExam : isRole ? Kind::role : Kind::practice;
+    return {kind, isExam && courses.size() == 1 ? courses.front() : course, target, {}, {}, id};
+}
+
+void ProblemSet::moveTo(std::size_t index) {
+    if (std::exchange(current, index) != index) ++moves;
+}
+
+int creditPercentOf(const practice::Problem& problem, const std::string& answer) {
+    return static_cast<int>(100 * problem.creditFor(answer));
 }
 
 ProblemSet planExam(const std::vector<SkillProgress>& skills, const ExamOptions& options,
@@ -208,6 +196,11 @@ const practice::Source* findSource(const std::vector<SkillProgress>& skills,
     for (const practice::Source& source : skill->sources)
         if (source.id == entry.source) return &source;
     return nullptr;
+}
+
+std::string skillTextOf(const std::vector<SkillProgress>& skills, const SetEntry& entry) {
+    if (const SkillProgress* skill = findSkill(skills, entry)) return skill->skill.text;
+    return entry.skillText.empty() ? entry.skill : entry.skillText;
 }
 
 }  // namespace lockstep::session

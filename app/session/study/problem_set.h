@@ -12,33 +12,71 @@
 
 namespace lockstep::session {
 
-// Enough to generate a problem again, and to list it in the results without doing so.
+inline constexpr std::size_t examMinutesPerProblem = 2;
+
+// Enough to list a problem in the results and to count its answer, even if its course is gone.
 struct SetEntry {
-    std::string skill;
+    std::string skill;  // empty if the entry was lost in a damaged file
     std::string source;
     std::uint32_t seed = 0;  // 0 until the problem has been shown
     std::uint32_t fingerprint = 0;
     int guessPercent = 0;
     int creditPercent = 0;
-    std::string answer = {};  // as progress saves it; empty if there is none
+    std::string answer = {};  // the one that is graded, as progress saves it; may be empty
     std::string question = {};
     std::string verdict = {};  // a sentence about a wrong answer
     std::string blamed = {};   // another source that the mistake counts against
     std::uint32_t emptyBlanks = 0;
+    std::string skillText = {};
+    std::string blamedSkill = {};
+    std::string draft = {};      // what is on the page now, which may be half an answer
+    std::uint32_t revision = 0;  // grows with every change to the problem or the draft
+    lesson::Day day = 0;         // of a submitted answer; 0 if it must not be added to a skill
+    bool isSubmitted = false;    // it is part of the score
+    bool isClosed = false;       // the page shows its feedback
+
+    bool operator==(const SetEntry&) const = default;
+    bool isLost() const { return skill.empty(); }
+    bool hasWork() const { return isSubmitted || !draft.empty(); }
+    bool tests(const std::string& id) const { return skill == id || blamedSkill == id; }
+    bool isSameProblem(const SetEntry& other) const {
+        return seed == other.seed && fingerprint == other.fingerprint && source == other.source;
+    }
 };
 
 struct ProblemSet {
     std::vector<std::string> courses = {};
     std::vector<SetEntry> entries = {};
-    std::size_t current = 0;
+    std::size_t current = 0;  // where it resumes
     bool isExam = false;
     bool isFinished = false;
     std::optional<double> secondsLeft = {};
+    std::string id = {};
+    std::uint32_t order = 0;       // higher for a later set, whatever the clock said
+    lesson::Day day = 0;           // when it was finished, or else started; 0 if unknown
+    std::uint32_t moves = 0;       // counts the changes to `current`
+    bool mayLackProblems = false;  // its file was damaged, and its length is unknown
+
+    // How a practice set goes on.
+    std::size_t length = 0;
+    bool endsWhenMastered = false;
+    std::string course = {};  // as in StudyAction
+    std::string target = {};
+    bool isRole = false;
+
+    bool operator==(const ProblemSet&) const = default;
+    bool hasWork() const;
+    // An empty key stands for any course.
+    bool covers(const std::string& key) const;
+    std::size_t countSubmitted() const;
+    // Includes the problems of a practice set that have not been chosen yet.
+    std::size_t plannedCount() const;
+    // Opens this set again.
+    StudyAction action() const;
+    void moveTo(std::size_t index);
 };
 
-// The latest exam is kept in exam.txt, so that it survives a restart. It is empty if there is none.
-ProblemSet loadExam(const LessonShelf& shelf);
-void saveExam(SkillBook& book, const ProblemSet& exam);
+int creditPercentOf(const practice::Problem& problem, const std::string& answer);
 
 // Covers the skills that have a generator, in random order.
 ProblemSet planExam(const std::vector<SkillProgress>& skills, const ExamOptions& options,
@@ -54,5 +92,7 @@ std::vector<SetEntry> rankSources(const std::vector<SkillProgress>& skills,
 // These return null if a course has changed since the entry was saved.
 const SkillProgress* findSkill(const std::vector<SkillProgress>& skills, const SetEntry& entry);
 const practice::Source* findSource(const std::vector<SkillProgress>& skills, const SetEntry& entry);
+// Today's wording, or the saved one if the skill is gone.
+std::string skillTextOf(const std::vector<SkillProgress>& skills, const SetEntry& entry);
 
 }  // namespace lockstep::session

@@ -8,6 +8,7 @@
 #include "practice/pack_questions.h"
 #include "practice/round.h"
 #include "session/study/earlier_answers.h"
+#include "session/study/set_store.h"
 #include "session/study/skill_log.h"
 
 namespace lockstep::session {
@@ -131,7 +132,8 @@ const ShelfLesson* SkillBook::findListed(const std::string& lessonId) const {
     return shelf_.find(lessonId).get();
 }
 
-std::vector<std::string> SkillBook::startedCourses() const {
+std::vector<std::string> SkillBook::startedCourses() {
+    recoverAnswers();
     std::vector<std::string> keys;
     for (const ShelfCourse& course : shelf_.courses())
         keys.insert(course.pack ? keys.begin() : keys.end(), course.key());
@@ -194,12 +196,14 @@ std::vector<SkillProgress> SkillBook::listSkills(const std::string& course) {
 }
 
 std::vector<SkillProgress> SkillBook::skillsOf(const std::string& course) {
+    recoverAnswers();
     std::vector<SkillProgress> skills = listSkills(course);
     EarlierAnswers earlier(shelf_, today());
     for (SkillProgress& skill : skills) {
         skill.course = course;
-        skill.history = loadEvidence(shelf_, skill.skill.id);
-        record(skill, earlier.collect(skill));
+        skill.history = loadEvidence(shelf_, skill.skill.id, today());
+        const std::vector<practice::Evidence> found = earlier.collect(skill);
+        found.empty() ? estimate(skill) : record(skill, found);
     }
     return skills;
 }
@@ -214,22 +218,27 @@ std::vector<SkillProgress> SkillBook::skillsOfAll(const std::vector<std::string>
     return all;
 }
 
-void SkillBook::record(SkillProgress& skill, const std::vector<practice::Evidence>& answers) {
-    if (!answers.empty()) {
-        appendEvidence(shelf_, skill.skill.id, answers);
-        skill.history = loadEvidence(shelf_, skill.skill.id);
-        saved.notify();
-    }
+// The last session may have ended between saving an answer and counting it.
+void SkillBook::recoverAnswers() {
+    if (!std::exchange(hasRecovered_, true)) recordAnswers(shelf_, listSets(shelf_), today());
+}
+
+void SkillBook::record(SkillProgress& skill, const std::vector<practice::Evidence>& answers) const {
+    appendEvidence(shelf_, skill.skill.id, answers, today());
+    reload(skill);
+}
+
+void SkillBook::reload(SkillProgress& skill) const {
+    skill.history = loadEvidence(shelf_, skill.skill.id, today());
+    estimate(skill);
+}
+
+void SkillBook::estimate(SkillProgress& skill) const {
     std::vector<practice::SourceRecord> records;
     records.reserve(skill.sources.size());
     for (const practice::Source& source : skill.sources)
         records.push_back({source.id, !source.fixed});
     skill.mastery = practice::estimateMastery(skill.history, std::move(records), today());
-}
-
-void SkillBook::saveFile(const std::string& name, const std::string& contents) {
-    shelf_.files().write(shelf_.progressFolder() / name, examFormat, contents);
-    saved.notify();
 }
 
 }  // namespace lockstep::session

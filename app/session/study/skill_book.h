@@ -11,7 +11,6 @@
 #include "practice/mastery.h"
 #include "practice/problem.h"
 #include "session/library/shelf.h"
-#include "session/run/notifier.h"
 #include "session/study/study_view.h"
 
 namespace lockstep::session {
@@ -56,25 +55,28 @@ public:
     // Also works for a lesson that the browser has not downloaded. Null if there is none.
     const ShelfLesson* findListed(const std::string& lessonId) const;
     // The keys of the courses that have any progress, with a teacher's courses first.
-    std::vector<std::string> startedCourses() const;
+    std::vector<std::string> startedCourses();
 
     // First records the answers that were given in lessons, or in an earlier release.
     std::vector<SkillProgress> skillsOf(const std::string& course);
     // A skill that is in several of the courses appears once.
     std::vector<SkillProgress> skillsOfAll(const std::vector<std::string>& courses);
-    void record(SkillProgress& skill, const std::vector<practice::Evidence>& answers);
-    void saveFile(const std::string& name, const std::string& contents);
+    void record(SkillProgress& skill, const std::vector<practice::Evidence>& answers) const;
+    // Reads its history again, and updates its mastery.
+    void reload(SkillProgress& skill) const;
 
     std::function<lesson::Day()> today;
     std::vector<lesson::LessonFile> separatePractice;  // the questions of the separate lessons
-    Notifier<SkillBook> saved;
 
 private:
+    void recoverAnswers();
+    void estimate(SkillProgress& skill) const;
     std::vector<practice::Question> questionsOf(const std::string& course);
     std::vector<SkillProgress> listSkills(const std::string& course);
 
     const LessonShelf& shelf_;
     std::map<std::string, std::vector<practice::Question>> builtInQuestions_;
+    bool hasRecovered_ = false;
 };
 
 }  // namespace lockstep::session

@@ -1,31 +1,37 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The saved answers of each skill. A skill has one file, skill.COURSE.NAME.txt, with a line for
-// each practice::Evidence: "20818 p counting-votes 3735928559 25 1". Other lines are kept and
-// ignored.
+// each practice::Evidence: "20818 p counting-votes 3735928559 25 1 5e1f0c2b9a7d/81 20818".
+//
+// The first number orders the lines. It is the day, unless an earlier answer has a later day. The
+// last two fields, which release 0.6.0 did not write, are the answer's id and the day on the clock.
+// A line such as "clock 21183 20819" records only a reading of the clock.
 #pragma once
 
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "io/document_format.h"
 #include "practice/mastery.h"
 #include "session/library/shelf.h"
 
 namespace lockstep::session {
 
-// In order of time. A lesson's question appears once, even if two devices have recorded it.
-std::vector<practice::Evidence> loadEvidence(const LessonShelf& shelf, const std::string& skill);
+extern const io::DocumentFormat skillFormat;
+
+// In order of time, with each answer once. An answer that was given while the clock was wrong gets
+// the next day that can be believed. If there is none yet, today is saved as that day.
+std::vector<practice::Evidence> loadEvidence(const LessonShelf& shelf, const std::string& skill,
+                                             lesson::Day today);
 bool hasEvidence(const LessonShelf& shelf, const std::string& skill);
-// LessonShelf::retrySaving() reports a failure.
+// Leaves out the answers that the file has already. LessonShelf::retrySaving() reports a failure.
 void appendEvidence(const LessonShelf& shelf, const std::string& skill,
-                    const std::vector<practice::Evidence>& answers);
+                    const std::vector<practice::Evidence>& answers, lesson::Day today);
 
 // Release 0.5.0 saved one line per rule here: "node-rule TOPIC/ROLE/RULE correct".
 inline constexpr const char* oldRulesFile = "node-rules.txt";
 inline constexpr io::DocumentFormat oldRulesFormat{"node-rules", "practice history", 1,
                                                    io::keepCompleteLines};
-inline constexpr io::DocumentFormat skillFormat{"skill", "skill history", 1, io::keepCompleteLines};
-inline constexpr io::DocumentFormat examFormat{"exam", "exam", 1, io::keepCompleteLines};
 
 // Importing ignores the lines of an archive that are not its own, and returns true if there were
 // any that are.

@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "session/study/study_controller.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cmath>
-#include <memory>
 #include <utility>
 
-#include "base/message.h"
 #include "exercises/checking.h"
 #include "lesson/review.h"
+#include "session/study/set_file.h"
+#include "session/study/set_store.h"
 #include "session/study/study_summary.h"
 
 namespace lockstep::session {
@@ -19,278 +17,391 @@ namespace {
 
 constexpr std::size_t mixedSetLength = 8;
 constexpr std::size_t skillSetLength = 5;
-constexpr int maxDrawsForNewProblem = 6;
 constexpr int examSaveSeconds = 5;
 
-// Includes a sheet that is only partly filled in.
-std::string answerInProgress(const TaskState& task) {
-    if (!task.work()) return task.hasAnswer() ? lesson::toText(task.answer()) : "";
+// Includes an answer that is not complete enough to submit.
+std::string draftOnPage(const TaskState& task) {
+    if (!task.work()) return lesson::toText(task.answer());
     const exercises::Values& values = task.work()->values;
     const bool isBlank = std::all_of(values.begin(), values.end(),
                                      [](const std::string& value) { return value.empty(); });
     return isBlank && !task.hasAnswer() ? "" : exercises::encode(*task.work()->sheet, values);
 }
 
-std::uint32_t countEmptyBlanks(const TaskState& task) {
-    const auto& work = task.work();
-    return work && !work->sheet->isMarking ? task.countBlanks().empty : 0;
+void gradeEntry(SetEntry& entry, const practice::Problem& problem, const std::string& answer) {
+    entry.answer = answer;
+    entry.creditPercent = creditPercentOf(problem, answer);
+    entry.verdict = answer.empty() ? "" : describeMistake(problem, answer);
+    entry.blamed = problem.sourceToBlame(answer);
 }
 
 }  // namespace
 
-StudyController::StudyController(PageController& page, SkillBook& book) : page_(page), book_(book) {
+StudyController::StudyController(PageController& page, SkillBook& book)
+    : page_(page),
+      book_(book),
+      problems_(book.shelf(), page.simulation().run.catalog(), skills_, set_) {
     page_.changed.subscribe(lifetime_, [this](PageController::Change change) {
-        if (change == PageController::Change::task) saveExamAnswer();
+        if (change == PageController::Change::task) saveProgress();
     });
 }
 
 const exercises::Role* StudyController::role() const {
-    return scope_.kind == StudyAction::Kind::role ? findRole(scope_.target) : nullptr;
+    return set_.isRole ? findRole(set_.target) : nullptr;
 }
+
+// --- Starting -----------------------------------------------------------------------------------
 
 void StudyController::start(const StudyAction& action, std::uint64_t seed) {
     if (action.kind == StudyAction::Kind::finishExam) return finish();
-    problem_.reset();
-    random_ = Random(seed);
-    scope_ = action;
-    if (action.kind == StudyAction::Kind::openExam) return openExam();
-    set_ = {};
-    if (role()) {
-        set_.courses = {lesson::courseOf(role()->topic)};
+    const bool isExam = action.kind == StudyAction::Kind::openExam;
+    std::optional<ProblemSet> saved;
+    // Another window may have started an exam since, but "the exam" is still this one.
+    if (isExam && action.setId.empty() && defersFeedback() && set_.covers(action.course))
+        saved = loadSet(book_.shelf(), true, set_.id);
+    if (!saved) saved = findSet(book_.shelf(), action);
+    if (!saved && !isExam) return startPractice(action, seed);
+    reset(saved.value_or(ProblemSet{.isExam = true}), action.course, Random(seed));
+    set_.isFinished ? showSummary() : show(set_.current);
+}
+
+void StudyController::startExam(const ExamOptions& options, std::uint64_t seed) {
+    Random random(seed);
+    ProblemSet exam = createExam(book_, options, random);
+    reset(std::move(exam), {}, random);
+    show(0);
+}
+
+void StudyController::startPractice(const StudyAction& action, std::uint64_t seed) {
+    const exercises::Role* chosen =
+        action.kind == StudyAction::Kind::role ? findRole(action.target) : nullptr;
+    ProblemSet set{.course = action.course, .target = action.target, .isRole = chosen != nullptr};
+    if (chosen) {
+        set.courses = {lesson::courseOf(chosen->topic)};
     } else {
-        set_.courses = action.course.empty() ? book_.startedCourses() : std::vector{action.course};
+        set.courses = action.course.empty() ? book_.startedCourses() : std::vector{action.course};
     }
-    skills_ = book_.skillsOfAll(set_.courses);
-    length_ = role() || action.target.empty() ? mixedSetLength : skillSetLength;
-    recorded_ = 0;
-    endsWhenMastered_ = !role() && needsPractice();
+    set.length = chosen || action.target.empty() ? mixedSetLength : skillSetLength;
+    nameNewSet(book_.shelf(), set, book_.today(), seed);
+    reset(std::move(set), action.course, Random(seed));
+    prunePractice(book_.shelf(), set_);
+    set_.endsWhenMastered = !chosen && needsPractice();
     askNext();
 }
 
+void StudyController::reset(ProblemSet set, const std::string& course, const Random& random) {
+    problem_.reset();
+    saved_ = set_ = std::move(set);
+    course_ = course.empty() ? set_.course : course;
+    wasFinishedElsewhere_ = false;
+    // A window may have crashed after saving an answer and before counting it.
+    recordAnswers(book_.shelf(), {set_}, book_.today());
+    counted_ = set_.countSubmitted();
+    skills_ = book_.skillsOfAll(set_.courses);
+    problems_.reset(random);
+}
+
+// --- Moving between problems --------------------------------------------------------------------
+
 bool StudyController::needsPractice() const {
     return std::any_of(skills_.begin(), skills_.end(), [this](const SkillProgress& one) {
-        if (scope_.target.empty()) return one.needsPractice();
-        return one.skill.id == scope_.target && one.mastery.state != practice::SkillState::mastered;
+        if (set_.target.empty()) return one.needsPractice();
+        return one.skill.id == set_.target && one.mastery.state != practice::SkillState::mastered;
     });
 }
 
 void StudyController::askNext() {
-    if (set_.entries.size() >= length_ || (endsWhenMastered_ && !needsPractice())) return finish();
-    for (SetEntry& candidate : rankSources(skills_, scope_, set_.entries, random_)) {
-        std::optional<practice::Problem> next = generate(candidate);
+    if (set_.entries.size() >= set_.length || (set_.endsWhenMastered && !needsPractice()))
+        return finish();
+    for (SetEntry& next : rankSources(skills_, set_.action(), set_.entries, problems_.random())) {
+        std::optional<practice::Problem> made = problems_.generate(next);
         const auto isSame = [&](const SetEntry& other) {
-            return other.fingerprint == candidate.fingerprint;
+            return other.fingerprint == next.fingerprint;
         };
-        if (!next || std::any_of(set_.entries.begin(), set_.entries.end(), isSame)) continue;
-        set_.entries.push_back(candidate);
-        return open(set_.entries.size() - 1, std::move(*next));
+        if (!made || std::any_of(set_.entries.begin(), set_.entries.end(), isSame)) continue;
+        problems_.store(next, *made);
+        set_.entries.push_back(next);
+        return open(set_.entries.size() - 1, std::move(*made));
     }
     finish();
 }
 
-// Repeats a problem only if the source seems to have no new ones left.
-std::optional<practice::Problem> StudyController::generate(SetEntry& chosen) {
-    const practice::Source* source = findSource(skills_, chosen);
-    if (!source) return std::nullopt;
-    const Catalog& catalog = page_.simulation().run.catalog();
-    std::optional<practice::Problem> made;
-    if (chosen.seed != 0) made = practice::makeProblem(*source, chosen.seed, catalog);
-    if (made && made->fingerprint == chosen.fingerprint) return made;
-
-    const std::vector<practice::Evidence>& history = findSkill(skills_, chosen)->history;
-    std::uint32_t seed = 0;
-    for (int draw = 0; draw < (source->fixed ? 1 : maxDrawsForNewProblem); ++draw) {
-        seed = static_cast<std::uint32_t>(1 + random_.below(UINT32_MAX));
-        made = practice::makeProblem(*source, seed, catalog);
-        if (!made) return std::nullopt;
-        const auto isSame = [print = made->fingerprint](const auto& other) {
-            return other.fingerprint == print;
-        };
-        if (std::none_of(history.begin(), history.end(), isSame) &&
-            std::none_of(set_.entries.begin(), set_.entries.end(), isSame))
-            break;
-    }
-    if (!made) return std::nullopt;
-    chosen = {chosen.skill, chosen.source, seed, made->fingerprint, made->guessPercent};
-    chosen.question = lesson::plainText(made->ask().text);
-    return made;
-}
-
+// Shows the first available problem from `index` on.
 void StudyController::show(std::size_t index) {
-    for (; index < set_.entries.size(); ++index) {
-        if (auto made = generate(set_.entries[index])) return open(index, std::move(*made));
-    }
+    for (; index < set_.entries.size(); ++index)
+        if (auto problem = problems_.problemAt(index)) return open(index, std::move(*problem));
+    if (!set_.isExam) return askNext();
     // The exam resumes at the first problem without an answer.
-    for (std::size_t at = set_.entries.size(); at-- > 0;)
-        if (set_.entries[at].answer.empty()) set_.current = at;
+    std::optional<std::size_t> resumeAt;
+    for (std::size_t at = set_.entries.size(); at-- > 0;) {
+        if (!problems_.unavailable().contains(at) && (!resumeAt || set_.entries[at].answer.empty()))
+            resumeAt = at;
+    }
+    set_.moveTo(resumeAt.value_or(0));
     showSummary();
 }
 
-void StudyController::open(std::size_t index, practice::Problem shown) {
+void StudyController::open(std::size_t index, practice::Problem shown, bool isMove) {
     auto excerpt = std::make_shared<ShelfLesson>();
     excerpt->lesson = lesson::cutTo(shown.lesson, shown.place);
-    set_.current = index;
+    current_ = index;
+    entry_ = set_.entries[index];
     problem_ = std::move(shown);
-    const ShelfLessons lessons = book_.lessonsOf(findSkill(skills_, entry())->course);
+    const SkillProgress* skill = findSkill(skills_, entry_);
+    const ShelfLessons lessons = skill ? book_.lessonsOf(skill->course) : ShelfLessons();
     if (std::any_of(lessons.begin(), lessons.end(),
                     [](const auto& one) { return !one->glossary.words().empty(); }))
         excerpt->glossary = book_.shelf().glossary();
-    if (defersFeedback()) saveExam(book_, set_);
+    if (isMove && !set_.isFinished) set_.moveTo(index);
+    save();
+
+    excerpt_ = excerpt;
     progress() = {};
-    page_.open(*this, excerpt, excerpt->lesson.pages.size() - 1, {0, set_.isFinished});
+    isRestoring_ = true;
+    const bool showsFeedback = set_.isFinished || entry_.isClosed;
+    page_.open(*this, excerpt_, excerpt->lesson.pages.size() - 1, {0, showsFeedback});
     advanced.notify();
+    if (showsFeedback) {
+        page_.skipAnimation();
+        page_.submit();
+        page_.reveal();  // if the question is still open
+    }
+    isRestoring_ = false;
+    saveProgress();  // completes an entry that was rescued from a damaged file
 }
 
 void StudyController::showSummary() {
     problem_.reset();
     page_.simulation().playback.pause();
-    if (set_.isExam && !set_.entries.empty()) saveExam(book_, set_);
+    save();
     advanced.notify();
 }
 
 // A generated problem has already shuffled its choices.
 std::uint64_t StudyController::choiceSeed() const {
-    return findSource(skills_, entry())->fixed && book_.shelf().choiceSeed() != 0 ? entry().seed
-                                                                                  : 0;
+    const bool isFixed = problem_ && problem_->kind == practice::Problem::Kind::fixed;
+    return isFixed && book_.shelf().choiceSeed() != 0 ? entry_.seed : 0;
 }
 
 void StudyController::nextPage() {
+    load();
     if (set_.isFinished) return showSummary();
-    set_.isExam ? show(set_.current + 1) : askNext();
+    std::size_t next = current_ + 1;
+    while (next < set_.entries.size() && set_.entries[next].isClosed)
+        ++next;
+    show(next);
 }
 
-void StudyController::setAnswer(const std::string& answer) {
-    SetEntry& current = set_.entries[set_.current];
-    current.answer = answer;
-    current.creditPercent = static_cast<int>(100 * problem()->creditFor(answer));
-    current.verdict = describeMistake(*problem(), answer);
-    current.blamed = problem()->sourceToBlame(answer);
+std::optional<std::size_t> StudyController::previousIndex() const {
+    for (std::size_t at = current_; at-- > 0;)
+        if (!problems_.unavailable().contains(at)) return at;
+    return std::nullopt;
 }
 
-void StudyController::saveProgress() {
-    if (!problem_ || set_.isExam || set_.current < recorded_) return;
-    const std::set<lesson::PieceKey> attempted = progress().attempted();
-    if (attempted.empty()) return;
-    setAnswer(progress().attemptsAt(*attempted.begin()).first.given);
-    ++recorded_;
-    record(entry());
+void StudyController::previousPage() {
+    load();
+    if (set_.isFinished) return showSummary();
+    while (const auto at = previousIndex())
+        if (auto problem = problems_.problemAt(*at)) return open(*at, std::move(*problem));
+    show(current_);
 }
 
-void StudyController::record(const SetEntry& answered) {
-    using Origin = practice::Evidence::Origin;
-    SetEntry judged = answered;
-    for (const SkillProgress& skill : skills_) {
-        const SetEntry other{skill.skill.id, answered.blamed};
-        if (!answered.blamed.empty() && findSource(skills_, other)) judged = other;
-    }
-    for (SkillProgress& skill : skills_) {
-        if (skill.skill.id != judged.skill) continue;
-        book_.record(
-            skill, {{book_.today(), set_.isExam ? Origin::exam : Origin::practice, judged.source,
-                     answered.fingerprint, answered.guessPercent, answered.creditPercent == 100}});
-    }
+void StudyController::explain(std::size_t index) {
+    load();
+    if ((!set_.isFinished && !set_.isExam) || index >= set_.entries.size()) return;
+    auto problem = problems_.problemAt(index);
+    problem ? open(index, std::move(*problem)) : showSummary();
 }
+
+// --- Ending -------------------------------------------------------------------------------------
 
 bool StudyController::stop() {
-    if (!set_.isExam && recorded_ == 0) return false;
+    load();
+    if (!set_.isExam && set_.countSubmitted() == 0) {
+        discardPractice(book_.shelf(), set_.id);
+        return false;
+    }
     defersFeedback() ? showSummary() : finish();
     return true;
 }
 
 void StudyController::finish() {
-    if (!set_.isExam) set_.entries.resize(recorded_);
+    load();
+    if (set_.isFinished || set_.entries.empty()) return showSummary();
     // The problem at which the student stopped, and those after it, say nothing about their skills.
-    for (std::size_t at = 1; defersFeedback() && at < set_.entries.size(); ++at) {
-        SetEntry& previous = set_.entries[at - 1];
-        if (set_.entries[at].seed == 0 && previous.answer.empty()) previous.seed = 0;
+    bool isNextShown = true;
+    for (std::size_t at = set_.entries.size(); set_.isExam && at-- > 0;) {
+        SetEntry& entry = set_.entries[at];
+        const bool isAvailable = !problems_.unavailable().contains(at);
+        if (!entry.answer.empty() || (isAvailable && entry.seed != 0 && isNextShown))
+            markSubmitted(entry);
+        // Neither does an answer that the student had no chance to complete.
+        if (!isAvailable && entry.emptyBlanks > 0) entry.day = 0;
+        if (isAvailable) isNextShown = entry.seed != 0;
     }
-    for (const SetEntry& answered : set_.entries)
-        if (defersFeedback() && answered.seed != 0) record(answered);
     set_.isFinished = true;
-    length_ = set_.entries.size();
+    markAsLatest(book_.shelf(), set_, book_.today());
     showSummary();
 }
 
-void StudyController::explain(std::size_t index) {
-    if ((!set_.isFinished && !set_.isExam) || index >= set_.entries.size()) return;
-    show(index);
-    if (!problem_ || !set_.isFinished) return;
-    page_.skipAnimation();
-    page_.submit();
-    page_.reveal();  // if the question is still open
-}
-
-// --- Exams --------------------------------------------------------------------------------------
-
-void StudyController::startExam(const ExamOptions& options, std::uint64_t seed) {
-    problem_.reset();
-    random_ = Random(seed);
-    scope_ = {StudyAction::Kind::openExam};
-    skills_ = book_.skillsOfAll(options.courses);
-    set_ = planExam(skills_, options, random_);
-    length_ = set_.entries.size();
-    show(0);
-}
-
-void StudyController::openExam() {
-    set_ = loadExam(book_.shelf());
-    skills_ = book_.skillsOfAll(set_.courses);
-    std::erase_if(set_.entries, [this](const SetEntry& one) { return !findSource(skills_, one); });
-    length_ = set_.entries.size();
-    set_.isFinished ? showSummary() : show(set_.current);
-}
-
-void StudyController::saveExamAnswer() {
-    if (!problem_ || !defersFeedback() || !page_.screens()) return;
-    const std::string answer = answerInProgress(page_.task());
-    if (answer == entry().answer) return;
-    setAnswer(answer);
-    set_.entries[set_.current].emptyBlanks = countEmptyBlanks(page_.task());
-    saveExam(book_, set_);
-}
-
 void StudyController::passTime(double seconds) {
-    if (!set_.secondsLeft || set_.isFinished) return;
-    const double before = *set_.secondsLeft;
+    if (!isTimed() || !(seconds > 0)) return;
+    const double before = set_.secondsLeft.value_or(0);
     const double left = set_.secondsLeft.emplace(std::max(0.0, before - seconds));
     if (left == 0) return finish();
-    if (std::floor(left / examSaveSeconds) != std::floor(before / examSaveSeconds))
-        saveExam(book_, set_);
+    if (std::floor(left / examSaveSeconds) == std::floor(before / examSaveSeconds)) return;
+    refresh();
+    // Only the student's own work brings back an exam that another window has discarded.
+    if (!saved_.entries.empty()) save();
+}
+
+// --- Saving -------------------------------------------------------------------------------------
+
+// Merges the file into `set_`. Returns false if there is no file.
+bool StudyController::load() {
+    saved_ = loadSet(book_.shelf(), set_.isExam, set_.id).value_or(ProblemSet());
+    if (saved_.entries.empty()) return false;
+    wasFinishedElsewhere_ = wasFinishedElsewhere_ || (saved_.isFinished && !set_.isFinished);
+    const std::optional<double> ownTime = set_.secondsLeft;
+    set_ = mergeSets(saved_, set_);
+    // Two clocks that tick at different moments would otherwise keep overtaking each other.
+    constexpr double tickTolerance = 2;
+    if (isTimed() && ownTime && *ownTime <= set_.secondsLeft.value_or(0) + tickTolerance)
+        set_.secondsLeft = ownTime;
+    countAnswers();
+    return true;
+}
+
+// The set is saved before its answers are counted, because it can restore them after a crash.
+void StudyController::save() {
+    if (set_.entries.empty() || set_ == saved_) return;
+    saveSet(book_.shelf(), set_);
+    saved_ = set_;
+    countAnswers();
+}
+
+void StudyController::countAnswers() {
+    if (std::exchange(counted_, set_.countSubmitted()) == set_.countSubmitted()) return;
+    recordAnswers(book_.shelf(), {set_}, book_.today());
+    for (SkillProgress& skill : skills_) {
+        const auto tests = [&](const SetEntry& one) { return one.tests(skill.skill.id); };
+        if (std::any_of(set_.entries.begin(), set_.entries.end(), tests)) book_.reload(skill);
+    }
+}
+
+void StudyController::markSubmitted(SetEntry& answered) const {
+    answered.isSubmitted = true;
+    answered.day = book_.today();
+    for (const SkillProgress& skill : skills_) {
+        if (!answered.blamed.empty() && findSource(skills_, {skill.skill.id, answered.blamed}))
+            answered.blamedSkill = skill.skill.id;
+    }
+}
+
+SetEntry StudyController::withWorkOnPage() const {
+    SetEntry entry = entry_;
+    const TaskState& task = page_.task();
+    entry.isClosed = page_.screens()->isAnswered();
+    entry.draft = entry.isClosed ? page_.screens()->question()->given.given : draftOnPage(task);
+    const std::set<lesson::PieceKey> attempted = progress().attempted();
+    if (entry.question.empty()) entry.question = lesson::plainText(problem()->ask().text);
+    if (set_.isExam) {
+        gradeEntry(entry, *problem(), task.work() || task.hasAnswer() ? entry.draft : "");
+        const bool hasBlanks =
+            !entry.draft.empty() && task.work() && !task.work()->sheet->isMarking;
+        entry.emptyBlanks = hasBlanks ? task.countBlanks().empty : 0;
+    } else if (!entry.isSubmitted && !attempted.empty()) {
+        gradeEntry(entry, *problem(), progress().attemptsAt(*attempted.begin()).first.given);
+        markSubmitted(entry);
+    }
+    return entry;
+}
+
+// Copies the blanks that only the other window has changed.
+void StudyController::adoptBlanks(const SetEntry& theirs) {
+    const auto work = page_.task().work();
+    if (!work || !theirs.isSameProblem(entry_) || theirs.isClosed || theirs.draft == entry_.draft)
+        return;
+    const exercises::Values before = exercises::decode(*work->sheet, entry_.draft);
+    const exercises::Values after = exercises::decode(*work->sheet, theirs.draft);
+    isRestoring_ = true;
+    for (std::size_t at = 0; at < work->values.size(); ++at)
+        if (work->values[at] == before[at] && after[at] != before[at])
+            page_.setValue(at, after[at]);
+    isRestoring_ = false;
+}
+
+void StudyController::saveProgress() {
+    if (!problem_ || isRestoring_ || set_.isFinished || page_.lesson() != excerpt_ ||
+        page_.isBusy() || !page_.screens() || !page_.screens()->question())
+        return;
+    SetEntry entry = withWorkOnPage();
+    if (entry == entry_) return;
+    if (!load()) problems_.store(entry_, *problem_);
+    const bool isSubmission = entry.isSubmitted && !entry_.isSubmitted;
+    if (set_.isFinished && !isSubmission) return showSummary();
+    const SetEntry& theirs = set_.entries[current_];
+    if (theirs.draft != entry_.draft && !isSubmission) {
+        adoptBlanks(theirs);
+        entry = withWorkOnPage();
+    }
+    entry.revision = std::max(entry.revision, theirs.revision) + 1;
+    current_ = mergeEntry(set_, current_, entry);
+    entry_ = set_.entries[current_].isSameProblem(entry) ? set_.entries[current_] : entry;
+    if (!set_.isFinished) set_.moveTo(current_);
+    save();
+}
+
+void StudyController::refresh() {
+    const bool wasFinished = set_.isFinished;
+    const std::vector<SetEntry> before = set_.entries;
+    if (!load()) return;
+    if (set_.isFinished != wasFinished || (!problem_ && set_.entries != before))
+        return showSummary();
+    if (!problem_ || set_.isFinished) return;
+    const SetEntry& latest = set_.entries[current_];
+    if (latest.isSameProblem(entry_) && latest.draft == entry_.draft &&
+        latest.isClosed == entry_.isClosed)
+        return;
+    if (auto problem = problems_.problemAt(current_)) open(current_, std::move(*problem), false);
 }
 
 // --- The view -----------------------------------------------------------------------------------
 
 StudyView StudyController::view() const {
-    StudyView shown{set_.isExam ? "Practice exam" : "Practice", scope_.course, problem_.has_value(),
-                    set_.current + 1, length_};
-    if (role()) shown.title = role()->title;
+    StudyView shown{set_.isExam ? "Practice exam" : "Practice", course_, problem_.has_value(),
+                    current_ + 1, set_.plannedCount()};
+    if (const exercises::Role* chosen = role()) shown.title = chosen->title;
     if (shown.course.empty() && set_.isExam && set_.courses.size() == 1)
         shown.course = set_.courses.front();
-    if (isTimed()) {
-        const auto left = static_cast<int>(std::ceil(set_.secondsLeft.value_or(0)));
-        shown.status = fmt::format("{}:{:02} left", left / 60, left % 60);
-    }
+    if (!set_.entries.empty()) shown.reopen = set_.action();
+    shown.reopen.course = shown.course;
+    shown.status = describeTimeLeft(set_);
     if (!problem_) return shown;
+    if (!set_.isFinished) shown.note = describeMissingProblems(set_, problems_.unavailable());
     // In a round, the skill would tell the student which rule applies.
-    const bool isOpenRound =
-        findSource(skills_, entry())->role && page_.screen() != PageController::Screen::feedback;
-    shown.skill = isOpenRound ? "You are the node" : findSkill(skills_, entry())->skill.text;
-    if (const ShelfCourse* course = book_.shelf().findCourse(findSkill(skills_, entry())->course))
+    const bool isOpenRound = problem_->kind == practice::Problem::Kind::round &&
+                             page_.screen() != PageController::Screen::feedback;
+    shown.skill = isOpenRound ? "You are the node" : skillTextOf(skills_, entry_);
+    const SkillProgress* skill = findSkill(skills_, entry_);
+    if (const ShelfCourse* course = skill ? book_.shelf().findCourse(skill->course) : nullptr)
         shown.skill = course->name() + " · " + shown.skill;
     shown.stopLabel = set_.isFinished ? "Back to results"
                       : set_.isExam   ? "Finish or pause"
                                       : "End practice";
     // The score would give away an outcome that is still playing.
-    const std::size_t scored =
-        page_.screen() == PageController::Screen::outcome ? set_.current : recorded_;
-    if (!set_.isExam && !set_.isFinished && scored > 0) shown.status = describeScore(set_, scored);
+    const bool isPlaying = page_.screen() == PageController::Screen::outcome;
+    if (!set_.isExam && !set_.isFinished)
+        shown.status = describeScore(set_, isPlaying ? current_ : set_.entries.size());
     return shown;
 }
 
 StudySummary StudyController::summary() const {
-    StudyAction scope = scope_;
-    scope.course = view().course;
-    return summarize(book_, skills_, set_, scope);
+    StudySummary summary = summarize(book_, skills_, set_, view().course, problems_.unavailable());
+    if (wasFinishedElsewhere_)
+        summary.detail.insert(0, set_.isExam ? "You finished this exam in another window.\n"
+                                             : "You ended this practice in another window.\n");
+    return summary;
 }
 
 }  // namespace lockstep::session

@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Runs practice, "You are the node" and practice exams, from the first problem to the results.
+// Every change is autosaved, and merged with what another window has done in the same set.
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "session/lesson/page_controller.h"
 #include "session/study/problem_set.h"
+#include "session/study/set_problems.h"
 #include "session/study/skill_book.h"
 #include "session/study/study_view.h"
 
@@ -18,23 +21,29 @@ class StudyController final : public PageOwner {
 public:
     StudyController(PageController& page, SkillBook& book);
 
-    // If there is nothing to ask, the summary says so.
+    // Resumes the action's saved set if it has one. If there is nothing to ask, the summary says
+    // so.
     void start(const StudyAction& action, std::uint64_t seed);
+    // Other exams stay as they are.
     void startExam(const ExamOptions& options, std::uint64_t seed);
     // Goes to the summary. Returns false if there would be nothing on it: leave the screen instead.
     bool stop();
     // Opens a problem from the summary. If the set is finished, runs it with the student's answer.
     void explain(std::size_t index);
+    // Shows what another window has done in this set. Saving does not depend on it.
+    void refresh();
 
-    // An exam's clock runs only while the front end calls passTime(), about once a second.
+    // An exam's clock runs only while the front end calls passTime(), about once a second, so the
+    // computer's date and time have no effect on it.
     bool isTimed() const { return set_.secondsLeft && !set_.isFinished; }
     void passTime(double seconds);
 
     StudyView view() const;
     StudySummary summary() const;
+    const ProblemSet& set() const { return set_; }
     // Null if the summary is shown.
     const practice::Problem* problem() const { return problem_ ? &*problem_ : nullptr; }
-    const SetEntry& entry() const { return set_.entries[set_.current]; }  // requires a problem
+    const SetEntry& entry() const { return entry_; }  // requires a problem
     // Null unless the student has chosen one.
     const exercises::Role* role() const;
 
@@ -42,36 +51,51 @@ public:
 
 private:
     void saveProgress() override;
-    bool isLastPage() const override { return !set_.isFinished && set_.current + 1 >= length_; }
+    bool isLastPage() const override {
+        return !set_.isFinished && current_ + 1 >= set_.plannedCount();
+    }
     void nextPage() override;
-    bool hasPreviousPage() const override { return defersFeedback() && set_.current > 0; }
-    void previousPage() override { show(set_.current - 1); }
+    bool hasPreviousPage() const override { return defersFeedback() && previousIndex(); }
+    void previousPage() override;
     std::uint64_t choiceSeed() const override;
-    TaskDrafts drafts() const override { return TaskDrafts(entry().answer); }
+    TaskDrafts drafts() const override {
+        return TaskDrafts(set_.isFinished ? entry_.answer : entry_.draft);
+    }
     bool defersFeedback() const override { return set_.isExam && !set_.isFinished; }
 
+    void reset(ProblemSet set, const std::string& course, const Random& random);
+    void startPractice(const StudyAction& action, std::uint64_t seed);
     void askNext();
     bool needsPractice() const;
-    std::optional<practice::Problem> generate(SetEntry& chosen);
+    std::optional<std::size_t> previousIndex() const;
     void show(std::size_t index);
-    void open(std::size_t index, practice::Problem shown);
+    void open(std::size_t index, practice::Problem shown, bool isMove = true);
     void showSummary();
-    void setAnswer(const std::string& answer);
-    void saveExamAnswer();
-    void record(const SetEntry& answered);
-    void openExam();
     void finish();
+
+    SetEntry withWorkOnPage() const;
+    void adoptBlanks(const SetEntry& theirs);
+    void markSubmitted(SetEntry& answered) const;
+    bool load();
+    void save();
+    void countAnswers();
 
     PageController& page_;
     SkillBook& book_;
-    Random random_;
-    StudyAction scope_;
+    std::string course_;  // where the student came from
     std::vector<SkillProgress> skills_;
     ProblemSet set_;
+    ProblemSet saved_;  // as it was last read or written
+    SetProblems problems_;
+    std::size_t counted_ = 0;  // the number of submitted answers that `skills_` includes
+    bool wasFinishedElsewhere_ = false;
+
+    // What this window shows. Another window may have changed set_.entries[current_] since.
+    std::size_t current_ = 0;
+    SetEntry entry_;
     std::optional<practice::Problem> problem_;
-    std::size_t length_ = 0;
-    std::size_t recorded_ = 0;  // the number of entries whose answer has been saved
-    bool endsWhenMastered_ = false;
+    std::shared_ptr<const ShelfLesson> excerpt_;
+    bool isRestoring_ = false;  // changes to the page are not the student's
     Lifetime lifetime_;
 };
 

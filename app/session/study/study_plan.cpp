@@ -11,7 +11,7 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "session/library/shelf_text.h"
-#include "session/study/problem_set.h"
+#include "session/study/set_list.h"
 
 namespace lockstep::session {
 
@@ -65,12 +65,6 @@ public:
         if (hasExam())
             study.others.push_back(
                 {StudyKind::setUpExam, course_, {}, "Practice exam…", examIntroduction});
-        const ProblemSet exam = loadExam(book_.shelf());
-        if (std::count(exam.courses.begin(), exam.courses.end(), course_) > 0)
-            study.others.push_back({StudyKind::openExam,
-                                    course_,
-                                    {},
-                                    exam.isFinished ? "Last exam’s results" : "Resume exam"});
         std::erase_if(study.others,
                       [&](const StudyAction& other) { return other.kind == study.next.kind; });
         for (const auto& listed : lessons_) {
@@ -288,12 +282,18 @@ SkillRow describeSkill(const SkillBook& book, const SkillProgress& skill) {
     return row;
 }
 
-CourseStudy planCourse(SkillBook& book, const std::string& course) {
+CourseStudy assessCourse(SkillBook& book, const std::string& course) {
     return CoursePlanner(book, course).plan();
 }
 
+CourseStudy planCourse(SkillBook& book, const std::string& course) {
+    CourseStudy study = assessCourse(book, course);
+    addSavedSets(book, study);
+    return study;
+}
+
 StudyOverview planOverview(SkillBook& book) {
-    StudyOverview overview;
+    StudyOverview overview{.recent = listRecentSets(book)};
     std::set<std::string> weak;
     std::set<std::string> due;
     bool canPractice = false;

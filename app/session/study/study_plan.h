@@ -11,6 +11,8 @@
 namespace lockstep::session {
 
 CourseStudy planCourse(SkillBook& book, const std::string& course);
+// The same without the ways back to saved exams and practice sets.
+CourseStudy assessCourse(SkillBook& book, const std::string& course);
 StudyOverview planOverview(SkillBook& book);
 SkillRow describeSkill(const SkillBook& book, const SkillProgress& skill);
 

@@ -21,15 +21,21 @@ namespace {
 
 using SummaryKind = StudyAction::Kind;
 
-StudySummary confirmFinish(const ProblemSet& exam, const std::string& course) {
+StudySummary confirmFinish(const ProblemSet& exam, const std::string& course,
+                           const std::set<std::size_t>& unavailable) {
     StudySummary summary{"Finish the exam?",
-                         "You have answered every problem.",
+                         exam.mayLackProblems || !unavailable.empty()
+                             ? "There are no other problems to answer."
+                             : "You have answered every problem.",
                          {{SummaryKind::finishExam, course, {}, "Finish and see results"},
-                          {SummaryKind::openExam, course, {}, "Back to the exam"},
+                          {SummaryKind::openExam, course, {}, "Back to the exam", {}, exam.id},
                           {SummaryKind::leave, course, {}, "Pause and leave"}}};
+    if (unavailable.size() == exam.entries.size())
+        summary.actions.erase(summary.actions.begin() + 1);
     std::vector<std::string> open;
     for (std::size_t at = 0; at < exam.entries.size(); ++at) {
         const SetEntry& entry = exam.entries[at];
+        if (unavailable.contains(at)) continue;
         if (!entry.answer.empty() && entry.emptyBlanks == 0) continue;
         open.push_back(std::to_string(at + 1));
         if (entry.seed == 0) continue;
@@ -88,10 +94,11 @@ std::string describeExamResults(SkillBook& book, const std::vector<SkillProgress
     for (const std::string& key : exam.courses) {
         ProblemSet part = exam;
         std::erase_if(part.entries, [&](const SetEntry& entry) {
-            return findSkill(skills, entry)->course != key;
+            const SkillProgress* skill = findSkill(skills, entry);
+            return !skill || skill->course != key;
         });
         if (part.entries.empty()) continue;
-        const CourseStudy study = planCourse(book, key);
+        const CourseStudy study = assessCourse(book, key);
         const ShelfCourse* course = book.shelf().findCourse(key);
         const std::string score = course && exam.courses.size() > 1
                                       ? course->name() + ": " + describeExamScore(part)
@@ -111,18 +118,20 @@ std::string skillTitleIn(const SkillBook& book, const ProblemSet& set, const Ski
 ProblemRow mistakeRowOf(const SkillBook& book, const std::vector<SkillProgress>& skills,
                         const ProblemSet& set, std::size_t index) {
     const SetEntry& entry = set.entries[index];
-    const SkillProgress& skill = *findSkill(skills, entry);
+    const SkillProgress* skill = findSkill(skills, entry);
+    const std::string title = skill ? skillTitleIn(book, set, *skill) : skillTextOf(skills, entry);
     ProblemRow row{
         index,
-        text::message("Problem {number}: {skill}",
-                      {{"number", index + 1}, {"skill", skillTitleIn(book, set, skill)}}),
+        text::message("Problem {number}: {skill}", {{"number", index + 1}, {"skill", title}}),
         entry.question, entry.answer.empty() ? "Not answered." : entry.verdict, "Explain and run"};
     if (set.isExam && entry.creditPercent > 0)
         row.detail +=
             text::message(" Partial credit: {percent}%.", {{"percent", entry.creditPercent}});
-    if (const ShelfLesson* teaching = book.findListed(findSource(skills, entry)->lessonId)) {
+    const practice::Source* source = findSource(skills, entry);
+    if (const ShelfLesson* teaching =
+            skill && source ? book.findListed(source->lessonId) : nullptr) {
         const lesson::Meta& meta = teaching->lesson.meta;
-        row.lesson = {SummaryKind::lesson, skill.course, meta.id,
+        row.lesson = {SummaryKind::lesson, skill->course, meta.id,
                       text::message("Lesson: {title}", {{"title", meta.title}})};
     }
     return row;
@@ -148,13 +157,125 @@ std::vector<SkillRow> skillRowsOf(const SkillBook& book, const std::vector<Skill
     return rows;
 }
 
+ProblemSet submittedPartOf(ProblemSet set) {
+    std::erase_if(set.entries, [](const SetEntry& entry) { return !entry.isSubmitted; });
+    return set;
+}
+
+// Says what the score of an exam includes.
+std::string describeEnding(const ProblemSet& set, const std::set<std::size_t>& unavailable) {
+    if (set.secondsLeft == 0.0) return "Time is up. ";
+    std::size_t left = 0;
+    for (std::size_t at = 0; set.isExam && at < set.entries.size(); ++at)
+        if (!set.entries[at].isSubmitted && !unavailable.contains(at)) ++left;
+    if (left == 0) return {};
+    return text::message("The score leaves out {problems} that you did not reach. ",
+                         {{"problems", text::count(left, "problem")}});
+}
+
+std::vector<StudyAction> nextStepsAfter(const ProblemSet& set, const StudySummary& summary,
+                                        const StudyAction& next, const std::string& course) {
+    std::vector<StudyAction> actions;
+    const bool retries = set.isExam && !summary.mistakes.empty();
+    const bool isPractice = next.kind == SummaryKind::practice;
+    if (!next.label.empty() && (set.isExam ? !retries || !isPractice : !set.isRole && !isPractice))
+        actions.push_back(next);
+    if (!set.isExam) actions.push_back({set.action().kind, course, set.target, "Keep practicing"});
+    if (retries) actions.push_back({SummaryKind::practice, course, {}, "Practice what you missed"});
+    return actions;
+}
+
+StudySummary describeResults(SkillBook& book, const std::vector<SkillProgress>& skills,
+                             const ProblemSet& set, const std::string& course,
+                             const std::set<std::size_t>& unavailable) {
+    const ProblemSet reached = submittedPartOf(set);
+    const StudyAction leave{SummaryKind::leave, course, {}, "Done"};
+    if (reached.entries.empty())
+        return {describeResult(set), set.secondsLeft == 0.0 ? "Time is up." : "", {leave}};
+    StudySummary summary{describeResult(set), describeEnding(set, unavailable)};
+    for (std::size_t at = 0; at < set.entries.size(); ++at) {
+        if (!set.entries[at].isSubmitted || set.entries[at].creditPercent == 100) continue;
+        summary.mistakes.push_back(mistakeRowOf(book, skills, set, at));
+        if (unavailable.contains(at)) summary.mistakes.back().openLabel.clear();
+    }
+    summary.skills = skillRowsOf(book, skills, reached);
+    if (!summary.skills.empty()) {
+        // The next step is in the course of the weakest skill.
+        const CourseStudy study = assessCourse(book, summary.skills.front().action.course);
+        if (set.isExam) {
+            summary.detail += describeExamResults(book, skills, reached);
+        } else if (set.courses.size() == 1) {
+            summary.detail = study.tally + ". " + study.readiness;
+        }
+        summary.actions = nextStepsAfter(set, summary, study.next, course);
+    }
+    summary.actions.push_back(leave);
+    return summary;
+}
+
 }  // namespace
 
 std::string describeScore(const ProblemSet& set, std::size_t count) {
     std::size_t correct = 0;
-    for (std::size_t at = 0; at < count; ++at)
+    std::size_t asked = 0;
+    for (std::size_t at = 0; at < count; ++at) {
+        if (!set.entries[at].isSubmitted) continue;
+        ++asked;
         if (set.entries[at].creditPercent == 100) ++correct;
-    return text::message("{correct} of {asked} correct", {{"correct", correct}, {"asked", count}});
+    }
+    if (asked == 0) return {};
+    return text::message("{correct} of {asked} correct", {{"correct", correct}, {"asked", asked}});
+}
+
+std::string describeResult(const ProblemSet& set) {
+    if (set.countSubmitted() == 0) return "No problems answered";
+    if (!set.isExam) return describeScore(set, set.entries.size());
+    ProblemSet scored = set.secondsLeft == 0.0 ? set : submittedPartOf(set);
+    std::erase_if(scored.entries, [](const SetEntry& entry) { return entry.isLost(); });
+    return describeExamScore(scored);
+}
+
+std::string describeTimeLeft(const ProblemSet& set) {
+    if (!set.secondsLeft || set.isFinished) return {};
+    const auto left = static_cast<int>(std::ceil(*set.secondsLeft));
+    return fmt::format("{}:{:02} left", left / 60, left % 60);
+}
+
+std::string describeMissingProblems(const ProblemSet& set,
+                                    const std::set<std::size_t>& unavailable) {
+    bool isDamaged = set.mayLackProblems;
+    std::vector<std::string> answered;
+    std::size_t unanswered = 0;
+    for (const std::size_t at : unavailable) {
+        const SetEntry& entry = set.entries[at];
+        if (entry.isLost()) {
+            isDamaged = true;
+        } else if (entry.isSubmitted || !entry.answer.empty()) {
+            answered.push_back(std::to_string(at + 1));
+        } else {
+            ++unanswered;
+        }
+    }
+    std::vector<std::string> sentences;
+    if (isDamaged)
+        sentences.emplace_back("The saved file was damaged, so some problems are missing.");
+    if (!answered.empty()) {
+        sentences.push_back(text::message(
+            answered.size() == 1
+                ? "Problem {numbers} has changed and cannot be shown again, but your answer keeps "
+                  "its credit."
+                : "Problems {numbers} have changed and cannot be shown again, but your answers "
+                  "keep "
+                  "their credit.",
+            {{"numbers", text::list(answered, "and")}}));
+    }
+    if (unanswered > 0) {
+        sentences.push_back(
+            text::message(unanswered == 1 ? "1 unanswered problem is no longer available."
+                                          : "{count} unanswered problems are no longer available.",
+                          {{"count", unanswered}}));
+    }
+    return text::join(sentences, " ");
 }
 
 std::string describeMistake(const practice::Problem& problem, const std::string& answer) {
@@ -174,55 +295,21 @@ std::string describeMistake(const practice::Problem& problem, const std::string&
 }
 
 StudySummary summarize(SkillBook& book, const std::vector<SkillProgress>& skills,
-                       const ProblemSet& set, const StudyAction& scope) {
-    const StudyAction leave{SummaryKind::leave, scope.course, {}, "Done"};
+                       const ProblemSet& set, const std::string& course,
+                       const std::set<std::size_t>& unavailable) {
     if (set.entries.empty()) {
-        return {"Nothing to practice yet",
-                "Take a lesson first, or find out what you already know with a practice exam.",
-                {leave, {SummaryKind::setUpExam, scope.course, {}, "Practice exam…"}}};
+        return {
+            set.isExam ? "No exam to show" : "Nothing to practice yet",
+            set.isExam
+                ? "There is no such saved exam on this device."
+                : "Take a lesson first, or find out what you already know with a practice exam.",
+            {{SummaryKind::leave, course, {}, "Done"},
+             {SummaryKind::setUpExam, course, {}, "Practice exam…"}}};
     }
-    if (!set.isFinished) return confirmFinish(set, scope.course);
-
-    ProblemSet reached = set;
-    const std::size_t left =
-        std::erase_if(reached.entries, [](const SetEntry& entry) { return entry.seed == 0; });
-    const bool isTimeUp = set.secondsLeft == 0.0;
-    if (reached.entries.empty())
-        return {"No problems answered", isTimeUp ? "Time is up." : "", {leave}};
-    StudySummary summary{set.isExam ? describeExamScore(isTimeUp ? set : reached)
-                                    : describeScore(set, set.entries.size())};
-    if (isTimeUp) {
-        summary.detail = "Time is up. ";
-    } else if (left > 0) {
-        summary.detail = text::message("The score leaves out {problems} that you did not reach. ",
-                                       {{"problems", text::count(left, "problem")}});
-    }
-    for (std::size_t at = 0; at < set.entries.size(); ++at)
-        if (set.entries[at].seed != 0 && set.entries[at].creditPercent < 100)
-            summary.mistakes.push_back(mistakeRowOf(book, skills, set, at));
-    summary.skills = skillRowsOf(book, skills, reached);
-
-    // The next step is in the course of the weakest skill.
-    const CourseStudy study = planCourse(book, summary.skills.front().action.course);
-    if (set.isExam) {
-        summary.detail += describeExamResults(book, skills, reached);
-    } else if (set.courses.size() == 1) {
-        summary.detail = study.tally + ". " + study.readiness;
-    }
-    StudyAction again = scope;
-    again.label = "Keep practicing";
-    again.reason.clear();
-    const bool isRole = scope.kind == SummaryKind::role;
-    if (!study.next.label.empty() &&
-        (set.isExam || (!isRole && study.next.kind != SummaryKind::practice)))
-        summary.actions.push_back(study.next);
-    if (!set.isExam) summary.actions.push_back(again);
-    if (set.isExam && !summary.mistakes.empty()) {
-        if (study.next.kind == SummaryKind::practice) summary.actions.clear();
-        summary.actions.push_back(
-            {SummaryKind::practice, scope.course, {}, "Practice what you missed"});
-    }
-    summary.actions.push_back(leave);
+    StudySummary summary = set.isFinished ? describeResults(book, skills, set, course, unavailable)
+                                          : confirmFinish(set, course, unavailable);
+    const std::string missing = describeMissingProblems(set, unavailable);
+    if (!missing.empty()) summary.detail.insert(0, missing + '\n');
     return summary;
 }
 

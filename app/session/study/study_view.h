@@ -21,6 +21,9 @@ inline constexpr const char* examIntroduction =
     "Every problem is new, and you get no feedback until the end. If you already know some of the "
     "material, take the exam first to find out which lessons you can skip.";
 inline constexpr const char* skippableNote = "You can skip this";
+inline constexpr const char* discardExamQuestion = "Discard this exam?";
+inline constexpr const char* discardExamWarning =
+    "Its answers will be deleted, and will not count toward your skills. You cannot undo this.";
 
 // A button. The front end handles the first three kinds, and StudyController::start() the others.
 struct StudyAction {
@@ -30,7 +33,7 @@ struct StudyAction {
         setUpExam,  // asks for ExamOptions
         practice,   // the skill `target`, or else the course, or else all started courses
         role,       // `target` is its key
-        openExam,   // continues the saved exam, or shows its results
+        openExam,   // continues an exam, or shows its results
         finishExam,
     };
 
@@ -39,6 +42,21 @@ struct StudyAction {
     std::string target = {};
     std::string label = {};   // empty if there is no such button
     std::string reason = {};  // a sentence; may be empty
+    // A saved exam or practice set. Without one, the action resumes the latest that fits.
+    std::string setId = {};
+};
+
+// A saved exam or practice set.
+struct SetRow {
+    std::string title;        // "Unfinished exam: Raft"
+    std::string detail = {};  // "Problem 3 of 12 · 22:54 left · Yesterday"
+    StudyAction open = {};
+};
+
+// The latest first.
+struct ExamHistory {
+    std::vector<SetRow> unfinished = {};
+    std::vector<SetRow> finished = {};
 };
 
 struct SkillRow {
@@ -61,6 +79,7 @@ struct CourseStudy {
     // The ids of completed lessons that went badly, and so get no check mark.
     std::vector<std::string> weakLessons = {};
     std::vector<std::string> skippableLessons = {};  // each gets skippableNote
+    std::vector<SetRow> recent = {};                 // unfinished work, and today's mistakes
 };
 
 // For the Learn page.
@@ -68,6 +87,7 @@ struct StudyOverview {
     std::string title = {};  // empty if there is nothing to practice yet
     StudyAction action = {};
     std::vector<CourseStudy> courses = {};  // only those that the student has started
+    std::vector<SetRow> recent = {};
 };
 
 struct RoleOffer {
@@ -88,8 +108,8 @@ struct ProblemRow {
     std::size_t problem = 0;  // for StudyController::explain()
     std::string title = {};   // "3. Find the keys that move"
     std::string question = {};
-    std::string detail = {};  // the student's answer, or its credit
-    std::string openLabel = {};
+    std::string detail = {};     // the student's answer, or its credit
+    std::string openLabel = {};  // empty if the problem cannot be shown
     StudyAction lesson = {};
 };
 
@@ -112,6 +132,8 @@ struct StudyView {
     std::string skill = {};
     std::string status = {};     // "2 of 3 correct", or "12:30 left"
     std::string stopLabel = {};  // for StudyController::stop()
+    std::string note = {};       // about problems that cannot be shown
+    StudyAction reopen = {};     // returns to this set; it has no setId if there is no set
 };
 
 }  // namespace lockstep::session

@@ -40,7 +40,6 @@ std::map<std::string, std::string> colorsOf(theme::Palette palette) {
 }  // namespace
 
 Engine::Engine() {
-    context_.skills.saved.subscribe([this] { context_.hasSaved = true; });
     library_.addQueries(queries_);
     scorm_.addQueries(queries_);
     addCourseworkQueries(queries_, context_);

@@ -200,6 +200,7 @@ msg::Overview Library::overview(bool isPackage) {
         if (const TopicInterface* topic = context_.catalog.find(id))
             page.mainTopics.push_back(topicCard(topic->info()));
     }
+    page.recent = study.recent;
     if (!study.title.empty()) page.study = {.title = study.title, .action = study.action};
     return page;
 }

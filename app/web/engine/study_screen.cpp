@@ -1,18 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "web/engine/study_screen.h"
 
+#include "session/study/set_list.h"
+#include "session/study/set_store.h"
 #include "web/engine/coursework.h"
 
 namespace lockstep::web {
 
 namespace {
 
-msg::ExamSetUp examSetUp(Context& context, bool isPackage) {
-    const session::ProblemSet saved = session::loadExam(context.shelf);
+msg::ExamSetUp examSetUp(Context& context, const request::ExamSetUp& request) {
     msg::ExamSetUp form{.introduction = session::examIntroduction,
                         .courses = {},
                         .started = context.skills.startedCourses(),
-                        .hasOpenExam = !saved.entries.empty() && !saved.isFinished};
+                        .exams = session::listExams(context.skills, request.course),
+                        .discardQuestion = session::discardExamQuestion,
+                        .discardWarning = session::discardExamWarning};
     const auto offer = [&](const std::string& key, const std::string& name) {
         if (!session::describeExam(context.skills, {.courses = {key}}).empty())
             form.courses.push_back({.id = key, .title = name});
@@ -21,7 +24,8 @@ msg::ExamSetUp examSetUp(Context& context, bool isPackage) {
     for (const session::ShelfCourse& course : context.shelf.courses())
         if (context.shelf.isAssigned(course)) offer(course.key(), course.name());
     for (const session::ShelfCourse& course : context.shelf.courses())
-        if (!isPackage && !context.shelf.isAssigned(course)) offer(course.key(), course.name());
+        if (!request.isPackage && !context.shelf.isAssigned(course))
+            offer(course.key(), course.name());
     return form;
 }
 
@@ -29,15 +33,16 @@ msg::ExamSetUp examSetUp(Context& context, bool isPackage) {
 
 void addExamQueries(Queries& queries, Context& context) {
     queries.on<request::ExamSetUp>(
-        [&context](const auto& request) { return examSetUp(context, request.isPackage); });
+        [&context](const auto& request) { return examSetUp(context, request); });
     queries.on<request::DescribeExam>([&context](const auto& request) {
         return session::describeExam(context.skills, request.options);
     });
     queries.on<request::CreateExam>([&context](const auto& request) {
         Random random(request.seed);
-        const auto skills = context.skills.skillsOfAll(request.options.courses);
-        session::saveExam(context.skills, session::planExam(skills, request.options, random));
+        return session::createExam(context.skills, request.options, random).id;
     });
+    queries.on<request::DiscardExam>(
+        [&context](const auto& request) { session::discardExam(context.shelf, request.id); });
 }
 
 StudyScreen::StudyScreen(Context& shared) : LessonPage(shared), controller_(page(), shared.skills) {
@@ -45,6 +50,7 @@ StudyScreen::StudyScreen(Context& shared) : LessonPage(shared), controller_(page
     commands.on<request::ExplainMistake>(
         [this](const auto& request) { controller_.explain(request.index); });
     commands.on<request::FinishExam>([this] { controller_.start({msg::Kind::finishExam}, 0); });
+    commands.on<request::RefreshStudy>([this] { controller_.refresh(); });
     commands.on<request::PassExamTime>(
         [this](const auto& request) { controller_.passTime(request.seconds); });
 }
@@ -56,11 +62,12 @@ std::string StudyScreen::start(const request::OpenStudy& request) {
         if (!role) return "There is no role with this name.";
         course = lesson::courseOf(role->topic);
     }
+    // A saved set outlives its course.
     if (!course.empty() && course != session::separateLessonsKey &&
-        !context.shelf.findCourse(course))
+        !context.shelf.findCourse(course) &&
+        !session::loadSet(context.shelf, request.kind == msg::Kind::openExam, request.setId))
         return "There is no course with this name.";
-    isExam_ = request.kind == msg::Kind::openExam;
-    controller_.start({request.kind, course, request.target}, request.seed);
+    controller_.start({request.kind, course, request.target, {}, {}, request.setId}, request.seed);
     return {};
 }
 
@@ -69,7 +76,7 @@ std::vector<Stage*> StudyScreen::stages() {
 }
 
 msg::ViewUpdate StudyScreen::view() {
-    msg::StudyView shown{.header = {}, .isExam = isExam_, .isTimed = controller_.isTimed()};
+    msg::StudyView shown{.header = {}, .isTimed = controller_.isTimed()};
     if (controller_.problem()) {
         shown.page = pageView();
     } else {

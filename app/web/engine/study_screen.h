@@ -27,7 +27,6 @@ public:
 
 private:
     session::StudyController controller_;
-    bool isExam_ = false;
 };
 
 void addExamQueries(Queries& queries, Context& context);

@@ -59,6 +59,7 @@ struct Overview {
     Nullable<NextLesson> next;
     std::optional<StudyCard> study = {};
     std::vector<TopicCard> mainTopics = {};
+    std::vector<SetRow> recent = {};
 };
 
 struct SummarySection {

@@ -12,6 +12,8 @@ using Kind = session::StudyAction::Kind;
 using StudyAction = session::StudyAction;
 using SkillState = practice::SkillState;
 using SkillRow = session::SkillRow;
+using SetRow = session::SetRow;
+using ExamHistory = session::ExamHistory;
 using CourseStudy = session::CourseStudy;
 using ProblemRow = session::ProblemRow;
 using StudySummary = session::StudySummary;
@@ -22,7 +24,6 @@ using ExamOptions = session::ExamOptions;
 struct StudyView {
     static constexpr std::string_view kind = "study";
     StudyHeader header;
-    bool isExam;
     bool isTimed;
     std::optional<CourseLink> course = {};
     std::optional<Page> page = {};
@@ -33,7 +34,9 @@ struct ExamSetUp {
     std::string introduction;
     std::vector<Titled> courses;
     std::vector<std::string> started;
-    bool hasOpenExam;
+    ExamHistory exams;
+    std::string discardQuestion;
+    std::string discardWarning;
 };
 
 }  // namespace lockstep::web::msg
@@ -44,23 +47,30 @@ struct OpenStudy : Command {
     msg::Kind kind;
     std::string course = {};
     std::string target = {};
+    std::string setId = {};
     std::uint32_t seed;
 };
 // The view still has its page if there is nothing to summarize.
 struct StopStudy : Command {};
 struct ExplainMistake : Command, msg::Index {};
 struct FinishExam : Command {};
+// Another tab has saved something.
+struct RefreshStudy : Command {};
 struct PassExamTime : Command {
     double seconds;
 };
 struct ExamSetUp : Query<msg::ExamSetUp> {
     bool isPackage;
+    std::string course;
 };
 struct DescribeExam : Query<std::string> {
     msg::ExamOptions options;
 };
-// Replaces the saved exam, which OpenStudy then opens.
-struct CreateExam : Query<void> {
+struct DiscardExam : Query<void> {
+    std::string id;
+};
+// Returns the id for OpenStudy.
+struct CreateExam : Query<std::string> {
     msg::ExamOptions options;
     std::uint32_t seed;
 };

@@ -56,6 +56,9 @@ export const links = {
     practice: (course: string, skill = '') =>
         withCourse('practice', course) + (skill && `?skill=${encodeURIComponent(skill)}`),
     exam: (course: string) => withCourse('exam', course),
+    /** Makes a link to practice, a role or an exam open one saved set. */
+    withSet: (link: string, id: string) =>
+        id ? `${link}${link.includes('?') ? '&' : '?'}set=${encodeURIComponent(id)}` : link,
     newExam: (course: string) => withCourse('new-exam', course),
     /** The instructor's separate lessons are on the Learn page. */
     course: (key: string) => (key && key !== '_instructor' ? path('course', key) : '#/'),
@@ -155,8 +158,9 @@ async function parse(fragment: string, teachingPage?: TeachingPage): Promise<Rou
     const isEmbedded = parts[0] === 'embed';
     const [page = '', name = '', ...rest] = parts.slice(isEmbedded ? 1 : 0);
     const screen = (open: Command): Route => ({ page: 'screen', open, isEmbedded });
+    const setId = new URLSearchParams(query).get('set') ?? '';
     const study = (kind: StudyAction['kind'], course: string, target = '') =>
-        screen({ call: 'openStudy', kind, course, target, seed: randomSeed() });
+        screen({ call: 'openStudy', kind, course, target, setId, seed: randomSeed() });
     switch (page) {
         case '':
             return { page: 'learn' };

@@ -6,6 +6,7 @@
 
 #include "session/library/shelf_text.h"
 #include "session/study/study_plan.h"
+#include "window/learn/set_rows.h"
 #include "window/learn/words.h"
 #include "window/lesson/flow_layout.h"
 #include "window/widgets/plain_text.h"
@@ -29,6 +30,7 @@ void CourseView::show(const ShelfCourse& course) {
     goOn_ = nullptr;
     study_ = session::planCourse(book_, course.key());
     column_->addWidget(makeHead(course));
+    if (QWidget* recent = makeSetRows(study_.recent, request_, this)) column_->addWidget(recent);
     addSkills(course);
     grid_ = new CardGrid(look_, LearnCard::Shape::row, this);
     addLessons(course);

@@ -8,6 +8,7 @@
 #include "lesson/topic_groups.h"
 #include "session/library/shelf_text.h"
 #include "session/study/study_plan.h"
+#include "window/learn/set_rows.h"
 #include "window/learn/words.h"
 #include "window/lesson/flow_layout.h"
 #include "window/widgets/roles.h"
@@ -49,7 +50,7 @@ Overview::Overview(const LessonShelf& shelf, session::SkillBook& book, const Cat
 }
 
 void Overview::refresh() {
-    for (QWidget* old : std::initializer_list<QWidget*>{wayOn_, due_, grid_}) {
+    for (QWidget* old : std::initializer_list<QWidget*>{wayOn_, due_, recent_, grid_}) {
         if (!old) continue;
         old->hide();
         old->deleteLater();
@@ -61,8 +62,10 @@ void Overview::refresh() {
     study_ = session::planOverview(book_);
     due_ = study_.title.empty() ? nullptr : makePractice();
     if (due_) top_->addWidget(due_, 3);
+    recent_ = makeSetRows(study_.recent, request_, this);
     grid_ = makeCourses();
     column_->insertWidget(1, grid_);
+    if (recent_) column_->insertWidget(1, recent_);
     layOut();
 }
 

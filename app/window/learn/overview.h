@@ -59,6 +59,7 @@ private:
     QWidget* wayOn_ = nullptr;
     QWidget* scene_ = nullptr;  // beside what to go on with
     QWidget* due_ = nullptr;
+    QWidget* recent_ = nullptr;
     session::StudyOverview study_;
     QPushButton* goOn_ = nullptr;
     CardGrid* grid_ = nullptr;

@@ -2,9 +2,12 @@
 #include "window/study/exam_setup.h"
 
 #include <QGridLayout>
+#include <QMessageBox>
 #include <algorithm>
 
-#include "session/study/problem_set.h"
+#include "session/study/set_list.h"
+#include "session/study/set_store.h"
+#include "window/learn/set_rows.h"
 #include "window/widgets/choice_box.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
@@ -13,6 +16,9 @@ namespace lockstep::window {
 
 ExamSetup::ExamSetup(session::SkillBook& book, const std::string& course, const Look& look)
     : book_(book) {
+    QVBoxLayout* column = columnIn(this, {0, 0, 8, 0}, 10);
+    const session::ExamHistory exams = session::listExams(book, course);
+    addUnfinished(exams.unfinished);
     const std::vector<std::string> selected =
         course.empty() ? book.startedCourses() : std::vector{course};
     const int columns = look.scale() > 1.7 ? 1 : look.scale() > 1.2 ? 2 : 3;
@@ -34,24 +40,47 @@ ExamSetup::ExamSetup(session::SkillBook& book, const std::string& course, const 
     size_ = makeLabel({}, "heading", this);
     QHBoxLayout* buttons = rowIn(nullptr, {0, 8, 0, 0}, 8);
     buttons->addWidget(size_, 1);
-    const session::ProblemSet saved = session::loadExam(book.shelf());
-    const bool isUnfinished = !saved.entries.empty() && !saved.isFinished;
-    if (isUnfinished) {
-        QPushButton* resume = makeButton(tr("Resume unfinished exam"), nullptr, this);
-        buttons->addWidget(resume);
-        connect(resume, &QPushButton::clicked, this, &ExamSetup::resumed);
-    }
-    start_ =
-        makeButton(isUnfinished ? tr("Discard it and start") : tr("Start exam"), "primary", this);
+    const bool isUnfinished = !exams.unfinished.empty();
+    start_ = isUnfinished ? makeButton(tr("Start a new exam"), nullptr, this)
+                          : makeButton(tr("Start exam"), "primary", this);
     buttons->addWidget(start_);
-    addToBox(columnIn(this, {0, 0, 8, 0}, 10),
-             {makeLabel(QString::fromUtf8(session::examIntroduction), "body", this),
-              makeLabel(tr("COURSES"), "caps", this), grid,
-              makeLabel(tr("LENGTH AND TIMER"), "caps", this), length_, isTimed_, buttons});
+    addToBox(column, {makeLabel(QString::fromUtf8(session::examIntroduction), "body", this),
+                      makeLabel(tr("COURSES"), "caps", this), grid,
+                      makeLabel(tr("LENGTH AND TIMER"), "caps", this), length_, isTimed_, buttons});
+    if (QWidget* history = makeSetRows(exams.finished, choose_, this))
+        addToBox(column, {makeLabel(tr("PAST EXAMS"), "caps", this), history});
     for (const QCheckBox* box : findChildren<QCheckBox*>())
         connect(box, &QCheckBox::toggled, this, &ExamSetup::describe);
     connect(start_, &QPushButton::clicked, this, &ExamSetup::started);
     describe();
+}
+
+// These come first, so that Resume has the keyboard when the dialog opens.
+void ExamSetup::addUnfinished(const std::vector<session::SetRow>& exams) {
+    for (const session::SetRow& exam : exams) {
+        QWidget* row =
+            makeSetRow(exam, &exam == &exams.front() ? "primary" : nullptr, choose_, this);
+        QPushButton* discard = makeButton(tr("Discard…"), nullptr, row);
+        discard->setAccessibleDescription(QString::fromStdString(exam.title));
+        connect(discard, &QPushButton::clicked, this, [this, exam] { confirmDiscard(exam); });
+        row->layout()->addWidget(discard);
+        layout()->addWidget(row);
+    }
+}
+
+void ExamSetup::confirmDiscard(const session::SetRow& exam) {
+    auto* box = new QMessageBox(this);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setWindowTitle(QString::fromStdString(exam.title));
+    box->setText(QString::fromUtf8(session::discardExamQuestion));
+    box->setInformativeText(QString::fromUtf8(session::discardExamWarning));
+    const QPushButton* confirm = box->addButton(tr("Discard exam"), QMessageBox::DestructiveRole);
+    box->setDefaultButton(box->addButton(tr("Cancel"), QMessageBox::RejectRole));
+    connect(confirm, &QPushButton::clicked, this, [this, id = exam.open.setId] {
+        session::discardExam(book_.shelf(), id);
+        Q_EMIT discarded();
+    });
+    box->open();
 }
 
 session::ExamOptions ExamSetup::options() const {

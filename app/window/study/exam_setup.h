@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Asks for a practice exam's courses, length and timer.
+// Asks for a practice exam's courses, length and timer, and lists the saved exams.
 #pragma once
 
 #include <QCheckBox>
@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "session/study/skill_book.h"
+#include "window/learn/skill_list.h"
 #include "window/look.h"
 
 namespace lockstep::window {
@@ -26,9 +27,12 @@ public:
 
 Q_SIGNALS:
     void started();
-    void resumed();
+    void examChosen(const session::StudyAction& action);
+    void discarded();
 
 private:
+    void addUnfinished(const std::vector<session::SetRow>& exams);
+    void confirmDiscard(const session::SetRow& exam);
     void describe();
 
     session::SkillBook& book_;
@@ -37,6 +41,9 @@ private:
     QCheckBox* isTimed_ = nullptr;
     QLabel* size_ = nullptr;
     QPushButton* start_ = nullptr;
+    StudyHandler choose_ = [this](const session::StudyAction& action) {
+        Q_EMIT examChosen(action);
+    };
 };
 
 }  // namespace lockstep::window

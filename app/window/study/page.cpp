@@ -33,7 +33,9 @@ StudyPage::StudyPage(const session::LessonShelf& shelf, const Catalog& catalog,
     setRole(side_, "panel");
     count_ = makeLabel({}, "caps", side_);
     count_->setContentsMargins(26, 0, 26, 0);
-    addToBox(columnIn(side_, {0, 16, 0, 8}), {count_, {page_, 1}});
+    note_ = makeLabel({}, "muted", side_);
+    note_->setContentsMargins(26, 6, 26, 0);
+    addToBox(columnIn(side_, {0, 16, 0, 8}), {count_, note_, {page_, 1}});
     buildScene(figures);
     results_ = makeScrollArea(new QWidget, this);
     columnIn(results_->widget());
@@ -80,6 +82,8 @@ void StudyPage::showStatus() {
                         .arg(QString::fromStdString(view.title).toUpper())
                         .arg(view.number)
                         .arg(view.count));
+    note_->setText(QString::fromStdString(view.note));
+    note_->setVisible(!view.note.empty());
     skill_->setText(QString::fromStdString(view.skill));
     status_->setText(QString::fromStdString(view.status));
     stop_->setText(QString::fromStdString(view.stopLabel));
@@ -119,6 +123,11 @@ void StudyPage::showScreen() {
 void StudyPage::stop() {
     if (controller_.problem() && controller_.stop()) return;
     Q_EMIT studyRequested({session::StudyAction::Kind::leave, controller_.view().course});
+}
+
+bool StudyPage::event(QEvent* event) {
+    if (event->type() == QEvent::WindowActivate && isVisible()) controller_.refresh();
+    return QWidget::event(event);
 }
 
 void StudyPage::keyPressEvent(QKeyEvent* event) {

@@ -34,6 +34,7 @@ Q_SIGNALS:
     void pollRequested();
 
 protected:
+    bool event(QEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
@@ -54,6 +55,7 @@ private:
     QScrollArea* results_ = nullptr;
     QString resultsFocus_;  // the name of the button that opened an explanation
     QLabel* count_ = nullptr;
+    QLabel* note_ = nullptr;
     QLabel* skill_ = nullptr;
     QLabel* status_ = nullptr;
     QPushButton* poll_ = nullptr;

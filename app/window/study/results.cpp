@@ -35,12 +35,14 @@ QWidget* makeProblemCard(const session::ProblemRow& listed, const Look& look,
     addResultText(*card, listed.question, "body");
     addResultText(*card, listed.detail, "muted");
     QLayout* row = addButtonRow(*card, look);
-    QPushButton* button = makeButton(QString::fromStdString(listed.openLabel), "quiet", card);
-    button->setObjectName(u"explain:%1"_s.arg(listed.problem));
-    button->setAccessibleDescription(QString::fromStdString(listed.title));
-    QObject::connect(button, &QPushButton::clicked, card,
-                     [explain, at = listed.problem] { explain(at); });
-    row->addWidget(button);
+    if (!listed.openLabel.empty()) {
+        QPushButton* button = makeButton(QString::fromStdString(listed.openLabel), "quiet", card);
+        button->setObjectName(u"explain:%1"_s.arg(listed.problem));
+        button->setAccessibleDescription(QString::fromStdString(listed.title));
+        QObject::connect(button, &QPushButton::clicked, card,
+                         [explain, at = listed.problem] { explain(at); });
+        row->addWidget(button);
+    }
     if (!listed.lesson.label.empty())
         row->addWidget(makeStudyButton(listed.lesson, "link", handler, card));
     return card;

@@ -57,6 +57,8 @@ interface PageProps {
     page: Page;
     /** What a practice problem tests. */
     skill?: string | undefined;
+    /** About the exam or practice set as a whole. */
+    note?: string | undefined;
 }
 
 function SecondaryButton({ page: { secondary, busyLabel } }: { page: Page }) {
@@ -82,7 +84,7 @@ function SecondaryButton({ page: { secondary, busyLabel } }: { page: Page }) {
     );
 }
 
-function Reading({ page, skill }: PageProps) {
+function Reading({ page, skill, note }: PageProps) {
     // False for a question that was answered on an earlier visit.
     const wasAsked = useRef(false);
     if (page.question && !page.question.isLocked) wasAsked.current = true;
@@ -90,6 +92,7 @@ function Reading({ page, skill }: PageProps) {
         <div class="reading">
             <Title>{page.heading}</Title>
             {skill && <p class="muted small">{skill}</p>}
+            {note && <p class="hint">{note}</p>}
             {page.errors.map((error) => (
                 <p key={error} class="hint wrong">
                     This page has an error. {error}
@@ -175,7 +178,7 @@ function MoreBelow() {
     );
 }
 
-export function LessonPage({ page: wholePage, skill }: PageProps) {
+export function LessonPage({ page: wholePage, skill, note }: PageProps) {
     const fit = useTaskFit(wholePage);
     const page = fit.showsOnlyText ? withoutTask(wholePage) : wholePage;
     const { send } = useStore();
@@ -215,7 +218,7 @@ export function LessonPage({ page: wholePage, skill }: PageProps) {
                 data-sheet={stage?.showsSheet}
                 data-watching={page.isWatching || undefined}
             >
-                <Reading key={page.visit} page={page} skill={skill} />
+                <Reading key={page.visit} page={page} skill={skill} note={note} />
                 {hasMore && <MoreBelow />}
                 <div class="lesson-footer">
                     {page.canGoBack && (

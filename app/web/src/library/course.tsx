@@ -8,6 +8,7 @@ import { HandInButton, PlatformScore } from '../lesson/hand_in';
 import { links } from '../routes';
 import { useStore } from '../store';
 import { CourseRoles } from '../study/roles';
+import { SetCards } from '../study/set_rows';
 import { ActionButton, SkillList } from '../study/skills';
 import { LessonList } from './learn';
 
@@ -45,9 +46,10 @@ export function CoursePage({ topic }: { topic: string }) {
                             <ActionButton action={study.next} kind="primary" />
                         </div>
                         {study.next.reason && <p class="small">{study.next.reason}</p>}
+                        <SetCards rows={study.recent} />
                         <div class="row">
                             {study.others.map((action) => (
-                                <ActionButton key={action.kind} action={action} />
+                                <ActionButton key={action.label} action={action} />
                             ))}
                             {handIn && course.isAssigned && <HandInButton target={handIn} />}
                         </div>

@@ -9,6 +9,7 @@ import type { LessonCard, NextLesson, PublishedSection, TopicCard, TopicGroup } 
 import { links } from '../routes';
 import { OpenRunButton } from '../sandbox/run_file';
 import { useStore } from '../store';
+import { SetCard } from '../study/set_rows';
 import { ActionButton, SkillList } from '../study/skills';
 import { Tour } from './tour';
 
@@ -100,7 +101,7 @@ function Published({ section }: { section: PublishedSection }) {
                         )}
                         <div class="row">
                             {actions.map((action) => (
-                                <ActionButton key={action.kind} action={action} />
+                                <ActionButton key={action.label} action={action} />
                             ))}
                             <HandInButton target={{ course: key }} />
                         </div>
@@ -148,7 +149,7 @@ function MainTopics({ cards }: { cards: TopicCard[] }) {
 
 export function LearnPage() {
     const store = useStore();
-    const { groups, published, next, study, mainTopics } = useMemo(
+    const { groups, published, next, study, mainTopics, recent } = useMemo(
         () => store.query('overview', { isPackage: store.platform !== null }),
         [store, store.revision],
     );
@@ -178,6 +179,9 @@ export function LearnPage() {
                                 <ActionButton action={study.action} />
                             </section>
                         )}
+                        {recent.map((row) => (
+                            <SetCard key={row.open.setId} row={row} />
+                        ))}
                     </div>
                     {!store.isCourseSite && <MainTopics cards={mainTopics} />}
                 </div>

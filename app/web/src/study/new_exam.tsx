@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import { useMemo, useState } from 'preact/hooks';
+import { Dialog } from '../components/dialog';
 import { Header, Title } from '../components/shell';
 import { openLink } from '../history';
-import type { ExamOptions } from '../protocol';
+import type { ExamOptions, ExamSetUp } from '../protocol';
 import { links, randomSeed } from '../routes';
 import { useStore } from '../store';
+import { SetCard, SetCards } from './set_rows';
 
 const LENGTHS = [
     ['quick', 'A quick check of the basics'],
@@ -30,13 +32,40 @@ function Option({ label, group, isChecked, onChange }: OptionProps) {
     );
 }
 
+function DiscardDialog({ setUp, id, onClose }: { setUp: ExamSetUp; id: string; onClose: () => void }) {
+    const store = useStore();
+    const discard = () => {
+        store.query('discardExam', { id });
+        onClose();
+        store.refresh();
+    };
+    return (
+        <Dialog title={setUp.discardQuestion} isNarrow onClose={onClose}>
+            <div class="stack">
+                <p>{setUp.discardWarning}</p>
+                <div class="row">
+                    <button type="button" class="primary" onClick={onClose}>
+                        Cancel
+                    </button>
+                    <button type="button" onClick={discard}>
+                        Discard exam
+                    </button>
+                </div>
+            </div>
+        </Dialog>
+    );
+}
+
 /** Without a course, it suggests those that the student has started. */
 export function NewExamPage({ course }: { course: string }) {
     const store = useStore();
-    const { introduction, courses, started, hasOpenExam } = useMemo(
-        () => store.query('examSetUp', { isPackage: store.platform !== null }),
-        [store],
+    const setUp = useMemo(
+        () => store.query('examSetUp', { isPackage: store.platform !== null, course }),
+        [store, store.revision, course],
     );
+    const { introduction, courses, started, exams } = setUp;
+    const hasUnfinished = exams.unfinished.length > 0;
+    const [discarding, setDiscarding] = useState('');
     const origin = courses.find(({ id }) => id === course);
     const suggested = origin ? [origin] : courses.filter(({ id }) => started.includes(id));
     const [options, setOptions] = useState<ExamOptions>({
@@ -51,8 +80,9 @@ export function NewExamPage({ course }: { course: string }) {
     const start = (event: Event) => {
         event.preventDefault();
         if (!description) return;
-        store.query('createExam', { options, seed: randomSeed() });
-        openLink(links.exam(options.courses.includes(course) ? course : ''), { replaces: true });
+        const id = store.query('createExam', { options, seed: randomSeed() });
+        const link = links.exam(options.courses.includes(course) ? course : '');
+        openLink(links.withSet(link, id), { replaces: true });
     };
     const parent = { link: links.course(origin?.id ?? ''), label: origin?.title ?? 'Learn' };
     return (
@@ -64,12 +94,13 @@ export function NewExamPage({ course }: { course: string }) {
                         <Title>Practice exam</Title>
                         <p class="lead">{introduction}</p>
                     </div>
-                    {hasOpenExam && (
-                        <p class="hint">
-                            A new exam replaces your unfinished one.{' '}
-                            <a href={links.exam('')}>Resume exam</a>
-                        </p>
-                    )}
+                    {exams.unfinished.map((row, index) => (
+                        <SetCard key={row.open.setId} row={row} isPrimary={index === 0}>
+                            <button type="button" onClick={() => { setDiscarding(row.open.setId); }}>
+                                Discard…
+                            </button>
+                        </SetCard>
+                    ))}
                     <fieldset>
                         <legend class="caps">Length and timer</legend>
                         {LENGTHS.map(([length, label]) => (
@@ -108,11 +139,20 @@ export function NewExamPage({ course }: { course: string }) {
                         <p class="grow" role="status">
                             {description || 'Choose at least one course.'}
                         </p>
-                        <button type="submit" class="primary" aria-disabled={!description}>
-                            Start exam
+                        <button type="submit" class={hasUnfinished ? '' : 'primary'} aria-disabled={!description}>
+                            {hasUnfinished ? 'Start a new exam' : 'Start exam'}
                         </button>
                     </div>
                 </form>
+                {exams.finished.length > 0 && (
+                    <section class="page narrow past-exams">
+                        <h2 class="caps">Past exams</h2>
+                        <SetCards rows={exams.finished} />
+                    </section>
+                )}
+                {discarding && (
+                    <DiscardDialog setUp={setUp} id={discarding} onClose={() => { setDiscarding(''); }} />
+                )}
             </main>
         </>
     );

@@ -4,7 +4,7 @@ import { CommandButton } from '../components/command_button';
 import type { SkillRow, StudyAction } from '../protocol';
 import { links, navigate } from '../routes';
 
-function linkOf({ kind, course, target }: StudyAction): string {
+export function linkOf({ kind, course, target, setId }: StudyAction): string {
     switch (kind) {
         case 'leave':
             return links.course(course);
@@ -13,12 +13,12 @@ function linkOf({ kind, course, target }: StudyAction): string {
         case 'setUpExam':
             return links.newExam(course);
         case 'practice':
-            return links.practice(course, target);
+            return links.withSet(links.practice(course, target), setId);
         case 'role':
-            return links.role(target);
+            return links.withSet(links.role(target), setId);
         case 'openExam':
         case 'finishExam':
-            return links.exam(course);
+            return links.withSet(links.exam(course), setId);
     }
 }
 

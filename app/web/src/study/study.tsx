@@ -5,10 +5,10 @@ import { CommandButton } from '../components/command_button';
 import { Header, Title } from '../components/shell';
 import { Progress } from '../lesson/lesson';
 import { LessonPage } from '../lesson/page';
-import type { StudySummary, StudyView } from '../protocol';
-import { links, navigate } from '../routes';
+import type { StudyAction, StudySummary, StudyView } from '../protocol';
+import { links, navigate, showInAddressBar } from '../routes';
 import { useStore } from '../store';
-import { ActionButton, SkillList } from './skills';
+import { ActionButton, linkOf, SkillList } from './skills';
 
 // A longer gap between two ticks means that the device was asleep.
 const LONGEST_TICK_SECONDS = 5;
@@ -30,18 +30,27 @@ function useExamClock(isTimed: boolean) {
     }, [store, isTimed]);
 }
 
-/** Two tabs would overwrite each other's answers, so the one that saved last keeps the exam. */
-function useSingleExamTab(isExam: boolean, exit: string) {
+/** Shows what another tab does in the same set. The engine merges the answers in any case. */
+function useOtherTabs() {
+    const store = useStore();
     useLayoutEffect(() => {
-        if (!isExam) return;
-        const leave = ({ key }: StorageEvent) => {
-            if (key?.endsWith('/exam.txt')) navigate(exit, 'Your exam continues in another tab.');
+        const refresh = () => {
+            if (store.view.kind === 'study') store.send({ call: 'refreshStudy' });
         };
-        addEventListener('storage', leave);
+        addEventListener('storage', refresh);
         return () => {
-            removeEventListener('storage', leave);
+            removeEventListener('storage', refresh);
         };
-    }, [isExam, exit]);
+    }, [store]);
+}
+
+/** The address names the set, so that a reload, Back and Forward return to it. */
+function useSetInAddress(reopen: StudyAction) {
+    const store = useStore();
+    const link = reopen.setId && linkOf(reopen);
+    useLayoutEffect(() => {
+        if (link && !store.isOpeningLink) showInAddressBar(link);
+    }, [store, link]);
 }
 
 /** `explained` is the problem whose explanation the student has come back from. */
@@ -75,12 +84,12 @@ function Summary({ summary, explained }: { summary: StudySummary; explained: num
                                 <p>{row.question}</p>
                                 {row.detail && <p class="muted">{row.detail}</p>}
                                 <div class="row links">
-                                    <CommandButton
+                                    {row.openLabel && <CommandButton
                                         kind="accent"
                                         command={{ call: 'explainMistake', index: row.problem }}
                                     >
                                         {row.openLabel}
-                                    </CommandButton>
+                                    </CommandButton>}
                                     <ActionButton action={row.lesson} kind="link" />
                                 </div>
                             </div>
@@ -105,7 +114,8 @@ export function StudyScreen({ view }: { view: StudyView }) {
         ? { link: links.course(course.topic), label: course.name }
         : { link: links.learn, label: 'Learn' };
     useExamClock(view.isTimed);
-    useSingleExamTab(view.isExam, parent.link);
+    useOtherTabs();
+    useSetInAddress(header.reopen);
     const hasListedMistakes = useRef(false);
     const explained = useRef<number | null>(null);
     if (summary?.mistakes.length) hasListedMistakes.current = true;
@@ -127,7 +137,7 @@ export function StudyScreen({ view }: { view: StudyView }) {
                     </button>
                 )}
             </Header>
-            {page && <LessonPage page={page} skill={header.skill} />}
+            {page && <LessonPage page={page} skill={header.skill} note={header.note} />}
             {summary && (
                 <Summary key={summary.title} summary={summary} explained={explained.current} />
             )}

@@ -1,0 +1,337 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A set is a "set" record followed by an "entry" record for each problem. Release 0.6.0 wrote an
+// "exam" record, and "problem" records with only the first 12 fields of an entry.
+#include "session/study/set_file.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+#include <cstdint>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "io/record_file.h"
+#include "kernel/hash.h"
+#include "kernel/number.h"
+
+namespace lockstep::session {
+
+namespace {
+
+constexpr std::uint32_t maxSetEntries = 5000;
+constexpr std::size_t oldEntryFields = 12;
+
+// Reads a record's fields in order, starting after its name.
+class SetFields {
+public:
+    explicit SetFields(io::Record& record) : record_(record) {}
+
+    bool isValid() const { return isValid_; }
+    bool hasMore() const { return next_ < record_.size(); }
+    std::string word() {
+        isValid_ = isValid_ && hasMore();
+        return hasMore() ? std::move(record_[next_++]) : std::string();
+    }
+    std::uint32_t number(std::uint32_t limit = INT32_MAX) { return toNumber(word(), limit); }
+    int integer(std::uint32_t limit = INT32_MAX) { return static_cast<int>(number(limit)); }
+    bool flag() { return number(1) == 1; }
+    bool isFinished() {
+        const std::string state = word();
+        isValid_ = isValid_ && (state == "finished" || state == "open");
+        return state == "finished";
+    }
+    std::optional<double> seconds() {
+        const std::string left = word();
+        return left == "untimed" ? std::nullopt : std::optional<double>(toNumber(left, INT32_MAX));
+    }
+
+private:
+    std::uint32_t toNumber(const std::string& digits, std::uint32_t limit) {
+        const auto value = readNumber(digits, limit);
+        isValid_ = isValid_ && value.has_value();
+        return value.value_or(0);
+    }
+
+    io::Record& record_;
+    std::size_t next_ = 1;
+    bool isValid_ = true;
+};
+
+class SetReader {
+public:
+    SetReader(std::string_view text, bool isExam) {
+        set_.isExam = isExam;
+        std::vector<io::Record> records = io::decodeRecords(text);
+        for (io::Record& record : records)
+            if (!readRecord(record)) isIntact_ = false;
+        if (!text.ends_with('\n')) readCutLine(text.substr(text.rfind('\n') + 1));
+        if (!hasHeader_) guessHeader();
+        if (isOld_) finishOldExam();
+        const auto isLost = [](const SetEntry& entry) { return entry.isLost(); };
+        if (std::all_of(set_.entries.begin(), set_.entries.end(), isLost)) set_.entries.clear();
+        if (set_.entries.empty() || filled_ < set_.entries.size()) isIntact_ = false;
+        if (set_.current >= set_.entries.size()) set_.current = 0;
+    }
+
+    bool isIntact() const { return isIntact_; }
+    ProblemSet take() { return std::move(set_); }
+
+private:
+    bool readRecord(io::Record& record) {
+        SetFields fields(record);
+        if (record[0] == "set" || record[0] == "exam")
+            return !hasHeader_ && readHeader(fields, record[0] == "exam");
+        if (record[0] == "entry") return readEntry(fields, false);
+        const bool isProblem = record[0] == "problem";
+        isOld_ = isOld_ || (isProblem && !hasHeader_);
+        if (isProblem && isOld_ && readEntry(fields, true)) return true;
+        // An old exam does not say how many problems it has, so any number may be missing here.
+        if (isOld_) set_.mayLackProblems = true;
+        return false;
+    }
+
+    bool readHeader(SetFields& fields, bool isOld) {
+        ProblemSet header{.isExam = set_.isExam};
+        header.isFinished = fields.isFinished();
+        header.current = fields.number();
+        header.secondsLeft = fields.seconds();
+        std::size_t count = 0;
+        if (!isOld) {
+            header.id = fields.word();
+            count = fields.number(maxSetEntries);
+            header.order = fields.number(UINT32_MAX);
+            header.day = fields.integer();
+            header.moves = fields.number();
+            header.mayLackProblems = fields.flag();
+            header.length = fields.number(maxSetEntries);
+            header.endsWhenMastered = fields.flag();
+            header.isRole = fields.flag();
+            header.course = fields.word();
+            header.target = fields.word();
+        }
+        while (fields.hasMore())
+            header.courses.push_back(fields.word());
+        isOld_ = isOld;
+        if (!fields.isValid()) return false;
+        header.entries = std::move(set_.entries);
+        header.entries.resize(std::max(count, header.entries.size()));
+        set_ = std::move(header);
+        return hasHeader_ = true;
+    }
+
+    bool readEntry(SetFields& fields, bool isOld) {
+        // Braces evaluate their elements from left to right.
+        SetEntry entry{fields.word(),
+                       fields.word(),
+                       fields.number(UINT32_MAX),
+                       fields.number(UINT32_MAX),
+                       fields.integer(100),
+                       fields.integer(100),
+                       fields.word(),
+                       fields.word(),
+                       fields.word(),
+                       fields.word(),
+                       fields.number()};
+        std::size_t index = set_.entries.size();
+        if (isOld) {
+            entry.draft = entry.answer;
+        } else {
+            index = fields.number();
+            entry.skillText = fields.word();
+            entry.blamedSkill = fields.word();
+            entry.draft = fields.word();
+            entry.revision = fields.number();
+            entry.day = fields.integer();
+            entry.isSubmitted = fields.flag();
+            entry.isClosed = fields.flag();
+        }
+        if (!fields.isValid() || fields.hasMore() || index >= maxSetEntries) return false;
+        set_.entries.resize(std::max(index + 1, set_.entries.size()));
+        set_.entries[index] = std::move(entry);
+        ++filled_;
+        return true;
+    }
+
+    // The fields before the cut are complete, and may include the student's answer.
+    void readCutLine(std::string_view line) {
+        isIntact_ = false;
+        io::Record record = io::decodeRecords(std::string(line) + "\n\n").front();
+        if (!isOld_ && record[0] != "problem") return;
+        isOld_ = set_.mayLackProblems = true;
+        record.pop_back();
+        constexpr std::size_t upToSource = 3;
+        constexpr std::size_t upToAnswer = 8;
+        if (record.size() < upToSource) return;
+        if (record.size() < upToAnswer) {
+            record.resize(upToSource);
+            record.resize(upToAnswer - 1, "0");
+        }
+        record.resize(oldEntryFields);
+        record.back() = "0";
+        readRecord(record);
+    }
+
+    void guessHeader() {
+        isIntact_ = false;
+        set_.mayLackProblems = true;
+        // Without its scope, a practice set cannot choose more problems.
+        set_.isFinished = !set_.isExam;
+        for (const SetEntry& entry : set_.entries) {
+            set_.isFinished = set_.isFinished || entry.isSubmitted;
+            const std::string course = entry.skill.substr(0, entry.skill.find('/'));
+            if (!entry.isLost() &&
+                std::count(set_.courses.begin(), set_.courses.end(), course) == 0)
+                set_.courses.push_back(course);
+        }
+    }
+
+    void finishOldExam() {
+        if (set_.entries.empty()) return;
+        // These reveal a file that was cut at the end of a line.
+        const auto timeLimit =
+            static_cast<double>(set_.entries.size() * examMinutesPerProblem * 60);
+        if (set_.current >= set_.entries.size() || set_.secondsLeft > timeLimit) {
+            set_.mayLackProblems = true;
+            isIntact_ = false;
+        }
+        const SetEntry& first = set_.entries.front();
+        set_.id = fmt::format("{}{:08x}", oldExamPrefix,
+                              Digest().add(first.source).add(first.seed).value() >> 32U);
+        // Its answers are in the skills' files already, so they get no day.
+        for (SetEntry& entry : set_.entries)
+            entry.isSubmitted = set_.isFinished && entry.seed != 0;
+    }
+
+    ProblemSet set_;
+    std::size_t filled_ = 0;
+    bool hasHeader_ = false;
+    bool isOld_ = false;
+    bool isIntact_ = true;
+};
+
+template <bool IsExam>
+std::optional<std::string> repairSet(std::string_view contents) {
+    SetReader reader(contents, IsExam);
+    if (reader.isIntact()) return std::nullopt;
+    return encodeSet(reader.take());
+}
+
+std::string savedFlag(bool isSet) { return isSet ? "1" : "0"; }
+
+// An exam that was finished without an answer to this problem can still gain one from another copy.
+bool hasFinalAnswer(const ProblemSet& set, const SetEntry& entry) {
+    return entry.isSubmitted && (!set.isExam || !entry.answer.empty());
+}
+
+void mergeSameProblem(const ProblemSet& set, SetEntry& saved, const SetEntry& other) {
+    const bool isNewer = other.revision > saved.revision;
+    const SetEntry latest = isNewer ? other : saved;
+    if (!hasFinalAnswer(set, saved) && (isNewer || hasFinalAnswer(set, other))) {
+        const SetEntry earlier = std::exchange(saved, other);
+        if (earlier.isSubmitted) {
+            saved.isSubmitted = true;
+            saved.day = earlier.day;
+        }
+    } else if (other.isSubmitted && !saved.isSubmitted) {
+        saved.isSubmitted = true;
+        saved.day = other.day;
+    }
+    saved.draft = latest.draft;
+    saved.isClosed = latest.isClosed;
+    saved.revision = latest.revision;
+}
+
+}  // namespace
+
+const io::DocumentFormat examFormat{"exam", "exam", 1, repairSet<true>};
+const io::DocumentFormat practiceFormat{"practice", "practice set", 1, repairSet<false>};
+
+std::string encodeSet(const ProblemSet& set) {
+    using std::to_string;
+    if (set.entries.empty()) return {};
+    std::vector<io::Record> records{
+        {"set", set.isFinished ? "finished" : "open", to_string(set.current),
+         set.secondsLeft ? to_string(std::lround(std::ceil(*set.secondsLeft))) : "untimed", set.id,
+         to_string(set.entries.size()), to_string(set.order), to_string(set.day),
+         to_string(set.moves), savedFlag(set.mayLackProblems), to_string(set.length),
+         savedFlag(set.endsWhenMastered), savedFlag(set.isRole), set.course, set.target}};
+    records[0].insert(records[0].end(), set.courses.begin(), set.courses.end());
+    for (std::size_t at = 0; at < set.entries.size(); ++at) {
+        const SetEntry& entry = set.entries[at];
+        records.push_back({"entry",
+                           entry.skill,
+                           entry.source,
+                           to_string(entry.seed),
+                           to_string(entry.fingerprint),
+                           to_string(entry.guessPercent),
+                           to_string(entry.creditPercent),
+                           entry.answer,
+                           entry.question,
+                           entry.verdict,
+                           entry.blamed,
+                           to_string(entry.emptyBlanks),
+                           to_string(at),
+                           entry.skillText,
+                           entry.blamedSkill,
+                           entry.draft,
+                           to_string(entry.revision),
+                           to_string(entry.day),
+                           savedFlag(entry.isSubmitted),
+                           savedFlag(entry.isClosed)});
+    }
+    return io::encodeRecords(records);
+}
+
+ProblemSet decodeSet(std::string_view text, bool isExam) { return SetReader(text, isExam).take(); }
+
+std::size_t mergeEntry(ProblemSet& set, std::size_t index, const SetEntry& entry) {
+    std::vector<SetEntry>& entries = set.entries;
+    const auto isSame = [&](const SetEntry& other) { return other.isSameProblem(entry); };
+    std::size_t at = index;
+    if (entry.seed != 0 && (index >= entries.size() || !isSame(entries[index]))) {
+        const auto moved = std::find_if(entries.begin(), entries.end(), isSame);
+        if (moved != entries.end()) at = static_cast<std::size_t>(moved - entries.begin());
+    }
+    if (at < entries.size() && isSame(entries[at])) {
+        if (entries[at] != entry) mergeSameProblem(set, entries[at], entry);
+        return at;
+    }
+    if (at >= entries.size() || (entries[at].hasWork() && entry.hasWork())) {
+        entries.push_back(entry);
+        return entries.size() - 1;
+    }
+    const auto rank = [](const SetEntry& one) {
+        return std::tuple(one.hasWork(), !one.isLost(), one.revision);
+    };
+    if (rank(entry) > rank(entries[at])) entries[at] = entry;
+    return at;
+}
+
+ProblemSet mergeSets(ProblemSet saved, const ProblemSet& other) {
+    if (saved.entries.empty()) return other;
+    saved.id = other.id;
+    for (std::size_t at = 0; at < other.entries.size(); ++at) {
+        const std::size_t merged = mergeEntry(saved, at, other.entries[at]);
+        if (at == other.current && other.moves > saved.moves) saved.current = merged;
+    }
+    saved.moves = std::max(saved.moves, other.moves);
+    saved.mayLackProblems = saved.mayLackProblems && other.mayLackProblems;
+    if (!saved.isFinished) {
+        saved.order = std::max(saved.order, other.order);
+        if (other.isFinished || other.secondsLeft.value_or(INFINITY) < saved.secondsLeft)
+            saved.secondsLeft = other.secondsLeft;
+        if (other.isFinished) saved.day = other.day;
+        saved.isFinished = other.isFinished;
+    }
+    for (SetEntry& entry : saved.entries) {
+        if (!saved.isExam || !saved.isFinished || entry.isSubmitted || entry.answer.empty())
+            continue;
+        entry.isSubmitted = true;
+        entry.day = saved.day;
+    }
+    return saved;
+}
+
+}  // namespace lockstep::session
