@@ -309,41 +309,31 @@ std::string frameYaml(const Frame& frame, const Timeline& run) {
 
 // The same text wherever drawing has left the run. It has no digest, which would keep the figure
 // from opening after a correction to its topic.
-std::string figureScript(Timeline& run) {
+std::function<std::string()> snapshotFigureScript(Timeline& run) {
     const lesson::RunPosition position = lesson::positionOf(run);
     const std::vector<BranchInfo> branches = run.branches();
     lesson::moveTo(
         run, {static_cast<int>(branches.size()) - 1, branches.back().tip, branches.back().tipTime});
-    std::string text = script::writeSession(run);
+    const auto write = script::snapshotSession(run);
     lesson::moveTo(run, position);
-    const std::string_view last = script::linesOf(text).back();
-    if (script::isDigestCheck(last))
-        text.resize(static_cast<std::size_t>(last.data() - text.data()));
+    return [write] {
+        std::string text = write();
+        const std::string_view last = script::linesOf(text).back();
+        if (script::isDigestCheck(last))
+            text.resize(static_cast<std::size_t>(last.data() - text.data()));
+        return text;
+    };
+}
+
+// An autosaved figure begins with comments.
+std::string_view withoutLeadingComments(std::string_view text) {
+    if (!text.starts_with("# lockstep ")) return text;
+    while (text.starts_with('#') && text.find('\n') != std::string_view::npos)
+        text.remove_prefix(text.find('\n') + 1);
     return text;
 }
 
-}  // namespace
-
-std::optional<Document> readDocument(const std::string& text, const Catalog& catalog,
-                                     std::vector<Fault>& errors, ReplayLimit limit) {
-    if (const auto kind = io::recognizeWrongFile(text, io::FileFormat::figure)) {
-        errors.push_back({{1, 1}, kind->message()});
-        return std::nullopt;
-    }
-    Fault encodingError;
-    const auto clean = script::cleanText(text, encodingError);
-    if (!clean) {
-        errors.push_back(encodingError);
-        return std::nullopt;
-    }
-    lesson::Faults found;
-    Document document = DocumentReader(found, limit).read(*clean, catalog);
-    errors.insert(errors.end(), found.list().begin(), found.list().end());
-    if (!found.none()) return std::nullopt;
-    return document;
-}
-
-std::string writeDocument(const Document& document) {
+std::string figureFrontMatter(const Document& document) {
     std::string text = fmt::format("---\nformat: {}\n", figureFormat);
     if (!document.title.empty()) text += "title: " + yamlQuoted(document.title) + '\n';
     if (!document.altText.empty()) text += "alt: " + yamlQuoted(document.altText) + '\n';
@@ -365,7 +355,41 @@ std::string writeDocument(const Document& document) {
     if (const auto stock = stockTextInUse(document); !stock.empty())
         text += "stock-text: " + yamlList(stock) + '\n';
     if (document.findings) text += lesson::comparisonFields(*document.findings);
-    return text + "---\n" + figureScript(*document.run);
+    return text + "---\n";
+}
+
+}  // namespace
+
+std::optional<Document> readDocument(const std::string& source, const Catalog& catalog,
+                                     std::vector<Fault>& errors, ReplayLimit limit) {
+    const std::string_view text = withoutLeadingComments(source);
+    if (const auto kind = io::recognizeWrongFile(text, io::FileFormat::figure)) {
+        errors.push_back({{1, 1}, kind->message()});
+        return std::nullopt;
+    }
+    Fault encodingError;
+    const auto clean = script::cleanText(text, encodingError);
+    if (!clean) {
+        errors.push_back(encodingError);
+        return std::nullopt;
+    }
+    lesson::Faults found;
+    Document document = DocumentReader(found, limit).read(*clean, catalog);
+    errors.insert(errors.end(), found.list().begin(), found.list().end());
+    if (!found.none()) return std::nullopt;
+    return document;
+}
+
+std::function<std::string()> snapshotDocument(const Document& document) {
+    return [header = figureFrontMatter(document), run = snapshotFigureScript(*document.run)] {
+        return header + run();
+    };
+}
+
+std::string writeDocument(const Document& document) { return snapshotDocument(document)(); }
+
+std::string checkFrontMatter(const Document& document) {
+    return checkSavedDocument(document, figureFrontMatter(document));
 }
 
 std::string checkSavedDocument(const Document& document, const std::string& text) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <chrono>
+#include <functional>
 
 #include "builder/document.h"
 #include "catalog/catalog.h"
@@ -14,9 +15,13 @@ inline constexpr const char* figureExtension = ".lockstep-figure";
 // A browser tab is frozen during a replay, so it gives up after this long.
 using ReplayLimit = std::optional<std::chrono::seconds>;
 
-std::optional<Document> readDocument(const std::string& text, const Catalog& catalog,
+std::optional<Document> readDocument(const std::string& source, const Catalog& catalog,
                                      std::vector<Fault>& errors, ReplayLimit limit = {});
 std::string writeDocument(const Document& document);
+// Returns a function that writes the same on any thread. Writing the run replays it, which is slow.
+std::function<std::string()> snapshotDocument(const Document& document);
+// Why the document's front matter could not be read again. Empty if it can be.
+std::string checkFrontMatter(const Document& document);
 // Why the text that writeDocument() returned could not be opened again. Empty if it can be.
 std::string checkSavedDocument(const Document& document, const std::string& text);
 

@@ -25,6 +25,7 @@ add_library(lockstep_session STATIC
     lesson/page_footer.cpp
     lesson/page_screens.cpp
     lesson/page_timing.cpp
+    library/drafts.cpp
     library/forfeit.cpp
     library/progress_archive.cpp
     library/shelf.cpp

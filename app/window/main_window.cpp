@@ -69,9 +69,7 @@ MainWindow::MainWindow(const Catalog& catalog, const figures::FigureCatalog& fig
     buildCompareMode();
     saveWarning_ = new SaveWarning(
         {[this] { return session_.retrySaving(); },
-         [this] { return lastRuns_->keeper().retrySaving(); },
-         [this] { return author_->retrySaving(); },
-         [this] { return figureScreens_->retrySaving(); }},
+         [this] { return figureScreens_->autosaveError(); }},
         {{commands_->find(u"handIn"_s), commands_->entryFor(u"handIn"_s)->isRelevant},
          {commands_->find(u"exportProgress"_s)}},
         centralWidget());

@@ -85,6 +85,14 @@ Session::Session(const Catalog& catalog, QObject* parent)
 
 Session::~Session() { savedFiles_->setReportListener({}); }
 
+void Session::setRunBorrowed(const QObject* editor, bool isBorrowed) {
+    if (isBorrowed) {
+        borrowers_.insert(editor);
+    } else {
+        borrowers_.erase(editor);
+    }
+}
+
 QString Session::retrySaving() {
     const auto failure = savedFiles_->failure() ? savedFiles_->flush() : std::nullopt;
     return failure ? QString::fromStdString(failure->message()) : QString();

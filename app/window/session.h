@@ -8,6 +8,7 @@
 #include <QString>
 #include <QStringList>
 #include <QTimer>
+#include <set>
 
 #include "session/run/simulation.h"
 #include "window/background_writer.h"
@@ -66,6 +67,10 @@ public:
         return lesson().isOwnWork() && !sandbox().isUnchangedScenario(timeline());
     }
 
+    // While an editor uses the sandbox, the runs that it shows are not where a topic resumes.
+    void setRunBorrowed(const QObject* editor, bool isBorrowed);
+    bool isRunBorrowed() const { return !borrowers_.empty(); }
+
     // The same as in Run and SandboxController, with Qt strings.
     QString runName() const { return QString::fromStdString(run().file().path); }
     QString act(const Action& action) { return QString::fromStdString(sandbox().act(action)); }
@@ -115,6 +120,7 @@ private:
     session::Simulation simulation_;
     ReachThread reach_;
     const QObject* inputWindow_ = nullptr;
+    std::set<const QObject*> borrowers_;
     bool wasSettingUp_ = false;
     QString focusServer_;
     QTimer frameTimer_;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
 
 #include "base/decimal.h"
 #include "base/fixed_notation.h"
@@ -19,6 +20,8 @@ namespace {
 using lesson::YamlNode;
 
 constexpr std::size_t maxFileKilobytes = 4096;
+// Files from 0.6.0 have this format, but do not say so.
+constexpr int comparisonFormat = 1;
 
 std::vector<std::string> chartNames() {
     return {"spread", "distribution", "trade-off"};
@@ -31,6 +34,14 @@ public:
 
     Experiment read(const YamlNode& root) {
         lesson::Fields fields(root, "a comparison", errors_);
+        if (fields.has("format") &&
+            fields.number("format", 1, std::numeric_limits<int>::max()) >
+                comparisonFormat) {
+            errors_.add(fields.placeOf("format"),
+                        "this comparison was saved by a newer version; update "
+                        "Lockstep to open it");
+            return {};
+        }
         result_.title = fields.textIfAny("title");
         result_.description = fields.textIfAny("description");
         result_.workload = readWorkload(fields);
@@ -291,6 +302,11 @@ std::string writeExperiment(const Experiment& experiment) {
         addSweep(lines, experiment.sweep);
     }
     return text::join(lines, "\n") + '\n';
+}
+
+std::string writeExperimentFile(const Experiment& experiment) {
+    return "format: " + std::to_string(comparisonFormat) + '\n' +
+           writeExperiment(experiment);
 }
 
 }  // namespace lockstep::experiment

@@ -14,5 +14,7 @@ std::optional<Experiment> readExperiment(std::string_view source,
                                          const Catalog& catalog,
                                          lesson::Faults& errors);
 std::string writeExperiment(const Experiment& experiment);
+// The same with the format version, for a file or a link.
+std::string writeExperimentFile(const Experiment& experiment);
 
 }  // namespace lockstep::experiment

@@ -26,6 +26,7 @@ struct SavedFiles::Pending {
     std::optional<std::string> contents = {};
     std::optional<WriteError> error = {};  // of the last attempt
     bool isDue = true;
+    bool isOptional = false;
 
     std::string applyTo(std::string text) const {
         for (const Step& step : steps)
@@ -127,6 +128,7 @@ SavedFiles::Pending& SavedFiles::pendingFor(const Path& file,
     if (!pending) pending = std::make_unique<Pending>();
     pending->format = &format;
     pending->isDue = true;
+    pending->isOptional = false;
     return *pending;
 }
 
@@ -152,13 +154,20 @@ void SavedFiles::write(const Path& file, const DocumentFormat& format,
 }
 
 void SavedFiles::writeLater(const Path& file, const DocumentFormat& format,
-                            Change produce, Task afterward) {
+                            SlowWrite write) {
     Pending& pending = pendingFor(file, format);
     pending.dropChanges();
     pending.contents.reset();
-    pending.steps.push_back({++lastSerial_,
-                             std::make_shared<Change>(std::move(produce)),
-                             std::move(afterward)});
+    pending.isOptional = write.isOptional;
+    const auto change =
+        std::make_shared<Change>([produce = std::move(write.produce),
+                                  result = std::optional<std::string>()](
+                                     const std::string& old) mutable {
+            if (!result) result = produce(old);
+            return *result;
+        });
+    pending.steps.push_back(
+        {++lastSerial_, change, std::move(write.afterward)});
     startWriting();
 }
 
@@ -202,6 +211,7 @@ void SavedFiles::collect(Job& job) {
     Pending& pending = *found->second;
     const std::int64_t last = job.work.steps.back().serial;
     pending.error = job.work.error;
+    if (pending.isOptional) pending.error.reset();
     if (pending.error) {
         // The worker's result includes what other windows have saved.
         if (pending.steps.back().serial == last)

@@ -65,10 +65,14 @@ public:
     // For a file that only this window writes, or where the latest one wins.
     void write(const Path& file, const DocumentFormat& format,
                std::string contents);
-    // The same, for contents that are slow to produce, which the worker then
-    // does. It runs `afterward` once the file is on disk.
+    // The same, for contents that are slow to produce.
+    struct SlowWrite {
+        Change produce;           // the worker calls it once
+        Task afterward = {};      // it runs this once the file is on disk
+        bool isOptional = false;  // a failure is neither retried nor reported
+    };
     void writeLater(const Path& file, const DocumentFormat& format,
-                    Change produce, Task afterward = {});
+                    SlowWrite write);
     void remove(const Path& file, const DocumentFormat& format) {
         write(file, format, {});
     }

@@ -10,7 +10,8 @@
 
 namespace lockstep::io {
 
-// One autosaved file as it was found on disk. Only SavedFiles uses this.
+// One autosaved file as it was found on disk. Use it only on the worker of a
+// SavedFiles, which has locked the folder.
 class StoredDocument {
 public:
     StoredDocument(std::filesystem::path file, const DocumentFormat& format);

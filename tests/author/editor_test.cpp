@@ -230,7 +230,8 @@ TEST_F(LessonEditor, UnsavedWorkSurvivesACrashUntilItIsDiscarded) {
         return draft.open(QIODevice::ReadOnly) &&
                draft.readAll().contains(QByteArray::fromStdString(text).toBase64());
     }));
-    EXPECT_FALSE(window::author::findAbandonedDraft()) << "its window is still running";
+    io::SavedFiles otherWindow;
+    EXPECT_FALSE(window::author::findAbandonedDraft(otherWindow)) << "its window is still running";
     window.reset();  // without a close event
     open();
     author().offerRecovery();
@@ -246,6 +247,7 @@ TEST_F(LessonEditor, UnsavedWorkSurvivesACrashUntilItIsDiscarded) {
     answer(u"Discard"_s);
     EXPECT_FALSE(author().isEditing());
     EXPECT_TRUE(workspace().isRightShown());
+    session().savedFiles()->finish();
     EXPECT_TRUE(drafts.entryList({u"*.json"_s}).isEmpty());
 }
 
@@ -254,7 +256,9 @@ TEST_F(LessonEditor, ClosingTheWindowKeepsTheLastKeystroke) {
     typeInto(u"title"_s, u"Last words"_s);
     EXPECT_TRUE(window->close());
     window.reset();
-    EXPECT_THAT(window::author::findAbandonedDraft().value().text, HasSubstr("## Last words"));
+    io::SavedFiles nextWindow;
+    EXPECT_THAT(window::author::findAbandonedDraft(nextWindow).value().text,
+                HasSubstr("## Last words"));
 }
 
 TEST_F(LessonEditor, EditsACopyOfABuiltInLessonAndPreviewsIt) {

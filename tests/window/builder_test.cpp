@@ -27,6 +27,9 @@ using namespace Qt::StringLiterals;
 
 class MakingAFigure : public OpenedWindow {
 protected:
+    std::vector<session::Draft> drafts() {
+        return window::figureDrafts(*session().savedFiles()).list();
+    }
     window::FigureScreens& screens() { return window->figureScreens(); }
     window::BuilderPage& page() { return *screens().builderPage(); }
     const builder::Document& document() { return page().controller().document(); }
@@ -74,7 +77,7 @@ TEST_F(MakingAFigure, TheGalleryCopiesInTwoClicksAndOpensTheBuilder) {
     EXPECT_EQ(document().frames.size(), 5U);
     press(u"Close"_s);
     EXPECT_TRUE(gallery.isVisible());
-    EXPECT_TRUE(window::autosavedFigures().isEmpty());
+    EXPECT_TRUE(drafts().empty());
 }
 
 TEST_F(MakingAFigure, FiguresOfAnyTopicBecomeSlidesOfALecture) {
@@ -127,7 +130,7 @@ TEST_F(MakingAFigure, EditsSurviveQuittingAndCanBeSavedAndReopened) {
     startFigure();
     typeCaption(u"Mine: <b>"_s);
     window->close();
-    ASSERT_EQ(window::autosavedFigures().size(), 1);
+    ASSERT_EQ(drafts().size(), 1U);
     window.reset();
     open();
     screens().showGallery();
@@ -136,7 +139,7 @@ TEST_F(MakingAFigure, EditsSurviveQuittingAndCanBeSavedAndReopened) {
     EXPECT_EQ(document().frames[0].caption, "Mine: <b>");
     const QString path = home.filePath(u"mine.lockstep-figure"_s);
     ASSERT_TRUE(page().files().saveAs(path));
-    EXPECT_TRUE(window::autosavedFigures().isEmpty());
+    EXPECT_TRUE(drafts().empty());
     const drawing::Figure saved = page().controller().composition().figure;
     ASSERT_TRUE(window->files().open(path));
     EXPECT_FALSE(window->files().open(home.filePath(u"missing.lockstep-figure"_s)));
@@ -174,7 +177,7 @@ TEST_F(MakingAFigure, ANewFigureIsKeptOnceItIsExported) {
     startFigure();
     ASSERT_TRUE(page().files().saveAs(home.filePath(u"mine.svg"_s)));
     press(u"Close"_s);
-    EXPECT_EQ(window::autosavedFigures().size(), 1);
+    EXPECT_EQ(drafts().size(), 1U);
 }
 
 TEST_F(MakingAFigure, ClocksAreEditedInSetUpAndCloseToTheGallery) {

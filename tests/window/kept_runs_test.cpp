@@ -265,7 +265,7 @@ TEST_F(AutosaveStoreTest, WhatOpensInPartStaysKept) {
 }
 
 TEST_F(AutosaveStoreTest, OfTooManyTheWorkOfHandsStaysLongest) {
-    AutosaveStore runs(folder());
+    AutosaveStore runs(window::makeBackgroundFiles(), folder());
     const QDateTime now = QDateTime::currentDateTimeUtc();
     const auto add = [&](int number, bool byHand) {
         AutosavedRun run;
@@ -313,9 +313,9 @@ TEST_F(AutosaveStoreTest, AFullDiskIsSaidAndTheOlderStateStays) {
     ASSERT_TRUE(QDir().mkpath(open));
     ASSERT_EQ(place->session.act(u"crash S1"_s), QString());
     place->keeper.keepNow();
-    EXPECT_TRUE(place->keeper.retrySaving().contains(open));
+    EXPECT_TRUE(place->session.retrySaving().contains(open));
     ASSERT_TRUE(QDir().rmdir(open));
-    EXPECT_EQ(place->keeper.retrySaving(), QString());
+    EXPECT_EQ(place->session.retrySaving(), QString());
     QFile saved(open);
     ASSERT_TRUE(saved.open(QIODevice::ReadOnly));
     EXPECT_TRUE(saved.readAll().contains("crash S1"));

@@ -204,10 +204,11 @@ TEST_F(ReleasedData, Version050KeepsItsPackProgressAndFigure) {
     EXPECT_EQ(weakSkillsIn(u"cs-500"_s), 1);
     EXPECT_EQ(weakSkillsIn(u"paxos"_s), 1);
 
-    const QFileInfoList saved = window::autosavedFigures();
-    ASSERT_EQ(saved.size(), 1);
+    const auto saved = window::figureDrafts(*session().savedFiles()).list();
+    ASSERT_EQ(saved.size(), 1U);
     QString error;
-    EXPECT_TRUE(window::loadFigure({{}, saved.front().absoluteFilePath()}, catalog, error))
+    EXPECT_TRUE(window::loadFigure({{}, QString::fromStdString(saved.front().file.string())},
+                                   catalog, error))
         << error.toStdString();
 }
 

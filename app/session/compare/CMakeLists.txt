@@ -3,6 +3,7 @@
 add_library(lockstep_compare STATIC
     axes.cpp
     compare_controller.cpp
+    comparison_drafts.cpp
     compare_controls.cpp
     compare_forms.cpp
     experiment_edits.cpp
@@ -15,4 +16,4 @@ add_library(lockstep_compare STATIC
     variables.cpp
     verdict.cpp)
 target_link_libraries(lockstep_compare
-    PUBLIC lockstep_experiment_files lockstep_session PRIVATE lockstep_table)
+    PUBLIC lockstep_experiment_files lockstep_session PRIVATE lockstep_table lockstep_io)

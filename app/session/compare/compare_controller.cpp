@@ -6,6 +6,7 @@
 #include "base/message.h"
 #include "experiment/experiment_file.h"
 #include "script/reader.h"
+#include "session/compare/comparison_drafts.h"
 #include "session/compare/experiment_edits.h"
 #include "session/compare/lane_findings.h"
 #include "session/compare/sweep_findings.h"
@@ -50,39 +51,124 @@ std::string CompareController::openRun(const Timeline& run) {
     const bool isSame = isOpen() && sandboxRun_ && sandboxRun_->workload == fresh.workload &&
                         sandboxRun_->lanes == fresh.lanes;
     sandboxRun_ = fresh;
-    if (!isSame) return open(fresh);
-    announceChange();
+    if (isSame) {
+        announceChange();
+        return {};
+    }
+    // The duration is left out, because it grows while the run is only watched.
+    Experiment start = fresh;
+    start.duration = {};
+    const std::string topic = run.topic().info().id;
+    std::string error = open(fresh, {{}, draftOrigin(topic, writeExperiment(start))});
+    if (!error.empty() || restoreDraft()) return error;
+    const std::vector<Draft> saved = drafts();
+    const auto isOfTopic = [&](const Draft& draft) {
+        return draft.origin.starts_with(topic + ' ');
+    };
+    if (std::any_of(saved.begin(), saved.end(), isOfTopic)) {
+        told.notify(
+            "This is a new comparison of your run. The ones that you edited earlier are in "
+            "the list of comparisons, under Your comparisons.");
+    }
     return {};
 }
 
-std::string CompareController::openText(std::string_view source, const std::string& name) {
+std::string CompareController::openText(std::string_view source, const std::string& name,
+                                        const std::string& path) {
     lesson::Faults errors;
     const auto read = experiment::readExperiment(source, catalog_, errors);
     if (!read) return lesson::toText({name, errors.sorted().front()});
-    const std::string error = open(*read);
-    return error.empty() ? error : name + ": " + error;
+    Document document;
+    if (!path.empty()) document = {{path, std::string(source)}, draftOrigin(path, source)};
+    const std::string error = open(*read, document);
+    if (!error.empty()) return name + ": " + error;
+    if (!path.empty()) restoreDraft();
+    return {};
 }
 
-std::string CompareController::open(const Experiment& comparison) {
-    const std::optional<Experiment> previous = isOpen() ? std::optional(comparison_) : std::nullopt;
+std::string CompareController::open(const Experiment& comparison, Document document) {
+    const Version previous{comparison_, current_};
     std::string error = load(comparison, comparison.cursor);
     if (!error.empty()) return error;
-    if (previous) history_.push_back(*previous);
+    if (previous.ownership.document) history_.push_back(previous);
+    if (drafts_) document.draft.emplace(*drafts_);
+    current_ = {std::make_shared<Document>(std::move(document))};
     isPlaying_ = false;
     announceChange();
     return {};
 }
+
+// --- Autosaving ---------------------------------------------------------------------------------
+
+std::string CompareController::openDraft(const Draft& draft) {
+    if (isOpen() && current_.document->draft->file() == draft.file) return {};
+    std::string error = openText(draft.text, draft.title);
+    if (!error.empty()) return error;
+    current_.document->origin = draft.origin;
+    current_.document->draft->continueFrom(draft);
+    current_.isEdited = true;
+    return {};
+}
+
+// The unedited comparison stays in the history, so that Undo discards the restored edits.
+bool CompareController::restoreDraft() {
+    const auto draft = drafts_ ? drafts_->findLatest(current_.document->origin) : std::nullopt;
+    if (!draft) return false;
+    lesson::Faults errors;
+    const auto edited = experiment::readExperiment(draft->text, catalog_, errors);
+    const Version unedited{comparison_, current_};
+    const std::string error =
+        edited ? load(*edited, edited->cursor) : errors.sorted().front().message;
+    if (!error.empty()) {
+        told.notify(text::message("Your autosaved edits in {file} could not be restored: {error}",
+                                  {{"file", draft->file.string()}, {"error", error}}));
+        return true;
+    }
+    history_.push_back(unedited);
+    current_.document->draft->continueFrom(*draft);
+    current_.isEdited = true;
+    announceChange();
+    told.notify("Restored your edits to this comparison. To discard them, choose Undo.");
+    return true;
+}
+
+void CompareController::autosave() {
+    Document& document = *current_.document;
+    if (!document.draft || isDragging_) return;
+    if (!current_.isEdited) return document.draft->discard();
+    const bool isFirstSave = document.draft->file().empty();
+    document.draft->save(comparisonTitle(comparison_, *lanes_), document.origin,
+                         [text = fileText()] { return text; });
+    if (isFirstSave) trimComparisonDrafts(*drafts_);
+}
+
+void CompareController::markSaved(File file) {
+    current_.document->origin = draftOrigin(file.path, file.contents);
+    current_.document->file = std::move(file);
+    current_.isEdited = false;
+    for (std::vector<Version>* versions : {&history_, &undone_}) {
+        for (Version& version : *versions)
+            version.ownership.isEdited |= version.ownership.document == current_.document;
+    }
+    autosave();
+}
+
+// --- Editing ------------------------------------------------------------------------------------
 
 std::optional<Time> CompareController::cursor() const {
     if (lanes_->countsSteps() || lanes_->position() == lanes_->length()) return std::nullopt;
     return lanes_->time();
 }
 
-std::string CompareController::text() const {
+Experiment CompareController::withCursor() const {
     Experiment saved = comparison_;
     saved.cursor = cursor();
-    return writeExperiment(saved);
+    return saved;
 }
+
+std::string CompareController::text() const { return writeExperiment(withCursor()); }
+
+std::string CompareController::fileText() const { return writeExperimentFile(withCursor()); }
 
 std::string CompareController::load(const Experiment& next, std::optional<Time> cursor) {
     std::string error;
@@ -121,10 +207,12 @@ std::string CompareController::edit(const Edit& change, bool isDragging) {
     std::string error = load(next, cursor());
     if (!error.empty() && (isDragging || !isDragging_)) return error;
     if (!isDragging_ && (isDragging || comparison_ != previous)) {
-        history_.push_back(previous);
+        history_.push_back({previous, current_});
         undone_.clear();
+        current_.isEdited = true;
     }
     isDragging_ = isDragging;
+    autosave();
     announceChange();
     return error;
 }
@@ -140,11 +228,13 @@ std::string CompareController::setLane(std::size_t lane, const Timeline& run,
     });
 }
 
-void CompareController::restore(std::vector<Experiment>& to, std::vector<Experiment>& from) {
+void CompareController::restore(std::vector<Version>& to, std::vector<Version>& from) {
     if (from.empty()) return;
-    to.push_back(comparison_);
-    load(from.back(), cursor());
+    to.push_back({comparison_, current_});
+    load(from.back().comparison, cursor());
+    current_ = from.back().ownership;
     from.pop_back();
+    autosave();
     announceChange();
 }
 
@@ -247,6 +337,7 @@ void CompareController::showSweep(bool isShown) {
                   shared.empty() ? variablesOf(startOf(0)).front().setting : shared.front(),
                   startOf(0), catalog_);
     }
+    autosave();
     announceChange();
 }
 
@@ -279,7 +370,7 @@ std::string CompareController::openSweptRun(std::size_t run) {
     next.showsSweep = false;
     std::string error = load(next, std::nullopt);
     if (!error.empty()) return error;
-    history_.push_back(previous);
+    history_.push_back({previous, current_});
     isPlaying_ = false;
     openedRun_ = text::message(
         "Lane {lane} is the run that you opened (seed {seed}). ",

@@ -8,6 +8,7 @@
 #include "experiment/sweep.h"
 #include "session/compare/axes.h"
 #include "session/compare/lanes.h"
+#include "session/library/drafts.h"
 #include "session/run/notifier.h"
 
 namespace lockstep::session {
@@ -23,13 +24,31 @@ public:
     CompareController(const CompareController&) = delete;
     CompareController& operator=(const CompareController&) = delete;
 
-    // Keeps the open comparison if it was last opened with the same run and actions.
+    // From now on, every edited comparison is autosaved there.
+    void autosaveIn(DraftFolder drafts) { drafts_ = std::move(drafts); }
+    // Newest first.
+    std::vector<Draft> drafts() const { return drafts_ ? drafts_->list() : std::vector<Draft>(); }
+
+    // Keeps the open comparison if it was last opened with the same run and actions, and otherwise
+    // restores the autosaved edits of that run's comparison.
     std::string openRun(const Timeline& run);
-    // A comparison file. `name` starts its error message.
-    std::string openText(std::string_view source, const std::string& name);
-    std::string open(const experiment::Experiment& comparison);
-    // With the cursor, for a file or a link.
+    // A comparison file. `name` starts its error message. With a `path`, the autosaved edits of
+    // that file are restored.
+    std::string openText(std::string_view source, const std::string& name,
+                         const std::string& path = {});
+    std::string open(const experiment::Experiment& comparison) { return open(comparison, {}); }
+    std::string openDraft(const Draft& draft);
+    // With the cursor. fileText() also has the format version, for a file or a link.
     std::string text() const;
+    std::string fileText() const;
+
+    // The file that the comparison was opened from or saved to, and its contents at that time.
+    struct File {
+        std::string path;
+        std::string contents;
+    };
+    const File& file() const { return current_.document->file; }
+    void markSaved(File file);
 
     bool isOpen() const { return lanes_.has_value(); }
     const Catalog& catalog() const { return catalog_; }
@@ -88,11 +107,30 @@ public:
 
     Notifier<CompareController> changed;  // the experiment has, and so may any control
     Notifier<CompareController> moved;    // the cursor, the chart or the sweep's progress has
+    Notifier<CompareController, const std::string&> told;  // what became of autosaved edits
 
 private:
+    // Undo can return to a comparison that was open earlier, which has its own file and autosave.
+    struct Document {
+        File file;
+        std::string origin;
+        std::optional<DraftWriter> draft = {};
+    };
+    struct Ownership {
+        std::shared_ptr<Document> document;
+        bool isEdited = false;
+    };
+    struct Version {
+        experiment::Experiment comparison;
+        Ownership ownership;
+    };
+
+    std::string open(const experiment::Experiment& comparison, Document document);
+    bool restoreDraft();
+    void autosave();
+    experiment::Experiment withCursor() const;
     std::string load(const experiment::Experiment& next, std::optional<Time> cursor);
-    void restore(std::vector<experiment::Experiment>& to,
-                 std::vector<experiment::Experiment>& from);
+    void restore(std::vector<Version>& to, std::vector<Version>& from);
     std::optional<Time> cursor() const;
     void updateSweep();
     void updateFindings(bool updatesVerdict = true);
@@ -103,8 +141,10 @@ private:
     experiment::Experiment comparison_;
     std::optional<experiment::Experiment> sandboxRun_;
     std::vector<experiment::Lane> branches_;
-    std::vector<experiment::Experiment> history_;
-    std::vector<experiment::Experiment> undone_;
+    std::vector<Version> history_;
+    std::vector<Version> undone_;
+    Ownership current_;
+    std::optional<DraftFolder> drafts_;
     bool isDragging_ = false;
 
     std::optional<Lanes> lanes_;

@@ -212,6 +212,15 @@ std::optional<double> targetIn(std::string typed, experiment::Measure::Unit unit
     return unit == experiment::Measure::Unit::share ? *value / 100 : *value;
 }
 
+Form draftMenu(CompareController& controller) {
+    Form menu;
+    for (const Draft& draft : controller.drafts()) {
+        menu.buttons.push_back(
+            {draft.title, [&controller, draft] { return outcomeOf(controller.openDraft(draft)); }});
+    }
+    return menu;
+}
+
 }  // namespace
 
 Form readyMadeMenu(CompareController& controller) {
@@ -224,6 +233,9 @@ Form readyMadeMenu(CompareController& controller) {
              startsGroup});
     };
     if (controller.sandboxRun()) add("Your run in the sandbox", *controller.sandboxRun(), false);
+    if (!controller.drafts().empty())
+        menu.buttons.push_back(
+            submenu("Your comparisons", [&controller] { return draftMenu(controller); }));
     for (const bool isOwnTopic : {true, false}) {
         bool isFirst = true;
         for (const auto& topic : controller.catalog().topics()) {

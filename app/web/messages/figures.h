@@ -146,6 +146,16 @@ struct Builder : Query<msg::BuilderUpdate> {
 };
 struct FigureTarget : Query<Nullable<msg::FigureTarget>>, msg::Point {};
 struct FigureText : Query<std::string> {};
+// "Your figures" are JSON texts in the folder /figures. Reading a missing one gives an empty text,
+// and saving an empty text deletes it.
+struct SavedFigureIds : Query<std::vector<std::string>> {};
+struct ReadSavedFigure : Query<std::string> {
+    std::string id;
+};
+struct WriteSavedFigure : Query<bool> {
+    std::string id;
+    std::string text;
+};
 struct FigureRun : Query<Nullable<msg::SandboxRun>> {};
 struct ExportFromBuilder : Query<msg::Exported> {
     std::string name;

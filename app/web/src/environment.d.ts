@@ -8,7 +8,7 @@ declare module 'lockstep-engine' {
         readFile(path: string, options: { encoding: 'utf8' }): string;
         readFile(path: string): Uint8Array<ArrayBuffer>;
         rmdir(path: string): void;
-        stat(path: string): { mtime: Date };
+        stat(path: string): { ino: number; size: number; mtime: Date };
         writeFile(path: string, data: string | Uint8Array): void;
         unlink(path: string): void;
         utime(path: string, accessed: number, modified: number): void;

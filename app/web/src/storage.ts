@@ -29,7 +29,7 @@ export function writePreference(name: string, value: string): void {
 }
 
 export function hasSavedProgress(): boolean {
-    return itemNames(PREFIX).length > 0;
+    return itemNames(PREFIX).some((name) => !name.startsWith('comparison-'));
 }
 
 function isStorageBlocked(): boolean {
@@ -77,6 +77,8 @@ export interface MirroredFolder {
 export class FolderMirror {
     /** Each file's item when it was last read or written. */
     private readonly stored = new Map<string, string>();
+    /** What each file looked like then, so that `push` reads only the files that have changed. */
+    private readonly stamps = new Map<string, string>();
     private readonly options: Required<MirroredFolder>;
 
     /** The file system changes when the teaching engine takes over. */
@@ -115,8 +117,12 @@ export class FolderMirror {
         const { folder, prefix, names, hasTimes, isOptional } = this.options;
         const present = this.owner.files.readdir(folder).filter((name) => names.test(name));
         for (const name of present) {
-            const text = this.owner.files.readFile(`${folder}/${name}`, { encoding: 'utf8' });
             const known = this.stored.get(name);
+            const { ino, size, mtime } = this.owner.files.stat(`${folder}/${name}`);
+            const stamp = [ino, size, mtime.getTime()].join();
+            if (known !== undefined && this.stamps.get(name) === stamp) continue;
+            this.stamps.set(name, stamp);
+            const text = this.owner.files.readFile(`${folder}/${name}`, { encoding: 'utf8' });
             if (known !== undefined && text === this.textOf(known)) continue;
             const value = hasTimes ? `${Date.now()}\n${text}` : text;
             saveItem(prefix + name, value, isOptional);

@@ -108,6 +108,10 @@ export class Store {
                 this.onChange();
             };
         platform?.keepSkillsOf(this);
+        // A timer can save without a command, and must not undo what another tab has saved.
+        addEventListener('storage', () => {
+            this.storage.pull();
+        });
         this.prepareEngine();
         this.commandTable = this.query('commandTable', {});
         for (const query of [prefersDark, prefersStill, phoneScreen, narrowScreen])

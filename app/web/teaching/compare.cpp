@@ -19,8 +19,11 @@ namespace {
 std::string openCompareSource(session::CompareController& controller,
                               const msg::CompareSource& source, Screen* screen) {
     if (const auto* file = std::get_if<msg::TextFile>(&source)) {
-        const bool isShown = controller.isOpen() && controller.text() == file->text;
-        return isShown ? std::string() : controller.openText(file->text, file->name);
+        if (controller.isOpen() && controller.fileText() == file->text) return {};
+        // After a reload, the link holds the comparison that was autosaved.
+        for (const session::Draft& draft : controller.drafts())
+            if (draft.text == file->text) return controller.openDraft(draft);
+        return controller.openText(file->text, file->name);
     }
     if (const auto* readyMade = std::get_if<msg::Id>(&source)) {
         const std::string_view written = experiment::readyMadeSource(readyMade->id);
@@ -41,7 +44,7 @@ void addCompareExports(Queries& queries, CompareMode& mode) {
     queries.on<request::CompareFile>([&controller] {
         return msg::TextFile{
             .name = comparisonBaseName(controller).append(experiment::fileExtension),
-            .text = controller.text()};
+            .text = controller.fileText()};
     });
     queries.on<request::CompareCsv>([&controller] {
         return msg::TextFile{.name = comparisonBaseName(controller) + ".csv",

@@ -5,6 +5,7 @@
 
 #include "figures/picture.h"
 #include "figures/plot_figure.h"
+#include "session/compare/comparison_drafts.h"
 #include "web/engine/forms.h"
 #include "web/engine/scripts.h"
 #include "web/engine/stage.h"
@@ -12,6 +13,9 @@
 namespace lockstep::web {
 
 CompareMode::CompareMode(Context& context) : context_(context) {
+    controller_.autosaveIn(
+        session::comparisonDrafts(context.shelf.files(), context.shelf.progressFolder()));
+    controller_.told.subscribe([this](const std::string& message) { context_.tell(message); });
     controller_.changed.subscribe([this] {
         selected_.reset();
         if (std::exchange(sweep_, controller_.sweep()) == controller_.sweep() || !sweep_) return;

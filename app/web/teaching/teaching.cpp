@@ -7,6 +7,7 @@ void extendEngine(Extension engine) {
     addPresenting(engine);
     addExports(engine);
     addFigures(engine);
+    addSavedFigures(engine);
     addCompare(engine);
     addOwnFiles(engine);
     addMaterials(engine);

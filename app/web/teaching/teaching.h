@@ -9,6 +9,7 @@ namespace lockstep::web {
 void addPresenting(Extension engine);
 void addExports(Extension engine);
 void addFigures(Extension engine);
+void addSavedFigures(Extension engine);
 void addCompare(Extension engine);
 void addOwnFiles(Extension engine);
 // The list of everything that can be presented.

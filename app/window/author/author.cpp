@@ -52,6 +52,7 @@ bool Author::isEditing() const {
 void Author::show() {
     // A lesson whose scenarios all have errors still needs a sandbox to open around.
     const Catalog& catalog = parts_.session.catalog();
+    parts_.session.setRunBorrowed(editor_.get(), true);
     if (!parts_.session.hasRun()) {
         const TopicInterface* topic = catalog.find(editor_->document().lesson().meta.topic);
         parts_.session.sandbox().openTopic(topic ? *topic : *catalog.topics().front());
@@ -63,6 +64,7 @@ void Author::show() {
 }
 
 void Author::openText(const std::string& text, const QString& path, std::size_t page) {
+    parts_.session.setRunBorrowed(editor_.get(), true);
     editor_->open(text);
     files_->track(path, text);
     editor_->select(page);
@@ -178,12 +180,14 @@ void Author::suspend() {
 
 void Author::resume() {
     if (!hasDocument()) return;
+    parts_.session.setRunBorrowed(editor_.get(), true);
     editor_->showSelected();
     show();
 }
 
 void Author::offerRecovery() {
-    const std::optional<author::Draft> found = author::findAbandonedDraft();
+    const std::optional<author::Draft> found =
+        author::findAbandonedDraft(*parts_.session.savedFiles());
     if (!found) return;
     const auto restore = [this, draft = *found] {
         createEditor();
@@ -196,7 +200,9 @@ void Author::offerRecovery() {
                    tr("Lockstep kept your work from the last session."),
                    {{tr("Continue editing"), QMessageBox::AcceptRole, restore},
                     {tr("Discard"), QMessageBox::DestructiveRole,
-                     [file = found->draftFile] { author::discardDraft(file); }},
+                     [this, file = found->draftFile] {
+                         author::discardDraft(*parts_.session.savedFiles(), file);
+                     }},
                     {tr("Not now"), QMessageBox::RejectRole, {}}});
 }
 
@@ -252,7 +258,5 @@ void Author::close() {
 void Author::keepNow() {
     if (files_) files_->writeDraft();
 }
-
-QString Author::retrySaving() { return files_ ? files_->retrySaving() : QString(); }
 
 }  // namespace lockstep::window

@@ -94,8 +94,6 @@ public:
 
     // Autosaves now. Call it when the window closes: the work is offered at the next start.
     void keepNow();
-    // Repeats a failed autosave. Returns an error if it fails again.
-    QString retrySaving();
 
     // Both require that a document has been opened.
     author::Editor& editor() { return *editor_; }

@@ -51,6 +51,7 @@ void Editor::close() {
 }
 
 void Editor::setActive(bool active) {
+    parts_.session.setRunBorrowed(this, active);
     if (active == isActive_) return;
     Session& session = parts_.session;
     StageView& stage = parts_.workspace.stage();

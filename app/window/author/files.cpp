@@ -54,6 +54,17 @@ std::string fromBase64(const QJsonValue& value) {
     return QByteArray::fromBase64(value.toString().toLatin1()).toStdString();
 }
 
+QJsonObject draftFields(std::string_view json) {
+    return QJsonDocument::fromJson(QByteArray(json.data(), static_cast<qsizetype>(json.size())))
+        .object();
+}
+
+constexpr io::DocumentFormat lectureDraftFormat{
+    "lecture-draft", "lecture draft", 1, [](std::string_view json) -> std::optional<std::string> {
+        if (fromBase64(draftFields(json)[u"text"]).empty()) return "";
+        return std::nullopt;
+    }};
+
 // One byte over the limit is enough for the reader to refuse the file.
 io::ReadResult readLessonBytes(const QString& path) {
     if (QFileInfo::exists(path) && !QFileInfo(path).isFile()) return {{}, "it is not a file"};
@@ -62,24 +73,29 @@ io::ReadResult readLessonBytes(const QString& path) {
 
 }  // namespace
 
-void discardDraft(const QString& draftFile) {
+void discardDraft(io::SavedFiles& files, const QString& draftFile) {
     if (draftFile.isEmpty()) return;
-    QFile::remove(draftFile);
+    files.remove(draftFile.toStdWString(), lectureDraftFormat);
     QDir(imageFolderOf(draftFile)).removeRecursively();
 }
 
-std::optional<Draft> findAbandonedDraft() {
+std::optional<Draft> findAbandonedDraft(io::SavedFiles& files) {
     // A window that crashes after saving leaves images without a draft.
     for (const QFileInfo& images : draftFolder().entryInfoList({u"*.json.images"_s}, QDir::Dirs)) {
         const QString owner = draftFolder().filePath(images.completeBaseName());
-        if (!QFile::exists(owner) && lockDraft(owner)) discardDraft(owner);
+        // The images of a damaged draft stay with the copy that was kept aside.
+        const bool hasCopy = !draftFolder()
+                                  .entryList({images.completeBaseName() + u".*-*"_s}, QDir::Files)
+                                  .isEmpty();
+        if (!QFile::exists(owner) && !hasCopy && lockDraft(owner)) discardDraft(files, owner);
     }
     for (const QFileInfo& entry :
          draftFolder().entryInfoList({u"*.json"_s}, QDir::Files, QDir::Time)) {
         auto lock = lockDraft(entry.filePath());
-        QFile file(entry.filePath());
-        if (!lock || !file.open(QIODevice::ReadOnly)) continue;
-        const QJsonObject fields = QJsonDocument::fromJson(file.readAll()).object();
+        if (!lock) continue;
+        const QJsonObject fields =
+            draftFields(files.read(entry.filePath().toStdWString(), lectureDraftFormat));
+        if (fields.isEmpty()) continue;
         Draft draft{entry.filePath(),
                     fields[u"title"].toString(),
                     fields[u"path"].toString(),
@@ -118,7 +134,7 @@ std::string readForEditing(const QString& path, QString& error) {
     return std::move(file.bytes);
 }
 
-Files::Files(Editor& editor) : editor_(editor) {
+Files::Files(Editor& editor) : editor_(editor), savedFiles_(editor.parts().session.savedFiles()) {
     const auto setUp = [this](QTimer& timer, int milliseconds, const Continuation& work) {
         timer.setSingleShot(true);
         timer.setInterval(milliseconds);
@@ -136,7 +152,7 @@ Files::Files(Editor& editor) : editor_(editor) {
 
 Files::~Files() {
     delete conflict_;
-    if (!QFile::exists(draftFile_)) discardDraft(draftFile_);
+    if (!savedFiles_->exists(draftFile_.toStdWString())) discardDraft(*savedFiles_, draftFile_);
 }
 
 void Files::track(const QString& path, std::string saved) {
@@ -144,6 +160,7 @@ void Files::track(const QString& path, std::string saved) {
     editor_.parts().settings.addLectureFile(path_);
     saved_ = std::move(saved);
     watch();
+    if (editor_.hasDocument()) claimDraft();  // now, because taking a lock waits for the disk
     writeDraft();
     problems_.clear();
     checkedText_.clear();
@@ -151,7 +168,7 @@ void Files::track(const QString& path, std::string saved) {
 }
 
 void Files::adopt(const Draft& draft) {
-    discardDraft(draftFile_);
+    discardDraft(*savedFiles_, draftFile_);
     draftFile_ = draft.draftFile;
     draftLock_ = draft.lock;
     track(draft.path, draft.saved);
@@ -284,26 +301,24 @@ lesson::LessonFile Files::lessonFile() const {
 
 void Files::writeDraft() {
     draftTimer_.stop();
-    draftError_.clear();
+    const std::filesystem::path file = draftFile_.toStdWString();
     if (!isModified()) {
-        if (!draftFile_.isEmpty()) QFile::remove(draftFile_);
+        if (savedFiles_->exists(file)) savedFiles_->remove(file, lectureDraftFormat);
         return;
     }
     claimDraft();
     const Document& document = editor_.document();
-    const QJsonObject fields{{u"title"_s, QString::fromStdString(document.lesson().meta.title)},
-                             {u"path"_s, path_},
-                             {u"saved"_s, toBase64(saved_)},
-                             {u"text"_s, toBase64(document.bytes())},
-                             {u"selected"_s, static_cast<int>(document.selected())}};
-    const auto error =
-        io::writeFile(draftFile_.toStdString(), QJsonDocument(fields).toJson().toStdString());
-    if (error) draftError_ = QString::fromStdString(error->message());
-}
-
-QString Files::retrySaving() {
-    if (!draftError_.isEmpty()) writeDraft();
-    return draftError_;
+    const auto produce = [title = document.lesson().meta.title, path = path_, saved = saved_,
+                          text = document.bytes(),
+                          selected = document.selected()](const std::string&) {
+        const QJsonObject fields{{u"title"_s, QString::fromStdString(title)},
+                                 {u"path"_s, path},
+                                 {u"saved"_s, toBase64(saved)},
+                                 {u"text"_s, toBase64(text)},
+                                 {u"selected"_s, static_cast<int>(selected)}};
+        return QJsonDocument(fields).toJson().toStdString();
+    };
+    savedFiles_->writeLater(draftFile_.toStdWString(), lectureDraftFormat, {produce});
 }
 
 // --- Changes on disk ----------------------------------------------------------------------------

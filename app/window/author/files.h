@@ -32,9 +32,9 @@ struct Draft {
     std::shared_ptr<QLockFile> lock;  // keeps other windows from offering it
 };
 // The newest draft that no running window owns.
-std::optional<Draft> findAbandonedDraft();
+std::optional<Draft> findAbandonedDraft(io::SavedFiles& files);
 // Deletes a draft and its images.
-void discardDraft(const QString& draftFile);
+void discardDraft(io::SavedFiles& files, const QString& draftFile);
 
 struct Answer {
     QString label;
@@ -73,8 +73,6 @@ public:
     void confirmDiscard(const Continuation& then);
 
     void writeDraft();
-    // Writes the draft again if that failed. Returns an error if it fails again.
-    QString retrySaving();
     // New images wait in this folder, beside the draft, until the document is saved.
     QString imageFolder();
     // The document's text, and where its images are.
@@ -101,11 +99,11 @@ private:
     QString suggestedPath() const;
 
     Editor& editor_;
+    std::shared_ptr<io::SavedFiles> savedFiles_;
     QString path_;
     std::string saved_;
     QString draftFile_;
     std::shared_ptr<QLockFile> draftLock_;
-    QString draftError_;
     QFileSystemWatcher watcher_;
     QPointer<QMessageBox> conflict_;
     QTimer draftTimer_;

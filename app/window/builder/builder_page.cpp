@@ -38,10 +38,11 @@ QPushButton* buttonFor(QAction* command, const char* role, QWidget* parent) {
 }  // namespace
 
 BuilderPage::BuilderPage(builder::Document document, const figures::TopicFigures& topic,
-                         const QString& path, const Look& look, Settings& settings, Banner& banner)
+                         const FigureOrigin& origin, const Look& look, Settings& settings,
+                         Banner& banner)
     : look_(look),
       controller_(std::move(document), topic),
-      files_(controller_, path, settings, banner) {
+      files_(controller_, origin, settings, banner) {
     constexpr int readingMilliseconds = 8000;
     setAccessibleName(tr("Make a figure"));
     setFocusPolicy(Qt::NoFocus);

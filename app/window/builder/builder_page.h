@@ -26,8 +26,8 @@ class BuilderPage final : public QScrollArea {
     Q_OBJECT
 
 public:
-    BuilderPage(builder::Document document, const figures::TopicFigures& topic, const QString& path,
-                const Look& look, Settings& settings, Banner& banner);
+    BuilderPage(builder::Document document, const figures::TopicFigures& topic,
+                const FigureOrigin& origin, const Look& look, Settings& settings, Banner& banner);
     ~BuilderPage() override;
 
     builder::BuilderController& controller() { return controller_; }

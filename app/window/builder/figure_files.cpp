@@ -6,11 +6,12 @@
 #include <QFileDialog>
 #include <QMessageBox>
 #include <QProgressDialog>
+#include <utility>
 
 #include "builder/sources.h"
 #include "publish/save_document.h"
+#include "script/saved_text.h"
 #include "window/call_later.h"
-#include "window/folder_lock.h"
 #include "window/runs/run_files.h"
 #include "window/widgets/banner.h"
 
@@ -20,7 +21,18 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QDir autosaveFolder() { return {Settings::dataFolder() + u"/figures"_s}; }
+constexpr io::DocumentFormat figureDraftFormat{
+    "figure", "figure", 1, [](std::string_view contents) -> std::optional<std::string> {
+        const std::string_view text = session::draftText(contents);
+        if (!text.starts_with("---") || text.find("\n---") == std::string_view::npos) return "";
+        return io::keepCompleteLines(contents);
+    }};
+
+std::string originOfFile(const QString& path) {
+    QString ignored;
+    return session::draftOrigin(QFileInfo(path).absoluteFilePath().toStdString(),
+                                readRunFile(path, ignored).toStdString());
+}
 
 bool confirmLoss(QWidget* parent, const QString& question, QMessageBox::StandardButton agree) {
     QMessageBox box(QMessageBox::Warning, FigureFiles::tr("Make a figure"), question,
@@ -45,9 +57,17 @@ std::vector<FigureFormat> figureFormats() {
         {FigureFiles::tr("Editable figure"), QString::fromUtf8(builder::figureExtension).mid(1)}};
 }
 
-QFileInfoList autosavedFigures() {
-    return autosaveFolder().entryInfoList({u'*' + QString::fromUtf8(builder::figureExtension)},
-                                          QDir::Files, QDir::Time);
+session::DraftFolder figureDrafts(io::SavedFiles& files) {
+    return {&files, (Settings::dataFolder() + u"/figures"_s).toStdWString(), &figureDraftFormat,
+            builder::figureExtension};
+}
+
+FigureOrigin findFigureOrigin(io::SavedFiles& files, const QString& path) {
+    if (path.isEmpty()) return {files};
+    const session::DraftFolder drafts = figureDrafts(files);
+    if (QFileInfo(path).dir() == QDir(QString::fromStdWString(drafts.folder.wstring())))
+        return {files, {}, drafts.read(path.toStdWString())};
+    return {files, path, drafts.findLatest(originOfFile(path))};
 }
 
 std::optional<builder::Document> loadFigure(const FigureSource& source, const Catalog& catalog,
@@ -77,21 +97,26 @@ bool FigureFiles::KnownFile::isUnchanged() const {
     return !bytes.isEmpty() && read(path).bytes == bytes;
 }
 
-FigureFiles::FigureFiles(builder::BuilderController& controller, const QString& path,
+FigureFiles::FigureFiles(builder::BuilderController& controller, const FigureOrigin& origin,
                          Settings& settings, Banner& banner)
-    : controller_(controller), settings_(settings), banner_(banner) {
+    : controller_(controller),
+      settings_(settings),
+      banner_(banner),
+      savedFiles_(origin.files),
+      draft_(figureDrafts(origin.files)),
+      isOnlyAutosaved_(origin.draft.has_value()) {
     constexpr int autosaveMilliseconds = 1500;
-    isOnlyAutosaved_ = !path.isEmpty() && QFileInfo(path).dir() == autosaveFolder();
-    if (isOnlyAutosaved_) {
-        autosave_ = KnownFile::read(path);
-        autosaveTitle_ = QString::fromStdString(fileTitle(controller.document()));
-    } else if (!path.isEmpty()) {
-        settings_.addRecentFile(path);
-        file_ = KnownFile::read(path);
-        // Saving would drop the comments and conditions of a handwritten file.
-        if (file_.bytes.toStdString() != writeDocument(controller.document())) file_.bytes.clear();
+    if (origin.draft) {
+        draft_.continueFrom(*origin.draft);
+        origin_ = origin.draft->origin;
     }
-    setUpDelay(delay_, autosaveMilliseconds, this, [this] { autosaveError_ = autosave(); });
+    if (!origin.path.isEmpty()) {
+        settings_.addRecentFile(origin.path);
+        origin_ = originOfFile(origin.path);
+        file_ = KnownFile::read(origin.path);
+        if (!origin.isFileReplaceable) file_.bytes.clear();
+    }
+    setUpDelay(delay_, autosaveMilliseconds, this, [this] { autosave(); });
     controller.changed.subscribe(lifetime_, [this] {
         needsAutosave_ = true;
         delay_.start();
@@ -103,39 +128,36 @@ QString FigureFiles::baseName() const {
     return QString::fromStdString(fileBaseName(controller_.document()));
 }
 
-void FigureFiles::removeAutosave() {
-    if (autosave_.isUnchanged()) QFile::remove(autosave_.path);
-    autosave_ = {};
-}
-
-QString FigureFiles::autosave() {
+void FigureFiles::autosave() {
     delay_.stop();
-    if (!needsAutosave_) return {};
-    if (!controller_.isModified() && !isOnlyAutosaved_) {
-        removeAutosave();
-        return {};
-    }
-    const FolderLock lock(autosaveFolder().path());
-    const QString title = QString::fromStdString(fileTitle(controller_.document()));
-    QString path = autosave_.path;
-    if (title != autosaveTitle_ || !autosave_.isUnchanged()) {
-        const QString extension = QString::fromUtf8(builder::figureExtension);
-        path = autosaveFolder().filePath(title + extension);
-        for (int copy = 2; QFileInfo::exists(path); ++copy)
-            path = autosaveFolder().filePath(title + u" %1"_s.arg(copy) + extension);
-    }
-    const auto result = publish::saveDocument(controller_.document(), controller_.topic(), {path});
-    if (!result) return result.error;
-    if (path != autosave_.path) removeAutosave();
-    autosave_ = KnownFile::read(path);
-    autosaveTitle_ = title;
-    needsAutosave_ = false;
-    return {};
+    if (!std::exchange(needsAutosave_, false)) return;
+    clearAutosaveError();
+    if (!controller_.isModified() && !isOnlyAutosaved_) return draft_.discard();
+    const builder::Document& document = controller_.document();
+    // The last autosave that can be opened must stay.
+    autosaveError_ = QString::fromStdString(builder::checkFrontMatter(document));
+    if (!autosaveError_.isEmpty()) return;
+    draft_.save(fileTitle(document), origin_,
+                [write = builder::snapshotDocument(document), isTooLarge = isTooLarge_] {
+                    std::string text = write();
+                    *isTooLarge = !script::exceededLimit(text).empty();
+                    return *isTooLarge ? std::string() : text;
+                });
 }
 
-QString FigureFiles::retrySaving() {
-    if (!autosaveError_.isEmpty()) autosaveError_ = autosave();
-    return autosaveError_;
+void FigureFiles::clearAutosaveError() {
+    autosaveError_.clear();
+    isTooLarge_ = std::make_shared<std::atomic<bool>>(false);
+}
+
+QString FigureFiles::autosaveError() const {
+    return *isTooLarge_ ? tr("the figure is too large; shorten its run") : autosaveError_;
+}
+
+void FigureFiles::discardAutosave() {
+    draft_.discard();
+    clearAutosaveError();
+    isOnlyAutosaved_ = needsAutosave_ = false;
 }
 
 void FigureFiles::markExported() {
@@ -145,15 +167,20 @@ void FigureFiles::markExported() {
 }
 
 bool FigureFiles::keep() {
-    const QString error = autosaveError_ = autosave();
-    needsAutosave_ =
-        !error.isEmpty() &&
-        !confirmLoss(banner_.window(),
+    autosave();
+    savedFiles_.flush();
+    const auto failure = savedFiles_.failure(draft_.file());
+    const QString error = failure ? QString::fromStdString(failure->message()) : autosaveError();
+    if (error.isEmpty()) return true;
+    if (!confirmLoss(banner_.window(),
                      tr("The figure was not autosaved: %1\n\nDiscard your changes? To keep them, "
                         "cancel and save the figure somewhere else.")
                          .arg(error),
-                     QMessageBox::Discard);
-    return !needsAutosave_;
+                     QMessageBox::Discard))
+        return false;
+    savedFiles_.discardUnsaved(draft_.file());
+    clearAutosaveError();
+    return true;
 }
 
 bool FigureFiles::saveAs(const QString& path, bool isBuild) {
@@ -184,9 +211,8 @@ bool FigureFiles::saveAs(const QString& path, bool isBuild) {
     QString message = tr("Saved as %1.").arg(name);
     if (isFigureFile(path)) {
         file_ = KnownFile::read(path);
-        if (file_.path == autosave_.path) autosave_ = {};
-        removeAutosave();
-        isOnlyAutosaved_ = false;
+        origin_ = originOfFile(path);
+        discardAutosave();
         controller_.markSaved();
         settings_.addRecentFile(path);
     } else {

@@ -5,9 +5,12 @@
 #include <QFileInfo>
 #include <QTimer>
 #include <QWidget>
+#include <atomic>
+#include <memory>
 
 #include "builder/controller.h"
 #include "catalog/catalog.h"
+#include "session/library/drafts.h"
 
 namespace lockstep::window {
 
@@ -24,8 +27,8 @@ struct FigureFormat {
 // The last one is the editable figure.
 std::vector<FigureFormat> figureFormats();
 
-// The autosaved figures, newest first.
-QFileInfoList autosavedFigures();
+// "Your figures" in the gallery.
+session::DraftFolder figureDrafts(io::SavedFiles& files);
 
 // A gallery figure's id, or the path of a file.
 struct FigureSource {
@@ -35,13 +38,23 @@ struct FigureSource {
 std::optional<builder::Document> loadFigure(const FigureSource& source, const Catalog& catalog,
                                             QString& error);
 
+// Where the builder's figure came from.
+struct FigureOrigin {
+    io::SavedFiles& files;
+    QString path = {};                         // of the user's file, if any
+    std::optional<session::Draft> draft = {};  // if that is what was opened
+    // False for a handwritten file, whose comments and conditions saving would drop.
+    bool isFileReplaceable = false;
+};
+// Finds the draft that `path` names, or else the one that holds unsaved edits of that file.
+FigureOrigin findFigureOrigin(io::SavedFiles& files, const QString& path);
+
 class FigureFiles final : public QObject {
     Q_OBJECT
 
 public:
-    // `path` is the file that the figure came from, if any.
-    FigureFiles(builder::BuilderController& controller, const QString& path, Settings& settings,
-                Banner& banner);
+    FigureFiles(builder::BuilderController& controller, const FigureOrigin& origin,
+                Settings& settings, Banner& banner);
 
     // For a file, without an extension.
     QString baseName() const;
@@ -56,9 +69,11 @@ public:
 
     // Autosaves now. If that fails, returns whether the user agrees to lose the changes.
     bool keep();
-    // Repeats a failed autosave. Returns an error if it fails again.
-    QString retrySaving();
-    const QString& autosavePath() const { return autosave_.path; }
+    // Deletes the autosave, and makes no more until the next edit.
+    void discardAutosave();
+    // Why the latest edits cannot be autosaved at all. Empty if they can.
+    QString autosaveError() const;
+    QString autosavePath() const { return QString::fromStdWString(draft_.file().wstring()); }
 
 private:
     // Another window or an editor may have changed a file since this one read or wrote it.
@@ -70,16 +85,19 @@ private:
         bool isUnchanged() const;
     };
 
-    QString autosave();
-    void removeAutosave();
+    void autosave();
+    void clearAutosaveError();
 
     builder::BuilderController& controller_;
     Settings& settings_;
     Banner& banner_;
     KnownFile file_;
-    KnownFile autosave_;
-    QString autosaveTitle_;
+    io::SavedFiles& savedFiles_;
+    session::DraftWriter draft_;
+    std::string origin_;
     QString autosaveError_;
+    // The thread that writes the latest autosave sets this.
+    std::shared_ptr<std::atomic<bool>> isTooLarge_ = std::make_shared<std::atomic<bool>>(false);
     bool isOnlyAutosaved_ = false;  // so undoing every change must not remove the autosave
     bool isNew_ = false;
     bool needsAutosave_ = false;

@@ -36,7 +36,9 @@ FigureScreens::FigureScreens(const Parts& parts) : parts_(parts) {
 }
 
 void FigureScreens::setLink(Link link) {
-    if (std::exchange(link_, link) != link) parts_.header.setFigureWaiting(link == Link::editing);
+    if (std::exchange(link_, link) == link) return;
+    parts_.header.setFigureWaiting(link == Link::editing);
+    parts_.session.setRunBorrowed(this, link == Link::editing);
 }
 
 void FigureScreens::showTrail() {
@@ -44,7 +46,7 @@ void FigureScreens::showTrail() {
     const QWidget* page = parts_.pages.currentWidget();
     if (builder_ && page == builder_) {
         const TopicInfo& topic = builder_->controller().document().run->topic().info();
-        trail << QString::fromStdString(topic.title) << origin_ << tr("Make a figure");
+        trail << QString::fromStdString(topic.title) << trail_ << tr("Make a figure");
     }
     parts_.header.setTrail(trail);
 }
@@ -60,15 +62,16 @@ bool FigureScreens::keep() {
     return false;
 }
 
-QString FigureScreens::retrySaving() {
-    return builder_ ? builder_->files().retrySaving() : QString();
+QString FigureScreens::autosaveError() const {
+    return builder_ ? builder_->files().autosaveError() : QString();
 }
 
 void FigureScreens::showGallery() {
     if (!keep()) return;
     if (!gallery_) {
         gallery_ =
-            new GalleryPage(parts_.session.catalog(), parts_.figures, parts_.look, parts_.banner);
+            new GalleryPage(parts_.session.catalog(), figureDrafts(*parts_.session.savedFiles()),
+                            parts_.figures, parts_.look, parts_.banner);
         parts_.pages.addWidget(gallery_);
         connect(gallery_, &GalleryPage::openRequested, this, &FigureScreens::open);
         connect(gallery_, &GalleryPage::newFigureRequested, this, &FigureScreens::newRunRequested);
@@ -93,28 +96,61 @@ void FigureScreens::prepareNewRun() {
 bool FigureScreens::open(const FigureSource& source) {
     // The source may be the autosave of the open figure, which must be up to date first.
     if (!keep()) return false;
+    FigureOrigin origin = findFigureOrigin(*parts_.session.savedFiles(), source.path);
+    parts_.session.savedFiles()->finish();  // a damaged draft is being repaired
+    const Catalog& catalog = parts_.session.catalog();
     QString error;
-    auto document = loadFigure(source, parts_.session.catalog(), error);
+    auto document = loadFigure(source, catalog, error);
     if (!document) {
         parts_.banner.complain(error);
         return false;
     }
-    return start(std::move(*document), source.path,
-                 source.path.isEmpty() ? tr("Figures") : QFileInfo(source.path).completeBaseName());
+    if (origin.path.isEmpty()) return start(std::move(*document), origin, tr("Figures"));
+    origin.isFileReplaceable =
+        readRunFile(origin.path, error).toStdString() == writeDocument(*document);
+    if (origin.draft) {
+        const QString draft = QString::fromStdWString(origin.draft->file.wstring());
+        if (auto edited = loadFigure({{}, draft}, catalog, error)) {
+            document = std::move(edited);
+        } else {
+            parts_.banner.complain(tr("Your autosaved edits could not be restored. %1").arg(error));
+            origin.draft.reset();
+        }
+    }
+    if (!start(std::move(*document), origin, QFileInfo(origin.path).completeBaseName()))
+        return false;
+    if (origin.draft) offerSavedFile(origin.path);
+    return true;
+}
+
+void FigureScreens::offerSavedFile(const QString& path) {
+    parts_.banner.inform(
+        tr("Restored the edits that you had not saved to %1.").arg(QFileInfo(path).fileName()),
+        tr("Discard the edits"));
+    const auto discard = [this, path] {
+        builder_->files().discardAutosave();
+        dropBuilder();
+        open({{}, path});
+    };
+    // Queued, because opening the file removes the button's row.
+    discardOffer_ =
+        connect(parts_.banner.button(), &QPushButton::clicked, this, discard, Qt::QueuedConnection);
 }
 
 void FigureScreens::dropBuilder() {
+    disconnect(discardOffer_);
     setLink(Link::none);
     if (BuilderPage* old = std::exchange(builder_, nullptr)) old->deleteLater();
 }
 
-bool FigureScreens::start(builder::Document document, const QString& path, const QString& origin) {
+bool FigureScreens::start(builder::Document document, const FigureOrigin& origin,
+                          const QString& trail) {
     const figures::TopicFigures* topic = parts_.figures.find(document.run->topic().info().id);
     if (!topic || !keep()) return false;
     dropBuilder();
-    origin_ = origin;
+    trail_ = trail;
     startedInWorkspace_ = false;
-    builder_ = new BuilderPage(std::move(document), *topic, path, parts_.look, parts_.settings,
+    builder_ = new BuilderPage(std::move(document), *topic, origin, parts_.look, parts_.settings,
                                parts_.banner);
     parts_.pages.addWidget(builder_);
     connect(builder_, &BuilderPage::closeRequested, this, &FigureScreens::closeBuilder);
@@ -172,7 +208,8 @@ void FigureScreens::startFromChart(experiment::Findings findings, const TopicInt
     builder::Document document{Timeline::start(topic, header, errors), {builder::Frame{}}};
     findings.plot.cursor.reset();
     document.findings = std::make_shared<const experiment::Findings>(std::move(findings));
-    if (start(std::move(document), {}, tr("Compare"))) builder_->files().markNew();
+    if (start(std::move(document), {*parts_.session.savedFiles()}, tr("Compare")))
+        builder_->files().markNew();
 }
 
 void FigureScreens::startFromView() {
@@ -194,7 +231,7 @@ void FigureScreens::startFromView() {
     const QString origin = session.isSettingUp()         ? tr("Set up")
                            : session.lesson().isOnPage() ? tr("Lesson")
                                                          : tr("Sandbox");
-    if (!start(std::move(*document), {}, origin)) return;
+    if (!start(std::move(*document), {*session.savedFiles()}, origin)) return;
     setLink(Link::source);
     startedInWorkspace_ = true;
     builder_->files().markNew();
@@ -213,6 +250,8 @@ void FigureScreens::editRun() {
     const auto run = runToEdit(controller.document(), controller.selected());
     if (!run) return parts_.banner.complain(tr("Could not copy this run."));
     parts_.session.setUp().cancel();
+    setLink(Link::none);
+    parts_.session.setRunBorrowed(this, true);
     parts_.session.run().adopt(run, {});
     setLink(Link::editing);
     Q_EMIT runOpened();

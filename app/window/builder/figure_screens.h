@@ -34,6 +34,7 @@ class Look;
 class Session;
 class Settings;
 class Workspace;
+struct FigureOrigin;
 struct FigureSource;
 
 class FigureScreens final : public QObject {
@@ -65,7 +66,8 @@ public:
     bool open(const FigureSource& source);
     // Autosaves the figure. Returns false if that fails and the user wants to keep it open.
     bool keep();
-    QString retrySaving();
+    // Why the open figure cannot be autosaved at all. Empty if it can.
+    QString autosaveError() const;
 
     // Null until they are first shown.
     BuilderPage* builderPage() { return builder_; }
@@ -90,7 +92,8 @@ private:
     void resumeWithRun();
     void editRun();
     void closeBuilder();
-    bool start(builder::Document document, const QString& path, const QString& origin);
+    bool start(builder::Document document, const FigureOrigin& origin, const QString& trail);
+    void offerSavedFile(const QString& path);
     void dropBuilder();
     void showBuilder();
     void setLink(Link link);
@@ -99,7 +102,8 @@ private:
     Parts parts_;
     BuilderPage* builder_ = nullptr;
     GalleryPage* gallery_ = nullptr;
-    QString origin_;  // for the breadcrumb
+    QString trail_;  // the breadcrumb's name for where the figure came from
+    QMetaObject::Connection discardOffer_;
     Link link_ = Link::none;
     bool startedInWorkspace_ = false;
     bool isRestarting_ = false;

@@ -81,10 +81,11 @@ private:
     QHBoxLayout* row_;
 };
 
-GalleryPage::GalleryPage(const Catalog& catalog, const figures::FigureCatalog& figures,
-                         const Look& look, Banner& banner)
+GalleryPage::GalleryPage(const Catalog& catalog, session::DraftFolder drafts,
+                         const figures::FigureCatalog& figures, const Look& look, Banner& banner)
     : SectionPage(tr("Figures"), look),
       catalog_(catalog),
+      drafts_(std::move(drafts)),
       figures_(figures),
       banner_(banner),
       search_(new QLineEdit(this)) {
@@ -111,13 +112,11 @@ GalleryPage::GalleryPage(const Catalog& catalog, const figures::FigureCatalog& f
 void GalleryPage::refresh() {
     for (const QFileInfo& file : autosaved_)
         pictures_.erase(file.absoluteFilePath());
-    autosaved_ = autosavedFigures();
+    autosaved_.clear();
     autosavedEntries_.clear();
-    for (const QFileInfo& file : autosaved_) {
-        QString ignored;  // the card shows the error
-        autosavedEntries_.push_back(
-            builder::savedEntry(file.completeBaseName().toStdString(),
-                                readRunFile(file.absoluteFilePath(), ignored).toStdString()));
+    for (const session::Draft& draft : drafts_.list()) {
+        autosaved_ << QFileInfo(QString::fromStdWString(draft.file.wstring()));
+        autosavedEntries_.push_back(builder::savedEntry(draft.title, draft.text));
     }
     const int position = currentArea() ? currentArea()->verticalScrollBar()->value() : 0;
     showCards();
@@ -150,7 +149,7 @@ GalleryPage::Card* GalleryPage::addCard(GroupedGrid& grid, const FigureSource& s
     connect(card, &Card::clicked, this, [this, source] { Q_EMIT openRequested(source); });
     if (!source.path.isEmpty()) {
         connect(card->addButton(tr("Delete"), "link"), &QPushButton::clicked, this,
-                [this, source] { confirmDelete(QFileInfo(source.path)); });
+                [this, source, title] { confirmDelete(source.path, title); });
     }
     QPushButton* copy = card->addButton(tr("Copy"), "quiet");
     copy->setMinimumWidth(look_.pixels(74));
@@ -170,25 +169,23 @@ void GalleryPage::addAutosaved(GroupedGrid& grid, const std::vector<std::size_t>
         const QFileInfo& file = autosaved_.at(static_cast<qsizetype>(index));
         if (cards_.empty()) grid.beginGroup(tr("Your figures"));
         const QString when = QLocale().toString(file.lastModified(), QLocale::ShortFormat);
-        addCard(grid, {{}, file.absoluteFilePath()}, file.completeBaseName())
+        addCard(grid, {{}, file.absoluteFilePath()},
+                QString::fromStdString(autosavedEntries_[index].title))
             ->setToolTip(tr("Autosaved %1").arg(when));
     }
 }
 
-void GalleryPage::confirmDelete(const QFileInfo& file) {
-    auto* box =
-        new QMessageBox(QMessageBox::Question, tr("Delete figure"),
-                        tr("Delete “%1”? This cannot be undone.").arg(file.completeBaseName()),
-                        QMessageBox::Cancel, this);
+void GalleryPage::confirmDelete(const QString& path, const QString& title) {
+    auto* box = new QMessageBox(QMessageBox::Question, tr("Delete figure"),
+                                tr("Delete “%1”? This cannot be undone.").arg(title),
+                                QMessageBox::Cancel, this);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setTextFormat(Qt::PlainText);
     box->setDefaultButton(QMessageBox::Cancel);
     connect(box->addButton(tr("Delete"), QMessageBox::DestructiveRole), &QPushButton::clicked, this,
-            [this, file] {
-                QFile doomed(file.absoluteFilePath());
-                if (doomed.exists() && !doomed.remove())
-                    return banner_.complain(file.fileName() + u": "_s + doomed.errorString());
-                Q_EMIT figureDeleted(file.absoluteFilePath());
+            [this, path] {
+                drafts_.files->remove(path.toStdWString(), *drafts_.format);
+                Q_EMIT figureDeleted(path);
                 refresh();
             });
     box->open();

@@ -20,8 +20,8 @@ class GalleryPage final : public SectionPage {
     Q_OBJECT
 
 public:
-    GalleryPage(const Catalog& catalog, const figures::FigureCatalog& figures, const Look& look,
-                Banner& banner);
+    GalleryPage(const Catalog& catalog, session::DraftFolder drafts,
+                const figures::FigureCatalog& figures, const Look& look, Banner& banner);
 
     QLineEdit* search() { return search_; }
     // Reads the autosaved figures again.
@@ -47,11 +47,12 @@ private:
     void showCards();
     Card* addCard(GroupedGrid& grid, const FigureSource& source, const QString& title);
     void addAutosaved(GroupedGrid& grid, const std::vector<std::size_t>& matches);
-    void confirmDelete(const QFileInfo& file);
+    void confirmDelete(const QString& path, const QString& title);
     const Drawn& draw(const Card& card);
     void drawNextVisible();
 
     const Catalog& catalog_;
+    session::DraftFolder drafts_;
     const figures::FigureCatalog& figures_;
     Banner& banner_;
     QLineEdit* search_;

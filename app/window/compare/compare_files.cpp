@@ -17,6 +17,15 @@ namespace lockstep::window {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+bool hasComments(const std::string& yaml) {
+    return yaml.starts_with('#') || yaml.find("\n#") != std::string::npos ||
+           yaml.find(" # ") != std::string::npos;
+}
+
+}  // namespace
+
 QString comparisonLink(const QString& site, const std::string& comparison) {
     constexpr qsizetype maxLinkLength = 64'000;
     // qCompress() puts a length of four bytes before the zlib stream.
@@ -32,21 +41,25 @@ bool CompareFiles::open(const QString& path) {
     const QByteArray bytes = readRunFile(path, error);
     if (error.isEmpty())
         error = QString::fromStdString(
-            controller_.openText(bytes.toStdString(), QFileInfo(path).fileName().toStdString()));
+            controller_.openText(bytes.toStdString(), QFileInfo(path).fileName().toStdString(),
+                                 QFileInfo(path).absoluteFilePath().toStdString()));
     if (!error.isEmpty()) {
         banner_.complain(error);
         return false;
     }
     settings_.addRecentFile(path);
-    name_ = QFileInfo(path).completeBaseName();
     return true;
+}
+
+QString CompareFiles::baseName() const {
+    return currentPath().isEmpty() ? u"comparison"_s : QFileInfo(currentPath()).completeBaseName();
 }
 
 QString CompareFiles::askWhereToSave(const QString& filter, const QString& extension) const {
     QFileDialog dialog(banner_.window(), tr("Save as"), settings_.lastFolder(), filter);
     dialog.setAcceptMode(QFileDialog::AcceptSave);
     dialog.setDefaultSuffix(extension);
-    dialog.selectFile(name_ + extension);
+    dialog.selectFile(baseName() + extension);
     return dialog.exec() == QDialog::Accepted ? dialog.selectedFiles().front() : QString();
 }
 
@@ -59,7 +72,7 @@ bool CompareFiles::write(const QString& path, const std::string& bytes) {
 }
 
 void CompareFiles::saveAs(const QString& path) {
-    const std::string source = controller_.text();
+    const std::string source = controller_.fileText();
     if (lesson::Faults errors;
         !path.isEmpty() && !experiment::readExperiment(source, controller_.catalog(), errors))
         return banner_.complain(
@@ -67,7 +80,27 @@ void CompareFiles::saveAs(const QString& path) {
                 .arg(QString::fromStdString(errors.list().front().message)));
     if (!write(path, source)) return;
     settings_.addRecentFile(path);
-    name_ = QFileInfo(path).completeBaseName();
+    controller_.markSaved({QFileInfo(path).absoluteFilePath().toStdString(), source});
+}
+
+void CompareFiles::save() {
+    const std::string& known = controller_.file().contents;
+    const QString path = currentPath();
+    const QString name = QFileInfo(path).fileName();
+    QString ignored;
+    if (path.isEmpty()) return chooseAndSave();
+    if (QFileInfo::exists(path) && readRunFile(path, ignored).toStdString() != known) {
+        banner_.inform(
+            tr("%1 was edited outside this window. To keep those edits, choose another name.")
+                .arg(name));
+    } else if (hasComments(known)) {
+        banner_.inform(
+            tr("Saving would remove the comments in %1. To keep them, choose another name.")
+                .arg(name));
+    } else {
+        return saveAs(path);
+    }
+    chooseAndSave();
 }
 
 void CompareFiles::chooseAndSave() {
@@ -92,7 +125,7 @@ void CompareFiles::chooseLaneFile(std::size_t lane) {
 Picture CompareFiles::chartPicture() const {
     return {
         drawing::scaled(figures::findingsFigure(controller_.findings(), {720, 405}), 1280.0 / 720),
-        theme::Kind::projector, name_};
+        theme::Kind::projector, baseName()};
 }
 
 void CompareFiles::copyLink() {
@@ -104,7 +137,7 @@ void CompareFiles::copyLink() {
             .trimmed();
     if (site.isEmpty()) return;
     settings_.setSiteAddress(site);
-    const QString link = comparisonLink(site, controller_.text());
+    const QString link = comparisonLink(site, controller_.fileText());
     if (link.isEmpty())
         return banner_.complain(
             tr("This comparison is too large for a link. Save it as a file instead."));

@@ -21,6 +21,8 @@ public:
         : controller_(controller), settings_(settings), banner_(banner) {}
 
     bool open(const QString& path);
+    // Asks for a name unless the comparison's file can be replaced without losing anything.
+    void save();
     void saveAs(const QString& path);
     void chooseAndSave();
     void chooseLaneFile(std::size_t lane);
@@ -29,6 +31,8 @@ public:
     void addExports(QMenu& menu);
 
 private:
+    QString currentPath() const { return QString::fromStdString(controller_.file().path); }
+    QString baseName() const;
     QString askWhereToSave(const QString& filter, const QString& extension) const;
     bool write(const QString& path, const std::string& bytes);
     void copyLink();
@@ -36,7 +40,6 @@ private:
     session::CompareController& controller_;
     Settings& settings_;
     Banner& banner_;
-    QString name_ = QStringLiteral("comparison");
 };
 
 }  // namespace lockstep::window

@@ -5,6 +5,7 @@
 #include <QClipboard>
 
 #include "experiment/experiment_file.h"
+#include "session/compare/comparison_drafts.h"
 #include "window/call_later.h"
 #include "window/commands.h"
 #include "window/runs/run_files.h"
@@ -19,6 +20,11 @@ CompareMode::CompareMode(const Parts& parts)
       controller_(parts.session.catalog()),
       popups_(controls_.popups(), parts.look, &parts.pages),
       files_(controller_, parts.settings, parts.banner) {
+    controller_.autosaveIn(session::comparisonDrafts(
+        *parts.session.savedFiles(), (Settings::dataFolder() + u"/comparisons"_s).toStdWString()));
+    controller_.told.subscribe([this](const std::string& message) {
+        parts_.banner.inform(QString::fromStdString(message));
+    });
     parts.files.addOpener(QString::fromUtf8(experiment::fileExtension.data()),
                           [this](const QString& path) {
                               const bool isOpen = files_.open(path);
@@ -148,7 +154,8 @@ void CompareMode::addCommands() {
     take({u"zoomIn"_s}, [this] { page_->chart().zoomBy(1.5); });
     take({u"zoomOut"_s}, [this] { page_->chart().zoomBy(1 / 1.5); });
     take({u"fit"_s}, [this] { controller_.resetZoom(); });
-    take({u"save"_s, u"saveAs"_s}, [this] { files_.chooseAndSave(); });
+    take({u"save"_s}, [this] { files_.save(); });
+    take({u"saveAs"_s}, [this] { files_.chooseAndSave(); });
     take({u"export"_s}, [this] { savePicture(files_.chartPicture(), page_); });
     take({u"makeFigure"_s}, [this] { onMakeFigure(); });
     take({u"copyImage"_s}, [this] {
@@ -156,7 +163,7 @@ void CompareMode::addCommands() {
         parts_.banner.inform(tr("Copied the chart."));
     });
     take({u"copyText"_s}, [this] {
-        QApplication::clipboard()->setText(QString::fromStdString(controller_.text()));
+        QApplication::clipboard()->setText(QString::fromStdString(controller_.fileText()));
     });
     take({u"present"_s}, [this] { setPresenting(!beforePresenting_); });
     take({u"compare"_s, u"close"_s}, [this] { leave(); });

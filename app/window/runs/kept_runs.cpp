@@ -11,7 +11,6 @@
 #include <algorithm>
 #include <set>
 
-#include "exporting/exporting.h"
 #include "script/text.h"
 #include "session/run/autosave.h"
 #include "window/folder_lock.h"
@@ -22,6 +21,22 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+constexpr io::DocumentFormat runFormat{
+    "run", "run", 1, [](std::string_view text) -> std::optional<std::string> {
+        const bool isRun = text.starts_with("# kept ") || text.starts_with("topic ") ||
+                           text.find("\ntopic ") != std::string_view::npos;
+        if (!isRun) return "";
+        return io::keepCompleteLines(text);
+    }};
+constexpr io::DocumentFormat bookmarkFormat{
+    "bookmark", "place in a topic", 1, [](std::string_view text) -> std::optional<std::string> {
+        // The time is the last line that every bookmark has.
+        const bool isComplete = text.starts_with("# kept topic ") && text.ends_with('\n') &&
+                                text.find("\n# kept when ") != std::string_view::npos;
+        if (!isComplete) return "";
+        return std::nullopt;
+    }};
+
 // Enough for what a list says of a run, however many servers it names.
 constexpr qint64 headBytes = 65'536;
 
@@ -29,7 +44,9 @@ constexpr qint64 headBytes = 65'536;
 std::optional<AutosavedRun> readKeptFile(const QString& path, qint64 most = 0) {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly)) return std::nullopt;
-    AutosavedRun run = readKept(most > 0 ? file.read(most) : file.readAll());
+    const QByteArray bytes = most > 0 ? file.read(most) : file.readAll();
+    AutosavedRun run = readKept(
+        QByteArray::fromStdString(io::decodeDocument(runFormat, bytes.toStdString()).contents));
     run.kept = path;
     if (!run.when.isValid()) run.when = QFileInfo(file).lastModified();
     return run;
@@ -49,10 +66,9 @@ QFileInfoList filesOf(const QString& folder, const QString& pattern) {
     return QDir(folder).entryInfoList({pattern}, QDir::Files);
 }
 
-std::vector<AutosavedRun> runsIn(const QString& folder,
-                                 const QString& pattern = u"left-*.lockstep"_s) {
+std::vector<AutosavedRun> runsIn(const QString& folder) {
     std::vector<AutosavedRun> runs;
-    for (const QFileInfo& file : filesOf(folder, pattern)) {
+    for (const QFileInfo& file : filesOf(folder, u"left-*.lockstep"_s)) {
         if (auto run = readKeptFile(file.filePath(), headBytes)) runs.push_back(std::move(*run));
     }
     std::sort(runs.begin(), runs.end(), [](const AutosavedRun& one, const AutosavedRun& other) {
@@ -61,20 +77,12 @@ std::vector<AutosavedRun> runsIn(const QString& folder,
     return runs;
 }
 
-// What a program that was killed had half written, once it is surely nobody's any more.
-void removeHalves(const QString& folder) {
-    const QDateTime anHourAgo = QDateTime::currentDateTime().addSecs(-3600);
-    for (const QFileInfo& file : filesOf(folder, u"*.lockstep.*"_s)) {
-        if (file.lastModified() < anHourAgo) QFile::remove(file.filePath());
-    }
-}
-
 // Removes what is too much, and what the latest run has in it. Another window may do the same.
 void tidy(const QString& folder, const QString& latestFile) {
-    removeHalves(folder);
     const std::optional<AutosavedRun> latest = readKeptFile(latestFile, headBytes);
     std::vector<AutosavedRun> runs = runsIn(folder);
     std::erase_if(runs, [&](const AutosavedRun& run) {
+        if (run.topic.isEmpty()) return true;  // list() reports it
         const bool isIn = latest && run.kept != latestFile && run.steps <= latest->steps &&
                           areSameByClock(run, *latest);
         return isIn && QFile::remove(run.kept);
@@ -84,7 +92,7 @@ void tidy(const QString& folder, const QString& latestFile) {
     std::set<QString> topics;
     for (const AutosavedRun& run : runs) {
         // The run that a topic resumes gives way only to substantial work.
-        const bool isResumed = !run.inLesson && topics.insert(run.topic).second;
+        const bool isResumed = run.isResumable() && topics.insert(run.topic).second;
         const int weight = isResumed ? session::Autosave::substantialActions - 1 : 0;
         stored.push_back({run.kept.toStdString(), QFileInfo(run.kept).size(),
                           std::max(run.userActions, weight)});
@@ -142,6 +150,7 @@ void take(AutosavedRun& run, const QByteArray& key, const QByteArray& value) {
     if (key == "lesson") run.lesson = fromOneWord(value);
     if (key == "draft") run.draftTopic = QString::fromUtf8(value);
     if (key == "in-lesson") run.inLesson = value == "yes";
+    if (key == "borrowed") run.isBorrowed = value == "yes";
     if (key == "on-start-page") run.onStartPage = value == "yes";
 }
 
@@ -166,11 +175,8 @@ QString sayOfRun(const char* text) { return QCoreApplication::translate("Autosav
 
 }  // namespace
 
-AutosaveStore::AutosaveStore(const QString& folder, QObject* parent)
-    : QObject(parent), folder_(folder) {
-    // One after the other, in the order in which they were asked for.
-    writer_.setMaxThreadCount(1);
-}
+AutosaveStore::AutosaveStore(std::shared_ptr<io::SavedFiles> files, const QString& folder)
+    : files_(std::move(files)), folder_(folder) {}
 
 AutosaveStore::~AutosaveStore() { finish(); }
 
@@ -202,13 +208,17 @@ void AutosaveStore::takePlace() {
 
 std::optional<AutosavedRun> AutosaveStore::takeOver() {
     takePlace();
+    // Reading repairs a damaged file, which needs the folder's lock.
+    for (const QFileInfo& file : filesOf(folder_, u"open-*.lockstep"_s))
+        read(file.filePath(), runFormat);
+    finish();
     const FolderLock turn(folder_);
     std::optional<AutosavedRun> latest;
     for (const QFileInfo& file : filesOf(folder_, u"open-*.lockstep"_s)) {
         const QString path = file.filePath();
         const auto lock = lockOf(path);
         if (path == open_ || !lock->tryLock(0)) continue;
-        auto run = readKeptFile(path);
+        auto run = read(path, runFormat);
         if (!run) continue;
         run->kept = run->recording.isEmpty() ? QString() : newFile(run->when);
         if (run->kept.isEmpty() ? !QFile::remove(path) : !QFile::rename(path, run->kept)) continue;
@@ -227,7 +237,8 @@ void AutosaveStore::takeOverOld(const QString& recording, const QString& savedTo
         auto run = readKeptFile(recording);
         if (!run) return;
         run->file.path = savedTo.toStdString();
-        if (exporting::writeFile(path, writeKept(*run))) QFile::remove(recording);
+        const std::string bytes = io::encodeDocument(runFormat, writeKept(*run).toStdString());
+        if (!io::writeFile(path.toStdString(), bytes)) QFile::remove(recording);
         return;
     }
 }
@@ -240,50 +251,61 @@ void AutosaveStore::keepOpen(const AutosavedRun& run, RecordingWriter recording,
 
 QString AutosaveStore::add(AutosavedRun run, RecordingWriter recording, const QString& earlier) {
     run.kept = newFile(run.when);
-    write(run.kept, run, std::move(recording), earlier);
-    writer_.start([folder = folder_, kept = run.kept] { tidy(folder, kept); });
+    write(run.kept, run, std::move(recording), earlier,
+          [folder = folder_, kept = run.kept] { tidy(folder, kept); });
     return run.kept;
 }
 
 std::vector<AutosavedRun> AutosaveStore::list() {
     finish();
-    return runsIn(folder_);
+    std::vector<AutosavedRun> runs = runsIn(folder_);
+    // Reading a file in full reports what is wrong with it.
+    std::erase_if(runs, [this](const AutosavedRun& run) {
+        if (run.topic.isEmpty()) read(run.kept, runFormat);
+        return run.topic.isEmpty();
+    });
+    return runs;
+}
+
+std::optional<AutosavedRun> AutosaveStore::read(const QString& path,
+                                                const io::DocumentFormat& format) {
+    const std::string text = files_->read(path.toStdWString(), format);
+    if (text.empty()) return std::nullopt;
+    AutosavedRun run = readKept(QByteArray::fromStdString(text));
+    run.kept = path;
+    if (!run.when.isValid()) run.when = QFileInfo(path).lastModified();
+    return run;
 }
 
 std::optional<AutosavedRun> AutosaveStore::load(const QString& kept) {
     finish();
-    if (!hasFailed_ || !files_.exists(kept.toStdString())) return readKeptFile(kept);
-    AutosavedRun run = readKept(QByteArray::fromStdString(files_.read(kept.toStdString())));
-    run.kept = kept;
-    return run;
-}
-
-QString AutosaveStore::retrySaving() {
-    if (!hasFailed_) return {};
-    finish();
-    const auto failure = files_.flush();
-    hasFailed_ = failure.has_value();
-    return failure ? QString::fromStdString(failure->message()) : QString();
+    return read(kept, runFormat);
 }
 
 void AutosaveStore::saveBookmark(const AutosavedRun& run) {
-    write(folder_ + u"/%1.bookmark"_s.arg(run.topic), run, {}, {});
+    files_->writeLater(
+        (folder_ + u"/%1.bookmark"_s.arg(run.topic)).toStdWString(), bookmarkFormat,
+        {.produce = [run](const std::string&) { return writeKept(run).toStdString(); },
+         .isOptional = true});
 }
 
 std::map<std::string, AutosavedRun> AutosaveStore::latestOfTopics() {
     std::map<std::string, AutosavedRun> latest;
     for (const AutosavedRun& run : list())
-        if (!run.inLesson) latest.try_emplace(run.topic.toStdString(), run);
-    for (const AutosavedRun& bookmark : runsIn(folder_, u"*.bookmark"_s)) {
-        if (!bookmark.scenario) continue;
-        AutosavedRun& known = latest[bookmark.topic.toStdString()];
-        if (!known.when.isValid() || known.when <= bookmark.when) known = bookmark;
+        if (run.isResumable()) latest.try_emplace(run.topic.toStdString(), run);
+    for (const QFileInfo& file : filesOf(folder_, u"*.bookmark"_s)) {
+        const std::optional<AutosavedRun> bookmark = read(file.filePath(), bookmarkFormat);
+        if (!bookmark || !bookmark->scenario) continue;
+        AutosavedRun& known = latest[bookmark->topic.toStdString()];
+        if (!known.when.isValid() || known.when <= bookmark->when) known = *bookmark;
     }
     return latest;
 }
 
 void AutosaveStore::saveDraft(const std::string& topic, const std::string& script) {
-    write(draftFile(folder_, topic), {}, [script] { return script; }, {});
+    const QString path = draftFile(folder_, topic);
+    if (script.empty()) return files_->remove(path.toStdWString(), runFormat);
+    write(path, {}, [script] { return script; }, {});
 }
 
 std::string AutosaveStore::loadDraft(const std::string& topic) {
@@ -292,23 +314,26 @@ std::string AutosaveStore::loadDraft(const std::string& topic) {
 }
 
 void AutosaveStore::write(const QString& path, AutosavedRun run, RecordingWriter recording,
-                          const QString& earlier) {
-    writer_.start(
-        [this, path, run = std::move(run), recording = std::move(recording), earlier]() mutable {
-            run.recording = QByteArray::fromStdString(recording ? recording() : std::string());
-            if (run.recording.size() > qsizetype{script::longestText}) {
-                Q_EMIT failed(
-                    tr("The run was not autosaved, because it is larger than the 16 MB "
-                       "limit."));
-                return;
-            }
-            const bool isSaved = !files_.write(path.toStdString(), writeKept(run).toStdString());
-            // Which screen was open is not worth a warning.
-            if (run.recording.isEmpty()) files_.discardUnsaved(path.toStdString());
-            files_.discardUnsaved(earlier.toStdString());
-            if (isSaved && !earlier.isEmpty()) QFile::remove(earlier);
-            hasFailed_ = files_.hasUnsaved();
-        });
+                          const QString& earlier, const std::function<void()>& afterward) {
+    const auto isTooLarge = std::make_shared<bool>(false);
+    io::SavedFiles::SlowWrite slow;
+    slow.isOptional = !recording;  // which screen was open is not worth a warning
+    slow.produce = [this, run = std::move(run), recording = std::move(recording),
+                    isTooLarge](const std::string& previous) mutable {
+        run.recording = QByteArray::fromStdString(recording ? recording() : std::string());
+        *isTooLarge = run.recording.size() > qsizetype{script::longestText};
+        if (!*isTooLarge) return writeKept(run).toStdString();
+        Q_EMIT failed(tr("The run was not autosaved, because it is larger than the 16 MB limit."));
+        return previous;
+    };
+    if (!earlier.isEmpty() || afterward) {
+        slow.afterward = [earlier, afterward, isTooLarge] {
+            if (!earlier.isEmpty() && !*isTooLarge) QFile::remove(earlier);
+            if (afterward) afterward();
+        };
+    }
+    if (files_->failure(earlier.toStdWString())) files_->discardUnsaved(earlier.toStdWString());
+    files_->writeLater(path.toStdWString(), runFormat, std::move(slow));
 }
 
 AutosavedRun describe(const Timeline& timeline, const session::RunFile& file) {
@@ -349,6 +374,7 @@ QByteArray writeKept(const AutosavedRun& run) {
     line("lesson", inOneWord(run.lesson));
     line("draft", run.draftTopic.toUtf8());
     line("in-lesson", yes(run.inLesson));
+    line("borrowed", yes(run.isBorrowed));
     line("on-start-page", yes(run.onStartPage));
     return text + run.recording;
 }

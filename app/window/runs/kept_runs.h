@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The folder with the runs that are kept: what each window has open, and the runs that were left.
-// Several windows of the program share it, each with a place of its own in it. Files are written
-// beside the window, one after the other, each whole or not at all. A recording may still be worked
-// out by then; none means that there is no run.
+// The folder of autosaved runs: the one that each window has open, and those that were replaced.
+// Windows share the folder, and each has a numbered place in it for its open run.
 #pragma once
 
 #include <QByteArray>
@@ -10,8 +8,6 @@
 #include <QLockFile>
 #include <QObject>
 #include <QString>
-#include <QThreadPool>
-#include <atomic>
 #include <functional>
 #include <map>
 #include <memory>
@@ -50,8 +46,11 @@ struct AutosavedRun {
     // rather than a run of the learner's own, and whether the start page was.
     QString lesson;
     bool inLesson = false;
+    bool isBorrowed = false;  // an editor showed it; see Session::setRunBorrowed()
     bool onStartPage = false;
     QString draftTopic;  // if Set up was open with an edited draft
+
+    bool isResumable() const { return !inLesson && !isBorrowed; }
 };
 
 // Returns the text of a recording. It is called on a worker thread.
@@ -77,7 +76,7 @@ class AutosaveStore final : public QObject {
     Q_OBJECT
 
 public:
-    explicit AutosaveStore(const QString& folder, QObject* parent = nullptr);
+    AutosaveStore(std::shared_ptr<io::SavedFiles> files, const QString& folder);
     // All is written, and the window's place may be taken over from here on.
     ~AutosaveStore() override;
 
@@ -111,9 +110,7 @@ public:
     std::string loadDraft(const std::string& topic);
 
     // Waits until all is written.
-    void finish() { writer_.waitForDone(); }
-    // Writes what failed writes have left in memory. Returns an error if that fails again.
-    QString retrySaving();
+    void finish() { files_->finish(); }
 
 Q_SIGNALS:
     // A run is too large to keep; one line that says so. It comes from the thread that writes.
@@ -124,15 +121,14 @@ private:
     QString openFile(int place) const;
     QString newFile(const QDateTime& when);
     void write(const QString& path, AutosavedRun run, RecordingWriter recording,
-               const QString& earlier);
+               const QString& earlier, const std::function<void()>& afterward = {});
+    std::optional<AutosavedRun> read(const QString& path, const io::DocumentFormat& format);
 
+    std::shared_ptr<io::SavedFiles> files_;
     QString folder_;
     std::unique_ptr<QLockFile> place_;
     QString open_;  // this window's file
     int added_ = 0;
-    io::SavedFiles files_;  // belongs to the writer until finish() returns
-    std::atomic<bool> hasFailed_ = false;
-    QThreadPool writer_;
 };
 
 }  // namespace lockstep::window

@@ -118,8 +118,8 @@ bool LastRuns::restore() {
         } else if (!last->lesson.isEmpty()) {
             lessons_.openLesson(last->lesson);
         }
-        if (last->kept.isEmpty()) {
-            // A page as it was left; the lesson has its place.
+        if (last->kept.isEmpty() || last->isBorrowed) {
+            // A lesson keeps its own place, and an editor has its own autosave.
         } else if (last->inLesson) {
             // A goal usually brings its own work back.
             if (!session_.hasRun() || session_.timeline().stepCount() != last->steps)
@@ -148,20 +148,19 @@ RunKeeper::RunKeeper(Session& session, const QString& folder, std::function<Cont
                      QObject* parent)
     : QObject(parent),
       session_(session),
-      runs_(folder),
+      runs_(session.savedFiles(), folder),
       opening_(session),
       autosave_(session.run()),
       context_(std::move(context)) {
     connect(&opening_, &RunOpening::opened, this, &RunKeeper::broughtBack);
     connect(&session_, &Session::runLeft, this, &RunKeeper::takeLeft);
-    connect(&session_, &Session::moved, this, [this] { autosave_.markChanged(); });
-    connect(&session_, &Session::runChanged, &soon_, qOverload<>(&QTimer::start));
-    connect(&session_, &Session::runChanged, this, [this] {
-        if (session_.lesson().showsPage()) return;
-        const session::Run& run = session_.run();
-        latestByTopic_[&run.timeline().topic()] = {{run.sharedTimeline(), run.file()},
-                                                   session_.sandbox().scenario()};
+    connect(&session_, &Session::moved, this, [this] {
+        autosave_.markChanged();
+        // The user has taken over the run that an editor left behind.
+        if (!borrowed_.expired() && !session_.isRunBorrowed()) noteLatestRun();
     });
+    connect(&session_, &Session::runChanged, &soon_, qOverload<>(&QTimer::start));
+    connect(&session_, &Session::runChanged, this, &RunKeeper::noteLatestRun);
     session_.setUp().storage = {[this](const std::string& topic) { return runs_.loadDraft(topic); },
                                 [this](const std::string& topic, const std::string& script) {
                                     runs_.saveDraft(topic, script);
@@ -180,6 +179,18 @@ RunKeeper::RunKeeper(Session& session, const QString& folder, std::function<Cont
 }
 
 // --- Keeping ------------------------------------------------------------------------------------
+
+void RunKeeper::noteLatestRun() {
+    borrowed_.reset();
+    if (session_.lesson().showsPage()) return;
+    const session::Run& run = session_.run();
+    LatestRun& latest = latestByTopic_[&run.timeline().topic()];
+    if (!session_.isRunBorrowed()) {
+        latest = {{run.sharedTimeline(), run.file()}, session_.sandbox().scenario()};
+    } else if (latest.timeline != run.sharedTimeline()) {
+        borrowed_ = run.sharedTimeline();
+    }
+}
 
 void RunKeeper::keep() {
     soon_.stop();
@@ -202,6 +213,7 @@ void RunKeeper::keep() {
     run.when = QDateTime::currentDateTimeUtc();
     run.lesson = QString::fromStdString(context.lesson);
     run.inLesson = session_.lesson().isOnPage();
+    run.isBorrowed = !borrowed_.expired();
     run.onStartPage = context.onStartPage;
     run.draftTopic =
         context.isEditingDraft ? QString::fromStdString(session_.topic().id) : QString();
@@ -240,6 +252,7 @@ void RunKeeper::takeLeft(const LeftRun& gone) {
     AutosavedRun run = describe(*gone.timeline, gone.file);
     run.scriptedActions = session_.sandbox().scriptedActions(*gone.timeline);
     run.inLesson = gone.ofLesson;
+    run.isBorrowed = gone.timeline == borrowed_.lock();
     run.kept = runs_.add(run, script::snapshotSession(*gone.timeline),
                          QString::fromStdString(autosave_.forget(gone.timeline)));
     autosave_.rememberLeft(gone, run.kept.toStdString());

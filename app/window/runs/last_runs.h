@@ -58,7 +58,6 @@ public:
     void keep();
     // The same, and waits until it is written.
     void keepNow();
-    QString retrySaving() { return runs_.retrySaving(); }
 
     RunOpening& opening() { return opening_; }
 
@@ -77,6 +76,7 @@ private:
 
     // False for a topic's first scenario that has not begun.
     bool hasBegun(const LatestRun& run) const;
+    void noteLatestRun();
     void saveBookmarks();
     void openBookmark(const TopicInterface& topic, const std::string& scenario, Step step);
     void takeLeft(const session::LeftRun& gone);
@@ -88,6 +88,7 @@ private:
     AutosavedRun coming_;  // whose beginning is on screen
     session::Autosave autosave_;
     std::map<const TopicInterface*, LatestRun> latestByTopic_;
+    std::weak_ptr<Timeline> borrowed_;  // the run on screen, if an editor put it there
     std::function<Context()> context_;
     QString toldFailure_;  // once is enough
     QTimer every_;

@@ -21,7 +21,7 @@ const lastVisit = { text: '', topic: '', scroll: 0 };
 function DeleteDialog({ figure, onClose }: { figure: SavedFigure; onClose: () => void }) {
     const store = useStore();
     const remove = () => {
-        removeSaved(figure.id);
+        removeSaved(store, figure.id);
         store.refresh();
         setTimeout(() => document.querySelector('h1')?.focus());
     };
@@ -210,7 +210,7 @@ export function GalleryPage() {
     const [topic, setTopic] = useState(lastVisit.topic);
     Object.assign(lastVisit, { text, topic });
     const thumbnails = useMemo(() => new Thumbnails(store), [store]);
-    const saved = useMemo(savedFigures, [store.revision]);
+    const saved = useMemo(() => savedFigures(store), [store.revision]);
     const gallery = useMemo(
         () => store.query('gallery', { text: text.trim(), topic, saved }),
         [store, text, topic, saved],

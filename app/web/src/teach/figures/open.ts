@@ -31,13 +31,13 @@ export async function openPath(store: Store, path: string): Promise<FigureSessio
     }
     if (kind !== 'my') return openSource(store, { id: path }, { link });
     const entry = entryState();
-    const [figure] = [readSaved(name), entry]
+    const [figure] = [readSaved(store, name), entry]
         .filter(isSavedFigure)
         .filter(({ id }) => id === name)
         .sort((a, b) => b.time - a.time);
     if (!figure) return MISSING;
     // An autosave that storage refused has come back from the history entry.
-    if ('isAutosave' in figure && figure.isAutosave && figure === entry) writeSaved(figure);
+    if ('isAutosave' in figure && figure.isAutosave && figure === entry) writeSaved(store, figure);
     return openSource(store, { name: figure.name, text: figure.text }, { id: name });
 }
 

@@ -1,16 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// "Your figures": one entry in local storage for each, or in memory if storage is blocked or full.
-import {
-    isUnsaved,
-    itemNames,
-    markItemDownloaded,
-    readItem,
-    removeItem,
-    saveItem,
-} from '../../saved_items';
+// "Your figures". The engine saves each as a file, which is mirrored in local storage, or in memory
+// if storage is blocked or full.
+import { isUnsaved, markItemDownloaded } from '../../saved_items';
+import { FolderMirror } from '../../storage';
+import type { Store } from '../../store';
 import type { FigureText } from './protocol';
 
+const FOLDER = '/figures';
 const PREFIX = 'lockstep/figures/';
+
+let mirror: FolderMirror | undefined;
+
+/** Even a read can change the folder, by keeping a damaged figure aside. */
+function inFolder<Result>(store: Store, work: () => Result): Result {
+    store.files.mkdirTree(FOLDER);
+    mirror ??= new FolderMirror(store, { folder: FOLDER, prefix: PREFIX, hasTimes: false });
+    mirror.pull();
+    const result = work();
+    mirror.push();
+    return result;
+}
 
 export interface SavedFigure extends FigureText {
     id: string;
@@ -29,26 +38,25 @@ export function isSavedFigure(value: unknown): value is SavedFigure {
     return [id, name, text].every((field) => typeof field === 'string') && typeof time === 'number';
 }
 
-export function readSaved(id: string): SavedFigure | null {
-    try {
-        const value: unknown = JSON.parse(readItem(PREFIX + id) ?? '');
-        return isSavedFigure(value) ? value : null;
-    } catch {
-        return null;
-    }
+function readFigure(store: Store, id: string): SavedFigure | null {
+    const value: unknown = JSON.parse(store.query('readSavedFigure', { id }) || 'null');
+    return isSavedFigure(value) ? value : null;
 }
+
+export const readSaved = (store: Store, id: string) => inFolder(store, () => readFigure(store, id));
 
 /** Newest first. */
-export function savedFigures(): SavedFigure[] {
-    return itemNames(PREFIX)
-        .flatMap((id) => readSaved(id) ?? [])
-        .sort((a, b) => b.time - a.time);
+export function savedFigures(store: Store): SavedFigure[] {
+    return inFolder(store, () =>
+        store.query('savedFigureIds', {}).flatMap((id) => readFigure(store, id) ?? []),
+    ).sort((a, b) => b.time - a.time);
 }
 
-export function writeSaved(figure: SavedFigure): void {
-    saveItem(PREFIX + figure.id, JSON.stringify(figure));
+export function writeSaved(store: Store, figure: SavedFigure): void {
+    const text = JSON.stringify(figure);
+    inFolder(store, () => store.query('writeSavedFigure', { id: figure.id, text }));
 }
 
-export function removeSaved(id: string): void {
-    removeItem(PREFIX + id);
+export function removeSaved(store: Store, id: string): void {
+    inFolder(store, () => store.query('writeSavedFigure', { id, text: '' }));
 }

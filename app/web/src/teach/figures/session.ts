@@ -47,7 +47,7 @@ export class FigureSession {
         // The first update is complete.
         this.view = store.query('builder', { action: 'show' }) as BuilderView;
         this.id = origin.id ?? newFigureId();
-        this.savedText = readSaved(this.id)?.text;
+        this.savedText = readSaved(store, this.id)?.text;
         this.isKept = this.isSaved;
     }
 
@@ -57,7 +57,7 @@ export class FigureSession {
 
     /** Whether another tab or the gallery has changed or deleted the autosave. */
     get isOutdated(): boolean {
-        return readSaved(this.id)?.text !== this.savedText;
+        return readSaved(this.store, this.id)?.text !== this.savedText;
     }
 
     get link(): string {
@@ -134,8 +134,8 @@ export class FigureSession {
         // Two tabs that edit one figure each keep their own version.
         if (this.isOutdated) this.id = newFigureId();
         const figure = this.isKept || this.view.content.isModified ? this.snapshot() : null;
-        if (figure) writeSaved(figure);
-        else removeSaved(this.id);
+        if (figure) writeSaved(this.store, figure);
+        else removeSaved(this.store, this.id);
         this.savedText = figure?.text;
         if (isOnScreen) this.showInAddressBar();
         this.onChange();

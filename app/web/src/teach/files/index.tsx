@@ -104,7 +104,7 @@ export function OwnFiles({ hidesIfEmpty = false }: { hidesIfEmpty?: boolean }) {
     const files = useMemo(() => store.query('ownFiles', {}), [store, store.revision]);
     const [toRemove, setToRemove] = useState<OwnFile[]>([]);
     const [isWriting, setWriting] = useState(false);
-    const figures = useMemo(savedFigures, [store.revision]);
+    const figures = useMemo(() => savedFigures(store), [store.revision]);
     const headingId = useId();
     const openButton = useRef<HTMLButtonElement>(null);
     if (hidesIfEmpty && files.length === 0) return null;
