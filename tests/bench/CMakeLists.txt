@@ -34,7 +34,7 @@ if(LOCKSTEP_BENCH)
 
   if(TARGET lockstep_window)
     add_executable(bench_window figure_measures.cpp slides_measures.cpp token_measures.cpp window_main.cpp
-      table.cpp)
+      autosave_measures.cpp table.cpp)
     target_link_libraries(bench_window PRIVATE
       lockstep_publish lockstep_quiz lockstep_window lockstep_session lockstep_stage lockstep_charts
       lockstep_builder lockstep_figures lockstep_balance

@@ -10,6 +10,7 @@
 #include <QWindow>
 #include <algorithm>
 
+#include "autosave_measures.h"
 #include "balance/world.h"
 #include "charts/chart_view.h"
 #include "experiment/built_in.h"
@@ -422,6 +423,7 @@ std::vector<Row> measure(const QStringList& wanted) {
     add(QLatin1String("charts"), [&] { return std::vector{longChart(catalog, figures)}; });
     add(QLatin1String("figures"), [&] { return galleryFigures(catalog, figures); });
     add(QLatin1String("slides films"), [&] { return slidesAndFilms(catalog, figures); });
+    add(QLatin1String("autosave"), [&] { return autosaveDelays(catalog, figures); });
     return rows;
 }
 

@@ -67,6 +67,8 @@ public:
     void markNew() { isNew_ = true; }
     void markExported();
 
+    // Starts the autosave that would otherwise follow an edit after a short delay.
+    void autosave();
     // Autosaves now. If that fails, returns whether the user agrees to lose the changes.
     bool keep();
     // Deletes the autosave, and makes no more until the next edit.
@@ -85,7 +87,6 @@ private:
         bool isUnchanged() const;
     };
 
-    void autosave();
     void clearAutosaveError();
 
     builder::BuilderController& controller_;
