@@ -67,8 +67,8 @@ std::string CompareController::openRun(const Timeline& run) {
     };
     if (std::any_of(saved.begin(), saved.end(), isOfTopic)) {
         told.notify(
-            "This is a new comparison of your run. The ones that you edited earlier are in "
-            "the list of comparisons, under Your comparisons.");
+            "This is a new comparison of your run. To open one that you edited earlier, choose "
+            "Ready-made comparisons, and then Your comparisons.");
     }
     return {};
 }

@@ -239,7 +239,7 @@ std::string Engine::call(const char* request, const Reporter& reporter) {
     }
     reply.notice = std::exchange(context_.notice, {});
     for (const std::string& report : files.takeReports())
-        reply.notice += (reply.notice.empty() ? "" : "\n") + report;
+        reply.savedFileReports.push_back(report + " The file is in this browser's local storage.");
     const bool hasSavedDraft = std::exchange(context_.hasSavedDraft, false);
     reply.isOnlyDraft = hasSavedDraft && !context_.hasSaved;
     reply.hasSaved = std::exchange(context_.hasSaved, false) || files.writeCount() != writesBefore;

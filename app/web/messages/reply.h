@@ -33,6 +33,7 @@ struct Reply {
     bool isAnimating;
     std::optional<double> timelineHandle = {};
     std::string notice;
+    std::vector<std::string> savedFileReports;
     bool hasSaved;
     bool isOnlyDraft;  // what it saved is an unsubmitted answer or an unfinished goal
 };

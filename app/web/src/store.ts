@@ -295,6 +295,7 @@ export class Store {
         if (reply.view) this.view = completeView(reply.view, this.view);
         if (reply.view) this.form = reply.form ?? null;
         if (reply.notice) this.tell(reply.notice);
+        for (const report of reply.savedFileReports) this.notices.add(report, 'error');
         for (const update of reply.diagrams) this.diagrams.get(update.slot)?.update(update);
         if (reply.timelineHandle !== undefined) this.onTimelineHandle?.(reply.timelineHandle);
         this.isAnimating = reply.isAnimating;
