@@ -14,7 +14,7 @@ namespace {
 // The fields of a draft's record.
 constexpr std::size_t draftTask = 0;
 constexpr std::size_t draftContext = 1;
-constexpr std::size_t draftText = 2;
+constexpr std::size_t textField = 2;
 // The drafts of deleted tasks are never removed by name.
 constexpr std::size_t maxDraftsPerLesson = 50;
 
@@ -56,7 +56,7 @@ void restoreAnswer(TaskState& task, const lesson::Ask& ask, const std::string& d
 
 std::vector<io::Record> decodeTaskDrafts(const std::string& text) {
     std::vector<io::Record> records = io::decodeRecords(text);
-    std::erase_if(records, [](const io::Record& record) { return record.size() <= draftText; });
+    std::erase_if(records, [](const io::Record& record) { return record.size() <= textField; });
     return records;
 }
 
@@ -112,7 +112,7 @@ void TaskDrafts::restore(PageScreens& screens, TaskState& task,
     for (const io::Record& record : read()) {
         if (record[draftTask] != task_ || saved_) continue;
         // The next save() deletes a draft that is not restored.
-        saved_ = record[draftText];
+        saved_ = record[textField];
         if (record[draftContext] == context_) draft = saved_;
     }
     const bool isGiven = !answer_.empty();
