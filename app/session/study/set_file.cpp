@@ -201,7 +201,7 @@ private:
                               Digest().add(first.source).add(first.seed).value() >> 32U);
         // Its answers are in the skills' files already, so they get no day.
         for (SetEntry& entry : set_.entries)
-            entry.isSubmitted = set_.isFinished && entry.seed != 0;
+            entry.isSubmitted = entry.isClosed = set_.isFinished && entry.seed != 0;
     }
 
     ProblemSet set_;
@@ -220,9 +220,10 @@ std::optional<std::string> repairSet(std::string_view contents) {
 
 std::string savedFlag(bool isSet) { return isSet ? "1" : "0"; }
 
-// An exam that was finished without an answer to this problem can still gain one from another copy.
+// A finished exam can gain an answer that it lacks from another copy. That answer is not closed,
+// because the other window's remaining keystrokes may still be on their way.
 bool hasFinalAnswer(const ProblemSet& set, const SetEntry& entry) {
-    return entry.isSubmitted && (!set.isExam || !entry.answer.empty());
+    return entry.isSubmitted && (!set.isExam || (entry.isClosed && !entry.answer.empty()));
 }
 
 void mergeSameProblem(const ProblemSet& set, SetEntry& saved, const SetEntry& other) {
@@ -238,9 +239,11 @@ void mergeSameProblem(const ProblemSet& set, SetEntry& saved, const SetEntry& ot
         saved.isSubmitted = true;
         saved.day = other.day;
     }
+    saved.revision = latest.revision;
+    if (set.isExam) return;
+    // In practice, the student can go on working after the answer that counts.
     saved.draft = latest.draft;
     saved.isClosed = latest.isClosed;
-    saved.revision = latest.revision;
 }
 
 }  // namespace

@@ -235,6 +235,7 @@ void StudyController::finish() {
         const bool isAvailable = !problems_.unavailable().contains(at);
         if (!entry.answer.empty() || (isAvailable && entry.seed != 0 && isNextShown))
             markSubmitted(entry);
+        entry.isClosed = entry.isSubmitted;
         // Neither does an answer that the student had no chance to complete.
         if (!isAvailable && entry.emptyBlanks > 0) entry.day = 0;
         if (isAvailable) isNextShown = entry.seed != 0;
@@ -249,7 +250,7 @@ void StudyController::passTime(double seconds) {
     const double before = set_.secondsLeft.value_or(0);
     const double left = set_.secondsLeft.emplace(std::max(0.0, before - seconds));
     if (left == 0) return finish();
-    if (std::floor(left / examSaveSeconds) == std::floor(before / examSaveSeconds)) return;
+    if (std::ceil(left / examSaveSeconds) == std::ceil(before / examSaveSeconds)) return;
     refresh();
     // Only the student's own work brings back an exam that another window has discarded.
     if (!saved_.entries.empty()) save();
