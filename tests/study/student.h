@@ -18,6 +18,29 @@
 
 namespace lockstep::session {
 
+// Writes only when the test waits for it. That spares a long test the disk, and lets two windows
+// change a file without seeing each other.
+class HeldWorker final : public io::SavedFiles::Worker {
+public:
+    void start(io::SavedFiles::Task work, io::SavedFiles::Task done) override {
+        work_ = std::move(work);
+        done_ = std::move(done);
+    }
+    void wait() override {
+        std::exchange(work_, {})();
+        std::exchange(done_, {})();
+    }
+    std::shared_ptr<void> lock(const std::filesystem::path&) override { return nullptr; }
+
+private:
+    io::SavedFiles::Task work_;
+    io::SavedFiles::Task done_;
+};
+
+inline std::shared_ptr<io::SavedFiles> heldFiles() {
+    return std::make_shared<io::SavedFiles>(std::make_unique<HeldWorker>());
+}
+
 class Student {
 public:
     // Students with the same seed share their progress folder, like two windows.
@@ -29,6 +52,9 @@ public:
     Student(const Student&) = delete;
     Student& operator=(const Student&) = delete;
     ~Student() {
+        for (const std::filesystem::path& file : shelf.files().list(folder))
+            shelf.files().discardUnsaved(file);
+        shelf.files().finish();
         std::error_code ignored;
         std::filesystem::remove_all(folder, ignored);
     }

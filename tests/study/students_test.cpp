@@ -40,7 +40,7 @@ TEST_P(SimulatedStudents, TheCourseHasSixToTwelveSkillsWithNewProblems) {
 
 TEST_P(SimulatedStudents, AGuesserNeverMastersASkill) {
     for (const std::uint64_t seed : {1U, 2U}) {
-        Student student(seed);
+        Student student(seed, heldFiles());
         while (student.asked.size() < 120) {
             student.study.start({StudyAction::Kind::practice, course}, student.random.next());
             student.answerAll([&] { return student.guess(); });
@@ -50,7 +50,7 @@ TEST_P(SimulatedStudents, AGuesserNeverMastersASkill) {
 }
 
 TEST_P(SimulatedStudents, AnExpertSkipsEveryLessonAndReviewsLater) {
-    Student student(3);
+    Student student(3, heldFiles());
     const std::size_t skills = student.book.skillsOf(course).size();
     const auto followAdvice = [&](std::size_t limit) {
         for (CourseStudy plan; !(plan = planCourse(student.book, course)).isMastered;) {
@@ -80,7 +80,7 @@ TEST_P(SimulatedStudents, AnExpertSkipsEveryLessonAndReviewsLater) {
 // The student always fails one kind of problem, which the placement exam may not even ask.
 TEST_P(SimulatedStudents, ASingleMisconceptionLeadsToItsLesson) {
     for (const std::uint64_t seed : {4U, 5U, 6U}) {
-        Student student(seed);
+        Student student(seed, heldFiles());
         const std::vector<SkillProgress> skills = student.book.skillsOf(course);
         const SkillProgress& weak = skills[student.random.below(skills.size())];
         const practice::Source& source = weak.sources[student.random.below(weak.sources.size())];

@@ -7,9 +7,7 @@
 #include <filesystem>
 #include <fstream>
 #include <list>
-#include <memory>
 #include <string>
-#include <utility>
 
 #include "session/study/set_list.h"
 #include "study/student.h"
@@ -17,34 +15,13 @@
 
 namespace lockstep::session {
 
-// Writes only when the test waits for it, so that two windows can change a file unaware.
-class HeldWorker final : public io::SavedFiles::Worker {
-public:
-    void start(io::SavedFiles::Task work, io::SavedFiles::Task done) override {
-        work_ = std::move(work);
-        done_ = std::move(done);
-    }
-    void wait() override {
-        std::exchange(work_, {})();
-        std::exchange(done_, {})();
-    }
-    std::shared_ptr<void> lock(const std::filesystem::path&) override { return nullptr; }
-
-private:
-    io::SavedFiles::Task work_;
-    io::SavedFiles::Task done_;
-};
-
 class StudyWindows : public ::testing::Test {
 protected:
     using Kind = StudyAction::Kind;
 
     Student& launch() { return windows_.emplace_back(1); }
     // Its changes reach the disk at shelf.files().finish().
-    Student& launchWithSlowDisk() {
-        return windows_.emplace_back(
-            1, std::make_shared<io::SavedFiles>(std::make_unique<HeldWorker>()));
-    }
+    Student& launchWithSlowDisk() { return windows_.emplace_back(1, heldFiles()); }
     Student& otherDevice() { return windows_.emplace_back(2); }
 
     void write(const std::string& name, const std::string& contents) {
