@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "lesson/asked_facts.h"
+#include "lesson/corrections.h"
 #include "lesson/run.h"
 #include "lesson/sheet_builder.h"
 
@@ -130,7 +131,9 @@ void PagePlayer::play(const Play& block, std::size_t piece) {
                          : page_.scenario.empty() ? Kind::event
                                                   : Kind::setup;
         recording.start = run_->step();
-        const auto faults = lesson::play(block.script, *run_);
+        const auto faults =
+            withCorrections(lesson::play(block.script, *run_), block.script,
+                            lesson_, number_, *run_);
         faults_.insert(faults_.end(), faults.begin(), faults.end());
         recording.end = position();
     } else {

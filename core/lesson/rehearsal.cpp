@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/message.h"
+#include "lesson/corrections.h"
 #include "lesson/link.h"
 #include "lesson/page_player.h"
 #include "lesson/run.h"
@@ -35,6 +36,18 @@ public:
 
 private:
     const Page& page() const { return lesson_.pages[page_]; }
+
+    // For what depends on how the simulation turns out.
+    void requireResult(bool isSo, Place place, std::string message) {
+        if (isSo) return;
+        faults_.add(place, withCorrections(std::move(message), lesson_, page_,
+                                           run_->topic().info()));
+    }
+
+    void addPlayErrors(std::vector<Fault> errors, const Code& played) {
+        faults_.addAll(
+            withCorrections(std::move(errors), played, lesson_, page_, *run_));
+    }
 
     void openScenario() {
         std::vector<Fault> found;
@@ -156,9 +169,10 @@ private:
         faults_.require(
             made.trial.text.find("expect ") != std::string::npos, made.place,
             "the 'try:' script has no expect; add one that checks the result");
-        faults_.addAll(
+        addPlayErrors(
             tryOut(lesson_, page_, question.piece, choice, around_.catalog)
-                .faults);
+                .faults,
+            made.trial);
     }
 
     void checkRightChoices(const Ask& ask, const AnswerKey& key) {
@@ -168,7 +182,7 @@ private:
             ask.kind == AskKind::one || ask.kind == AskKind::next;
         const bool needsSome =
             ask.kind == AskKind::some || (isClick && ask.answer.empty());
-        faults_.require(
+        requireResult(
             !needsOne || right == 1, ask.place,
             text::message(
                 ask.answer.empty()
@@ -177,7 +191,7 @@ private:
                     : "{count} choices are correct in the simulation (the "
                       "answer is {answer}); exactly one must be correct",
                 {{"count", right}, {"answer", key.value}}));
-        faults_.require(
+        requireResult(
             !needsSome || right > 0, ask.place,
             text::message(
                 ask.answer.empty()
@@ -203,13 +217,13 @@ private:
                         [](const Choice& choice) { return choice.right; });
         for (std::size_t at = 0; at < ask.choices.size(); ++at) {
             const Choice& choice = ask.choices[at];
-            faults_.require(
+            requireResult(
                 !key.right[at] || choice.misconception.empty(), choice.place,
                 text::message(
                     "this choice is marked with the misconception {id} but is "
                     "correct; mark a wrong choice instead",
                     {{"id", choice.misconception}}));
-            faults_.require(
+            requireResult(
                 !choice.hasWrongReason || isTyped || key.comesTrue[at],
                 choice.place,
                 text::message(
@@ -248,9 +262,10 @@ private:
         if (!when || goal.solution.empty()) return;
         const Place place = goal.when.body.place({1, 1});
         if (when->holds(*run_)) {
-            faults_.add(place,
-                        "the goal is already met before the student acts; use "
-                        "a condition that starts out false");
+            requireResult(
+                false, place,
+                "the goal is already met before the student acts; use "
+                "a condition that starts out false");
             return;
         }
         // On a run of its own: what follows goes on from where the page stands.
@@ -260,13 +275,11 @@ private:
         PagePlayer player(lesson_, page_, own);
         while (player.forward()) {
         }
-        faults_.addAll(lesson::play(goal.solution, *own));
+        addPlayErrors(lesson::play(goal.solution, *own), goal.solution);
         player.noticeSteps();
-        if (!player.goals()[goals.size() - 1].isReached) {
-            faults_.add(place,
-                        "the solution does not meet the goal; fix the solution "
-                        "or the goal");
-        }
+        requireResult(player.goals()[goals.size() - 1].isReached, place,
+                      "the solution does not meet the goal; fix the solution "
+                      "or the goal");
     }
 
     void checkLinks(const std::vector<Node>& nodes) {

@@ -110,12 +110,13 @@ std::string upgraded(std::string text) {
     return now;
 }
 
-std::vector<std::string> correctionsSince(const std::string& version,
-                                          std::string_view text,
-                                          const TopicInfo& topic) {
-    std::vector<std::string> sentences;
+std::vector<std::string> correctionsIn(std::string_view text,
+                                       const TopicInfo& topic,
+                                       const std::string& since) {
+    std::vector<std::string> changes;
     for (const Correction& one : topic.corrections) {
-        if (!compares(version, Operator::less, one.version)) continue;
+        if (!since.empty() && !compares(since, Operator::less, one.version))
+            continue;
         const auto lines = linesOf(text);
         const bool used =
             std::any_of(lines.begin(), lines.end(), [&](std::string_view line) {
@@ -124,17 +125,25 @@ std::vector<std::string> correctionsSince(const std::string& version,
                        words.end();
             });
         if (!used) continue;
-        const std::string sentence = text::message(
-            "recorded by Lockstep {version} and may replay differently; as of "
-            "version {changedIn}, {change}",
-            {{"version", version},
-             {"changedIn", one.version},
-             {"change", one.what}});
+        const std::string change =
+            text::message("as of version {version}, {change}",
+                          {{"version", one.version}, {"change", one.what}});
         // One correction may be listed under several words.
-        if (std::find(sentences.begin(), sentences.end(), sentence) ==
-            sentences.end()) {
-            sentences.push_back(sentence);
-        }
+        if (std::find(changes.begin(), changes.end(), change) == changes.end())
+            changes.push_back(change);
+    }
+    return changes;
+}
+
+std::vector<std::string> correctionsSince(const std::string& version,
+                                          std::string_view text,
+                                          const TopicInfo& topic) {
+    std::vector<std::string> sentences = correctionsIn(text, topic, version);
+    for (std::string& sentence : sentences) {
+        sentence = text::message(
+            "recorded by Lockstep {version} and may replay differently; "
+            "{change}",
+            {{"version", version}, {"change", sentence}});
     }
     return sentences;
 }
