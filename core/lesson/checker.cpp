@@ -102,7 +102,7 @@ void addGlossary(const LessonFile& file, Surroundings& around,
 
 std::vector<Fault> checkReading(const LessonFile& file, Reading reading,
                                 const Surroundings& around,
-                                const CheckOptions& options) {
+                                const CheckOptions& options, Faults& warnings) {
     Faults faults;
     for (const Fault& fault : loadImages(reading.lesson, file))
         faults.add(fault.place, fault.message);
@@ -115,7 +115,7 @@ std::vector<Fault> checkReading(const LessonFile& file, Reading reading,
     const Observed observed = rehearse(lesson, around, faults);
     if (options.strict) {
         checkDistractors(lesson, around.catalog, faults);
-        checkExcellence(lesson, observed, around.catalog, faults);
+        checkExcellence(lesson, observed, around.catalog, faults, warnings);
     }
     return faults.sorted();
 }
@@ -123,8 +123,9 @@ std::vector<Fault> checkReading(const LessonFile& file, Reading reading,
 void checkFile(const LessonFile& file, const Reading& reading,
                const Surroundings& around, const CheckOptions& options,
                CheckResult& result) {
-    std::vector<Fault> found = checkReading(file, reading, around, options);
     Faults warnings;
+    std::vector<Fault> found =
+        checkReading(file, reading, around, options, warnings);
     const Lesson& lesson = reading.lesson;
     warnAboutMarkup(lesson, warnings);
     warnAboutPageIds(lesson, warnings);
@@ -276,7 +277,8 @@ Surroundings embeddedSurroundings(const Catalog& catalog) {
 std::vector<Fault> checkLesson(const LessonFile& file,
                                const Surroundings& around,
                                const CheckOptions& options) {
-    return checkReading(file, readLesson(file), around, options);
+    Faults ignored;
+    return checkReading(file, readLesson(file), around, options, ignored);
 }
 
 CheckResult check(const std::vector<std::string>& paths,
