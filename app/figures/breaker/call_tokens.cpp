@@ -115,6 +115,7 @@ private:
 
     // Where a call that is in no slot ends up: back at the caller, or bounced off the wall.
     Point restOf(const Entry& entry) const {
+        if (wiring_.rest) return *wiring_.rest;
         const Lane& lane = wiring_.lanes[rowOf(entry.host)];
         // A lane of a comparison has no room above the wire.
         if (scene_.view.isLane && (entry.kind == Kind::starved || entry.kind == Kind::rejected))

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "figures/breaker/editing.h"
+#include "figures/breaker/health.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/still_panel.h"
 
@@ -86,67 +87,29 @@ double circuitHeight(const Scene& scene) {
     return std::max({nameHeight(scene) + gate, hosts, hasNotes ? 134.0 : 0}) + ruleHeight(scene);
 }
 
-// Whether the host holds a call that is already slow, or is certain to be.
-bool isStalled(const Scene& scene, ServerId host) {
-    const core::World& world = scene.world;
-    const Duration least = world.around.service.value_or(DurationRange{}).low;
-    return std::any_of(world.calls.begin(), world.calls.end(), [&](const core::Call& call) {
-        return call.host == host &&
-               std::max(least, scene.now - call.started) > world.rules.slowCall;
-    });
+Size rowSize(const Scene& scene) {
+    return {2 * (minCallerRadius + minMiddle(scene).wire + 1) + minMiddle(scene).gate +
+                hostWidth(scene),
+            circuitHeight(scene)};
 }
 
-// Whether the host's last four results alternated between success and failure.
-bool isFlaky(const Scene& scene, ServerId host) {
-    int results = 0;
-    int switches = 0;
-    bool laterFailed = false;
-    for (std::size_t i = scene.log.end(); i-- > scene.log.first() && results < 4;) {
-        const Entry& entry = scene.log[i];
-        if (entry.host != host) continue;
-        if (entry.kind == Kind::hostChanged) break;
-        if (entry.call == 0 || (entry.kind != Kind::failed && entry.kind != Kind::succeeded))
-            continue;
-        const bool failed = entry.kind == Kind::failed;
-        if (results > 0 && failed != laterFailed) ++switches;
-        laterFailed = failed;
-        ++results;
-    }
-    return switches > 2;
+// Five frames fit on a slide only if the caller is above the breaker, and the host below it.
+bool canStack(const Scene& scene) {
+    return scene.view.isFrame && !scene.many() && hostRows(scene) == 1 &&
+           !scene.world.around.threads && !scene.world.around.fallback;
 }
 
-// "failing" if the last three calls failed, since a single failure among successes says little.
-std::pair<const char*, NodeLook> healthOf(const Scene& scene, ServerId host) {
-    const core::World& world = scene.world;
-    const core::Surroundings& settings = world.around;
-    if (!core::isUp(world, host)) return {"down", {.ink = Ink::down, .isDown = true}};
-    // A host that takes minutes to respond is stalled between calls too.
-    const bool hangs = settings.service && settings.service->low > std::chrono::minutes(1);
-    if (hangs || isStalled(scene, host)) return {"stalled", {Ink::candidate}};
-    if (settings.capacity && core::callsAt(world, host) >= *settings.capacity)
-        return {"at limit", {Ink::candidate}};
-    int failures = 0;
-    bool hasRecentSuccess = false;
-    bool hasOnlyErrors = true;
-    for (std::size_t i = scene.log.end(); i-- > scene.log.first() && failures < 3;) {
-        const Entry& entry = scene.log[i];
-        if (entry.host != host) continue;
-        if (entry.kind == Kind::hostChanged) break;
-        if (!entry.ends() || entry.call == 0) continue;
-        hasRecentSuccess = outcomeOf(entry.kind).ink != Ink::no;
-        if (hasRecentSuccess) break;
-        hasOnlyErrors = hasOnlyErrors && entry.kind == Kind::failed;
-        ++failures;
-    }
-    const bool isFailing = failures > 0 && !hasRecentSuccess;
-    if (isFailing && hasOnlyErrors && settings.arrivals && settings.service && settings.errors == 0)
-        return {"recovering", {.ink = Ink::candidate, .dash = Dash::dotted, .width = 3}};
-    if (isFailing || settings.errors == 1'000'000) return {"failing", {Ink::no}};
-    if (settings.service && settings.service->low > world.rules.slowCall)
-        return {"slow", {Ink::candidate}};
-    if (settings.errors == 0 && (failures > 1 || isFlaky(scene, host)))
-        return {"flaky", {Ink::candidate}};
-    return {settings.errors == 0 && failures == 0 ? "healthy" : "up", {Ink::leader}};
+constexpr double stackMargin = 6;  // for the wire beside the breaker
+constexpr double stackGap = 12;
+constexpr double lowHostHeight = 38;
+
+Size stackSize(const Scene& scene) {
+    const core::Surroundings& around = scene.world.around;
+    const double below =
+        around.capacity || around.arrivals ? 34 : 10;  // the load, or a call's note
+    return {
+        std::max(116 + 2 * stackMargin, hostWidth(scene) + 52),
+        2 * (minCallerRadius + stackGap) + gateShape(scene, 0).box.height + lowHostHeight + below};
 }
 
 class Circuit {
@@ -155,34 +118,15 @@ public:
         : figure_(figure),
           scene_(scene),
           world_(scene.world),
-          area_(around(area.center(), {std::min(area.width, 720.0), circuitHeight(scene)})),
+          isStacked_(canStack(scene) && area.width < rowSize(scene).width - 1),
+          area_(around(area.center(),
+                       isStacked_ ? stackSize(scene)
+                                  : Size{std::min(area.width, 720.0), circuitHeight(scene)})),
           flow_(scene.view, true),
           radius_(scene.view.isLane ? minCallerRadius
                                     : std::clamp(area_.width / 18, minCallerRadius, 34.0)),
           hostWidth_(std::max(hostWidth(scene), std::min(area_.width / 7, 86.0))) {
-        const double left = area_.x + 2 * radius_ + 1;
-        const double right = area_.right() - hostWidth_ - 1;
-        const double share = scene.countsInARow() || scene.view.isLane ? 0.36 : 0.5;
-        Gate gate =
-            gateShape(scene, std::clamp(share * (right - left), minMiddle(scene).gate, 280.0));
-        wire_ = (right - left - gate.box.width) / 2;
-        const std::size_t rows = hostRows(scene);
-        const double height = area_.height - ruleHeight(scene);
-        const double pitch = height / static_cast<double>(rows);
-        const double above = gate.wireY;
-        gate.box.x = left + wire_;
-        for (std::size_t row = 0; row < rows; ++row) {
-            const double middle = area_.y + pitch * (static_cast<double>(row) + 0.5);
-            gate.box.y = hasGatePerHost(scene)
-                             ? middle - gate.box.height / 2
-                             : area_.y + (height + nameHeight(scene) - gate.box.height) / 2;
-            gate.wireY = gate.box.y + above;
-            if (hasGatePerHost(scene) || !scene.many()) gate.guard = scene.many() ? row : 0;
-            const Point host{right, hasGatePerHost(scene) || rows == 1 ? gate.wireY : middle};
-            lanes_.push_back({gate, gate.entrance() - Point{0.45 * wire_, 0},
-                              host - Point{0.6 * wire_, 0}, host});
-        }
-        caller_ = {left, (lanes_.front().gate.wireY + lanes_.back().gate.wireY) / 2};
+        isStacked_ ? layOutStack() : layOutRow();
     }
 
     void draw() {
@@ -198,22 +142,82 @@ public:
         if (!isLowCircuit(scene_)) addResult();
         if (lanes_.size() == 1) addLoad();
         if (scene_.view.isFrame ? scene_.many() : !scene_.view.isLane) addRule();
-        addCalls(figure_, scene_, {caller_, lanes_, wire_, area_.y + nameHeight(scene_), hasNotes},
-                 flow_, landings_);
+        Wiring wiring{caller_, lanes_, wire_, area_.y + nameHeight(scene_), hasNotes};
+        if (isStacked_) wiring.rest = caller_ + Point{34, 0};
+        addCalls(figure_, scene_, wiring, flow_, landings_);
     }
 
 private:
+    void layOutRow() {
+        const double left = area_.x + 2 * radius_ + 1;
+        const double right = area_.right() - hostWidth_ - 1;
+        const double share = scene_.countsInARow() || scene_.view.isLane ? 0.36 : 0.5;
+        Gate gate =
+            gateShape(scene_, std::clamp(share * (right - left), minMiddle(scene_).gate, 280.0));
+        wire_ = (right - left - gate.box.width) / 2;
+        const std::size_t rows = hostRows(scene_);
+        const double height = area_.height - ruleHeight(scene_);
+        const double pitch = height / static_cast<double>(rows);
+        const double above = gate.wireY;
+        gate.box.x = left + wire_;
+        for (std::size_t row = 0; row < rows; ++row) {
+            const double middle = area_.y + pitch * (static_cast<double>(row) + 0.5);
+            gate.box.y = hasGatePerHost(scene_)
+                             ? middle - gate.box.height / 2
+                             : area_.y + (height + nameHeight(scene_) - gate.box.height) / 2;
+            gate.wireY = gate.box.y + above;
+            if (hasGatePerHost(scene_) || !scene_.many()) gate.guard = scene_.many() ? row : 0;
+            const Point host{right, hasGatePerHost(scene_) || rows == 1 ? gate.wireY : middle};
+            lanes_.push_back({gate, gate.entrance() - Point{0.45 * wire_, 0},
+                              host - Point{0.6 * wire_, 0}, host});
+        }
+        caller_ = {left, (lanes_.front().gate.wireY + lanes_.back().gate.wireY) / 2};
+    }
+
+    // The wires go around the breaker's corners, so that its lever stays level.
+    void layOutStack() {
+        Gate gate = gateShape(scene_, area_.width - 2 * stackMargin);
+        gate.box = moved(gate.box, area_.corner() + Point{stackMargin, 2 * radius_ + stackGap});
+        gate.wireY += gate.box.y;
+        gate.guard = 0;
+        caller_ = area_.corner() + Point{2 * radius_, radius_};
+        wire_ = area_.width - hostWidth_;
+        lanes_.push_back(
+            {gate,
+             {area_.x, gate.wireY},
+             {area_.right(), gate.wireY},
+             {area_.right() - hostWidth_, gate.box.bottom() + stackGap + hostHeight() / 2}});
+    }
+
+    Path inboundWire(const Lane& lane) const {
+        Path path;
+        if (isStacked_) {
+            const Point turn{caller_.x - radius_, lane.gate.box.y - stackGap / 2};
+            path.moveTo(turn - Point{0, stackGap / 2}).lineTo(turn).lineTo({area_.x, turn.y});
+        } else {
+            path.moveTo(caller_);
+        }
+        return path.lineTo(lane.inboundBend).lineTo(lane.gate.entrance());
+    }
+
+    Path outboundWire(const Lane& lane) const {
+        Path path;
+        path.moveTo(lane.gate.exit()).lineTo(lane.outboundBend);
+        if (!isStacked_) return path.lineTo(lane.host);
+        const Point turn{lane.host.x + hostWidth_ / 2, lane.gate.box.bottom() + stackGap / 2};
+        return path.lineTo({area_.right(), turn.y})
+            .lineTo(turn)
+            .lineTo(turn + Point{0, stackGap / 2});
+    }
+
     void addWires(std::size_t row) {
         const Lane& lane = lanes_[row];
         const Style wire = stroked(Ink::line, 2);
         if (row == 0 || hasGatePerHost(scene_)) {
             addMark(figure_, {"inbound", row}, Role::decoration, Layer::links)
-                .add("line",
-                     Path().moveTo(caller_).lineTo(lane.inboundBend).lineTo(lane.gate.entrance()),
-                     wire);
+                .add("line", inboundWire(lane), wire);
         }
-        Path path;
-        path.moveTo(lane.gate.exit()).lineTo(lane.outboundBend).lineTo(lane.host);
+        const Path path = outboundWire(lane);
         Mark& mark = addMark(figure_, {"outbound", row}, Role::decoration, Layer::links);
         const bool isCut = lane.gate.guard && !scene_.view.isBlank && !scene_.throttles() &&
                            isOpenLike(scene_.breakers[*lane.gate.guard].reading.state);
@@ -223,7 +227,7 @@ private:
     }
 
     // Of a single host.
-    double hostHeight() const { return isLowCircuit(scene_) ? 38 : hostWidth_; }
+    double hostHeight() const { return isLowCircuit(scene_) ? lowHostHeight : hostWidth_; }
 
     std::size_t threadLimit() const {
         return std::size_t{world_.around.threads.value_or(0)} * world_.around.callers;
@@ -418,6 +422,7 @@ private:
     Figure& figure_;
     const Scene& scene_;
     const core::World& world_;
+    bool isStacked_;
     Rect area_;
     TokenFlow flow_;
     double radius_;  // of the caller
@@ -431,15 +436,16 @@ private:
 }  // namespace
 
 Panel graphPanel(const Scene& scene) {
-    const Size minimum{2 * (minCallerRadius + minMiddle(scene).wire + 1) + minMiddle(scene).gate +
-                           hostWidth(scene),
-                       circuitHeight(scene)};
+    const Size minimum = rowSize(scene);
     const Size preferred{scene.view.isFrame ? minimum.width : 620, minimum.height};
     const auto draw = [scene](Figure& figure, const Rect& area) {
         Circuit(figure, scene, area).draw();
         if (scene.view.controls) addRunControls(figure, scene, *scene.view.controls);
     };
-    const Panel panel{"graph", {{Dock::center, minimum, preferred}}, draw};
+    Panel panel{"graph", {{Dock::center, minimum, preferred}}, draw};
+    // A row reads better, so the stack asks for more height than it needs and wins only if it must.
+    if (const Size stack = stackSize(scene); canStack(scene))
+        panel.placements.push_back({Dock::center, stack, {stack.width, 1.4 * stack.height}});
     return scene.view.isFrame ? stillPanel(panel) : panel;
 }
 

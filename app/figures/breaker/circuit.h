@@ -44,6 +44,7 @@ struct Wiring {
     double wire = 0;     // its length on either side of the breaker
     double ceiling = 0;  // the highest that a token may fly
     bool hasCallerNotes = false;
+    std::optional<Point> rest = {};  // of a call that has returned, if the wire has no room for it
 };
 void addCalls(Figure& figure, const Scene& scene, const Wiring& wiring, TokenFlow& flow,
               const Landings& landings);

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/breaker/health.h"
+
+#include <algorithm>
+#include <chrono>
+
+namespace lockstep::figures::breaker {
+namespace {
+
+// Whether the host's last four results alternated between success and failure.
+bool isFlaky(const Scene& scene, ServerId host) {
+    int results = 0;
+    int switches = 0;
+    bool laterFailed = false;
+    for (std::size_t i = scene.log.end(); i-- > scene.log.first() && results < 4;) {
+        const Entry& entry = scene.log[i];
+        if (entry.host != host) continue;
+        if (entry.kind == Kind::hostChanged) break;
+        if (entry.call == 0 || (entry.kind != Kind::failed && entry.kind != Kind::succeeded))
+            continue;
+        const bool failed = entry.kind == Kind::failed;
+        if (results > 0 && failed != laterFailed) ++switches;
+        laterFailed = failed;
+        ++results;
+    }
+    return switches > 2;
+}
+
+}  // namespace
+
+bool isStalled(const Scene& scene, ServerId host) {
+    const core::World& world = scene.world;
+    const Duration least = world.around.service.value_or(DurationRange{}).low;
+    return std::any_of(world.calls.begin(), world.calls.end(), [&](const core::Call& call) {
+        return call.host == host &&
+               std::max(least, scene.now - call.started) > world.rules.slowCall;
+    });
+}
+
+std::pair<const char*, NodeLook> healthOf(const Scene& scene, ServerId host) {
+    const core::World& world = scene.world;
+    const core::Surroundings& settings = world.around;
+    if (!core::isUp(world, host)) return {"down", {.ink = Ink::down, .isDown = true}};
+    // A host that takes minutes to respond is stalled between calls too.
+    const bool hangs = settings.service && settings.service->low > std::chrono::minutes(1);
+    if (hangs || isStalled(scene, host)) return {"stalled", {Ink::candidate}};
+    if (settings.capacity && core::callsAt(world, host) >= *settings.capacity)
+        return {"at limit", {Ink::candidate}};
+    int failures = 0;
+    bool hasRecentSuccess = false;
+    bool hasOnlyErrors = true;
+    for (std::size_t i = scene.log.end(); i-- > scene.log.first() && failures < 3;) {
+        const Entry& entry = scene.log[i];
+        if (entry.host != host) continue;
+        if (entry.kind == Kind::hostChanged) break;
+        if (!entry.ends() || entry.call == 0) continue;
+        hasRecentSuccess = outcomeOf(entry.kind).ink != Ink::no;
+        if (hasRecentSuccess) break;
+        hasOnlyErrors = hasOnlyErrors && entry.kind == Kind::failed;
+        ++failures;
+    }
+    const bool isFailing = failures > 0 && !hasRecentSuccess;
+    if (isFailing && hasOnlyErrors && settings.arrivals && settings.service && settings.errors == 0)
+        return {"recovering", {.ink = Ink::candidate, .dash = Dash::dotted, .width = 3}};
+    if (isFailing || settings.errors == 1'000'000) return {"failing", {Ink::no}};
+    if (settings.service && settings.service->low > world.rules.slowCall)
+        return {"slow", {Ink::candidate}};
+    if (settings.errors == 0 && (failures > 1 || isFlaky(scene, host)))
+        return {"flaky", {Ink::candidate}};
+    return {settings.errors == 0 && failures == 0 ? "healthy" : "up", {Ink::leader}};
+}
+
+}  // namespace lockstep::figures::breaker

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// How a host is doing, judging by its recent calls.
+#pragma once
+
+#include <utility>
+
+#include "figures/breaker/scene.h"
+#include "figures/kit/graph.h"
+
+namespace lockstep::figures::breaker {
+
+// Whether the host holds a call that is already slow, or is certain to be.
+bool isStalled(const Scene& scene, ServerId host);
+
+// "failing" if the last three calls failed, since a single failure among successes says little.
+std::pair<const char*, NodeLook> healthOf(const Scene& scene, ServerId host);
+
+}  // namespace lockstep::figures::breaker
