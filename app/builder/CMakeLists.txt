@@ -15,6 +15,7 @@ add_library(lockstep_builder STATIC
     labels.cpp
     page_marks.cpp
     run_matching.cpp
+    named_items.cpp
     options.cpp
     positions.cpp
     preview_input.cpp

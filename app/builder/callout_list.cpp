@@ -86,7 +86,6 @@ std::vector<drawing::Rect> addCalloutList(drawing::Figure& figure,
     drawing::Figure list;  // kept apart, so that finding an item does not search it
     for (std::size_t i = 0; i < callouts.size(); ++i) {
         const drawing::Mark* item = figures::findItem(figure, callouts[i].item);
-        if (!item && !callouts[i].item.empty()) continue;
         if (item && numbers.try_emplace(item, numbers.size() + 1).second) {
             const drawing::Rect bounds = boundsOf(*item);
             addNumberBadge(

@@ -12,6 +12,7 @@
 #include "builder/frame_panels.h"
 #include "builder/frame_text.h"
 #include "builder/labels.h"
+#include "builder/named_items.h"
 #include "builder/page_marks.h"
 #include "builder/story.h"
 #include "builder/worksheet_text.h"
@@ -78,7 +79,8 @@ public:
           topic_(topic),
           options_(options),
           limits_(limits),
-          panels_(document, topic) {
+          panels_(document, topic),
+          missing_(document, topic) {
         needs_.frames = document.frames.size();
         hasLabels_ = document.showsLabels && (needs_.frames > 1 || options.isNumbered);
         hasHeadings_ = hasLabels_ || (document.showsLabels &&
@@ -96,6 +98,7 @@ public:
 
     double scale() const { return grid_.scale; }
     bool calloutsFit() const { return calloutsFit_; }
+    std::vector<std::string> missing() const { return missing_.warnings(panels_.options()); }
 
     void reserveSpaceForCallouts() {
         needs_.calloutHeight = [this](double width) {
@@ -292,6 +295,8 @@ private:
     }
 
     void emphasize(Figure& figure, Frame frame, PlacedFrame& placed) {
+        frame.labels = withRenamedItems(std::move(frame.labels));
+        frame.offsets = withRenamedItems(std::move(frame.offsets));
         for (figures::Callout& callout : frame.callouts)
             formatBallots(callout.text);
         for (auto& label : frame.labels)
@@ -340,6 +345,7 @@ private:
         } else {
             for (const drawing::Mark& mark : figure.marks)
                 if (mark.role != drawing::Role::decoration) items.insert(mark.id.key());
+            missing_.lookIn(index, figure);
             emphasize(figure, document_.frames[index], placed);
         }
         addText(figure, index, placed);
@@ -357,6 +363,7 @@ private:
     const ComposeOptions& options_;
     GridLimits limits_;
     FramePanels panels_;
+    MissingItems missing_;
     bool hasLabels_ = false;
     bool hasHeadings_ = false;  // a single frame has no label, and only its author's heading
     bool calloutsFit_ = true;
@@ -409,6 +416,7 @@ Composition compose(const Document& document, const figures::TopicFigures& topic
                        std::min(page.height, std::ceil(painted.height * scale) + 2 * figureMargin)};
     placeOnPage(result, painted, scale, options.size.value_or(cropped));
 
+    if (!options.diagramOf) result.missing = composer.missing();
     result.smallestPoints = smallestPointsIn(result.figure, scale * unscaledPoints);
     if (!composer.calloutsFit()) result.warning = "A callout does not fit. Shorten its text.";
     if (std::round(result.smallestPoints) < preset.minPoints * std::min(1.0, zoom)) {

@@ -4,9 +4,11 @@
 #include <algorithm>
 
 #include "builder/forks.h"
+#include "builder/named_items.h"
 #include "builder/story.h"
 #include "drawing/bounds.h"
 #include "drawing/shapes.h"
+#include "figures/aliases.h"
 #include "figures/edits.h"
 #include "figures/kit/chart_panel.h"
 #include "figures/kit/marks.h"
@@ -27,7 +29,7 @@ std::string chartPanelName(const figures::ChartSpec& spec) {
 figures::Edits editsOf(const Document& document, const Frame& frame,
                        const std::vector<std::string>& panels) {
     figures::Edits edits{.hidden = document.hidden,
-                         .labels = frame.labels,
+                         .labels = withRenamedItems(frame.labels),
                          .hasPlainBallots = document.hasPlainBallots,
                          .notesOmissions = document.notesOmissions};
     edits.hidden.insert(frame.hidden.begin(), frame.hidden.end());
@@ -133,6 +135,12 @@ bool hasBlanks(const Document& document, std::size_t frame) {
     return document.isWorksheet && (frame > 0 || document.frames.size() == 1);
 }
 
+std::string framePanelName(const Document& document, std::string_view name) {
+    std::string current = figures::currentPanelName(document.run->topic().info().id, name);
+    if (current.ends_with(figures::stillSuffix)) current.resize(current.rfind(':'));
+    return current;
+}
+
 FramePanels::FramePanels(const Document& document, const figures::TopicFigures& topic)
     : document_(document), topic_(topic) {
     state_.isFrame = true;
@@ -143,7 +151,10 @@ FramePanels::FramePanels(const Document& document, const figures::TopicFigures& 
         options_.push_back({chartPanelName(spec), "Chart: " + spec.title});
     showOnly(options_, topic.framePanels);
     if (document.findings) showOnly(options_, {figures::comparisonPanelName});
-    showOnly(options_, document.panels);
+    std::vector<std::string> names;
+    for (const std::string& name : document.panels)
+        names.push_back(framePanelName(document, name));
+    showOnly(options_, names);
     for (const PanelOption& option : options_)
         if (option.isShown) state_.framePanels.push_back(option.name);
     for (std::size_t i = 0; i < specs.size(); ++i)

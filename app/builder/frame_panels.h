@@ -12,6 +12,9 @@ namespace lockstep::builder {
 std::vector<double> frameSizes(const figures::TopicFigures& topic, const Moment& moment);
 void reserve(figures::ViewState& state, const std::vector<double>& sizes);
 
+// The name of the panel that a frame draws for a name in a figure file or lesson.
+std::string framePanelName(const Document& document, std::string_view name);
+
 class FramePanels {
 public:
     FramePanels(const Document& document, const figures::TopicFigures& topic);

@@ -7,6 +7,7 @@
 #include "base/message.h"
 #include "builder/forks.h"
 #include "builder/hiding.h"
+#include "builder/named_items.h"
 #include "builder/story.h"
 #include "builder/text_forms.h"
 #include "kernel/step_trace.h"
@@ -158,7 +159,9 @@ std::string previewWarning(const BuilderController& controller) {
     std::string advice = controller.composition().warning;
     if (!advice.empty() && controller.showsSpaceTime())
         advice += " To show fewer steps, drag the triangle on the timeline.";
-    return reminder + (reminder.empty() || advice.empty() ? "" : "\n") + advice;
+    std::vector<std::string> lines{reminder, advice, summaryOf(controller.composition().missing)};
+    std::erase(lines, "");
+    return text::join(lines, "\n");
 }
 
 std::string copiedMessage(const BuilderController& controller) {

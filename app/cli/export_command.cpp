@@ -29,8 +29,10 @@
 #include "figures/space_time.h"
 #include "figures/view.h"
 #include "lesson/pack.h"
+#include "lesson/reader.h"
 #include "publish/summary_pdf.h"
 #include "script/text.h"
+#include "slides/diagram_check.h"
 
 namespace lockstep::cli {
 namespace {
@@ -43,6 +45,12 @@ int tell(const exporting::Result& result, std::string_view command = "export") {
     if (result) return succeeded;
     complainOf(command, result.error.toStdString());
     return unreadable;
+}
+
+void warnAboutMissingNames(const std::string& file, const lesson::Lesson& lesson,
+                           const Catalog& catalog) {
+    for (const Fault& missing : slides::missingNames(lesson, catalog, figures::allFigures()))
+        complain(lesson::toText({file, {missing.place, "warning: " + missing.message}}));
 }
 
 int exportChart(const Timeline& timeline, const std::string& id, const publish::Order& order) {
@@ -268,6 +276,9 @@ int exportCourse(const Arguments& arguments) {
     const Catalog catalog = allTopics();
     const auto list = openCourseScenes(*source, order->text && order->strip == 0, catalog);
     if (!list) return unreadable;
+    for (const lesson::LessonFile& file : source->lessons)
+        if (!file.embedded)
+            warnAboutMissingNames(file.name, lesson::readLesson(file).lesson, catalog);
     order->title = list->title;
     order->subtitle = list->subtitle;
     const HeadlessApplication application;
@@ -322,6 +333,9 @@ int exportFigure(const Words& words) {
     int status = unreadable;
     const auto list = openSlides(*arguments, *order, catalog, status);
     if (!list) return status;
+    const std::string& file = arguments->rest().front();
+    if (const auto own = isLesson(file) && !builtInLesson(file) ? readLesson(file) : std::nullopt)
+        warnAboutMissingNames(file, *own, catalog);
     if (isDocument || (list->scenes.size() == 1 && needsFrame(*arguments, list->scenes.front())))
         return exportAsDocument(*arguments, *order, *list);
     order->title = list->title;

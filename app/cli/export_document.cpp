@@ -15,6 +15,7 @@
 #include "cli/export_panels.h"
 #include "cli/headless.h"
 #include "publish/save_document.h"
+#include "script/text.h"
 #include "slides/lesson_view.h"
 
 namespace lockstep::cli {
@@ -80,7 +81,8 @@ int writeDocumentFiles(const Arguments& arguments, const publish::Order& order,
                                order.size, order.scale, order.crop, isBuild, hold},
                               &warning);
     if (!result) return refuseDocument(result.error.toStdString());
-    if (!warning.empty()) complainOf("export", "warning: " + warning);
+    for (const std::string_view line : script::linesOf(warning))
+        complainOf("export", "warning: " + std::string(line));
     if (!result.warning.isEmpty()) complainOf("export", "warning: " + result.warning.toStdString());
     return succeeded;
 }

@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "builder/compose.h"
+#include "builder/frame_panels.h"
 #include "cli/console.h"
 #include "figures/aliases.h"
 #include "figures/edits.h"
@@ -27,6 +28,12 @@ void addPanelKinds(PanelKinds& kinds, const figures::TopicFigures& topic, Timeli
     for (const figures::Panel& panel : topic.diagram(moment, state).panels)
         kinds.try_emplace(panel.name, panel.kind);
     if (run.topic().info().network) kinds.emplace(builder::spaceTimePanelName, PanelKind::extra);
+}
+
+Words currentPanelNames(const Timeline& run, Words names) {
+    for (std::string& name : names)
+        name = figures::currentPanelName(run.topic().info().id, name);
+    return names;
 }
 
 bool checkPanelNames(const Words& names, const PanelKinds& kinds) {
@@ -112,7 +119,7 @@ bool refuseHiddenName(const std::string& name, const std::vector<figures::HideCh
 bool needsFrame(const Arguments& arguments, const slides::Slide& slide) {
     const auto list = arguments.value("--panels");
     if (!list) return false;
-    const Words names = splitAtCommas(*list);
+    const Words names = currentPanelNames(*slide.run, splitAtCommas(*list));
     const figures::FigureCatalog catalog = figures::allFigures();
     const figures::TopicFigures& topic = *catalog.find(slide.run->topic().info().id);
     PanelKinds live;
@@ -133,8 +140,10 @@ bool choosePanels(const Arguments& arguments, std::vector<slides::Slide>& slides
     const auto list = arguments.value("--panels");
     if (!list) return true;
     Words names = splitAtCommas(*list);
-    for (std::string& name : names)
-        name = std::string(figures::currentPanelName(name));
+    const auto drawn = std::find_if(slides.begin(), slides.end(), [](const slides::Slide& slide) {
+        return slide.run != nullptr;
+    });
+    if (drawn != slides.end()) names = currentPanelNames(*drawn->run, std::move(names));
     PanelKinds kinds;
     const auto isKnown = [&](const std::string& name) { return kinds.contains(name); };
     for (slides::Slide& slide : slides) {
@@ -154,7 +163,10 @@ bool choosePanels(const Arguments& arguments, std::vector<slides::Slide>& slides
 bool choosePanels(const Arguments& arguments, builder::Document& document,
                   const figures::TopicFigures& topic) {
     Words names;
-    if (const auto list = arguments.value("--panels")) names = splitAtCommas(*list);
+    if (const auto list = arguments.value("--panels")) {
+        for (const std::string& name : splitAtCommas(*list))
+            names.push_back(builder::framePanelName(document, name));
+    }
     if (arguments.has("--space-time")) names.emplace_back(builder::spaceTimePanelName);
     if (const auto chart = arguments.value("--chart"))
         names.push_back(std::string(builder::chartPanelPrefix) + *chart);
@@ -170,6 +182,10 @@ bool choosePanels(const Arguments& arguments, builder::Document& document,
     if (!checkPanelNames(names, kinds) || !applyNoLogs(arguments, kinds, names)) return false;
     // The author's alt text describes other panels.
     if (isChosen || arguments.has("--no-logs")) document.altText.clear();
+    // The unknown ones stay, so that they are reported.
+    for (const std::string& name : document.panels)
+        if (!isChosen && !kinds.contains(builder::framePanelName(document, name)))
+            names.push_back(name);
     document.panels = names;
     return true;
 }

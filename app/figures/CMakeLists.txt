@@ -5,7 +5,7 @@ if(NOT TARGET lockstep_kernel)
 endif()
 lockstep_folders_with(LOCKSTEP_FIGURE_TOPICS "${CMAKE_CURRENT_SOURCE_DIR}" CMakeLists.txt)
 
-add_library(lockstep_figures_catalog STATIC caption.cpp catalog.cpp chart.cpp kit/legend.cpp
+add_library(lockstep_figures_catalog STATIC aliases.cpp caption.cpp catalog.cpp chart.cpp kit/legend.cpp
   emphasis.cpp kit/graph.cpp header_edits.cpp panel_layout.cpp
   kit/marks.cpp kit/names.cpp kit/packets.cpp plain.cpp kit/table_layout.cpp kit/widgets.cpp
   kit/sequence.cpp kit/sequence_layout.cpp kit/sequence_marks.cpp kit/sequence_reader.cpp
@@ -72,6 +72,7 @@ lockstep_write_calls("${CMAKE_CURRENT_BINARY_DIR}/all_figures.cpp"
 list(TRANSFORM LOCKSTEP_FIGURE_TOPICS PREPEND lockstep_figures_
      OUTPUT_VARIABLE figureLibraries)
 add_library(lockstep_figures STATIC "${CMAKE_CURRENT_BINARY_DIR}/all_figures.cpp"
-  edits.cpp picture.cpp view.cpp space_time.cpp space_time_styles.cpp spotlight.cpp)
+  edits.cpp picture.cpp restated_facts.cpp view.cpp space_time.cpp space_time_styles.cpp
+  spotlight.cpp)
 target_link_libraries(lockstep_figures PUBLIC lockstep_figures_catalog lockstep_figures_sheets
   lockstep_figures_plots PRIVATE ${figureLibraries})

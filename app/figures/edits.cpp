@@ -6,6 +6,7 @@
 #include <cctype>
 
 #include "drawing/item_children.h"
+#include "figures/aliases.h"
 #include "figures/kit/hiding.h"
 #include "figures/kit/sequence_story.h"
 #include "figures/paxos/ballots.h"
@@ -152,6 +153,9 @@ std::shared_ptr<const Edits> resolveEdits(Edits edits, const Moment& moment) {
                 edits.hidden.insert({name, id.key()});
         }
         if (edits.notesOmissions) edits.omissions = omissionNotes(edits.hidden, moment);
+        for (const std::string& name : std::set(edits.hidden))
+            for (std::string& renamed : renamedItems(name))
+                edits.hidden.insert(std::move(renamed));
         hideMessagesInFlight(edits, moment);
     }
     return std::make_shared<const Edits>(std::move(edits));

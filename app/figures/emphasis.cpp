@@ -9,6 +9,7 @@
 #include "drawing/motion.h"
 #include "drawing/shapes.h"
 #include "drawing/text_width.h"
+#include "figures/aliases.h"
 #include "figures/kit/marks.h"
 
 namespace lockstep::figures {
@@ -188,25 +189,43 @@ void highlightCell(Figure& figure, Mark& cell) {
     addMark(figure, id, Role::decoration, Layer::links).add("glow", box, filled(Ink::lit));
 }
 
+const Mark* findAlias(const Figure& figure, const std::string& item) {
+    for (const std::string& pattern : itemAliases(item)) {
+        for (const Mark& mark : figure.marks)
+            if (matchesItem(pattern, mark.id.key())) return &mark;
+    }
+    return nullptr;
+}
+
+const Mark* findNode(const Figure& figure, const std::string& name) {
+    const Mark* node = findMark(figure, "server/" + name);
+    return node ? node : findAlias(figure, "server/" + name);
+}
+
+// The partition stands for the links that it cuts, and a node for any other that is not drawn.
+const Mark* findUndrawnLink(const Figure& figure, const std::string& link) {
+    for (auto dash = link.find('-'); dash != std::string::npos; dash = link.find('-', dash + 1)) {
+        const Mark* from = findNode(figure, link.substr(0, dash));
+        const Mark* to = findNode(figure, link.substr(dash + 1));
+        if (!from || !to) continue;
+        const Mark* reversed =
+            findMark(figure, ItemId::link(link.substr(dash + 1), link.substr(0, dash)).key());
+        if (reversed) return reversed;
+        const Mark* partition = partitionNear(figure, between(from->place, to->place, 0.5));
+        return partition ? partition : to;
+    }
+    return nullptr;
+}
+
 }  // namespace
 
 const Mark* findItem(const Figure& figure, const std::string& item) {
     if (item.empty()) return nullptr;
     for (const char* kind : {"", "server/", "link/", "packet/"})
         if (const Mark* mark = findMark(figure, kind + item)) return mark;
-    // Version 0.5.0 had these items, which are now part of another.
-    if (item.starts_with("store/")) return findMark(figure, "server/" + item.substr(6));
-    if (item.starts_with("point-target/")) return findMark(figure, "point/" + item.substr(13));
-    if (item.starts_with("worker/")) return findMark(figure, "pool");
-    if (item.starts_with("thread/")) return findMark(figure, "threads");
-    // The partition stands for the links that it cuts.
-    const std::string link = item.starts_with("link/") ? item.substr(5) : item;
-    for (auto dash = link.find('-'); dash != std::string::npos; dash = link.find('-', dash + 1)) {
-        const Mark* from = findMark(figure, "server/" + link.substr(0, dash));
-        const Mark* to = findMark(figure, "server/" + link.substr(dash + 1));
-        if (from && to) return partitionNear(figure, between(from->place, to->place, 0.5));
-    }
-    return nullptr;
+    if (const Mark* mark = findAlias(figure, item)) return mark;
+    if (const Mark* mark = findNode(figure, item)) return mark;
+    return findUndrawnLink(figure, item.starts_with("link/") ? item.substr(5) : item);
 }
 
 void addHighlight(Figure& figure, const std::string& item) {
@@ -230,8 +249,7 @@ void addHighlight(Figure& figure, const std::string& item) {
 
 bool addCallout(Figure& figure, const Callout& callout, const Rect& area) {
     const Mark* target = findItem(figure, callout.item);
-    if (!target && !callout.item.empty()) return true;
-    // A note about the whole figure goes as near to the top left corner as it can.
+    // A note without an item goes as near to the top left corner as it can.
     const Shape silhouette = target ? silhouetteOf(*target) : Circle();
     const Point place = target ? placeAt(*target, figure.time) : area.corner();
     Obstacles obstacles = obstaclesIn(figure);

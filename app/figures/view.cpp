@@ -118,8 +118,6 @@ void addStillVariant(Diagram& diagram, const std::string& name, const TopicFigur
     }
 }
 
-constexpr std::string_view tightSuffix = ":tight";
-
 // A panel's minimum size allows for any state. NAME:tight gives up that reserve, which suits a
 // lecture, whose states are known and checked.
 void tighten(Panel& panel) {
@@ -235,7 +233,7 @@ private:
         bool allFit = true;
         double strip = 0;
         for (const Callout& callout : view_.callouts) {
-            if (only_ && callout.item.empty()) continue;
+            if (only_ && !findItem(figure, callout.item)) continue;
             allFit = addCallout(figure, callout, area) && allFit;
             strip += calloutStripHeight(callout, area.width);
         }
@@ -290,9 +288,10 @@ Diagram diagramFor(const TopicFigures& topic, const Moment& moment, const View& 
     }
     Diagram diagram = emphasizedDiagram(topic, moment, view);
     for (const std::string& name : view.panels) {
-        if (name.ends_with(stillSuffix)) addStillVariant(diagram, name, topic, moment, view);
+        const std::string current = currentPanelName(moment.after->setup().scenario.topic, name);
+        if (current.ends_with(stillSuffix)) addStillVariant(diagram, current, topic, moment, view);
         for (Panel& panel : diagram.panels) {
-            if (panel.name != currentPanelName(name)) continue;
+            if (panel.name != current) continue;
             panel.name = name;
             if (name.ends_with(tightSuffix)) tighten(panel);
         }
@@ -310,13 +309,9 @@ PanelFigure buildPanelAt(const TopicFigures& topic, const Moment& moment, const 
     return FigureBuilder(topic, moment, view).buildPanelAt(point);
 }
 
-std::string_view currentPanelName(std::string_view name) {
-    if (name.ends_with(tightSuffix)) name.remove_suffix(tightSuffix.size());
-    return name == "roles" ? "cluster:still" : name == "terms" ? "logs:still" : name;
-}
-
 std::string panelTitle(std::string_view name) {
-    name = currentPanelName(name);
+    const std::string current = currentPanelName({}, name);
+    name = current;
     if (name.ends_with(stillSuffix)) return panelTitle(name.substr(0, name.find(':'))) + " (still)";
     constexpr std::pair<std::string_view, const char*> titles[] = {
         {"space-time", "Space-time diagram"}, {"states", "State machine"},

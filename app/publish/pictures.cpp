@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/message.h"
+#include "builder/named_items.h"
 #include "drawing/slide_page.h"
 #include "figures/picture.h"
 #include "slides/placement.h"
@@ -23,7 +24,7 @@ DocumentPictures picturesOf(const builder::Document& document, const figures::To
         pictures.scale = slides::roomFor(document.size).dots;
     const auto draw = [&](bool isSolution) {
         builder::Composition composition = compose(document, topic, {isSolution, size});
-        if (pictures.warning.empty()) pictures.warning = composition.warning;
+        if (pictures.warning.empty()) pictures.warning = warningsOf(composition);
         return crop && size ? figures::cropped(composition.figure) : std::move(composition.figure);
     };
     pictures.figure = draw(false);

@@ -145,7 +145,8 @@ exporting::Result saveDocument(const builder::Document& document,
         file.path = solutionPath(output.path);
         if (const auto added = add(*pictures.solution); !added) return added;
     }
-    if (warning && mostStages == 1) *warning = builder::singleStageWarning;
+    if (warning && mostStages == 1)
+        warning->append(warning->empty() ? "" : "\n").append(builder::singleStageWarning);
     return batch.write();
 }
 

@@ -10,8 +10,8 @@
 #include "base/text.h"
 #include "drawing/legibility.h"
 #include "drawing/slide_page.h"
-#include "drawing/spoilers.h"
 #include "drawing/transform.h"
+#include "lesson/link.h"
 #include "lesson/run.h"
 #include "lesson/stops.h"
 #include "script/text.h"
@@ -28,29 +28,47 @@ bool isAmong(const std::vector<std::string>& names, std::string_view name) {
     return std::find(names.begin(), names.end(), name) != names.end();
 }
 
-// The facts that the right answer is calculated from.
-std::vector<std::string> answerPatterns(const lesson::Ask& ask, const lesson::AnswerKey& key) {
-    std::vector<std::string> patterns = lesson::factsReadBy(ask.answer);
-    for (std::size_t i = 0; i < ask.choices.size(); ++i) {
-        if (!key.right[i]) continue;
-        for (std::string& pattern : lesson::factsReadBy(ask.choices[i].when))
-            patterns.push_back(std::move(pattern));
+// The items of a page's `show:` links. The lesson's own check finds servers, links and messages.
+std::vector<Reference> linkedItems(const lesson::Page& page) {
+    std::vector<Reference> items;
+    const auto add = [&](const lesson::Node& link) {
+        const std::size_t slash = link.target.find('/');
+        if (link.link == lesson::LinkKind::show && slash != std::string::npos &&
+            !isAmong({"server", "link", "packet"}, link.target.substr(0, slash)))
+            items.push_back({link.target, link.place});
+    };
+    for (const lesson::Piece& piece : page.pieces) {
+        if (const auto* prose = std::get_if<lesson::Prose>(&piece))
+            lesson::visitLinks(prose->nodes, add);
+        if (const auto* goal = std::get_if<lesson::Goal>(&piece))
+            lesson::visitLinks(goal->text, add);
+        if (const auto* ask = std::get_if<lesson::Ask>(&piece))
+            for (const auto* text : {&ask->text, &ask->hint, &ask->explain})
+                lesson::visitLinks(*text, add);
     }
-    return patterns;
+    return items;
 }
 
 class DiagramChecker {
 public:
     DiagramChecker(const lesson::Lesson& lesson, const Catalog& catalog,
-                   const figures::FigureCatalog& figures, bool strict, lesson::Faults& faults)
-        : lesson_(lesson), catalog_(catalog), figures_(figures), strict_(strict), faults_(faults) {}
+                   const figures::FigureCatalog& figures, lesson::Faults& errors,
+                   lesson::Faults& warnings)
+        : lesson_(lesson),
+          catalog_(catalog),
+          figures_(figures),
+          faults_(errors),
+          warnings_(warnings) {}
 
     void checkPages(bool checksLegibility) {
         checksLegibility_ = checksLegibility;
         for (page_ = 0; page_ < lesson_.pages.size(); ++page_)
             checkPage();
-        for (const auto& [place, missing] : missing_)
-            if (!found_.contains(place)) faults_.add({place.first, place.second}, missing);
+        for (const auto& [place, missing] : missing_) {
+            if (found_.contains(place)) continue;
+            (missing.isItem ? warnings_ : faults_)
+                .add({place.first, place.second}, missing.message);
+        }
     }
 
     void checkSlides() {
@@ -74,7 +92,7 @@ public:
         }
     }
 
-    void warnAboutSmallLabels(lesson::Faults& warnings) const {
+    void warnAboutSmallLabels() const {
         std::vector<Fault> known;
         const std::vector<lesson::Stop> stops = lesson::stopsOf(lesson_, catalog_, known);
         std::vector<Slide> slides = slidesOf(stops);
@@ -87,7 +105,7 @@ public:
             const double points = renderer.smallestLabelPoints(slides[i]);
             if (points >= minLectureLabelPoints) continue;
             reported.insert(stops[i].page);
-            warnings.add(
+            warnings_.add(
                 lesson_.pages[stops[i].page].place,
                 fmt::format("on slide {}, the diagram has {:.1f} pt text, but the back "
                             "row needs {} pt; show fewer panels or words, or add ':still' or "
@@ -117,6 +135,7 @@ private:
         run_ = lesson::openPage(lesson_, page_, catalog_, known);
         topic_ = figures_.find(run_->topic().info().id);
         if (!topic_) return;
+        linkedItems_ = linkedItems(lesson_.pages[page_]);
         reserved_.clear();
         if (topic_->measure) {
             const auto whole = lesson::openPage(lesson_, page_, catalog_, known);
@@ -137,17 +156,19 @@ private:
 
     void checkQuestion(PagePlayer& player) {
         const std::size_t piece = player.questions().back().piece;
-        lesson::View view = lesson::viewOfQuestion(lesson_, page_, piece);
+        const lesson::Ask& ask = *player.questions().back().ask;
+        lesson::View view = player.questions().back().view;
         // The text before the question appears with the topic's own diagram.
         if (player.questions().back().sheet) inspect(view);
         view.work = lesson::displayedSheet(player.questions().back().sheet, false);
-        const drawing::Figure figure = inspect(view);
+        std::vector<Reference> targets;
+        for (const lesson::Choice& choice : ask.choices)
+            if (!choice.mark.empty()) targets.push_back({choice.mark, choice.place});
+        inspect(view, std::move(targets));
         player.answer({});
-        const PagePlayer::Question& question = player.questions().back();
         // What a prediction asks for has not happened yet.
-        if (question.ask->role == lesson::AskRole::predict) return;
-        if (strict_ && question.key) checkAnswerIsHidden(question, view, figure);
-        inspect(lesson::viewOfFeedback(lesson_, page_, piece));
+        if (ask.role != lesson::AskRole::predict)
+            inspect(lesson::viewOfFeedback(lesson_, page_, piece));
     }
 
     void checkRecording(PagePlayer& player) {
@@ -167,66 +188,27 @@ private:
             inspect(lesson::viewOfFeedback(lesson_, page_, player.questions().back().piece));
     }
 
-    void checkAnswerIsHidden(const PagePlayer::Question& question, const lesson::View& view,
-                             const drawing::Figure& figure) {
-        figures::View allowed;
-        applyLessonView(allowed, view, run_->topic().info());
-        for (const std::string& pattern : answerPatterns(*question.ask, *question.key)) {
-            const std::vector<std::string> names = factNames(pattern, run_->topic().info());
-            const auto givesAway = [&](std::string_view fact) {
-                return isAmong(names, fact) && !isAmong(allowed.shownFacts, fact);
-            };
-            for (const drawing::Mark& mark : figure.marks) {
-                const std::vector<std::string_view> facts = factsRevealedBy(mark);
-                if (std::none_of(facts.begin(), facts.end(), givesAway)) continue;
-                faults_.add(
-                    question.ask->place,
-                    fmt::format("the diagram shows the answer: {} reveals {}; list the fact "
-                                "under 'hide:', or under 'show:' if the learner needs it",
-                                mark.id.key(), pattern));
-                break;
-            }
-        }
-    }
-
-    // Checks the diagram as the window shows it now.
-    drawing::Figure inspect(const lesson::View& wanted) {
+    // Checks the diagram as the window shows it now. `items` are needed besides the view's own.
+    void inspect(const lesson::View& wanted, std::vector<Reference> items = {}) {
         const drawing::Size pixels = figures::lessonDiagramPixels;
         figures::View view{
             {pixels.width / figures::screenScale, pixels.height / figures::screenScale}, false};
         view.state.reserved = reserved_;
         applyLessonView(view, wanted, run_->topic().info());
-        drawing::Figure figure =
+        const drawing::Figure figure =
             scaled(buildFigure(*topic_, run_->moment(), view), figures::screenScale);
-        checkNames(wanted, view, figure);
+        checkNames(wanted, view);
+        checkItems(wanted, std::move(items), view, figure);
         if (checksLegibility_)
             checkText(figure, figures::screenTextSize, fmt::format("at step {}", run_->step()));
-        return figure;
     }
 
-    void checkNames(const lesson::View& wanted, const figures::View& view,
-                    const drawing::Figure& figure) {
+    void checkNames(const lesson::View& wanted, const figures::View& view) {
         std::vector<std::string> panels;
         for (const figures::Panel& panel : diagramFor(*topic_, run_->moment(), view).panels)
             panels.push_back(panel.name);
         for (const Reference& panel : wanted.panels)
-            lookFor(panel, "panel", isAmong(panels, panel.name), panels);
-
-        std::vector<Reference> items = wanted.emphasis.highlights;
-        for (const lesson::Callout& callout : wanted.emphasis.callouts)
-            if (!callout.item.name.empty()) items.push_back(callout.item);
-        std::vector<std::string> keys;
-        for (const drawing::Mark& mark : figure.marks)
-            if (!items.empty() && mark.role != drawing::Role::decoration)
-                keys.push_back(mark.id.key());
-        // Lessons for 0.4.0 may name items of these kinds that are now summarized or renamed.
-        const std::vector<std::string> changed{"attempt", "decision",     "held",
-                                               "ladder",  "more-packets", "request",
-                                               "status",  "thread",       "total"};
-        for (const Reference& item : items) {
-            if (strict_ || !isAmong(changed, item.name.substr(0, item.name.find('/'))))
-                lookFor(item, "item", figures::findItem(figure, item.name) != nullptr, keys);
-        }
+            lookFor(panel, false, isAmong(panels, panel.name), panels);
 
         for (const auto* facts : {&wanted.hiddenFacts, &wanted.shownFacts}) {
             for (const Reference& fact : *facts) {
@@ -239,16 +221,42 @@ private:
         }
     }
 
-    // A name is an error only if it is missing at every moment at which it applies.
-    void lookFor(const Reference& name, const char* kind, bool isThere,
+    void checkItems(const lesson::View& wanted, std::vector<Reference> items, figures::View view,
+                    const drawing::Figure& figure) {
+        items.insert(items.end(), linkedItems_.begin(), linkedItems_.end());
+        items.insert(items.end(), wanted.emphasis.highlights.begin(),
+                     wanted.emphasis.highlights.end());
+        for (const lesson::Callout& callout : wanted.emphasis.callouts)
+            if (!callout.item.name.empty()) items.push_back(callout.item);
+        std::erase_if(items, [&](const Reference& item) {
+            const std::pair place(item.place.line, item.place.column);
+            if (figures::findItem(figure, item.name)) found_.insert(place);
+            return found_.contains(place);
+        });
+        if (items.empty()) return;
+        // An item that an open question hides is not missing.
+        view.hiddenFacts.clear();
+        view.callouts.clear();
+        const drawing::Figure whole = buildFigure(*topic_, run_->moment(), view);
+        std::vector<std::string> keys;
+        for (const drawing::Mark& mark : whole.marks)
+            if (mark.role != drawing::Role::decoration) keys.push_back(mark.id.key());
+        for (const Reference& item : items)
+            lookFor(item, true, figures::findItem(whole, item.name) != nullptr, keys);
+    }
+
+    // A name is reported only if it is missing at every moment at which it applies.
+    void lookFor(const Reference& name, bool isItem, bool isThere,
                  std::vector<std::string> others) {
         constexpr std::size_t maxListed = 30;
         const std::pair place(name.place.line, name.place.column);
         if (isThere) found_.insert(place);
         if (found_.contains(place)) return;
         others.resize(std::min(others.size(), maxListed));
-        missing_[place] = fmt::format("the diagram has no {} {} at this point; use {}", kind,
-                                      script::shown(name.name), text::list(others, "or"));
+        missing_[place] = {
+            fmt::format("the diagram has no {} {} at this point; use {}", isItem ? "item" : "panel",
+                        script::shown(name.name), text::list(others, "or")),
+            isItem};
     }
 
     void checkText(const drawing::Figure& figure, double minTextSize, const std::string& where) {
@@ -264,19 +272,34 @@ private:
     const lesson::Lesson& lesson_;
     const Catalog& catalog_;
     const figures::FigureCatalog& figures_;
-    bool strict_;
     lesson::Faults& faults_;
+    lesson::Faults& warnings_;
     bool checksLegibility_ = false;
     std::size_t page_ = 0;
     std::shared_ptr<Timeline> run_;
     const figures::TopicFigures* topic_ = nullptr;
     std::vector<double> reserved_;
+    std::vector<Reference> linkedItems_;
+    struct Missing {
+        std::string message;
+        bool isItem = false;  // a lesson still works without an item
+    };
     // By line and column in the lesson.
-    std::map<std::pair<int, int>, std::string> missing_;
+    std::map<std::pair<int, int>, Missing> missing_;
     std::set<std::pair<int, int>> found_;
 };
 
 }  // namespace
+
+std::vector<Fault> missingNames(const lesson::Lesson& lesson, const Catalog& catalog,
+                                const figures::FigureCatalog& figures) {
+    std::vector<Fault> errors;
+    lesson::stopsOf(lesson, catalog, errors);
+    lesson::Faults missing;
+    if (errors.empty())
+        DiagramChecker(lesson, catalog, figures, missing, missing).checkPages(false);
+    return missing.sorted();
+}
 
 lesson::CheckOptions checkOptions(bool strict, const Catalog& catalog,
                                   const figures::FigureCatalog& figures, bool measuresLabels) {
@@ -287,10 +310,10 @@ lesson::CheckOptions checkOptions(bool strict, const Catalog& catalog,
         const bool hasViews =
             std::any_of(lesson.pages.begin(), lesson.pages.end(),
                         [](const lesson::Page& page) { return !page.views.empty(); });
-        DiagramChecker checker(lesson, catalog, figures, strict, hasViews ? errors : warnings);
+        DiagramChecker checker(lesson, catalog, figures, hasViews ? errors : warnings, warnings);
         checker.checkPages(strict && hasViews);
         if (strict && hasViews) checker.checkSlides();
-        if (measuresLabels && lesson.meta.isLecture) checker.warnAboutSmallLabels(warnings);
+        if (measuresLabels && lesson.meta.isLecture) checker.warnAboutSmallLabels();
     };
     options.chartIds = [&figures](const TopicInfo& info) {
         std::vector<std::string> ids;

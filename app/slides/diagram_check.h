@@ -7,11 +7,15 @@
 
 namespace lockstep::slides {
 
-// Reports unknown panels, items and facts. A strict check also reports a diagram that shows the
-// answer to an open question, and text that is illegible in a 1366x768 window or on a slide.
-// A lesson without a `view` block may predate these checks, so it only gets warnings about answers.
-// With `measuresLabels`, a lecture gets a warning for each page with labels too small to project.
-// The catalogs must outlive the options.
+// The panels, items and facts that a lesson names and its diagrams lack, for whoever shows or
+// exports it without a full check. Empty if the lesson does not play.
+std::vector<Fault> missingNames(const lesson::Lesson& lesson, const Catalog& catalog,
+                                const figures::FigureCatalog& figures);
+
+// Reports unknown panels and facts, and warns about items that cannot be found. A strict check also
+// reports text that is illegible in a 1366x768 window or on a slide. A lesson without a `view`
+// block may predate these checks, so it only gets warnings. With `measuresLabels`, a lecture gets a
+// warning for each page with labels too small to project. The catalogs must outlive the options.
 lesson::CheckOptions checkOptions(bool strict, const Catalog& catalog,
                                   const figures::FigureCatalog& figures,
                                   bool measuresLabels = true);

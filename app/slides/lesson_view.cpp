@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "drawing/spoilers.h"
+#include "figures/restated_facts.h"
 
 namespace lockstep::slides {
 
@@ -35,10 +36,17 @@ void applyLessonView(figures::View& view, const lesson::View& wanted, const Topi
     if (wanted.hidesResults) view.hiddenFacts.emplace_back(drawing::everyFact);
     addFacts(view.hiddenFacts, wanted.hiddenFacts);
     addFacts(view.shownFacts, wanted.shownFacts);
+    const auto hideUnlessShown = [&](std::string_view fact) {
+        const bool hides = std::count(view.shownFacts.begin(), view.shownFacts.end(), fact) == 0;
+        if (hides) view.hiddenFacts.emplace_back(fact);
+        return hides;
+    };
     for (const std::string& pattern : wanted.askedFacts) {
-        for (std::string& name : factNames(pattern, topic))
-            if (std::count(view.shownFacts.begin(), view.shownFacts.end(), name) == 0)
-                view.hiddenFacts.push_back(std::move(name));
+        for (const std::string& name : factNames(pattern, topic)) {
+            if (!hideUnlessShown(name)) continue;
+            for (const std::string_view other : figures::factsRestating(topic.id, name))
+                hideUnlessShown(other);
+        }
     }
 }
 

@@ -433,7 +433,10 @@ void StageView::showEvent(QShowEvent* event) {
 }
 
 void StageView::pointAt(const QStringList& markIds) {
-    stage_->highlight(markIds.isEmpty() ? QString() : markIds.front());
+    const QString name = markIds.value(0);
+    const drawing::Mark* item =
+        stage_->figure() ? figures::findItem(*stage_->figure(), name.toStdString()) : nullptr;
+    stage_->highlight(item ? QString::fromStdString(item->id.key()) : name);
 }
 
 }  // namespace lockstep::window

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A course pack and a results file from a released version still give the same grade.
-#include <gtest/gtest.h>
+#include <gmock/gmock.h>
 
+#include <fstream>
 #include <string>
 
 #include "cli/process.h"
@@ -43,6 +44,25 @@ TEST(ReleasedCourse, GivesTheSameGrades) {
         EXPECT_EQ(contentOf(folder.path("grades.csv")), contentOf(course.path("grades.csv")))
             << course.pack;
     }
+}
+
+TEST(MissingItem, IsOneLineOfWarningFromCheckAndExport) {
+    const Folder folder;
+    std::ofstream(folder.path("own.md"))
+        << "---\ntitle: Own\n---\n```lockstep\ntopic raft\n```\n## Page\n```view\n"
+           "highlight: [crown/S1]\n```\nText.\n";
+    std::ofstream(folder.path("own.lockstep-figure"))
+        << "---\nframes:\n  - at: end\n    callouts: [{item: crown/S1, text: Hail}]\n---\n"
+           "topic raft\n";
+    for (const char* command : {"check own.md", "export own.md --each stop -o own.pdf",
+                                "export own.lockstep-figure -o own.svg"}) {
+        const Ended ended = shell(std::string("lockstep ") + command, folder.path(""));
+        EXPECT_EQ(ended.status, 0) << command;
+        EXPECT_THAT(ended.errors,
+                    ::testing::MatchesRegex("[^\n]*warning: [^\n]*has no item 'crown/S1'[^\n]*\n"))
+            << command;
+    }
+    EXPECT_THAT(contentOf(folder.path("own.svg")), ::testing::HasSubstr("Hail"));
 }
 
 }  // namespace

@@ -38,34 +38,11 @@ Findings checkPage(const std::string& body) {
     return checkDiagramsOf(lesson::testing::lessonWith(body));
 }
 
-// A second question looks back at the first one's outcome, so nothing is hidden by default.
-std::string questionsAboutVotes(const std::string& extraField) {
-    return fenced("do", "timeout S1\n") +
-           fenced("ask", "kind: number\ntext: Steps?\nanswer: step\notherwise: No.\n") +
-           fenced("ask",
-                  "kind: one\nrole: observe\ntext: Votes?\nanswer: S1.votes\n" + extraField +
-                      "choices:\n  - {text: S1, feedback: a}\n  - {text: S2, feedback: b}\n");
-}
-
-TEST(DiagramCheck, ReportsAVisibleAnswerUntilItIsHiddenOrDeclared) {
-    const std::string view = fenced("view", "panels: cluster\n");
-    EXPECT_THAT(checkPage(view + questionsAboutVotes("")).errors,
-                Contains(HasSubstr("the diagram shows the answer")));
-    EXPECT_THAT(checkPage(view + questionsAboutVotes("hide: S1.votes\n")).errors, IsEmpty());
-    EXPECT_THAT(checkPage(view + questionsAboutVotes("show: S1.votes\n")).errors, IsEmpty());
-}
-
-TEST(DiagramCheck, OnlyWarnsAboutALessonWithoutViewBlocks) {
-    const Findings found = checkPage(questionsAboutVotes(""));
-    EXPECT_THAT(found.errors, IsEmpty());
-    EXPECT_THAT(found.warnings, Contains(HasSubstr("the diagram shows the answer")));
-}
-
 TEST(DiagramCheck, NamesThePanelsAndItemsThatExist) {
-    const auto errors =
-        checkPage(fenced("view", "panels: log\nhighlight: S9\n") + "Text.\n").errors;
-    EXPECT_THAT(errors, Contains(::testing::AllOf(HasSubstr("no panel 'log'"), HasSubstr("logs"))));
-    EXPECT_THAT(errors,
+    const Findings found = checkPage(fenced("view", "panels: log\nhighlight: S9\n") + "Text.\n");
+    EXPECT_THAT(found.errors, ::testing::ElementsAre(::testing::AllOf(HasSubstr("no panel 'log'"),
+                                                                      HasSubstr("logs"))));
+    EXPECT_THAT(found.warnings,
                 Contains(::testing::AllOf(HasSubstr("no item 'S9'"), HasSubstr("server/S1"))));
 }
 
@@ -127,12 +104,14 @@ TEST(Callouts, CoverNoTextInAnyTopic) {
 
 class EveryDiagram : public ::testing::TestWithParam<std::string> {};
 
-TEST_P(EveryDiagram, ChoosesItsPanelsIsLegibleAndHidesTheAnswer) {
+TEST_P(EveryDiagram, ChoosesItsPanelsIsLegibleAndHasItsItems) {
     for (const lesson::LessonFile& file : lesson::embeddedLessonFiles()) {
         if (file.folder.filename() != GetParam()) continue;
         const lesson::Lesson lesson = lesson::readLesson(file.name, file.text).lesson;
         EXPECT_FALSE(viewAt(lesson, 0, lesson.pages[0].pieces.size()).panels.empty()) << file.name;
-        EXPECT_THAT(checkDiagramsOf(file.text).errors, IsEmpty()) << file.name;
+        const Findings found = checkDiagramsOf(file.text);
+        EXPECT_THAT(found.errors, IsEmpty()) << file.name;
+        EXPECT_THAT(found.warnings, Contains(HasSubstr("has no item")).Times(0)) << file.name;
     }
 }
 

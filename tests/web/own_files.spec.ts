@@ -188,3 +188,16 @@ test('without storage, a lecture opens for this visit', async ({ page }) => {
     await press(page, 'Remove Talk', 'Remove');
     await expect(rows(page)).toHaveCount(0);
 });
+
+test('a missing item is a warning, and its callout keeps its text', async ({ page }) => {
+    const text = [
+        '---\ntitle: Crowns\n---\n```lockstep\ntopic raft\n```\n## Servers\n',
+        '```view\ncallouts:\n  - {at: crown/S1, text: Look here}\n```\nText.\n',
+    ].join('');
+    await page.goto('#/glossary');
+    await drop(page, write('crowns.md', text));
+    await expect(page.locator('.notice')).toContainText(
+        "crowns.md:10:10: warning: the diagram has no item 'crown/S1'",
+    );
+    await expect(page.locator('svg').getByText('Look here', { exact: true })).toBeVisible();
+});

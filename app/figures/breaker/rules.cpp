@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "drawing/bounds.h"
 #include "figures/breaker/scene.h"
 #include "figures/kit/state_machine.h"
 #include "figures/kit/still_panel.h"
@@ -122,6 +123,24 @@ StateMachine machineOf(const Scene& scene) {
     return machine;
 }
 
+// Without the call graph, each breaker's item is the state that it is in.
+Panel statesPanel(const Scene& scene) {
+    Panel panel = stateMachinePanel("states", machineOf(scene), scene.view, PanelKind::optional);
+    if (scene.view.isFrame) return panel;
+    panel.draw = [scene, draw = std::move(panel.draw)](Figure& figure, const Rect& area) {
+        draw(figure, area);
+        if (findMark(figure, "caller")) return;
+        constexpr State places[] = {State::closed, State::open, State::halfOpen};
+        for (std::size_t i = 0; i < scene.breakers.size(); ++i) {
+            const ItemId state{"state",
+                               core::stateText(places[placeOf(scene.breakers[i].reading.state)])};
+            addAlias(figure, {"breaker", core::nameOf(scene.world, i)},
+                     boundsOf(*findMark(figure, state.key())), "state");
+        }
+    };
+    return panel;
+}
+
 void addThrottle(Figure& figure, const Scene& scene, const Rect& area) {
     const core::Surroundings& settings = scene.world.around;
     const auto counts = throttleCounts(scene.world, scene.world.shown);
@@ -207,8 +226,7 @@ Phrase nextRuleOf(const Scene& scene, std::size_t guard) {
 }
 
 Panel rulesPanel(const Scene& scene) {
-    if (!scene.throttles())
-        return stateMachinePanel("states", machineOf(scene), scene.view, PanelKind::optional);
+    if (!scene.throttles()) return statesPanel(scene);
     return {"throttle",
             {{Dock::bottom, throttleSize}, {Dock::right, throttleSize}},
             scene.view.isBlank ? blankArea("throttle") : DrawPanel(drawWith(addThrottle, scene)),

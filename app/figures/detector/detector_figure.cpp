@@ -86,7 +86,6 @@ Diagram detectorDiagram(const Moment& moment, const ViewState& view) {
         if (world.isHeartbeat()) diagram.panels.push_back(monitorPanel(moment, detector, view));
     if (world.isHeartbeat() || world.isSwim()) diagram.panels.push_back(scorePanel(world, view));
     adaptToView(diagram, view);
-    addPanelAlias(diagram, "cluster", "details", view);
     return diagram;
 }
 

@@ -115,10 +115,10 @@ ServerNotes lockNotes(const Step& step) {
 Note lineOf(const Step& step, const core::StoredWrite& write) {
     const std::string client = shortLabel(step, write.client);
     if (write.token >= write.highestBefore)
-        return {fmt::format("{}, token {}: accepted", client, write.token), Ink::yes};
+        return {fmt::format("{}, token {}: accepted", client, write.token), Ink::yes, "writer"};
     return {fmt::format("{}, token {} < {}: {}", client, write.token, write.highestBefore,
                         write.accepted ? "accepted" : "rejected"),
-            Ink::no};
+            Ink::no, "writer"};
 }
 
 ServerNotes storageNotes(const Step& step) {
@@ -163,7 +163,7 @@ std::vector<Note> clientLines(const World& world, ServerId id) {
     if (client.status == core::ClientStatus::writing) return {checked, lineOf(client.status)};
     // A paused client does not notice time passing.
     const lockstep::Time now = world.paused(id) ? world.at(id).pause.started : world.cluster.now;
-    Note lease{"No lease", Ink::text};
+    Note lease{"No lease", Ink::text, "holder"};
     if (client.hasLeaseAt(now)) {
         lease.text =
             fmt::format("Token {}, {} left", client.token, shortTime(client.lease.due - now));

@@ -42,16 +42,6 @@ void adaptToView(Diagram& diagram, const ViewState& view) {
     }
 }
 
-void addPanelAlias(Diagram& diagram, std::string_view name, const char* alias,
-                   const ViewState& view) {
-    const auto found = std::find_if(diagram.panels.begin(), diagram.panels.end(),
-                                    [&](const Panel& panel) { return panel.name == name; });
-    if (!view.isFrame || found == diagram.panels.end()) return;
-    Panel copy{alias, found->placements, found->draw, PanelKind::extra, found->frame};
-    if (std::count(view.framePanels.begin(), view.framePanels.end(), name) > 0) copy.draw = {};
-    diagram.panels.push_back(std::move(copy));
-}
-
 Placement grownToFit(Placement placement, const ViewState& view,
                      const std::function<double(const Rect&)>& scaleIn) {
     constexpr double maxWidth = 4000;

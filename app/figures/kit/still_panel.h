@@ -18,9 +18,6 @@ DrawPanel withoutFacts(DrawPanel draw);
 // panels are still. On a worksheet, they hide every fact that they declare, and keep the parts that
 // stand in for those facts.
 void adaptToView(Diagram& diagram, const ViewState& view);
-// In a frame, also offers a panel under a name that saved figures use. It is drawn only once.
-void addPanelAlias(Diagram& diagram, std::string_view name, const char* alias,
-                   const ViewState& view);
 
 // A partition needs more room. The live diagram shrinks instead, so that its panels stay put, but a
 // frame grows until `scaleIn` says that its contents fit.

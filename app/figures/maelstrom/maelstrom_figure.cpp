@@ -31,7 +31,6 @@ Diagram maelstromDiagram(const Moment& moment, const ViewState& view) {
                     {clusterPanel(moment, view), stepPanel(scene, view), historyPanel(scene)}};
     if (view.isFrame) diagram.panels[1].kind = diagram.panels[2].kind = PanelKind::extra;
     adaptToView(diagram, view);
-    addPanelAlias(diagram, "cluster", "details", view);
     return diagram;
 }
 

@@ -72,6 +72,7 @@ public:
             addBin(i);
             addServer(i);
         }
+        if (scene_.view.isFrame && !cell_) addAllBins();
         if (hasAddButton(scene_)) addButton();
         const BinRow row{[this](std::size_t slot) { return xOf(slot); }, names_.texts, binWidth(),
                          top_, air_};
@@ -117,6 +118,15 @@ private:
     double binWidth() const { return pitch_ - std::clamp(pitch_ / 5, 7.5, 16.0); }
     Rect rectOf(std::size_t slot) const {
         return {xOf(slot) - binWidth() / 2, top_, binWidth(), bottom_ - top_};
+    }
+
+    // Keys that are too many to draw have no items, so a highlight or callout gets the whole row.
+    void addAllBins() {
+        Rect all;
+        for (std::size_t i = 0; i < bins_.size(); ++i)
+            all = united(all, rectOf(i));
+        addMark(figure_, unusedId(figure_, "shares", "share"), Role::decoration, Layer::backdrop)
+            .add("area", Box{all, 6}, {});
     }
 
     // The title is below the bins, clear of the flights. Returns the y at which those may begin.
@@ -355,7 +365,10 @@ private:
         if (cell_ && chips.replicas > 0 && hasReplicas())
             addMuted(mark, "replicas", replicas, below).reveals = replicasFact;
         const std::string& note = notes_.texts[index];
-        if (!note.empty()) addMuted(mark, "note", note, middleOf(notes_, note, Weight::regular));
+        if (note.empty()) return;
+        const bool countsLookups = scene_.world.lookups > 1 && !scene_.isChange;
+        addMuted(mark, "note", note, middleOf(notes_, note, Weight::regular)).reveals =
+            countsLookups ? "lookups.SERVER" : "";
     }
 
     void addButton() {

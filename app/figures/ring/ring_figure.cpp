@@ -118,7 +118,7 @@ void addTo(FigureCatalog& catalog) {
                  .measure = measure,
                  .emblem = emblem,
                  .pace = 0.02,
-                 .stateFacts = {"keys.SERVER"},
+                 .stateFacts = {"keys.SERVER", "lookups.SERVER"},
                  .editor = ringEditor(),
                  .drawsBlanks = true,
                  .timeStep = timeStep});

@@ -41,7 +41,6 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
     } else {
         diagram.panels.push_back(attemptsPanel(settledMoment(moment, view), view));
     }
-    addPanelAlias(diagram, "requests", "cluster", view);
     return diagram;
 }
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "figures/aliases.h"
 #include "session/task/goal_controls.h"
 #include "session/task/task_text.h"
 
@@ -78,7 +79,17 @@ void TaskState::solveSheet() {
 std::optional<std::size_t> TaskState::targetAt(const std::string& markId) const {
     for (std::size_t at = 0; at < targets_.size(); ++at)
         if (targets_[at].isHitAt(markId)) return at;
-    return std::nullopt;
+    // A lesson for an earlier release may know the item by another id. If the item has replaced
+    // several targets, a click on it cannot say which one is meant.
+    const auto isMeant = [&](const lesson::Target& target) {
+        const std::vector<std::string> aliases = figures::itemAliases(target.mark);
+        return std::any_of(aliases.begin(), aliases.end(), [&](const std::string& pattern) {
+            return figures::matchesItem(pattern, markId);
+        });
+    };
+    if (std::count_if(targets_.begin(), targets_.end(), isMeant) != 1) return std::nullopt;
+    return static_cast<std::size_t>(std::find_if(targets_.begin(), targets_.end(), isMeant) -
+                                    targets_.begin());
 }
 
 void TaskState::pick(std::size_t index) {

@@ -409,11 +409,7 @@ void Files::findProblems() {
         if (found.file == path) add(found.place, found.message);
     }
     if (!hasErrors) {
-        lesson::Faults errors;
-        lesson::Faults warnings;
-        slides::checkOptions(false, catalog, editor_.parts().figures, false)
-            .checkDiagrams(parsed, errors, warnings);
-        for (const Fault& fault : errors.sorted())
+        for (const Fault& fault : slides::missingNames(parsed, catalog, editor_.parts().figures))
             add(fault.place, fault.message);
     }
     Q_EMIT statusChanged();

@@ -8,6 +8,7 @@
 #include <QProgressDialog>
 #include <utility>
 
+#include "builder/named_items.h"
 #include "builder/sources.h"
 #include "publish/save_document.h"
 #include "script/saved_text.h"
@@ -223,7 +224,7 @@ bool FigureFiles::saveAs(const QString& path, bool isBuild) {
     }
     banner_.dismissIfSeen();
     // The preview already shows the composition's own warning.
-    if (!advice.empty() && advice != controller_.composition().warning)
+    if (!advice.empty() && advice != builder::warningsOf(controller_.composition()))
         banner_.inform(QString::fromStdString(advice));
     if (!result.warning.isEmpty()) banner_.complain(tr("In this figure, %1.").arg(result.warning));
     controller_.tell(message.toStdString());

@@ -7,9 +7,25 @@
 #include <utility>
 
 #include "lesson/files.h"
+#include "slides/diagram_check.h"
 #include "window/call_later.h"
 
 namespace lockstep::window {
+
+namespace {
+
+void addMissingNames(LessonCheck& check, const Catalog& catalog) {
+    const auto isWarning = [](const lesson::Diagnostic& one) { return one.isWarning; };
+    if (!check.lesson ||
+        !std::all_of(check.diagnostics.begin(), check.diagnostics.end(), isWarning))
+        return;
+    for (Fault& missing :
+         slides::missingNames(check.lesson->lesson, catalog, figures::allFigures()))
+        check.diagnostics.push_back(
+            {check.path.toStdString(), missing.place, std::move(missing.message), true});
+}
+
+}  // namespace
 
 LessonWatcher::LessonWatcher(const Catalog& catalog) : catalog_(catalog) {
     // An editor saves in several steps, and the file may be empty or missing in between.
@@ -81,8 +97,9 @@ void LessonWatcher::startCheck(const Texts& texts) {
         std::string ignored;  // the diagnostics include it
         auto opened = LessonShelf::open(path.toStdString(), ignored);
         const auto text = opened ? std::optional(opened->file.text) : std::nullopt;
-        const LessonCheck check{path, lesson::diagnoseLesson(path.toStdString(), catalog_, text),
-                                std::move(opened)};
+        LessonCheck check{path, lesson::diagnoseLesson(path.toStdString(), catalog_, text),
+                          std::move(opened)};
+        addMissingNames(check, catalog_);
         callQueued(this, [this, check, texts, generation] {
             if (generation == generation_) finishCheck(check, texts);
         });

@@ -77,7 +77,8 @@ export async function openFiles(store: Store, chosen: Chosen[]): Promise<string[
         location.hash.startsWith(links.teach) ||
         (first.kind === 'lecture' &&
             (first.warning !== '' || problemsOf(first.key).length > 0 || unsaved.has(first.key)));
-    navigate(showsList ? links.teach : linkTo(first), notice);
+    if (showsList) navigate(links.teach, notice);
+    else navigate(linkTo(first), [notice, ...problemsOf(first.key).slice(0, 1)].join(' '));
     return [];
 }
 
