@@ -1,0 +1,221 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Every release's lessons, lectures and gallery figures, unedited, as a teacher's own copies. They
+// are in tests/compat/VERSION/built-in, each under the first release that had that exact text.
+#include <gmock/gmock.h>
+
+#include <filesystem>
+#include <fstream>
+#include <map>
+#include <set>
+
+#include "builder/compose.h"
+#include "builder/document_file.h"
+#include "drawing/legibility.h"
+#include "drawing/slide_page.h"
+#include "drawing/spoilers.h"
+#include "drawing/transform.h"
+#include "lesson/reader.h"
+#include "released/diagram_samples.h"
+#include "slides/diagram_check.h"
+#include "slides/renderer.h"
+#include "support/paths.h"
+
+namespace lockstep::released {
+namespace {
+
+namespace fs = std::filesystem;
+using ::testing::HasSubstr;
+using ::testing::IsEmpty;
+
+fs::path compatFolder() { return testing::sourceFolder() / "tests/compat"; }
+
+// The only lessons that may fail, and the correction that each must blame.
+const std::map<std::string, std::string> correctedLessons{
+    {"0.3.0/built-in/queue/order.md",
+     "as of version 0.4.0, waiting messages stay in their partition"},
+    {"0.3.0/built-in/system/shed.md",
+     "as of version 0.4.0, the fallback answers every failed call"},
+};
+
+// Every release's own lessons passed its --strict, which includes the plain check. The copy has no
+// course or glossary beside it.
+lesson::CheckResult checkOwnCopy(const std::string& name, const std::string& text) {
+    std::string folderName = name;
+    std::replace(folderName.begin(), folderName.end(), '/', '-');
+    const fs::path folder = fs::path(::testing::TempDir()) / ("lockstep-own-copy-" + folderName);
+    fs::create_directories(folder);
+    const fs::path copy = folder / fs::path(name).filename();
+    std::ofstream(copy, std::ios::binary) << text;
+    lesson::CheckResult result = lesson::check(
+        {copy.string()}, slides::checkOptions(true, topics(), diagrams(), false), topics());
+    fs::remove_all(folder);
+    return result;
+}
+
+std::vector<std::string> linesOf(const std::vector<lesson::FileFault>& problems) {
+    std::vector<std::string> lines;
+    lines.reserve(problems.size());
+    for (const lesson::FileFault& problem : problems)
+        lines.push_back(lesson::toText({"line", problem.fault}));
+    return lines;
+}
+
+// The facts that the graded answer was read from, except those that the lesson asks to show.
+std::set<std::string> answerFacts(const lesson::Stop& answered) {
+    const lesson::Ask& ask = *answered.ask;
+    const lesson::AnswerKey& key = *answered.key;
+    std::vector<std::string> patterns = lesson::factsReadBy(ask.answer);
+    // If every choice comes true, they differ only in their reasons, which no fact decides.
+    const bool decides = std::count(key.comesTrue.begin(), key.comesTrue.end(), false) > 0;
+    for (std::size_t i = 0; decides && i < ask.choices.size(); ++i) {
+        if (!key.right[i]) continue;
+        for (std::string& pattern : lesson::factsReadBy(ask.choices[i].when))
+            patterns.push_back(std::move(pattern));
+    }
+    const TopicInfo& topic = answered.run->topic().info();
+    std::set<std::string> facts;
+    for (const std::string& pattern : patterns)
+        for (std::string& name : slides::factNames(pattern, topic))
+            facts.insert(std::move(name));
+    for (const lesson::Reference& shown : ask.shownFacts)
+        for (const std::string& name : slides::factNames(shown.name, topic))
+            facts.erase(name);
+    return facts;
+}
+
+void expectFairQuestion(const drawing::Figure& figure, const lesson::Stop& answered) {
+    for (const lesson::Choice& choice : answered.ask->choices) {
+        EXPECT_TRUE(choice.mark.empty() || figures::findItem(figure, choice.mark))
+            << choice.mark << " cannot be clicked";
+    }
+    if (answered.ask->role == lesson::AskRole::predict) return;
+    const std::set<std::string> facts = answerFacts(answered);
+    for (const drawing::Mark& mark : figure.marks)
+        for (const std::string_view fact : factsRevealedBy(mark))
+            EXPECT_FALSE(facts.contains(std::string(fact))) << mark.id.key() << " reveals " << fact;
+}
+
+void expectEmphasisAndNoAnswers(const std::vector<lesson::Stop>& stops) {
+    // A highlight may begin before its item appears, so one stop with it is enough.
+    std::map<std::pair<int, std::string>, bool> highlights;
+    for (auto stop = stops.begin(); stop != stops.end(); ++stop) {
+        const bool isQuestion = stop->kind == lesson::Stop::Kind::question;
+        if (!showsDiagram(stop->view.layout) || (!isQuestion && stop->view.emphasis.empty()))
+            continue;
+        SCOPED_TRACE("stop " + std::to_string(stop - stops.begin() + 1));
+        const drawing::Figure figure = drawStop(*stop);
+        for (const lesson::Reference& item : stop->view.emphasis.highlights)
+            highlights[{item.place.line, item.name}] |= isHighlighted(figure, item.name);
+        for (const lesson::Callout& callout : stop->view.emphasis.callouts)
+            EXPECT_TRUE(hasCallout(figure, callout.text)) << callout.text;
+        if (!isQuestion) continue;
+        const auto answered = std::find_if(stop, stops.end(), [](auto& one) { return one.key; });
+        ASSERT_NE(answered, stops.end());
+        expectFairQuestion(figure, *answered);
+    }
+    for (const auto& [item, isDrawn] : highlights)
+        EXPECT_TRUE(isDrawn) << "line " << item.first << " highlights " << item.second;
+}
+
+// --strict measures the text only if a lesson has view blocks, and the oldest ones have none.
+void expectLegibleSlides(const std::vector<lesson::Stop>& stops) {
+    const std::vector<slides::Slide> all = slides::slidesOf(stops);
+    slides::Renderer renderer(diagrams(), {.size = drawing::slideSize, .isSlide = true});
+    renderer.prepare(all);
+    const slides::Placement placement = slides::standardPlacement(drawing::slideSize);
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        if (!all[i].hasDiagram()) continue;
+        const drawing::Figure figure =
+            scaled(renderer.drawDiagram(all[i], placement).figure, placement.diagramScale());
+        EXPECT_THAT(legibilityProblems(figure, slides::minLabelPoints / drawing::pointsPerPixel),
+                    IsEmpty())
+            << "slide " << i + 1;
+    }
+}
+
+void expectWorkingLesson(const std::string& name, const std::string& text) {
+    const lesson::CheckResult result = checkOwnCopy(name, text);
+    ASSERT_EQ(result.lessons, 1U);
+    if (const auto corrected = correctedLessons.find(name); corrected != correctedLessons.end()) {
+        EXPECT_THAT(linesOf(result.faults),
+                    ::testing::ElementsAre(::testing::AllOf(HasSubstr("a corrected rule"),
+                                                            HasSubstr(corrected->second))));
+    } else {
+        EXPECT_THAT(linesOf(result.faults), IsEmpty());
+    }
+    EXPECT_THAT(linesOf(result.warnings), ::testing::Contains(HasSubstr("the diagram")).Times(0));
+
+    const lesson::Lesson lesson = lesson::readLesson(name, text).lesson;
+    std::vector<Fault> errors;
+    const std::vector<lesson::Stop> stops = lesson::stopsOf(lesson, topics(), errors);
+    ASSERT_THAT(messagesOf(errors), IsEmpty());
+    expectEmphasisAndNoAnswers(stops);
+    if (std::all_of(lesson.pages.begin(), lesson.pages.end(),
+                    [](const lesson::Page& page) { return page.views.empty(); }))
+        expectLegibleSlides(stops);
+}
+
+void expectWorkingFigure(const std::string& text) {
+    std::vector<Fault> errors;
+    const auto document = builder::readDocument(text, topics(), errors);
+    ASSERT_TRUE(document) << ::testing::PrintToString(messagesOf(errors));
+    const double minPoints = builder::presetFor(document->size).minPoints;
+    for (const bool isSolution : {false, true}) {
+        if (isSolution && !document->isWorksheet) continue;
+        const builder::Composition drawn =
+            compose(*document, diagramsOf(*document->run), {isSolution});
+        EXPECT_THAT(drawn.missing, IsEmpty());
+        EXPECT_EQ(drawn.warning, "");
+        EXPECT_GE(drawn.smallestPoints + 0.5, minPoints);
+        EXPECT_THAT(legibilityProblems(drawn.figure, 0), IsEmpty());
+        for (std::size_t i = 0; i < drawn.frames.size(); ++i) {
+            if (drawn.frames[i].isBlank) continue;
+            for (const figures::Callout& callout : document->frames[i].callouts)
+                EXPECT_TRUE(hasCallout(drawn.figure, callout.text)) << callout.text;
+        }
+    }
+}
+
+// "0.5.0/built-in/raft" for each course, and "0.5.0" for the figures that the release's user saved.
+std::vector<std::string> foldersOfCopies() {
+    std::set<std::string> folders;
+    for (const auto& entry : fs::recursive_directory_iterator(compatFolder())) {
+        const fs::path path = entry.path().lexically_relative(compatFolder());
+        if (path.parent_path().filename() == "built-in") folders.insert(path.generic_string());
+        if (path.extension() == builder::figureExtension &&
+            path.parent_path().parent_path().filename() != "built-in")
+            folders.insert(path.begin()->string());
+    }
+    return {folders.begin(), folders.end()};
+}
+
+class OwnCopies : public ::testing::TestWithParam<std::string> {};
+
+TEST_P(OwnCopies, StillWork) {
+    const bool isBuiltIn = GetParam().find("built-in") != std::string::npos;
+    std::size_t checked = 0;
+    for (const auto& entry : fs::recursive_directory_iterator(compatFolder() / GetParam())) {
+        const std::string name = entry.path().lexically_relative(compatFolder()).generic_string();
+        if (isBuiltIn != (name.find("built-in") != std::string::npos)) continue;
+        SCOPED_TRACE(name);
+        if (name.ends_with(builder::figureExtension))
+            expectWorkingFigure(testing::readFile(entry.path()));
+        else if (isBuiltIn)
+            expectWorkingLesson(name, testing::readFile(entry.path()));
+        else
+            continue;
+        ++checked;
+    }
+    EXPECT_GT(checked, 0U);
+}
+
+INSTANTIATE_TEST_SUITE_P(Releases, OwnCopies, ::testing::ValuesIn(foldersOfCopies()),
+                         [](const auto& folder) {
+                             std::string name = folder.param;
+                             for (char& letter : name)
+                                 if (letter == '.' || letter == '/' || letter == '-') letter = '_';
+                             return name;
+                         });
+
+}  // namespace
+}  // namespace lockstep::released
