@@ -141,6 +141,10 @@ private:
     void enterAnswer() {
         session::PageController& page = window_.studyPage().page().controller();
         page.skipAnimation();
+        while (page.screen() != session::PageController::Screen::question) {
+            page.advance();
+            page.skipAnimation();
+        }
         if (const auto work = page.task().work()) {
             const exercises::Values values = solutionOf(*work->sheet);
             for (std::size_t at = 0; at < values.size(); ++at)
@@ -148,7 +152,7 @@ private:
             page.pick(session::TaskState::noItems);
         } else if (study().problem()->ask().kind == lesson::AskKind::number) {
             page.type("7");
-        } else {
+        } else if (!page.task().hasAnswer()) {
             page.pick(0);
         }
     }
@@ -159,16 +163,23 @@ private:
         const std::size_t index = 2 * random_.below(problemsPerWindow) + side_;
         study().explain(index);
         enterAnswer();
+        EXPECT_TRUE(study().entry().hasWork());
         return fmt::format("{}/{}/draft", study().set().id, index);
     }
 
     std::string editPractice(const std::string& /*word*/) {
         session::PageController& page = window_.studyPage().page().controller();
         study().start({session::StudyAction::Kind::role, {}, "paxos/acceptor"}, random_.next());
-        if (study().entry().isSubmitted) page.advance();
+        while (study().problem() && study().entry().isSubmitted) {
+            page.reveal();
+            page.skipAnimation();
+            page.advance();
+        }
         if (!study().problem()) return editPractice({});
         enterAnswer();
         page.submit();
+        page.reveal();
+        EXPECT_GT(study().set().countSubmitted(), 0U);
         return fmt::format("{}/{}/submitted", study().set().id, study().set().countSubmitted());
     }
 

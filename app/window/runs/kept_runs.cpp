@@ -45,8 +45,10 @@ std::optional<AutosavedRun> readKeptFile(const QString& path, qint64 most = 0) {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly)) return std::nullopt;
     const QByteArray bytes = most > 0 ? file.read(most) : file.readAll();
-    AutosavedRun run = readKept(
-        QByteArray::fromStdString(io::decodeDocument(runFormat, bytes.toStdString()).contents));
+    const io::DecodedDocument decoded = io::decodeDocument(runFormat, bytes.toStdString());
+    const bool isUnusable = file.atEnd() && decoded.state != io::DecodedDocument::State::intact;
+    // Without a topic, it makes list() read it through the store, which reports it.
+    AutosavedRun run = readKept(QByteArray::fromStdString(isUnusable ? "" : decoded.contents));
     run.kept = path;
     if (!run.when.isValid()) run.when = QFileInfo(file).lastModified();
     return run;
@@ -82,7 +84,7 @@ void tidy(const QString& folder, const QString& latestFile) {
     const std::optional<AutosavedRun> latest = readKeptFile(latestFile, headBytes);
     std::vector<AutosavedRun> runs = runsIn(folder);
     std::erase_if(runs, [&](const AutosavedRun& run) {
-        if (run.topic.isEmpty()) return true;  // list() reports it
+        if (run.topic.isEmpty()) return true;
         const bool isIn = latest && run.kept != latestFile && run.steps <= latest->steps &&
                           areSameByClock(run, *latest);
         return isIn && QFile::remove(run.kept);
@@ -259,11 +261,9 @@ QString AutosaveStore::add(AutosavedRun run, RecordingWriter recording, const QS
 std::vector<AutosavedRun> AutosaveStore::list() {
     finish();
     std::vector<AutosavedRun> runs = runsIn(folder_);
-    // Reading a file in full reports what is wrong with it.
-    std::erase_if(runs, [this](const AutosavedRun& run) {
-        if (run.topic.isEmpty()) read(run.kept, runFormat);
-        return run.topic.isEmpty();
-    });
+    for (AutosavedRun& run : runs)
+        if (run.topic.isEmpty()) run = read(run.kept, runFormat).value_or(AutosavedRun());
+    std::erase_if(runs, [](const AutosavedRun& run) { return run.topic.isEmpty(); });
     return runs;
 }
 
