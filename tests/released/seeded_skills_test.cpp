@@ -158,6 +158,11 @@ TEST_P(SkillsOfARelease, PracticeChangesNoOldFileOrScore) {
     EXPECT_NE(results(), seeded);
     EXPECT_EQ(scores(), before);
     for (const auto& [file, saved] : files) {
+        // Practice adds its answers to the skills that release 0.6.0 has started.
+        if (session::isProgressFileName(file.filename().string(), "skill.")) {
+            EXPECT_THAT(testing::readFile(file), ::testing::HasSubstr(saved.first));
+            continue;
+        }
         EXPECT_EQ(testing::readFile(file), saved.first) << file;
         EXPECT_TRUE(fs::last_write_time(file) == saved.second) << file;
     }

@@ -32,7 +32,15 @@ function Option({ label, group, isChecked, onChange }: OptionProps) {
     );
 }
 
-function DiscardDialog({ setUp, id, onClose }: { setUp: ExamSetUp; id: string; onClose: () => void }) {
+function DiscardDialog({
+    setUp,
+    id,
+    onClose,
+}: {
+    setUp: ExamSetUp;
+    id: string;
+    onClose: () => void;
+}) {
     const store = useStore();
     const discard = () => {
         store.query('discardExam', { id });
@@ -96,7 +104,12 @@ export function NewExamPage({ course }: { course: string }) {
                     </div>
                     {exams.unfinished.map((row, index) => (
                         <SetCard key={row.open.setId} row={row} isPrimary={index === 0}>
-                            <button type="button" onClick={() => { setDiscarding(row.open.setId); }}>
+                            <button
+                                type="button"
+                                onClick={() => {
+                                    setDiscarding(row.open.setId);
+                                }}
+                            >
                                 Discard…
                             </button>
                         </SetCard>
@@ -139,7 +152,11 @@ export function NewExamPage({ course }: { course: string }) {
                         <p class="grow" role="status">
                             {description || 'Choose at least one course.'}
                         </p>
-                        <button type="submit" class={hasUnfinished ? '' : 'primary'} aria-disabled={!description}>
+                        <button
+                            type="submit"
+                            class={hasUnfinished ? '' : 'primary'}
+                            aria-disabled={!description}
+                        >
                             {hasUnfinished ? 'Start a new exam' : 'Start exam'}
                         </button>
                     </div>
@@ -151,7 +168,13 @@ export function NewExamPage({ course }: { course: string }) {
                     </section>
                 )}
                 {discarding && (
-                    <DiscardDialog setUp={setUp} id={discarding} onClose={() => { setDiscarding(''); }} />
+                    <DiscardDialog
+                        setUp={setUp}
+                        id={discarding}
+                        onClose={() => {
+                            setDiscarding('');
+                        }}
+                    />
                 )}
             </main>
         </>

@@ -84,12 +84,14 @@ function Summary({ summary, explained }: { summary: StudySummary; explained: num
                                 <p>{row.question}</p>
                                 {row.detail && <p class="muted">{row.detail}</p>}
                                 <div class="row links">
-                                    {row.openLabel && <CommandButton
-                                        kind="accent"
-                                        command={{ call: 'explainMistake', index: row.problem }}
-                                    >
-                                        {row.openLabel}
-                                    </CommandButton>}
+                                    {row.openLabel && (
+                                        <CommandButton
+                                            kind="accent"
+                                            command={{ call: 'explainMistake', index: row.problem }}
+                                        >
+                                            {row.openLabel}
+                                        </CommandButton>
+                                    )}
                                     <ActionButton action={row.lesson} kind="link" />
                                 </div>
                             </div>
