@@ -3,6 +3,7 @@
 #include <QDirIterator>
 #include <QFileDialog>
 
+#include "experiment/built_in.h"
 #include "window/author/author.h"
 #include "window/author/editor.h"
 #include "window/builder/builder_page.h"
@@ -82,6 +83,17 @@ TEST_F(Autosaves, AnEditedComparisonSurvivesAnotherTopicAndQuitting) {
     comparison().undo();
     EXPECT_FALSE(hasDuration(7));
     EXPECT_TRUE(comparison().drafts().empty());
+}
+
+TEST_F(Autosaves, AnEditedReadyMadeComparisonComesBackWithItsTopic) {
+    compare("breaker");
+    const std::string id = experiment::measuresOf(session().topic()).readyMade.front();
+    ASSERT_EQ(comparison().openText(experiment::readyMadeSource(id), id), "");
+    setDuration(7);
+    window->close();
+    relaunch();
+    compare("breaker");
+    EXPECT_TRUE(hasDuration(7));
 }
 
 TEST_F(Autosaves, AnEditedComparisonOfAnEarlierRunStaysInTheList) {

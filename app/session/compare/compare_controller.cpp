@@ -55,12 +55,9 @@ std::string CompareController::openRun(const Timeline& run) {
         announceChange();
         return {};
     }
-    // The duration is left out, because it grows while the run is only watched.
-    Experiment start = fresh;
-    start.duration = {};
-    const std::string topic = run.topic().info().id;
-    std::string error = open(fresh, {{}, draftOrigin(topic, writeExperiment(start))});
+    std::string error = open(fresh);
     if (!error.empty() || restoreDraft()) return error;
+    const std::string& topic = run.topic().info().id;
     const std::vector<Draft> saved = drafts();
     const auto isOfTopic = [&](const Draft& draft) {
         return draft.origin.starts_with(topic + ' ');
@@ -78,19 +75,19 @@ std::string CompareController::openText(std::string_view source, const std::stri
     lesson::Faults errors;
     const auto read = experiment::readExperiment(source, catalog_, errors);
     if (!read) return lesson::toText({name, errors.sorted().front()});
-    Document document;
-    if (!path.empty()) document = {{path, std::string(source)}, draftOrigin(path, source)};
-    const std::string error = open(*read, document);
+    const std::string error = open(*read, {path, std::string(source)});
     if (!error.empty()) return name + ": " + error;
     if (!path.empty()) restoreDraft();
     return {};
 }
 
-std::string CompareController::open(const Experiment& comparison, Document document) {
+std::string CompareController::open(const Experiment& comparison, File file) {
     const Version previous{comparison_, current_};
     std::string error = load(comparison, comparison.cursor);
     if (!error.empty()) return error;
     if (previous.ownership.document) history_.push_back(previous);
+    Document document{std::move(file), {}};
+    document.origin = originOf(document.file);
     if (drafts_) document.draft.emplace(*drafts_);
     current_ = {std::make_shared<Document>(std::move(document))};
     isPlaying_ = false;
@@ -99,6 +96,16 @@ std::string CompareController::open(const Experiment& comparison, Document docum
 }
 
 // --- Autosaving ---------------------------------------------------------------------------------
+
+// A comparison without a file belongs to the sandbox's run, even if it began as a ready-made one.
+std::string CompareController::originOf(const File& file) const {
+    const std::string& topic = lanes_->topic().id;
+    if (!file.path.empty()) return draftOrigin(topic + ' ' + file.path, file.contents);
+    if (!sandboxRun_) return draftOrigin(topic, {});
+    Experiment start = *sandboxRun_;
+    start.duration = {};  // it grows while the run is only watched
+    return draftOrigin(topic, writeExperiment(start));
+}
 
 std::string CompareController::openDraft(const Draft& draft) {
     if (isOpen() && current_.document->draft->file() == draft.file) return {};
@@ -143,7 +150,7 @@ void CompareController::autosave() {
 }
 
 void CompareController::markSaved(File file) {
-    current_.document->origin = draftOrigin(file.path, file.contents);
+    current_.document->origin = originOf(file);
     current_.document->file = std::move(file);
     current_.isEdited = false;
     for (std::vector<Version>* versions : {&history_, &undone_}) {

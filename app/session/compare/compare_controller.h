@@ -125,7 +125,8 @@ private:
         Ownership ownership;
     };
 
-    std::string open(const experiment::Experiment& comparison, Document document);
+    std::string open(const experiment::Experiment& comparison, File file);
+    std::string originOf(const File& file) const;
     bool restoreDraft();
     void autosave();
     experiment::Experiment withCursor() const;

@@ -23,7 +23,8 @@ CompareMode::CompareMode(const Parts& parts)
     controller_.autosaveIn(session::comparisonDrafts(
         *parts.session.savedFiles(), (Settings::dataFolder() + u"/comparisons"_s).toStdWString()));
     controller_.told.subscribe([this](const std::string& message) {
-        parts_.banner.inform(QString::fromStdString(message));
+        autosaveNotice_ = QString::fromStdString(message);
+        parts_.banner.inform(autosaveNotice_);
     });
     parts.files.addOpener(QString::fromUtf8(experiment::fileExtension.data()),
                           [this](const QString& path) {
@@ -31,7 +32,10 @@ CompareMode::CompareMode(const Parts& parts)
                               if (isOpen) show();
                               return isOpen;
                           });
-    controller_.changed.subscribe([this] { workOnSweep(); });
+    controller_.changed.subscribe([this] {
+        parts_.banner.dismiss(std::exchange(autosaveNotice_, {}));
+        workOnSweep();
+    });
     controller_.moved.subscribe([this] { showStatus(); });
     controls_.changed.subscribe([this] { showLayout(); });
     controls_.failed.subscribe([this](const std::string& error) {

@@ -65,6 +65,7 @@ private:
     ControlGroup* chooser_ = nullptr;
     QLabel* topic_ = nullptr;
     QLabel* invariants_ = nullptr;
+    QString autosaveNotice_;  // true only until the comparison changes
     QTimer frames_;
     QElapsedTimer sinceFrame_;
     std::shared_ptr<experiment::Sweep> sweep_;
