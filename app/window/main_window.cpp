@@ -22,6 +22,7 @@
 #include "window/next/card.h"
 #include "window/panels/failure_bar.h"
 #include "window/panels/header_bar.h"
+#include "window/panels/lesson_bar.h"
 #include "window/panels/status_line.h"
 #include "window/presenting/presenting.h"
 #include "window/program/program_actions.h"
@@ -231,8 +232,11 @@ void MainWindow::connectParts() {
             [this](const QString& message) { banner_->complain(message); });
     connect(&sheets_, &Sheets::changed, this, &MainWindow::enableCommands);
     rememberSpeeds(session_, settings_, figures_);
-    connect(&session_, &Session::told, this,
-            [this](const QString& sentence) { announce(*this, sentence); });
+    connect(&session_, &Session::told, this, [this](const QString& sentence) {
+        const bool isShown = workspace_->status().isVisible() ||
+                             workspace_->lessonBar().isVisible() || presenting_->audienceWindow();
+        isShown ? announce(*this, sentence) : banner_->inform(sentence);
+    });
     connect(&session_, &Session::lessonChanged, this, [this] {
         if (session_.lesson().isOnPage()) workspace_->showLesson();
     });

@@ -207,6 +207,7 @@ TEST_F(ClickerTest, APressDuringAnAnimationFinishesItOrGoesBack) {
 
 TEST_F(ClickerTest, GoingBackPassesEveryPageOfALongSlide) {
     std::string text = "---\ntitle: T\nkind: lecture\ntopic: raft\n---\n## Long\n";
+    text += "```lockstep\ntopic raft\n```\n";
     for (int i = 0; i < 30; ++i)
         text += "\nOne more paragraph of a text that does not fit on one page.\n";
     presentText(text + "## Short\nThe end.\n");

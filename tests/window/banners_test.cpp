@@ -3,6 +3,7 @@
 // only at what is painted.
 #include <QDir>
 #include <QMessageBox>
+#include <QSplitterHandle>
 #include <QToolButton>
 #include <map>
 #include <set>
@@ -27,6 +28,9 @@ using namespace Qt::StringLiterals;
 // The part of a widget that its ancestors do not clip, in the window.
 QRect unclippedArea(const QWidget& widget) {
     QRect area = widget.window()->rect();
+    // A splitter's handle is a thin line with a transparent margin for the pointer.
+    if (qobject_cast<const QSplitterHandle*>(&widget))
+        area &= widget.contentsRect().translated(widget.mapTo(widget.window(), QPoint()));
     for (const QWidget* part = &widget; !part->isWindow(); part = part->parentWidget())
         area &= QRect(part->mapTo(widget.window(), QPoint()), part->size());
     return area;
@@ -94,6 +98,8 @@ protected:
     static QString runsFolder() { return window::Settings::dataFolder() + u"/runs"_s; }
     void failToAutosave() {
         if (!QFileInfo(runsFolder()).isFile()) {
+            window->lastRuns().keeper().keepNow();
+            ASSERT_TRUE(QDir().mkpath(runsFolder()));
             ASSERT_TRUE(QDir(runsFolder()).removeRecursively());
             ASSERT_TRUE(QFile(runsFolder()).open(QIODevice::WriteOnly));
         }
@@ -192,6 +198,11 @@ TEST_F(Banners, AFileThatFailsAtLaunchIsExplained) {
     window->lastRuns().begin(writeFile("typo.lockstep", "topic raft\ncrsh S1\n"));
     expectReadableAndClose(*window,
                            u"typo.lockstep:2:1: "_s + window->banner().text().section(u": "_s, 1));
+}
+
+TEST_F(Banners, AScreenWithoutAStatusLineShowsTheSessionsMessages) {
+    session().tell(markup);
+    expectReadableAndClose(*window, markup);
 }
 
 TEST_F(Banners, TheyFollowTheWindowsSizeAndTextSize) {

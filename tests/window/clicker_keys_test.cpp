@@ -96,6 +96,7 @@ TEST_F(ClickerInput, AnItemWithTheFocusTakesNoKey) {
     give(u"raft/lecture"_s);
     expectEveryPairToWork([this] {
         audience()->view().stage()->setFocus();
+        audience()->view().stage()->setFocusedMark({});
         press(Qt::Key_Tab);
         EXPECT_FALSE(audience()->view().stage()->focusedMark().isEmpty());
     });

@@ -92,7 +92,6 @@ void LessonPanel::build() {
     };
     connect(report_, &LessonReport::pieceAsked, this, openTask);
     connect(report_, &LessonReport::redoAsked, this, [this] { controller_.redoMistakes(); });
-    connect(report_, &LessonReport::told, &session_, &Session::tell);
     connect(unfinished_, &UnfinishedLesson::taskAsked, this, openTask);
     connect(unfinished_->footer().secondary(), &QPushButton::clicked, this,
             [this] { controller_.showReport(); });

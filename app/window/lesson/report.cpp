@@ -16,6 +16,8 @@
 #include "window/lesson/report_file.h"
 #include "window/lesson/text.h"
 #include "window/settings.h"
+#include "window/widgets/announce.h"
+#include "window/widgets/message_label.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -176,7 +178,7 @@ void LessonReport::addSaving() {
         tell(tr("Report copied to the clipboard."));
     });
     // Where the press was, what came of it.
-    result_ = plainLabel({}, "small", nullptr, this);
+    result_ = new MessageLabel(this, nullptr, "small");
     result_->hide();
     column_->addWidget(result_);
 }
@@ -200,7 +202,7 @@ void LessonReport::save() {
 void LessonReport::tell(const QString& result) {
     result_->setText(result);
     result_->show();
-    Q_EMIT told(result);
+    announce(*this, result);
 }
 
 QString LessonReport::saveAs(QString path) {

@@ -49,7 +49,6 @@ Q_SIGNALS:
     void summaryAsked(const QString& topic);
     // A question or a goal is to be tried again.
     void pieceAsked(std::size_t page, std::size_t piece);
-    void told(const QString& sentence);
 
 private:
     QLabel* add(const QString& words, const char* role, const char* state = nullptr);

@@ -237,7 +237,7 @@ void Presenting::open(Session& session, NextAsker& asker, session::Presentation 
     audience_->banner().inform(QString::fromStdString(
         session::openingHint(audience_->player().presentation(), session::FrontEnd::desktop)));
     audience_->activateWindow();
-    audience_->view().stage()->setFocus();
+    audience_->view().isHidden() ? audience_->setFocus() : audience_->view().stage()->setFocus();
 }
 
 // The presentation has the screen that is not the window's. On one screen the presenter's window

@@ -82,6 +82,7 @@ PresentationWindow::PresentationWindow(Session& session, const Look& windowLook,
     connect(player_, &StopPlayer::stopChanged, this, [this, &asker] {
         hideMessage();
         asker.setOn(false);
+        view_->stage()->clearSelection();
         settings_->hide();
         showDiagram();
     });
