@@ -64,7 +64,6 @@ struct ProblemSet {
     std::string target = {};
     bool isRole = false;
 
-    bool operator==(const ProblemSet&) const = default;
     bool hasWork() const;
     // An empty key stands for any course.
     bool covers(const std::string& key) const;

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <concepts>
 #include <cstdint>
 #include <tuple>
 #include <utility>
@@ -15,6 +16,7 @@
 #include "io/record_file.h"
 #include "kernel/hash.h"
 #include "kernel/number.h"
+#include "script/text.h"
 
 namespace lockstep::session {
 
@@ -23,39 +25,48 @@ namespace {
 constexpr std::uint32_t maxSetEntries = 5000;
 constexpr std::size_t oldEntryFields = 12;
 
-// Reads a record's fields in order, starting after its name.
+// Reads a record's fields in order. The file is read with every keystroke, and io::decodeRecords()
+// would take too long for the largest exams.
 class SetFields {
 public:
-    explicit SetFields(io::Record& record) : record_(record) {}
+    explicit SetFields(std::string_view line) : rest_(line) {}
 
     bool isValid() const { return isValid_; }
-    bool hasMore() const { return next_ < record_.size(); }
-    std::string word() {
-        isValid_ = isValid_ && hasMore();
-        return hasMore() ? std::move(record_[next_++]) : std::string();
+    bool hasMore() const { return hasMore_; }
+    std::string_view raw() {
+        const std::string_view field = rest_.substr(0, rest_.find('\t'));
+        isValid_ = isValid_ && hasMore_;
+        hasMore_ = field.size() < rest_.size();
+        rest_.remove_prefix(field.size() + (hasMore_ ? 1 : 0));
+        return field;
     }
-    std::uint32_t number(std::uint32_t limit = INT32_MAX) { return toNumber(word(), limit); }
+    std::string word() {
+        std::string field(raw());
+        if (field.find('\\') == field.npos) return field;
+        return io::decodeRecords(field + "\n\n").front().front();
+    }
+    std::uint32_t number(std::uint32_t limit = INT32_MAX) { return toNumber(raw(), limit); }
     int integer(std::uint32_t limit = INT32_MAX) { return static_cast<int>(number(limit)); }
     bool flag() { return number(1) == 1; }
     bool isFinished() {
-        const std::string state = word();
+        const std::string_view state = raw();
         isValid_ = isValid_ && (state == "finished" || state == "open");
         return state == "finished";
     }
     std::optional<double> seconds() {
-        const std::string left = word();
+        const std::string_view left = raw();
         return left == "untimed" ? std::nullopt : std::optional<double>(toNumber(left, INT32_MAX));
     }
 
 private:
-    std::uint32_t toNumber(const std::string& digits, std::uint32_t limit) {
+    std::uint32_t toNumber(std::string_view digits, std::uint32_t limit) {
         const auto value = readNumber(digits, limit);
         isValid_ = isValid_ && value.has_value();
         return value.value_or(0);
     }
 
-    io::Record& record_;
-    std::size_t next_ = 1;
+    std::string_view rest_;
+    bool hasMore_ = true;
     bool isValid_ = true;
 };
 
@@ -63,10 +74,10 @@ class SetReader {
 public:
     SetReader(std::string_view text, bool isExam) {
         set_.isExam = isExam;
-        std::vector<io::Record> records = io::decodeRecords(text);
-        for (io::Record& record : records)
-            if (!readRecord(record)) isIntact_ = false;
-        if (!text.ends_with('\n')) readCutLine(text.substr(text.rfind('\n') + 1));
+        const std::size_t complete = text.rfind('\n') + 1;
+        for (const std::string_view line : script::linesOf(text.substr(0, complete)))
+            if (!readRecord(line)) isIntact_ = false;
+        if (!text.ends_with('\n')) readCutLine(text.substr(complete));
         if (!hasHeader_) guessHeader();
         if (isOld_) finishOldExam();
         const auto isLost = [](const SetEntry& entry) { return entry.isLost(); };
@@ -79,12 +90,13 @@ public:
     ProblemSet take() { return std::move(set_); }
 
 private:
-    bool readRecord(io::Record& record) {
-        SetFields fields(record);
-        if (record[0] == "set" || record[0] == "exam")
-            return !hasHeader_ && readHeader(fields, record[0] == "exam");
-        if (record[0] == "entry") return readEntry(fields, false);
-        const bool isProblem = record[0] == "problem";
+    bool readRecord(std::string_view line) {
+        SetFields fields(line);
+        const std::string_view name = fields.raw();
+        if (name == "set" || name == "exam")
+            return !hasHeader_ && readHeader(fields, name == "exam");
+        if (name == "entry") return readEntry(fields, false);
+        const bool isProblem = name == "problem";
         isOld_ = isOld_ || (isProblem && !hasHeader_);
         if (isProblem && isOld_ && readEntry(fields, true)) return true;
         // An old exam does not say how many problems it has, so any number may be missing here.
@@ -170,7 +182,8 @@ private:
         }
         record.resize(oldEntryFields);
         record.back() = "0";
-        readRecord(record);
+        const std::string completed = io::encodeRecords({record});
+        readRecord(script::linesOf(completed).front());
     }
 
     void guessHeader() {
@@ -220,6 +233,28 @@ std::optional<std::string> repairSet(std::string_view contents) {
 
 std::string savedFlag(bool isSet) { return isSet ? "1" : "0"; }
 
+void appendSetField(std::string& text, const std::string& field) {
+    text += '\t';
+    if (field.find('\\') == field.npos && field.find('\t') == field.npos &&
+        field.find('\n') == field.npos) {
+        text += field;
+    } else {
+        text += io::encodeRecords({{field}});
+        text.pop_back();
+    }
+}
+
+void appendSetField(std::string& text, std::integral auto number) {
+    (text += '\t') += fmt::format_int(static_cast<long long>(number)).c_str();
+}
+
+template <class... Fields>
+void appendSetEntry(std::string& text, const Fields&... fields) {
+    text += "entry";
+    (appendSetField(text, fields), ...);
+    text += '\n';
+}
+
 // A finished exam can gain an answer that it lacks from another copy. That answer is not closed,
 // because the other window's remaining keystrokes may still be on their way.
 bool hasFinalAnswer(const ProblemSet& set, const SetEntry& entry) {
@@ -261,30 +296,16 @@ std::string encodeSet(const ProblemSet& set) {
          to_string(set.moves), savedFlag(set.mayLackProblems), to_string(set.length),
          savedFlag(set.endsWhenMastered), savedFlag(set.isRole), set.course, set.target}};
     records[0].insert(records[0].end(), set.courses.begin(), set.courses.end());
+    std::string text = io::encodeRecords(records);
     for (std::size_t at = 0; at < set.entries.size(); ++at) {
         const SetEntry& entry = set.entries[at];
-        records.push_back({"entry",
-                           entry.skill,
-                           entry.source,
-                           to_string(entry.seed),
-                           to_string(entry.fingerprint),
-                           to_string(entry.guessPercent),
-                           to_string(entry.creditPercent),
-                           entry.answer,
-                           entry.question,
-                           entry.verdict,
-                           entry.blamed,
-                           to_string(entry.emptyBlanks),
-                           to_string(at),
-                           entry.skillText,
-                           entry.blamedSkill,
-                           entry.draft,
-                           to_string(entry.revision),
-                           to_string(entry.day),
-                           savedFlag(entry.isSubmitted),
-                           savedFlag(entry.isClosed)});
+        appendSetEntry(text, entry.skill, entry.source, entry.seed, entry.fingerprint,
+                       entry.guessPercent, entry.creditPercent, entry.answer, entry.question,
+                       entry.verdict, entry.blamed, entry.emptyBlanks, at, entry.skillText,
+                       entry.blamedSkill, entry.draft, entry.revision, entry.day, entry.isSubmitted,
+                       entry.isClosed);
     }
-    return io::encodeRecords(records);
+    return text;
 }
 
 ProblemSet decodeSet(std::string_view text, bool isExam) { return SetReader(text, isExam).take(); }

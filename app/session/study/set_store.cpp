@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <functional>
 #include <map>
 #include <tuple>
 #include <utility>
@@ -87,31 +86,35 @@ public:
     SetFiles(const LessonShelf& shelf, const ProblemSet& set)
         : SetFiles(shelf, set.isExam, set.id) {}
 
+    std::string read() const { return files_.read(answers_, format_); }
+
     std::optional<ProblemSet> load() const {
-        ProblemSet set = decodeSet(files_.read(answers_, format_), isExam_);
+        ProblemSet set = decodeSet(read(), isExam_);
         set.id = id_;
         return set.entries.empty() ? std::nullopt : std::optional(std::move(set));
     }
 
-    void update(std::function<ProblemSet(ProblemSet)> change) const {
-        const bool isOldFile = answers_.filename() == oldExamFile;
-        files_.update(answers_, format_,
-                      [isOldFile, change = std::move(change), isExam = isExam_,
-                       id = id_](const std::string& contents) {
-                          ProblemSet saved = decodeSet(contents, isExam);
-                          // Release 0.6.0 may be running too, and have put another exam there.
-                          if (isOldFile && !contents.empty() && saved.id != id) return contents;
-                          return encodeSet(change(std::move(saved)));
-                      });
+    void merge(std::string text, std::string included) const {
+        const auto change = [text = std::move(text), included = std::move(included), id = id_,
+                             isOldFile = answers_.filename() == oldExamFile,
+                             isExam = isExam_](const std::string& contents) {
+            if (contents == included) return text;
+            ProblemSet saved = decodeSet(contents, isExam);
+            // Release 0.6.0 may be running too, and have put another exam there.
+            if (isOldFile && !contents.empty() && saved.id != id) return contents;
+            return encodeSet(mergeSets(std::move(saved), decodeSet(text, isExam)));
+        };
+        files_.update(answers_, format_, change);
     }
 
     // The condition is checked again on disk, where another window may have added work.
     void removeIf(bool (*condition)(const ProblemSet&)) const {
         const std::optional<ProblemSet> set = load();
         if (!set || !condition(*set)) return;
-        update([condition](const ProblemSet& saved) {
-            return condition(saved) ? ProblemSet() : saved;
-        });
+        files_.update(answers_, format_,
+                      [condition, isExam = isExam_](const std::string& contents) {
+                          return condition(decodeSet(contents, isExam)) ? std::string() : contents;
+                      });
         files_.remove(problems_, problemsFormat_);
     }
 
@@ -231,10 +234,24 @@ ProblemSet createExam(SkillBook& book, const ExamOptions& options, Random& rando
 }
 
 void saveSet(const LessonShelf& shelf, const ProblemSet& set) {
-    SetFiles(shelf, set).update([set](ProblemSet saved) {
-        return mergeSets(std::move(saved), set);
-    });
+    SetFiles(shelf, set).merge(encodeSet(set), {});
 }
+
+bool SetAutosave::load(ProblemSet& set) {
+    std::string text = isSetId(set.id) ? SetFiles(shelf_, set).read() : std::string();
+    if (text != included_ && !text.empty()) set = mergeSets(decodeSet(text, set.isExam), set);
+    included_ = std::move(text);
+    return hasFile();
+}
+
+void SetAutosave::save(const ProblemSet& set) {
+    std::string text = encodeSet(set);
+    if (text.empty() || text == included_) return;
+    SetFiles(shelf_, set).merge(text, std::move(included_));
+    included_ = std::move(text);
+}
+
+void SetAutosave::reset(const ProblemSet& set) { included_ = encodeSet(set); }
 
 void discardExam(const LessonShelf& shelf, const std::string& id) {
     if (!isSetId(id)) return;

@@ -31,6 +31,27 @@ ProblemSet createExam(SkillBook& book, const ExamOptions& options, Random& rando
 
 // Merges the set into its file.
 void saveSet(const LessonShelf& shelf, const ProblemSet& set);
+
+// Keeps the set that a window has open in step with its file. Both directions merge, but only if
+// another window has changed the file, because this runs with every keystroke.
+class SetAutosave {
+public:
+    explicit SetAutosave(const LessonShelf& shelf) : shelf_(shelf) {}
+
+    // Call with a set that has just been loaded or created.
+    void reset(const ProblemSet& set);
+    // Returns hasFile().
+    bool load(ProblemSet& set);
+    // Writes nothing if the set has not changed.
+    void save(const ProblemSet& set);
+    // As of the last call.
+    bool hasFile() const { return !included_.empty(); }
+
+private:
+    const LessonShelf& shelf_;
+    std::string included_;  // the latest contents of the file that the set includes
+};
+
 // Has no effect on a finished exam.
 void discardExam(const LessonShelf& shelf, const std::string& id);
 // Has no effect once the set has a submitted answer.

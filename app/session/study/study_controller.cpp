@@ -8,7 +8,6 @@
 #include "exercises/checking.h"
 #include "lesson/review.h"
 #include "session/study/set_file.h"
-#include "session/study/set_store.h"
 #include "session/study/study_summary.h"
 
 namespace lockstep::session {
@@ -40,6 +39,7 @@ void gradeEntry(SetEntry& entry, const practice::Problem& problem, const std::st
 StudyController::StudyController(PageController& page, SkillBook& book)
     : page_(page),
       book_(book),
+      autosave_(book.shelf()),
       problems_(book.shelf(), page.simulation().run.catalog(), skills_, set_) {
     page_.changed.subscribe(lifetime_, [this](PageController::Change change) {
         if (change == PageController::Change::task) saveProgress();
@@ -91,7 +91,8 @@ void StudyController::startPractice(const StudyAction& action, std::uint64_t see
 
 void StudyController::reset(ProblemSet set, const std::string& course, const Random& random) {
     problem_.reset();
-    saved_ = set_ = std::move(set);
+    set_ = std::move(set);
+    autosave_.reset(set_);
     course_ = course.empty() ? set_.course : course;
     wasFinishedElsewhere_ = false;
     // A window may have crashed after saving an answer and before counting it.
@@ -253,18 +254,17 @@ void StudyController::passTime(double seconds) {
     if (std::ceil(left / examSaveSeconds) == std::ceil(before / examSaveSeconds)) return;
     refresh();
     // Only the student's own work brings back an exam that another window has discarded.
-    if (!saved_.entries.empty()) save();
+    if (autosave_.hasFile()) save();
 }
 
 // --- Saving -------------------------------------------------------------------------------------
 
 // Merges the file into `set_`. Returns false if there is no file.
 bool StudyController::load() {
-    saved_ = loadSet(book_.shelf(), set_.isExam, set_.id).value_or(ProblemSet());
-    if (saved_.entries.empty()) return false;
-    wasFinishedElsewhere_ = wasFinishedElsewhere_ || (saved_.isFinished && !set_.isFinished);
+    const bool wasFinished = set_.isFinished;
     const std::optional<double> ownTime = set_.secondsLeft;
-    set_ = mergeSets(saved_, set_);
+    if (!autosave_.load(set_)) return false;
+    wasFinishedElsewhere_ = wasFinishedElsewhere_ || set_.isFinished != wasFinished;
     // Two clocks that tick at different moments would otherwise keep overtaking each other.
     constexpr double tickTolerance = 2;
     if (isTimed() && ownTime && *ownTime <= set_.secondsLeft.value_or(0) + tickTolerance)
@@ -275,9 +275,7 @@ bool StudyController::load() {
 
 // The set is saved before its answers are counted, because it can restore them after a crash.
 void StudyController::save() {
-    if (set_.entries.empty() || set_ == saved_) return;
-    saveSet(book_.shelf(), set_);
-    saved_ = set_;
+    autosave_.save(set_);
     countAnswers();
 }
 

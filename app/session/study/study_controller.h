@@ -12,6 +12,7 @@
 #include "session/lesson/page_controller.h"
 #include "session/study/problem_set.h"
 #include "session/study/set_problems.h"
+#include "session/study/set_store.h"
 #include "session/study/skill_book.h"
 #include "session/study/study_view.h"
 
@@ -85,7 +86,7 @@ private:
     std::string course_;  // where the student came from
     std::vector<SkillProgress> skills_;
     ProblemSet set_;
-    ProblemSet saved_;  // as it was last read or written
+    SetAutosave autosave_;
     SetProblems problems_;
     std::size_t counted_ = 0;  // the number of submitted answers that `skills_` includes
     bool wasFinishedElsewhere_ = false;
