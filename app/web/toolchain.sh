@@ -130,11 +130,42 @@ print_licenses() {
     done
 }
 
+# Builds everything in build/web that the bundler reads.
+build_modules() {
+    build_engine engine teaching
+    print_licenses >"$root/build/web/licenses.txt"
+}
+
+# The same, unless a checkout on this machine last built exactly these sources. A compiler cache
+# cannot help here, because Emscripten's precompiled headers record absolute paths.
+build_modules_with_cache() {
+    local key archive
+    key=$(cd "$root" && git ls-files -z --cached --others --exclude-standard \
+        core app lessons resources CMakeLists.txt CMakePresets.json | sort -z | xargs -0 sha256sum | sha256sum)
+    archive=$1/${key%% *}.tar
+    if [[ -f $archive ]]; then
+        say "reusing the WebAssembly modules in $archive"
+        mkdir -p "$root/build/web"
+        tar -xf "$archive" -C "$root/build/web"
+        node "$web/codec/generate.js"
+        return
+    fi
+    build_modules
+    mkdir -p "$1"
+    rm -f "$1"/*.tar
+    tar -cf "$archive.partial" -C "$root/build/web" app/web/{engine,teaching}.{js,wasm,wasm.xz} \
+        core/catalog/rules split licenses.txt
+    mv "$archive.partial" "$archive"
+}
+
 # Builds build/web/player: the static site, and the same site as one file.
 build_player() {
-    build_engine engine teaching
     use_node
+    if [[ -n ${LOCKSTEP_WEB_CACHE:-} ]]; then
+        build_modules_with_cache "$LOCKSTEP_WEB_CACHE"
+    else
+        build_modules
+    fi
     install_npm_packages "$web"
-    print_licenses >"$root/build/web/licenses.txt"
     quietly "bundle the site" node "$web/build.js" "$root/build/web"
 }
