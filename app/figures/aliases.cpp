@@ -232,7 +232,7 @@ std::vector<std::string> renamedItems(std::string_view item) {
     addAliasesIn(renames, item, true, found);
     // Everything that matches a final star is a child of what precedes it.
     for (std::string& key : found)
-        if (key.ends_with("/*")) key.resize(key.size() - 2);
+        if (key.ends_with("/*")) key = key.substr(0, key.size() - 2);
     return found;
 }
 
