@@ -19,11 +19,14 @@ interface Entry {
 const isEntry = (stored: unknown): stored is Entry =>
     typeof stored === 'object' && stored !== null && 'depth' in stored && 'page' in stored;
 
+// Tests fix Math.random() to get the same problems, so it cannot tell pages apart.
+const newPageId = () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
+
 function readEntry(): Entry {
     const stored: unknown = history.state;
     return isEntry(stored)
         ? { ...stored }
-        : { page: Math.random(), depth: 0, skipped: 0, state: stored };
+        : { page: newPageId(), depth: 0, skipped: 0, state: stored };
 }
 
 let entry = readEntry();
@@ -156,7 +159,7 @@ export function replaceEntry(state: unknown, link = address): void {
 export const pushEntry = (state: unknown, link: string) =>
     new Promise<void>((resolve) => {
         fromPageEntry(() => {
-            entry = { page: Math.random(), depth: 0, skipped: 0, state };
+            entry = { page: newPageId(), depth: 0, skipped: 0, state };
             address = new URL(link, address).href;
             write('pushState');
             resolve();
