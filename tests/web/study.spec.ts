@@ -119,7 +119,7 @@ test('exams are a history that can be exported, and discarding asks first', asyn
     await press(page, 'Discard…', 'Cancel', 'Discard…', 'Discard exam');
     await expect(button(page, 'Start exam')).toBeVisible();
     await page.reload();
-    await expect(link(page, 'View results')).toBeVisible();
+    await page.getByText('Past exams (1)').click();
     await expect(link(page, 'Resume exam')).toHaveCount(0);
     await link(page, 'View results').click();
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(score);

@@ -153,7 +153,7 @@ export function LearnPage() {
         () => store.query('overview', { isPackage: store.platform !== null }),
         [store, store.revision],
     );
-    const hasTour = !store.isCourseSite && next?.isBeginning;
+    const hasTour = !store.isCourseSite && next?.isBeginning && recent.length === 0;
     return (
         <>
             <Header title="Learn" />

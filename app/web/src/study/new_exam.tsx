@@ -114,6 +114,12 @@ export function NewExamPage({ course }: { course: string }) {
                             </button>
                         </SetCard>
                     ))}
+                    {exams.finished.length > 0 && (
+                        <details class="past-exams">
+                            <summary>Past exams ({exams.finished.length})</summary>
+                            <SetCards rows={exams.finished} />
+                        </details>
+                    )}
                     <fieldset>
                         <legend class="caps">Length and timer</legend>
                         {LENGTHS.map(([length, label]) => (
@@ -161,12 +167,6 @@ export function NewExamPage({ course }: { course: string }) {
                         </button>
                     </div>
                 </form>
-                {exams.finished.length > 0 && (
-                    <section class="page narrow past-exams">
-                        <h2 class="caps">Past exams</h2>
-                        <SetCards rows={exams.finished} />
-                    </section>
-                )}
                 {discarding && (
                     <DiscardDialog
                         setUp={setUp}
