@@ -36,6 +36,10 @@ std::vector<SourceFile> readTree() {
         for (fs::recursive_directory_iterator it(root / room), end; it != end; ++it) {
             const fs::directory_entry& entry = *it;
             if (entry.path().filename() == "node_modules") it.disable_recursion_pending();
+            // A user's program for a release is test input, and must stay as it was written.
+            if (entry.path().filename() == "library" &&
+                entry.path().parent_path().parent_path() == root / "tests/compat")
+                it.disable_recursion_pending();
             if (entry.is_regular_file() && isText(entry.path().string())) {
                 files.push_back(read(entry.path(), root));
             }
