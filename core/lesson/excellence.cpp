@@ -84,11 +84,6 @@ bool mayBeFor020(const Lesson& lesson, const Observed& observed) {
 void checkTitle(const Observed::Asked& asked, Faults& faults) {
     const Ask& ask = *asked.ask;
     const bool isPrediction = ask.role == AskRole::predict;
-    faults.require(
-        !isPrediction || !standsInTitle(asked, asked.page->writtenId),
-        asked.page->place,
-        "the page's id gives away the answer in the address bar; "
-        "use an id that describes the situation");
     faults.require(!isPrediction || !standsInTitle(asked, asked.page->title),
                    ask.place,
                    "the page title gives away the answer; use a title that "
@@ -97,6 +92,11 @@ void checkTitle(const Observed::Asked& asked, Faults& faults) {
 
 void checkFairness(const Observed::Asked& asked, Faults& faults) {
     const Ask& ask = *asked.ask;
+    faults.require(ask.role != AskRole::predict ||
+                       !standsInTitle(asked, asked.page->writtenId),
+                   asked.page->place,
+                   "the page's id gives away the answer in the address bar; "
+                   "use an id that describes the situation");
     const std::string& value = asked.key.value;
     const std::size_t point = value.find('.');
     faults.require(

@@ -270,11 +270,12 @@ TEST_F(ReleasedData, ABookmarkOfAnUnknownScenarioIsReported) {
 TEST_F(ReleasedData, Version060ListsItsFilesIfTheyExist) {
     openHomeOf("0.6.0");
     EXPECT_THAT(window->settings().recentFiles(), ::testing::IsEmpty());
+    const QString savedFolder = window->settings().lectureFiles().value(0).section(u'/', 0, -3);
 
     const std::filesystem::path saved = sourceFolder() / "tests/compat/0.6.0";
     const QString folder = QString::fromStdString(saved.string());
     openHomeOf("0.6.0", QString::fromStdString(readFile(saved / "home/lockstep.ini"))
-                            .replace(u"/home/student"_s, folder)
+                            .replace(savedFolder, folder)
                             .toStdString());
     const QStringList files = window->settings().recentFiles();
     EXPECT_EQ(files.size(), 6);
