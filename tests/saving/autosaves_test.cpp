@@ -236,9 +236,6 @@ TEST_F(Autosaves, EveryDamagedAutosaveIsKeptAsideAndReported) {
         EXPECT_THAT(formats, Contains("# lockstep " + kind + " 1"));
 
     open();
-    QString reports;
-    QObject::connect(&session(), &window::Session::savedFileReported, window.get(),
-                     [&](const QString& line) { reports += line + u'\n'; });
     window->lastRuns().begin({});
     window->author().offerRecovery();
     window->goHome();
@@ -246,7 +243,10 @@ TEST_F(Autosaves, EveryDamagedAutosaveIsKeptAsideAndReported) {
     ASSERT_EQ(window->lessonPanel().openLesson(u"raft/election"_s), QString());
     compare("balance");
     session().savedFiles()->finish();
-    EXPECT_THAT(banner(), HasSubstr("damaged"));
+    settle();
+    QString reports;
+    for (const auto* row : window->banner().findChildren<window::BannerRow*>())
+        if (row->isVisible()) reports += row->text() + u'\n';
     for (const QString& path : damaged) {
         const QFileInfo file(path);
         const QStringList copies = file.dir().entryList({file.fileName() + u".damaged-*"_s});
