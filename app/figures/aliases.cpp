@@ -61,6 +61,7 @@ constexpr ItemAlias mergers[] = {
     {"next", {"clients"}},
     {"users", {"clients"}},
     {"score/*", {"server/$1"}},
+    {"omitted/more server/*", {"decision"}},
     {"scores", {"decision"}},
     {"paid", {"decision"}},
     {"decision/*", {"decision"}},
@@ -142,6 +143,7 @@ constexpr ItemAlias mergers[] = {
     // scale
     {"job/*", {"queue/tray/more", "queue/*/more", "done"}},
     {"worker/*", {"pool"}},
+    {"breakdown", {"summary"}},
     {"slot/*", {"worker/$1", "pool"}},
     {"timeline/*", {"omitted/other job/*"}},
     {"omitted/other job/*", {"omitted/other job/*", "timeline"}},

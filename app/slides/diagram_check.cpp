@@ -239,8 +239,13 @@ private:
         view.callouts.clear();
         const drawing::Figure whole = buildFigure(*topic_, run_->moment(), view);
         std::vector<std::string> keys;
-        for (const drawing::Mark& mark : whole.marks)
-            if (mark.role != drawing::Role::decoration) keys.push_back(mark.id.key());
+        // Links come last, because there are many and few lessons point at one.
+        for (const bool isLink : {false, true}) {
+            for (const drawing::Mark& mark : whole.marks)
+                if (mark.role != drawing::Role::decoration &&
+                    (mark.role == drawing::Role::link) == isLink)
+                    keys.push_back(mark.id.key());
+        }
         for (const Reference& item : items)
             lookFor(item, true, figures::findItem(whole, item.name) != nullptr, keys);
     }

@@ -148,7 +148,7 @@ TEST(AskedFacts, TakeTheMarksThatRestateThemAlong) {
     const Case cases[] = {
         {election, electS1, "leaders", "leader\n"},
         {election, electS1, "leaders", "elected"},
-        {"topic breaker\ntrip count-window 4\n", "fail\nsucceed\n", "rate", "50%"},
+        {"topic breaker\ntrip count-window 4\n", "fail\nsucceed\n", "rate", "(50%)"},
         {"topic breaker\nservers a b\nscope host\ntrip consecutive 1\n", "fail\n", "state.a",
          "Breaker for a"},
         {"topic ring\n", "lookup k1\nlookup k1\n", "count(lookups.* > 0)", "2 lookups"},

@@ -26,10 +26,9 @@ inline const figures::TopicFigures& diagramsOf(const Timeline& run) {
     return *diagrams().find(run.topic().info().id);
 }
 
-// As the window draws it, which omits the panels that would make the text too small.
+// As the window draws it beside a lesson.
 inline drawing::Figure drawStop(const lesson::Stop& stop) {
     figures::View view = lessonView();
-    view.minScale = 1;
     slides::applyLessonView(view, stop.view, stop.run->topic().info());
     return buildFigure(diagramsOf(*stop.run), momentOf(stop), view);
 }

@@ -29,11 +29,12 @@ lesson::Lesson lessonOf(const std::string& text) {
     return reading.lesson;
 }
 
-// The diagram checks must find no errors, even with --strict.
-std::vector<std::string> warningsAbout(const lesson::Lesson& lesson) {
+// The diagram checks must find no errors.
+std::vector<std::string> warningsAbout(const lesson::Lesson& lesson, bool strict = false) {
     lesson::Faults errors;
     lesson::Faults warnings;
-    slides::checkOptions(true, topics(), diagrams(), false).checkDiagrams(lesson, errors, warnings);
+    slides::checkOptions(strict, topics(), diagrams(), false)
+        .checkDiagrams(lesson, errors, warnings);
     EXPECT_THAT(messagesOf(errors.sorted()), IsEmpty());
     return messagesOf(warnings.sorted());
 }
@@ -109,6 +110,7 @@ TEST(MissingItems, AreWarningsInLessonsAndLecturesAndKeepTheirCallouts) {
             HasSubstr("13: the diagram has no item 'crown/S1'"),
             HasSubstr("15: the diagram has no item 'throne/S1'"));
         EXPECT_THAT(warningsAbout(lesson), expected);
+        EXPECT_THAT(warningsAbout(lesson, true), expected);
         EXPECT_THAT(messagesOf(slides::missingNames(lesson, topics(), diagrams())), expected);
         EXPECT_TRUE(hasCallout(drawFirstStop(lesson), "Look here"));
     }

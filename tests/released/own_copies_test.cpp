@@ -122,13 +122,19 @@ void expectLegibleSlides(const std::vector<lesson::Stop>& stops) {
     const std::vector<slides::Slide> all = slides::slidesOf(stops);
     slides::Renderer renderer(diagrams(), {.size = drawing::slideSize, .isSlide = true});
     renderer.prepare(all);
-    const slides::Placement placement = slides::standardPlacement(drawing::slideSize);
+    const auto problemsOf = [&](const slides::Slide& slide, const slides::Placement& placement) {
+        return legibilityProblems(
+            scaled(renderer.drawDiagram(slide, placement).figure, placement.diagramScale()),
+            slides::minLabelPoints / drawing::pointsPerPixel);
+    };
+    // The placement that an export chooses is never worse than the standard one, but slow to find.
+    std::vector<slides::Slide> arranged;
     for (std::size_t i = 0; i < all.size(); ++i) {
-        if (!all[i].hasDiagram()) continue;
-        const drawing::Figure figure =
-            scaled(renderer.drawDiagram(all[i], placement).figure, placement.diagramScale());
-        EXPECT_THAT(legibilityProblems(figure, slides::minLabelPoints / drawing::pointsPerPixel),
-                    IsEmpty())
+        if (!all[i].hasDiagram() ||
+            problemsOf(all[i], slides::standardPlacement(drawing::slideSize)).empty())
+            continue;
+        if (arranged.empty()) arranged = renderer.arrange(all, {});
+        EXPECT_THAT(problemsOf(arranged[i], *arranged[i].placement), IsEmpty())
             << "slide " << i + 1;
     }
 }

@@ -35,6 +35,9 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
                     shortTime(moment.time)};
     if (world.hasShards()) {
         diagram.panels.push_back(ordersPanel(moment, view));
+        // A slide has no room for both pipelines, even if its lesson names no panels.
+        if (!view.isOpenEnded && !view.isProjected && !view.isLane)
+            diagram.panels.back().kind = PanelKind::optional;
         diagram.panels.push_back(dashboardPanel(moment, view));
     } else if (world.clients.settings.arrivals) {
         diagram.panels.push_back(loadPanel(world, view));
