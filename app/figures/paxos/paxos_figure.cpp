@@ -92,6 +92,11 @@ Diagram paxosDiagram(const Moment& moment, const ViewState& view) {
     }
     panels.push_back(phasesPanel(world, extent, *attempts, view));
     panels.push_back(observerPanel(moment, extent, view));
+    // Below a taller cluster, the observer would make a slide's text too small.
+    constexpr double maxClusterHeight = 325;
+    if (!view.isFrame && !view.isOpenEnded &&
+        panels[0].placements[0].minimum.height > maxClusterHeight)
+        panels.back().kind = PanelKind::optional;
     panels.push_back(
         view.isFrame ? sequencePanel("ballots",
                                      readStory(moment, 0, sequenceStyle(), view.edits.get()), view)
