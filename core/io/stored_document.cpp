@@ -4,12 +4,12 @@
 #include <fmt/format.h>
 
 #include <cstdint>
-#include <functional>
 #include <system_error>
 #include <utility>
 
 #include "base/message.h"
 #include "io/read_file.h"
+#include "kernel/hash.h"
 
 namespace lockstep::io {
 
@@ -41,8 +41,7 @@ StoredDocument::StoredDocument(std::filesystem::path file,
 
 // The name follows from the bytes, so two windows make only one copy.
 std::filesystem::path StoredDocument::copyPath() const {
-    const auto hash =
-        static_cast<std::uint32_t>(std::hash<std::string>()(bytes_));
+    const auto hash = static_cast<std::uint32_t>(Digest().add(bytes_).value());
     return fmt::format("{}{}{:08x}", file_.string(),
                        isDamaged() ? damagedCopyMark : newerCopyMark, hash);
 }

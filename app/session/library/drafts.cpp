@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
+#include <chrono>
 #include <map>
-#include <random>
 
 #include "io/record_file.h"
 #include "io/stored_document.h"
@@ -16,10 +16,14 @@ namespace {
 
 constexpr std::string_view draftLineStart = "# draft\t";
 
-std::filesystem::path newDraftFile(const DraftFolder& drafts) {
-    std::random_device random;
-    return drafts.folder / fmt::format("{}-{:08x}{:08x}{}", drafts.format->id, random(), random(),
-                                       drafts.extension);
+// The clock keeps two windows from choosing the same name before either has written its file.
+std::filesystem::path newDraftFile(const DraftFolder& drafts, const std::string& title) {
+    const auto now = std::chrono::system_clock::now().time_since_epoch().count();
+    for (Digest name = Digest().add(title).add(static_cast<std::uint64_t>(now));; name.add(1)) {
+        std::filesystem::path file = drafts.folder / fmt::format("{}-{:016x}{}", drafts.format->id,
+                                                                 name.value(), drafts.extension);
+        if (!drafts.files->exists(file)) return file;
+    }
 }
 
 }  // namespace
@@ -72,7 +76,7 @@ std::optional<Draft> DraftFolder::findLatest(const std::string& origin) const {
 }
 
 void DraftWriter::save(const std::string& title, const std::string& origin, Text text) {
-    if (own_.empty()) own_ = newDraftFile(folder_);
+    if (own_.empty()) own_ = newDraftFile(folder_, title);
     io::SavedFiles::SlowWrite write;
     write.produce = [header = io::encodeRecords({{"# draft", title, origin}}),
                      text = std::move(text)](const std::string& previous) {
