@@ -115,7 +115,9 @@ TEST(LessonExcellence, AQuestionIsFair) {
             election);
     };
     const auto told = [](const char* words) { return Contains(HasSubstr(words)); };
-    const std::string who = asking("click", "leaders");
+    // Without takeaways, it could be a lesson for 0.2.0, whose titles only get a warning.
+    const std::string who =
+        without(asking("click", "leaders"), "minutes: 5", "minutes: 5\nremember: [a, b, c]");
     EXPECT_THAT(faultsOfChecking(without(who, "A page", "S1 wins"), true), told("page title"));
     EXPECT_THAT(faultsOfChecking(without(who, "A page", "S12 wins"), true),
                 Not(told("page title")));
