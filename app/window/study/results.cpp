@@ -22,7 +22,8 @@ void addResultText(QWidget& parent, const std::string& words, const char* role) 
 QLayout* addButtonRow(QWidget& parent, const Look& look) {
     auto* row = new QWidget(&parent);
     parent.layout()->addWidget(row);
-    return new LessonFlowLayout(row, look.pixels(8));
+    row->setLayout(new LessonFlowLayout(nullptr, look.pixels(8)));
+    return row->layout();
 }
 
 QWidget* makeProblemCard(const session::ProblemRow& listed, const Look& look,
