@@ -95,23 +95,43 @@ void expectFairQuestion(const drawing::Figure& figure, const lesson::Stop& answe
             EXPECT_FALSE(facts.contains(std::string(fact))) << mark.id.key() << " reveals " << fact;
 }
 
-void expectEmphasisAndNoAnswers(const std::vector<lesson::Stop>& stops) {
+// What a student sees at a stop. Emphasis belongs to the topic's own diagram, which a sheet may
+// cover, and a slide merges the feedback with the text after it.
+std::vector<lesson::Stop> emphasizedViews(const lesson::Lesson& lesson, lesson::Stop stop) {
+    stop.view.work = nullptr;
+    std::vector<lesson::Stop> views{stop};
+    const lesson::Page& page = lesson.pages[stop.page];
+    for (std::size_t piece = 0; stop.key && piece < page.pieces.size(); ++piece) {
+        const lesson::Ask* ask = lesson::askAt(page, piece);
+        if (!ask || ask->place != stop.ask->place) continue;
+        const lesson::View feedback = viewOfFeedback(lesson, stop.page, piece);
+        if (feedback.panels != stop.view.panels || feedback.emphasis != stop.view.emphasis)
+            views.emplace_back(stop).view = feedback;
+    }
+    std::erase_if(views, [](const lesson::Stop& one) {
+        return !showsDiagram(one.view.layout) || one.view.emphasis.empty();
+    });
+    return views;
+}
+
+void expectEmphasisAndNoAnswers(const lesson::Lesson& lesson,
+                                const std::vector<lesson::Stop>& stops) {
     // A highlight may begin before its item appears, so one stop with it is enough.
     std::map<std::pair<int, std::string>, bool> highlights;
     for (auto stop = stops.begin(); stop != stops.end(); ++stop) {
-        const bool isQuestion = stop->kind == lesson::Stop::Kind::question;
-        if (!showsDiagram(stop->view.layout) || (!isQuestion && stop->view.emphasis.empty()))
-            continue;
         SCOPED_TRACE("stop " + std::to_string(stop - stops.begin() + 1));
-        const drawing::Figure figure = drawStop(*stop);
-        for (const lesson::Reference& item : stop->view.emphasis.highlights)
-            highlights[{item.place.line, item.name}] |= isHighlighted(figure, item.name);
-        for (const lesson::Callout& callout : stop->view.emphasis.callouts)
-            EXPECT_TRUE(hasCallout(figure, callout.text)) << callout.text;
-        if (!isQuestion) continue;
+        for (const lesson::Stop& shown : emphasizedViews(lesson, *stop)) {
+            const drawing::Figure figure = drawStop(shown);
+            for (const lesson::Reference& item : shown.view.emphasis.highlights)
+                highlights[{item.place.line, item.name}] |= isHighlighted(figure, item.name);
+            for (const lesson::Callout& callout : shown.view.emphasis.callouts)
+                EXPECT_TRUE(hasCallout(figure, callout.text)) << callout.text;
+        }
+        if (stop->kind != lesson::Stop::Kind::question || !showsDiagram(stop->view.layout))
+            continue;
         const auto answered = std::find_if(stop, stops.end(), [](auto& one) { return one.key; });
         ASSERT_NE(answered, stops.end());
-        expectFairQuestion(figure, *answered);
+        expectFairQuestion(drawStop(*stop), *answered);
     }
     for (const auto& [item, isDrawn] : highlights)
         EXPECT_TRUE(isDrawn) << "line " << item.first << " highlights " << item.second;
@@ -155,7 +175,7 @@ void expectWorkingLesson(const std::string& name, const std::string& text) {
     std::vector<Fault> errors;
     const std::vector<lesson::Stop> stops = lesson::stopsOf(lesson, topics(), errors);
     ASSERT_THAT(messagesOf(errors), IsEmpty());
-    expectEmphasisAndNoAnswers(stops);
+    expectEmphasisAndNoAnswers(lesson, stops);
     if (std::all_of(lesson.pages.begin(), lesson.pages.end(),
                     [](const lesson::Page& page) { return page.views.empty(); }))
         expectLegibleSlides(stops);
