@@ -5,6 +5,7 @@
 
 #include "builder/compose.h"
 #include "builder/document_file.h"
+#include "builder/frame_panels.h"
 #include "builder/renaming.h"
 #include "drawing/bounds.h"
 #include "figures/header_edits.h"
@@ -30,10 +31,11 @@ const figures::TopicFigures& figuresOfRun(const Document& document) {
 }
 
 // Everything that the panel paints, at its preferred size.
-std::vector<drawing::Mark> paintedPanel(const std::string& script, const std::string& name,
+std::vector<drawing::Mark> paintedPanel(const std::string& script, const std::string& listed,
                                         bool isBlank) {
-    const Document document = endOfScript(script, name);
+    const Document document = endOfScript(script, listed);
     if (!document.run) return {};
+    const std::string name = framePanelName(document, listed);
     lesson::moveTo(*document.run, document.frames.front().at);
     const Moment moment = document.run->moment();
     const figures::ViewState view{.isFrame = true, .isBlank = isBlank, .framePanels = {name}};
