@@ -255,6 +255,7 @@ TEST_F(Presenting, ToolsLeaveTheDiagramAloneAndTheSlideCanBeCopied) {
     EXPECT_FALSE(wall().question().geometry().intersects(wall().view().geometry()));
     for (const Qt::Key key : {Qt::Key_Q, Qt::Key_G, Qt::Key_Escape}) {
         press(key);
+        wall().hideMessage();  // a notice has a row of its own
         settle();
         EXPECT_EQ(wall().view().geometry(), diagram);
         EXPECT_EQ(wall().words().chart().marks.empty(), key != Qt::Key_G);
