@@ -64,7 +64,10 @@ PresentationWindow::PresentationWindow(Session& session, const Look& windowLook,
     sheets_ = std::make_unique<Sheets>(look_, this);
     build(asker);
     numbers_ = std::make_unique<slides::NumberInput>(*words_, *player_, asker, session_.run());
-    numbers_->promptChanged.subscribe([this] { showPrompt(); });
+    numbers_->promptChanged.subscribe([this] {
+        if (numbers_->isTyping()) hideMessage();
+        showPrompt();
+    });
     connect(words_, &PresentationText::pageTurned, this,
             &PresentationWindow::outlineSelectedChoice);
     menuMargin_ = std::make_unique<MenuMargin>(*this, session_, [this](int menuWidth) {
