@@ -417,6 +417,8 @@ TEST_F(LessonPanelTest, TwoWindowsKeepEachOthersAnswers) {
     // This window has read the file before the other one wrote to it.
     answerWithServer(u"S3"_s);
     finishWatching();
+    otherSession.savedFiles()->finish();
+    session_.savedFiles()->finish();
     const auto answers = kept(u"raft/election"_s).answers;
     ASSERT_EQ(answers.size(), 2U);
     EXPECT_EQ(answers.begin()->second.state, AnswerState::right);

@@ -49,8 +49,8 @@ test('two tabs that edit one comparison each keep their version', async ({ page,
     await button(other, 'Close lane B').click();
     await page.close();
     await button(other, 'Ready-made comparisons').click();
-    await other.getByRole('menuitem', { name: 'Your comparisons' }).click();
-    await expect(other.getByRole('menuitem', { name: / vs\. / })).toHaveCount(2);
+    await button(other, 'Your comparisons…').click();
+    await expect(button(other, /^Load balancing: .* vs\. /)).toHaveCount(2);
 });
 
 for (const [kind, key, damaged, link] of [
