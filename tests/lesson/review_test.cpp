@@ -37,7 +37,9 @@ TEST(LessonReview, IsKeptInAFile) {
     EXPECT_THAT(loadReview(ProgressStore(folder)).missed(), IsEmpty());
     const std::string saved = savedReview("20003 1");
     saveReview(ProgressStore(folder), Review::read(saved));
-    EXPECT_EQ(loadReview(ProgressStore(folder)).text(), saved);
+    // Saving adds the questions, as an import does, and not the other device's daily count.
+    EXPECT_EQ(loadReview(ProgressStore(folder)).text(),
+              "lockstep review 1\nasked 0 0\n" + saved.substr(saved.find("lesson ")));
     fs::remove_all(folder);
     EXPECT_THAT(Review::read("lockstep review 9\nlesson x\n").missed(), IsEmpty());
     EXPECT_THAT(Review::read("lockstep review 1\nmissed 1 2 M3\nnonsense\n").missed(), IsEmpty());

@@ -199,5 +199,5 @@ test('a missing item is a warning, and its callout keeps its text', async ({ pag
     await expect(page.locator('.notice')).toContainText(
         "crowns.md:10:10: warning: the diagram has no item 'crown/S1'",
     );
-    await expect(page.locator('svg').getByText('Look here', { exact: true })).toBeVisible();
+    await expect(page.locator('svg text').getByText('Look here', { exact: true })).toBeVisible();
 });
