@@ -107,6 +107,8 @@ private:
         av_opt_set(codec_->priv_data, "preset", "veryfast", 0);
         av_opt_set(codec_->priv_data, "tune", "animation", 0);
         av_opt_set(codec_->priv_data, "crf", "18", 0);
+        // Otherwise, two exports of one video can differ on a processor with AVX-512.
+        av_opt_set(codec_->priv_data, "x264-params", "cpu-independent=1", 0);
         return avcodec_open2(codec_.get(), codec, nullptr) >= 0;
     }
 
