@@ -28,8 +28,9 @@ export function writePreference(name: string, value: string): void {
     }
 }
 
+/** Practice counts once it has an answer, which is also saved with its skill. */
 export function hasSavedProgress(): boolean {
-    return itemNames(PREFIX).some((name) => !name.startsWith('comparison-'));
+    return itemNames(PREFIX).some((name) => !/^(comparison-|practice)/.test(name));
 }
 
 function isStorageBlocked(): boolean {
