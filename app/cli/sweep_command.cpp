@@ -194,7 +194,7 @@ private:
             setChange(saved.lanes.front().changes, {options_.setting, options_.values.front()});
             setChange(saved.lanes.back().changes, {options_.setting, options_.values.back()});
         }
-        return writeExperimentFile(saved);
+        return writeExperiment(saved);
     }
 
     // Empty unless there are several.
