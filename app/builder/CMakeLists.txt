@@ -27,6 +27,7 @@ add_library(lockstep_builder STATIC
     timeline_figure.cpp
     timeline_layout.cpp
     compose.cpp
+    crowding.cpp
     forks.cpp
     frame_grid.cpp
     frame_panels.cpp

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "builder/callout_list.h"
+#include "builder/crowding.h"
 #include "builder/forks.h"
 #include "builder/frame_panels.h"
 #include "builder/frame_text.h"
@@ -57,6 +58,16 @@ void growToFit(std::vector<figures::Placement>& shared, const figures::Panel& pa
         shared[i].minimum = larger(shared[i].minimum, own.minimum);
         shared[i].preferred = larger(larger(shared[i].preferred, own.preferred), own.minimum);
     }
+}
+
+GridNeeds withSmallerMinimums(GridNeeds needs, Size share) {
+    for (std::vector<figures::Placement>& alternatives : needs.panels) {
+        for (figures::Placement& placement : alternatives) {
+            placement.minimum.width *= share.width;
+            placement.minimum.height *= share.height;
+        }
+    }
+    return needs;
 }
 
 std::vector<drawing::Part> gutterParts(const figures::Panel& panel) {
@@ -114,6 +125,27 @@ public:
         };
         grid_ = chooseGrid(needs_, limits_);
         calloutsFit_ = true;
+    }
+
+    // A panel's minimum size allows for any state, but these frames may need less. If the text is
+    // too small, this takes the first tighter layout in which it is legible and nothing collides.
+    Composition tightenIfTooSmall(Composition roomy) {
+        if (grid_.scale >= limits_.minScale) return roomy;
+        constexpr Size shares[] = {{0.9, 1},    {1, 0.85},   {0.9, 0.85}, {0.8, 1},
+                                   {1, 0.7},    {0.8, 0.85}, {0.7, 1},    {0.8, 0.7},
+                                   {0.7, 0.85}, {0.7, 0.7},  {0.6, 0.85}, {0.6, 0.7}};
+        const FrameGrid roomyGrid = grid_;
+        const bool fitted = calloutsFit_;
+        for (const Size share : shares) {
+            grid_ = chooseGrid(withSmallerMinimums(needs_, share), limits_);
+            if (grid_.scale < limits_.minScale) continue;
+            calloutsFit_ = true;
+            Composition tight = draw(false);
+            if (calloutsFit_ && !isCrowded(tight, roomy)) return tight;
+        }
+        grid_ = roomyGrid;
+        calloutsFit_ = fitted;
+        return roomy;
     }
 
     // Before scaling.
@@ -403,6 +435,8 @@ Composition compose(const Document& document, const figures::TopicFigures& topic
         composer.reserveSpaceForCallouts();
         result = composer.draw(false);
     }
+    // A worksheet's blanks need the space that they were given.
+    if (!document.isWorksheet) result = composer.tightenIfTooSmall(std::move(result));
     Rect painted = paintedBy(result.figure);
     if (document.isWorksheet) {
         Composition worksheet = composer.draw(true);

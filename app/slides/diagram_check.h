@@ -7,8 +7,8 @@
 
 namespace lockstep::slides {
 
-// The panels, items and facts that a lesson names and its diagrams lack, for whoever shows or
-// exports it without a full check. Empty if the lesson does not play.
+// A warning for each panel, item or fact that a lesson names but its diagrams lack. This is faster
+// than a full check, so it runs before a lesson is shown or exported. Empty if it does not play.
 std::vector<Fault> missingNames(const lesson::Lesson& lesson, const Catalog& catalog,
                                 const figures::FigureCatalog& figures);
 

@@ -7,6 +7,9 @@
 
 namespace lockstep::slides {
 
+// If a lesson names no panels, the window leaves out optional ones to keep its text at 11 px.
+inline constexpr double lessonMinScale = 1 / figures::screenScale;
+
 // The names in the topic's fact table that a pattern can mean: "SERVER.role" for "S1.role".
 std::vector<std::string> factNames(const std::string& pattern, const TopicInfo& topic);
 

@@ -2,17 +2,18 @@
 #include "autosave_measures.h"
 
 #include <QElapsedTimer>
-#include <QTest>
+#include <QTemporaryDir>
 #include <algorithm>
 
 #include "builder/gallery.h"
+#include "session/compare/compare_controller.h"
+#include "session/compare/comparison_drafts.h"
 #include "session/study/set_store.h"
 #include "session/study/skill_log.h"
 #include "window/author/author.h"
 #include "window/author/editor.h"
 #include "window/builder/builder_page.h"
 #include "window/builder/figure_screens.h"
-#include "window/compare/compare_mode.h"
 #include "window/lesson/panel.h"
 #include "window/main_window.h"
 #include "window/runs/last_runs.h"
@@ -83,10 +84,14 @@ void timeDocuments(window::MainWindow& window, AutosaveTimer& timer) {
     timer.addRow("each figure of the gallery");
 
     window.startTopic(*window.catalog().find("balance"), false);
-    window.compareMode().enter();
-    session::CompareController& comparison = window.compareMode().controller();
-    // This edit reruns nothing, but the time includes updating the page.
+    // A controller without a page, so that the time does not include drawing the lanes again.
+    const QTemporaryDir folder;
+    session::CompareController comparison(window.catalog());
+    comparison.autosaveIn(
+        session::comparisonDrafts(*window.session().savedFiles(), folder.path().toStdWString()));
+    comparison.openRun(window.session().timeline());
     timer.repeat([](int) {}, [&] { comparison.edit([](auto& next) { next.description += '!'; }); });
+    window.session().savedFiles()->finish();
     timer.addRow("a comparison");
 }
 

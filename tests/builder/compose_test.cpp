@@ -5,11 +5,13 @@
 
 #include <set>
 
+#include "builder/crowding.h"
 #include "builder/document_file.h"
 #include "builder/forks.h"
 #include "builder/gallery.h"
 #include "drawing/bounds.h"
 #include "drawing/legibility.h"
+#include "lesson/sandbox.h"
 
 namespace lockstep::builder::compose_test {
 namespace {
@@ -44,6 +46,33 @@ std::vector<std::string> textsIn(const drawing::Figure& figure) {
 }
 
 Document figureEight() { return parse(findFigure("raft/figure-8-logs")->text); }
+
+// In 0.5.0, this figure had 16 pt text. Its panel has since got a larger minimum size.
+TEST(Compose, FramesGiveUpUnusedSpaceBeforeTheirTextGetsTooSmall) {
+    const Composition result = draw(
+        parse("---\npanels: [cluster]\nframes:\n  - at: start\n  - at: end\n---\n" +
+              lesson::builtInSandbox("maelstrom").scenarios.front().script.text + "run 300 ms\n"));
+    EXPECT_GE(std::round(result.smallestPoints), presetFor(slides::Use::slide).minPoints);
+    EXPECT_EQ(result.warning, "");
+    EXPECT_THAT(legibilityProblems(result.figure, 0), IsEmpty());
+}
+
+TEST(Compose, ALayoutIsCrowdedIfItAddsACollisionOrDropsText) {
+    const Composition roomy = draw(parse("---\nframes:\n  - at: end\n---\ntopic raft\n"));
+    EXPECT_FALSE(isCrowded(roomy, roomy));
+    const auto serversOf = [](Composition& layout) {
+        std::vector<drawing::Mark*> servers;
+        for (drawing::Mark& mark : layout.figure.marks)
+            if (mark.role == drawing::Role::node) servers.push_back(&mark);
+        return servers;
+    };
+    Composition colliding = roomy;
+    serversOf(colliding).at(0)->place = serversOf(colliding).at(1)->place;
+    EXPECT_TRUE(isCrowded(colliding, roomy));
+    Composition incomplete = roomy;
+    serversOf(incomplete).at(0)->parts.clear();
+    EXPECT_TRUE(isCrowded(incomplete, roomy));
+}
 
 TEST(Compose, ASingleFrameHasItsHeadingButNoLabel) {
     Document document = parse("---\nframes:\n  - at: end\n    heading: Mine\n---\ntopic raft\n");

@@ -30,6 +30,7 @@ inline const figures::TopicFigures& diagramsOf(const Timeline& run) {
 inline drawing::Figure drawStop(const lesson::Stop& stop) {
     figures::View view = lessonView();
     slides::applyLessonView(view, stop.view, stop.run->topic().info());
+    if (view.panels.empty()) view.minScale = slides::lessonMinScale;
     return buildFigure(diagramsOf(*stop.run), momentOf(stop), view);
 }
 

@@ -138,7 +138,14 @@ void expectEmphasisAndNoAnswers(const lesson::Lesson& lesson,
 }
 
 // --strict measures the text only if a lesson has view blocks, and the oldest ones have none.
-void expectLegibleSlides(const std::vector<lesson::Stop>& stops) {
+void expectLegibleDiagrams(const std::vector<lesson::Stop>& stops) {
+    for (const lesson::Stop& stop : stops) {
+        if (!stop.run || !showsDiagram(stop.view.layout)) continue;
+        EXPECT_THAT(
+            legibilityProblems(drawStop(stop), drawing::size::small * slides::lessonMinScale),
+            IsEmpty())
+            << "page " << stop.page + 1;
+    }
     const std::vector<slides::Slide> all = slides::slidesOf(stops);
     slides::Renderer renderer(diagrams(), {.size = drawing::slideSize, .isSlide = true});
     renderer.prepare(all);
@@ -178,7 +185,7 @@ void expectWorkingLesson(const std::string& name, const std::string& text) {
     expectEmphasisAndNoAnswers(lesson, stops);
     if (std::all_of(lesson.pages.begin(), lesson.pages.end(),
                     [](const lesson::Page& page) { return page.views.empty(); }))
-        expectLegibleSlides(stops);
+        expectLegibleDiagrams(stops);
 }
 
 void expectWorkingFigure(const std::string& text) {

@@ -311,7 +311,7 @@ TEST_F(UnfinishedWork, OnAFullDiskEverythingStaysInMemoryUntilItCanBeWritten) {
     EXPECT_EQ(app->shelf.startedLessons().size(), 1U);
     EXPECT_FALSE(onDisk().hasWork());
 
-    EXPECT_EQ(app->shelf.retrySaving(), "");
+    EXPECT_FALSE(app->shelf.files().flush());
     relaunch();
     EXPECT_THAT(app->cells(), ElementsAre("3", ""));
     EXPECT_EQ(onDisk().attemptsAt({numberPage, 0}).count, 1U);
@@ -326,7 +326,7 @@ TEST_F(UnfinishedWork, ARetryKeepsWhatAnotherWindowSavedInTheMeantime) {
         answerNumber(*app, "5");
         app->lessons.openPage(cellsPage);
         app->page.setValue(0, "3");
-        error = app->shelf.retrySaving();
+        if (const auto failure = app->shelf.files().flush()) error = failure->message();
     }
     EXPECT_THAT(error, HasSubstr("cannot be written"));
     const auto other = launch();
@@ -335,7 +335,7 @@ TEST_F(UnfinishedWork, ARetryKeepsWhatAnotherWindowSavedInTheMeantime) {
     other->lessons.openPage(goalPage);
     ASSERT_EQ(other->simulation.run.act("crash S1"), "");
 
-    EXPECT_EQ(app->shelf.retrySaving(), "");
+    EXPECT_FALSE(app->shelf.files().flush());
     EXPECT_EQ(onDisk().answers.size(), 2U);
     relaunch();
     app->lessons.openPage(cellsPage);

@@ -403,11 +403,6 @@ std::string LessonShelf::keep(const ShelfLesson& lesson, lesson::Progress& befor
     return error;
 }
 
-std::string LessonShelf::retrySaving() const {
-    const auto failure = files().flush();
-    return failure ? failure->message() : std::string();
-}
-
 WayOn findWayOn(const LessonShelf& shelf, const ShelfLessons& lessons) {
     std::vector<lesson::Progress> progress;
     std::optional<std::pair<std::filesystem::file_time_type, std::size_t>> latest;

@@ -118,15 +118,13 @@ public:
     const lesson::ProgressStore& store() const { return store_; }
     const std::filesystem::path& progressFolder() const { return store_.folder(); }
     io::SavedFiles& files() const { return store_.files(); }
-    // Writes whatever is still in memory, and waits. Returns an error if that fails.
-    std::string retrySaving() const;
     // True once the lesson has been opened.
     bool hasProgress(const std::string& id) const;
     lesson::Progress progressOf(const ShelfLesson& lesson) const;
     std::filesystem::file_time_type lastOpened(const ShelfLesson& lesson) const;
     // Saves what has changed since `before`, merged with what another window saved meanwhile. Both
     // arguments then hold the saved state. If the write fails, it returns an error message, and the
-    // progress stays in memory until retrySaving() succeeds.
+    // progress stays in memory until files().flush() succeeds.
     std::string keep(const ShelfLesson& lesson, lesson::Progress& before,
                      lesson::Progress& progress) const;
 

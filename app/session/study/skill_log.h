@@ -24,7 +24,7 @@ extern const io::DocumentFormat skillFormat;
 std::vector<practice::Evidence> loadEvidence(const LessonShelf& shelf, const std::string& skill,
                                              lesson::Day today);
 bool hasEvidence(const LessonShelf& shelf, const std::string& skill);
-// Leaves out the answers that the file has already. LessonShelf::retrySaving() reports a failure.
+// Leaves out the answers that the file has already. SavedFiles::failure() reports a failure.
 void appendEvidence(const LessonShelf& shelf, const std::string& skill,
                     const std::vector<practice::Evidence>& answers, lesson::Day today);
 
