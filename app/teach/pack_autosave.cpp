@@ -62,8 +62,25 @@ std::vector<lesson::LessonFile> readAddedFiles(const io::Record& record) {
 PackAutosave::PackAutosave(io::SavedFiles& files, std::filesystem::path folder)
     : files_(files), folder_(std::move(folder)) {}
 
-std::filesystem::path PackAutosave::fileFor(const std::string& location) const {
-    return folder_ / (packAutosavePrefix + std::to_string(Digest().add(location).value()) + ".txt");
+std::string PackAutosave::prefixFor(const std::string& location) {
+    return packAutosavePrefix + std::to_string(Digest().add(location).value()) + '.';
+}
+
+std::filesystem::path PackAutosave::latestFileFor(const std::string& location) const {
+    std::filesystem::path latest;
+    for (const std::filesystem::path& file : files_.list(folder_)) {
+        if (file.filename().string().starts_with(prefixFor(location)) &&
+            (latest.empty() || files_.lastWritten(file) > files_.lastWritten(latest)))
+            latest = file;
+    }
+    return latest;
+}
+
+std::filesystem::path PackAutosave::unusedFileFor(const std::string& location) const {
+    std::filesystem::path file = folder_ / (prefixFor(location) + "txt");
+    for (int number = 2; files_.exists(file); ++number)
+        file = folder_ / (prefixFor(location) + std::to_string(number) + ".txt");
+    return file;
 }
 
 std::vector<PackAutosave::Entry> PackAutosave::list() const {
@@ -82,10 +99,13 @@ std::vector<PackAutosave::Entry> PackAutosave::list() const {
 }
 
 bool PackAutosave::restore(PackDraft& draft) {
-    const std::filesystem::path file = fileFor(draft.location());
-    const std::vector<io::Record> records = io::decodeRecords(files_.read(file, packDraftFormat));
+    const std::filesystem::path file = latestFileFor(draft.location());
+    if (file.empty()) return false;
+    const std::string contents = files_.read(file, packDraftFormat);
+    const std::vector<io::Record> records = io::decodeRecords(contents);
     if (records.size() < packHeaderRecords) return false;
     current_ = file;
+    contents_ = contents;
     const CourseSettings base = settingsOfRecord(records[1]);
     const CourseSettings edited = settingsOfRecord(records[2]);
     // Another program may have changed course.md. Saving reports a conflict with it.
@@ -113,13 +133,22 @@ void PackAutosave::save(const PackDraft& draft) {
         for (const lesson::LessonFile& glossary : own.glossaries)
             record.insert(record.end(), {glossary.name, glossary.pathInPack});
     }
-    if (fileFor(draft.location()) != current_) discard();
-    current_ = fileFor(draft.location());
-    files_.write(current_, packDraftFormat, io::encodeRecords(records));
+    const bool isOwn = current_.filename().string().starts_with(prefixFor(draft.location())) &&
+                       files_.read(current_, packDraftFormat) == contents_;
+    if (!isOwn) {
+        discard();
+        current_ = unusedFileFor(draft.location());
+    }
+    contents_ = io::encodeRecords(records);
+    files_.write(current_, packDraftFormat, contents_);
 }
 
 void PackAutosave::discard() {
-    if (!current_.empty()) files_.remove(std::exchange(current_, {}), packDraftFormat);
+    if (current_.empty()) return;
+    files_.update(std::exchange(current_, {}), packDraftFormat,
+                  [own = contents_](const std::string& contents) {
+                      return contents == own ? std::string() : contents;
+                  });
 }
 
 }  // namespace lockstep::teach

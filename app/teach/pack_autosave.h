@@ -25,16 +25,21 @@ public:
     std::vector<Entry> list() const;
     // Applies the autosaved changes to a pack that was just opened. False if there are none.
     bool restore(PackDraft& draft);
-    // Replaces what this object saved or restored before. An unmodified draft leaves nothing.
+    // Replaces what this object saved or restored before, unless another window has changed that
+    // since. An unmodified draft leaves nothing.
     void save(const PackDraft& draft);
     void discard();
 
 private:
-    std::filesystem::path fileFor(const std::string& location) const;
+    // Each window's version of a pack has its own file. Their names all begin with this.
+    static std::string prefixFor(const std::string& location);
+    std::filesystem::path latestFileFor(const std::string& location) const;
+    std::filesystem::path unusedFileFor(const std::string& location) const;
 
     io::SavedFiles& files_;
     std::filesystem::path folder_;
     std::filesystem::path current_;
+    std::string contents_;  // as this object last wrote or read them
 };
 
 }  // namespace lockstep::teach

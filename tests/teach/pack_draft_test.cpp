@@ -3,6 +3,7 @@
 
 #include "exporting/zip.h"
 #include "lesson/pack.h"
+#include "teach/pack_autosave.h"
 #include "teach/teacher_files.h"
 
 namespace lockstep::testing {
@@ -28,6 +29,25 @@ protected:
 
     teach::PackDraft draft;
 };
+
+TEST_F(PackEditing, TwoWindowsKeepTheirOwnAutosavesOfOnePack) {
+    io::SavedFiles files;
+    teach::PackAutosave first(files, path("autosaves"));
+    teach::PackAutosave second(files, path("autosaves"));
+    draft.settings.title = "Shared";
+    first.save(draft);
+    teach::PackDraft other;
+    ASSERT_TRUE(second.restore(other));
+    draft.settings.title = "First";
+    first.save(draft);
+    other.settings.title = "Second";
+    second.save(other);
+    EXPECT_EQ(first.list().size(), 2U);
+
+    first.discard();
+    ASSERT_EQ(first.list().size(), 1U);
+    EXPECT_EQ(first.list().front().title, "Second");
+}
 
 TEST_F(PackEditing, KeepsCommentsOtherFieldsLineEndingsAndTheId) {
     for (const bool isWindows : {false, true}) {

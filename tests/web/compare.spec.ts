@@ -75,6 +75,15 @@ test('the sandbox switches to Compare and back, and a reload keeps the compariso
 
     await button(page, 'Present').click();
     await expect(button(page, 'Close lane B')).toBeHidden();
+    for (const [forward, back] of [
+        ['ArrowRight', 'ArrowLeft'],
+        ['PageDown', 'PageUp'],
+    ] as const) {
+        await page.keyboard.press(forward);
+        await expect(button(page, 'Pause')).toBeVisible();
+        await page.keyboard.press(back);
+        await expect(button(page, 'Play')).toBeVisible();
+    }
     await page.keyboard.press('Escape');
     await button(page, 'Run').click();
     await expect(position(page)).toHaveText(step);

@@ -120,6 +120,23 @@ TEST_F(Comparing, PresentingHidesTheControlsUntilEscape) {
     EXPECT_EQ(window->look().choice(), before);
 }
 
+TEST_F(Comparing, EachPairOfClickerKeysPlaysAndRewindsAPresentation) {
+    key(Qt::Key_F5);
+    const std::pair<Qt::Key, Qt::Key> pairs[] = {{Qt::Key_Right, Qt::Key_Left},
+                                                 {Qt::Key_Down, Qt::Key_Up},
+                                                 {Qt::Key_PageDown, Qt::Key_PageUp},
+                                                 {Qt::Key_Space, Qt::Key_Backspace},
+                                                 {Qt::Key_Return, Qt::Key_Backspace}};
+    for (const auto& [forward, back] : pairs) {
+        controller().seek(1000);
+        QTest::keyClick(&page()->chart(), forward);
+        EXPECT_TRUE(controller().isPlaying()) << forward;
+        QTest::keyClick(&page()->chart(), back);
+        EXPECT_FALSE(controller().isPlaying()) << back;
+        EXPECT_EQ(controller().lanes().position(), 0) << back;
+    }
+}
+
 TEST_F(Comparing, ALinkHoldsTheWholeComparison) {
     const QString link = window::comparisonLink(u"http://localhost/#/learn"_s, controller().text());
     ASSERT_TRUE(link.startsWith(u"http://localhost/#/compare/"_s));

@@ -9,6 +9,7 @@
 #include "window/call_later.h"
 #include "window/commands.h"
 #include "window/runs/run_files.h"
+#include "window/widgets/clicker_keys.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -189,9 +190,29 @@ void CompareMode::setPresenting(bool isPresenting) {
     parts_.look.setChoice(choice);
     top->setWindowState(state);
     showLayout();
-    if (!isPresenting) return;
+    if (!isPresenting) return qApp->removeEventFilter(this);
+    qApp->installEventFilter(this);
     page_->chart().setFocus();
-    parts_.banner.inform(tr("Press Space to play, and Esc to stop presenting."));
+    parts_.banner.inform(tr("Press Right to play, Left to rewind, and Esc to stop presenting."));
+}
+
+bool CompareMode::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() != QEvent::KeyPress && event->type() != QEvent::ShortcutOverride)
+        return false;
+    const auto* receiver = qobject_cast<QWidget*>(watched);
+    if (!receiver || receiver->window() != parts_.pages.window()) return false;
+    const auto& key = *static_cast<QKeyEvent*>(event);
+    const std::string_view command = clickerCommandOf(key);
+    if (command.empty()) return false;
+    event->accept();  // so that no shortcut takes the key
+    if (event->type() == QEvent::ShortcutOverride || key.isAutoRepeat()) return true;
+    if (command == "forward" || command == "enter") {
+        controller_.togglePlay();
+    } else {
+        controller_.pause();
+        controller_.seek(0);
+    }
+    return true;
 }
 
 void CompareMode::showLayout() {

@@ -46,6 +46,10 @@ public:
 
     std::function<void()> onMakeFigure;
 
+protected:
+    // While presenting, a clicker's keys play the comparison or rewind it.
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
 private:
     void show();
     void buildPage();

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/presenting/wall_commands.h"
+#include "window/widgets/clicker_keys.h"
 
 #include <QAbstractSpinBox>
 #include <QApplication>
@@ -185,11 +186,9 @@ bool PresentationCommands::belongsToFocus(const QWidget& window, int key) const 
 bool PresentationCommands::takeClickerKey(const QWidget& receiver, const QKeyEvent& key) {
     if (!isInPresentation(receiver)) return false;
     if (key.key() == Qt::Key_Tab || key.key() == Qt::Key_Backtab) isTabbing_ = true;
-    const auto code = key.key() == Qt::Key_Enter ? Qt::Key_Return : static_cast<Qt::Key>(key.key());
-    const QKeySequence keys(QKeyCombination(key.modifiers() & ~Qt::KeypadModifier, code));
-    const std::string_view id = session::clickerCommand(keys.toString().toStdString());
+    const std::string_view id = clickerCommandOf(key);
     slides::NumberInput& numbers = audience_.numbers();
-    if (id.empty() || (!numbers.isTyping() && belongsToFocus(*receiver.window(), code)))
+    if (id.empty() || (!numbers.isTyping() && belongsToFocus(*receiver.window(), mainKeyOf(key))))
         return false;
     // A key that is held down must not rush through the polls.
     if (key.isAutoRepeat() || numbers.takeCommand(id, -1)) return true;

@@ -9,6 +9,7 @@ import { entryState, goToPreviousPage, useOverlay } from '../../history';
 import { FROM_LESSON, links, navigate } from '../../routes';
 import { ModeSwitch } from '../../sandbox/set_up';
 import { useStore } from '../../store';
+import { nameOf } from '../present/keys';
 import { keepScreenAwake, setFullScreen } from '../present/windows';
 import { bindCompareCommands, type CompareHost } from './commands';
 import { Control } from './controls';
@@ -44,6 +45,30 @@ function usePresenting() {
         };
     }, [isPresenting]);
     return state;
+}
+
+/** While presenting, a clicker's keys play the comparison or rewind it. */
+function useClicker(session: CompareSession, isPresenting: boolean) {
+    const store = useStore();
+    useLayoutEffect(() => {
+        if (!isPresenting) return;
+        const onKeyDown = (event: KeyboardEvent) => {
+            const command = store.query('presentationKey', { key: nameOf(event) });
+            if (!command?.isClicker || event.altKey || document.querySelector('dialog')) return;
+            // Space and Enter still press a button that the presenter has moved to.
+            const isOnButton = event.target instanceof HTMLButtonElement;
+            if (isOnButton && [' ', 'Enter'].includes(event.key)) return;
+            event.preventDefault();
+            event.stopPropagation();
+            if (event.repeat) return;
+            const isForward = command.id === 'forward' || command.id === 'enter';
+            session.sends(isForward ? { call: 'play' } : { call: 'seekLanes', position: 0 })();
+        };
+        addEventListener('keydown', onKeyDown, true);
+        return () => {
+            removeEventListener('keydown', onKeyDown, true);
+        };
+    }, [store, session, isPresenting]);
 }
 
 function CompareHeader({ host, run }: { host: CompareHost; run: RunCommand }) {
@@ -105,6 +130,7 @@ export function ComparePage({ onReturn }: { onReturn?: () => void }) {
     const [, redraw] = useReducer((count: number) => count + 1, 0);
     const [dialog, open] = useState('');
     const [isPresenting, setPresenting] = usePresenting();
+    useClicker(session, isPresenting);
     const { topic, popup } = session.view;
     const title = session.view.title || `${topic.title} comparison`;
     const host: CompareHost = {

@@ -12,7 +12,7 @@ const keyNames: Partial<Record<string, string>> = {
     ' ': 'Space',
 };
 
-function nameOf({ key, ctrlKey, metaKey, shiftKey }: KeyboardEvent): string {
+export function nameOf({ key, ctrlKey, metaKey, shiftKey }: KeyboardEvent): string {
     const name = keyNames[key] ?? (key.length === 1 ? key.toUpperCase() : key.replace('Arrow', ''));
     const hasControl = ctrlKey || metaKey;
     // Shift is part of typing a character such as "?".
