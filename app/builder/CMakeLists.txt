@@ -7,6 +7,7 @@ lockstep_embed_files("${CMAKE_CURRENT_BINARY_DIR}/embedded_gallery.cpp"
 
 add_library(lockstep_builder STATIC
     "${CMAKE_CURRENT_BINARY_DIR}/embedded_gallery.cpp"
+    alt_text.cpp
     branch_timeline.cpp
     build_stages.cpp
     controller.cpp

@@ -7,6 +7,7 @@
 #include <cmath>
 #include <set>
 
+#include "builder/alt_text.h"
 #include "builder/callout_list.h"
 #include "builder/crowding.h"
 #include "builder/forks.h"
@@ -162,8 +163,9 @@ public:
             addFrame(result.figure, i, diagram, placed);
             if (needs_.frames > 1) descriptions.push_back(frameName(i));
             descriptions.push_back(withoutMarkup(placed.caption));
-            descriptions.push_back(placed.isBlank ? "A diagram with blanks to fill in."
-                                                  : diagram.description.text);
+            descriptions.push_back(
+                placed.isBlank ? "A diagram with blanks to fill in."
+                               : describeFrame(document_, i, diagram, result.figure, placed));
         }
         const Wording& wording = isWorksheet ? document_.worksheetWording : document_.wording;
         if (isSingleRow()) addForkArrows(result, forks_, grid_, wording);

@@ -15,6 +15,7 @@
 #include "figures/kit/sequence_answers.h"
 #include "figures/plot_figure.h"
 #include "figures/space_time.h"
+#include "figures/spotlight.h"
 #include "figures/view.h"
 #include "kernel/step_trace.h"
 
@@ -213,6 +214,11 @@ figures::Diagram FramePanels::diagramOf(std::size_t frame, bool isBlank) {
             state_.previousFrame = document_.frames[i].at.step;
     }
     moment_ = momentOf(frame);
+    // An author's own text or emphasis may be about the messages that the step sends.
+    const Frame& written = document_.frames[frame];
+    moment_.isBeforeSending = !written.caption && written.highlights.empty() &&
+                              written.callouts.empty() && written.labels.empty() &&
+                              figures::restsBeforeSending(moment_, {});
     figures::Edits edits = editsOf(document_, document_.frames[frame], state_.framePanels);
     if (isBlank) edits.labels.clear();  // they may give an answer away
     state_.edits = resolveEdits(std::move(edits), moment_);

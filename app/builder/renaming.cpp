@@ -154,7 +154,7 @@ std::string withEventLabel(std::string narration, const Moment& moment) {
     const Setup& setup = moment.after->setup();
     if (!event || std::string_view(event->kind->id) != "clocks.event") return narration;
     const std::string name =
-        setup.name(event->where) + '-' + std::to_string(event->fields[0].value);
+        setup.name(event->where) + '-' + std::to_string(event->number("number"));
     return "Event " + setup.label(name) + " occurs locally at " + setup.label(event->where) + '.';
 }
 

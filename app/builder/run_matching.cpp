@@ -147,9 +147,9 @@ private:
         add("event", step, contents);
         // A message that is lost as it is sent is never in flight.
         for (const Event& event : events) {
-            if (event.kind != &network::lost || event.fields.size() < 3) continue;
-            add("message", static_cast<MessageId>(event.fields[0].value),
-                fmt::format("{} {}", contents, event.fields[2].value));
+            if (event.kind != &network::lost) continue;
+            add("message", static_cast<MessageId>(event.number("message")),
+                fmt::format("{} {}", contents, event.number("to")));
         }
     }
 

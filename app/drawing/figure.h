@@ -12,6 +12,7 @@
 #include <variant>
 #include <vector>
 
+#include "drawing/claim.h"
 #include "drawing/geometry.h"
 #include "drawing/ink.h"
 #include "drawing/item_id.h"
@@ -220,6 +221,7 @@ struct Figure {
     std::string title;   // one sentence: what is seen
     Phrase description;  // the whole state in words
     std::vector<Mark> marks;
+    std::shared_ptr<std::vector<Claim>> claims = {};  // null unless they are being collected
 
     friend bool operator==(const Figure&, const Figure&) = default;
 };

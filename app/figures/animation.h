@@ -20,6 +20,12 @@ struct StepTiming {
     // one after any change.
     bool isExample = false;
     drawing::ItemId token = {};  // the step is also slow if the user follows this token
+    // For each event, when the slow motion shows it. Without these, a milestone is shown at the end
+    // of the motion, and any other event at once.
+    std::vector<double> cues = {};
+    double fastCue = 0;  // when the fast motion has shown them all
+    // The narration before the first cue, with {number} for the token's.
+    const char* arrival = "";
 };
 using StepTimer = StepTiming (*)(const Events& events, const AnyWorld& after);
 

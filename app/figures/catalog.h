@@ -45,6 +45,8 @@ struct TopicFigures {
     std::function<std::vector<double>(const Moment&)> measureFrame = {};
     // For a diagram that reads ViewState::animation.
     StepTimer timeStep = nullptr;
+    // Whether any text depends on the clock. The diagram is then rebuilt between steps as well.
+    bool followsClock = false;
 };
 
 // Whether the run's first step uses one of a topic's verbs.

@@ -83,6 +83,14 @@ struct Spotlight {
     std::vector<std::uint32_t> messages = {};
 };
 
+// How far the picture is through its step. The default is the step's end.
+struct Instant {
+    bool isBeforeSending = false;  // see Moment
+    bool isNarrated = true;        // otherwise, nothing that the step changed is lit
+    // The time on screen, if it may be after the step. See TopicFigures::followsClock.
+    std::optional<lockstep::Time> time = {};
+};
+
 // What a topic may know about how it is being viewed.
 struct ViewState {
     // The space to reserve for later steps, from TopicFigures::measure, so that nothing shifts.
@@ -113,6 +121,7 @@ struct ViewState {
     bool isLane = false;
     // What an author has hidden or reworded (edits.h), or null.
     std::shared_ptr<const Edits> edits = {};
+    Instant instant = {};
 };
 
 }  // namespace lockstep::figures

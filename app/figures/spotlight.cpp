@@ -6,6 +6,7 @@
 #include "drawing/shapes.h"
 #include "kernel/causes.h"
 #include "kernel/step_trace.h"
+#include "kernel/step_words.h"
 
 namespace lockstep::figures {
 namespace {
@@ -74,6 +75,32 @@ Spotlight spotlightOn(const Moment& moment) {
         spotlight.servers.merge(named);
     }
     return spotlight;
+}
+
+bool restsBeforeSending(const Moment& moment, const std::vector<std::string>& emphasized) {
+    const Event* event = moment.events ? mainEvent(*moment.events) : nullptr;
+    if (!event || event->kind->weight != lockstep::Weight::milestone || event->cause == 0 ||
+        !moment.history || moment.time != moment.history->timeAt(moment.step))
+        return false;
+    for (MessageId id = moment.before->messagesSent(); id++ < moment.after->messagesSent();) {
+        const std::string number = std::to_string(id);
+        const auto isNamed = [&](const std::string& item) {
+            return ('/' + item + '/').find('/' + number + '/') != std::string::npos;
+        };
+        if (std::any_of(emphasized.begin(), emphasized.end(), isNamed)) return false;
+    }
+    return true;
+}
+
+void unlightNodes(drawing::Figure& figure) {
+    for (drawing::Mark& mark : figure.marks) {
+        if (mark.role != drawing::Role::node) continue;
+        const auto isHalo = [](const drawing::Part& part) {
+            return part.key == "halo" && (part.style.fill == drawing::Paint(drawing::Ink::lit) ||
+                                          part.style.stroke == drawing::Paint(drawing::Ink::lit));
+        };
+        if (std::erase_if(mark.parts, isHalo) > 0) mark.lit = false;
+    }
 }
 
 void dimOutside(drawing::Figure& figure, const Spotlight& spotlight, const Setup& setup) {

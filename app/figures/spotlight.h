@@ -10,6 +10,13 @@ namespace lockstep::figures {
 // The servers that decided the step's milestone, or that its violation names.
 Spotlight spotlightOn(const Moment& moment);
 
+// Whether a still picture of this moment leaves out the messages that its step sends. It does so if
+// a message has just arrived and decided a milestone, unless an emphasized item is one of them.
+bool restsBeforeSending(const Moment& moment, const std::vector<std::string>& emphasized);
+
+// Turns off the glow of the nodes that the step changed.
+void unlightNodes(drawing::Figure& figure);
+
 // A mark belongs to the server or message that its id names. Other marks stay as they are.
 void dimOutside(drawing::Figure& figure, const Spotlight& spotlight, const Setup& setup);
 

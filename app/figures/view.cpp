@@ -129,6 +129,31 @@ void tighten(Panel& panel) {
     }
 }
 
+// Graphs leave these out before their layout. This covers the panels that draw messages themselves.
+void removeUnsentMessages(drawing::Figure& figure, const Moment& moment) {
+    std::erase_if(figure.marks, [&](const drawing::Mark& mark) {
+        const drawing::ItemId& id = mark.of.kind() == "packet" ? mark.of : mark.id;
+        return id.kind() == "packet" && id.number() &&
+               !moment.hasSent(static_cast<MessageId>(*id.number()));
+    });
+}
+
+// A step as it is at an instant.
+struct ShownMoment {
+    ShownMoment(const TopicFigures& topic, const Moment& step, const Instant& instant)
+        : moment(step) {
+        moment.isBeforeSending = step.before && (step.isBeforeSending || instant.isBeforeSending);
+        if (!topic.followsClock || !instant.time || *instant.time <= step.time) return;
+        world = step.after->clone();
+        world->setNow(*instant.time);
+        moment.after = world.get();
+        moment.time = *instant.time;
+    }
+
+    Moment moment;
+    std::unique_ptr<AnyWorld> world;  // if the clock has moved on
+};
+
 class FigureBuilder {
 public:
     FigureBuilder(const TopicFigures& topic, const Moment& moment, const View& view)
@@ -212,7 +237,10 @@ private:
         figure.time = moment_.time.count();
         figure.title = caption_.what;
         figure.description = diagram_.description;
+        if (view_.collectsClaims) figure.claims = std::make_shared<std::vector<drawing::Claim>>();
         drawPanels(figure, layout);
+        if (moment_.isBeforeSending) removeUnsentMessages(figure, moment_);
+        if (!view_.state.instant.isNarrated) unlightNodes(figure);
         if (view_.state.edits) applyEdits(figure, *view_.state.edits);
         if (view_.caption) {
             figure.marks.push_back(captionMark(
@@ -276,8 +304,9 @@ drawing::Figure buildWithSheet(const TopicFigures& topic, const Moment& moment, 
 }  // namespace
 
 drawing::Figure buildFigure(const TopicFigures& topic, const Moment& moment, const View& view) {
-    if (view.work) return buildWithSheet(topic, moment, view);
-    return FigureBuilder(topic, moment, view).build();
+    const ShownMoment shown(topic, moment, view.state.instant);
+    if (view.work) return buildWithSheet(topic, shown.moment, view);
+    return FigureBuilder(topic, shown.moment, view).build();
 }
 
 Diagram diagramFor(const TopicFigures& topic, const Moment& moment, const View& view) {
@@ -306,7 +335,8 @@ Diagram diagramFor(const TopicFigures& topic, const Moment& moment, const View& 
 PanelFigure buildPanelAt(const TopicFigures& topic, const Moment& moment, const View& view,
                          drawing::Point point) {
     if (view.work) return {"question", buildFigure(topic, moment, view)};
-    return FigureBuilder(topic, moment, view).buildPanelAt(point);
+    const ShownMoment shown(topic, moment, view.state.instant);
+    return FigureBuilder(topic, shown.moment, view).buildPanelAt(point);
 }
 
 std::string panelTitle(std::string_view name) {

@@ -36,6 +36,7 @@ struct View {
     std::shared_ptr<const exercises::Work> work = {};
     // A comparison's chart, which replaces the topic's panels.
     std::shared_ptr<const experiment::Findings> findings = {};
+    bool collectsClaims = false;  // see drawing/claim.h
 };
 
 drawing::Figure buildFigure(const TopicFigures& topic, const Moment& moment, const View& view);

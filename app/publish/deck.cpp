@@ -71,7 +71,9 @@ session::Pace paceOf(const Plan& plan, const Slide& slide, const figures::Figure
     const auto* topic = slide.run ? figures.find(slide.run->topic().info().id) : nullptr;
     if (plan.speed)
         return {session::Pace::Kind::steady, *plan.speed, topic ? topic->timeStep : nullptr};
-    return topic ? session::Pace{session::Pace::Kind::guided, topic->pace, topic->timeStep}
+    return topic ? session::Pace{.speed = topic->pace,
+                                 .timeStep = topic->timeStep,
+                                 .followsClock = topic->followsClock}
                  : session::Pace();
 }
 
@@ -85,7 +87,7 @@ Slide withSpotlight(Slide slide) {
 Slide withHeadline(Slide slide, const session::Pace& pace) {
     lesson::moveTo(*slide.run, slide.at);
     session::CaptionLines lines;
-    lines.show(session::Pacer(*slide.run, pace).untimedAt(slide.at.step));
+    lines.show(session::Pacer(*slide.run, pace).untimedAt(slide.at.step), *slide.run);
     if (lines.headline() == lines.detail()) return slide;
     const session::Narration caption = lines.narrate(*slide.run, slide.view, Citations::omit, true);
     slide = slideOnTheWay(slide, caption.what, caption.why);
@@ -100,16 +102,17 @@ bool addWay(const Deck::Sink& add, const Slide& from, const Slide& to, const ses
     // A web page stores every sample, so it gets fewer than a video.
     for (const slides::Passage& passage :
          wayBetween(from, to, pace, format == Format::html ? 20 : 30)) {
-        const bool isAtSlide = passage.headline.empty() && passage.detail.empty();
-        const bool keepsTitle = passage.headline.empty() && to.isNarration;
+        const bool isAtSlide = passage.keepsCaption && passage.detail.empty();
+        const bool keepsTitle = passage.keepsCaption && to.isNarration;
         Slide slide =
             isAtSlide && (to.isNarration || passage.at == from.at) && from.hasDiagram()
                 ? from
                 : slideOnTheWay(to, keepsTitle ? from.title : passage.headline, passage.detail);
         slide.at = passage.at;
         slide.state.animation = passage.animation;
+        slide.state.instant = passage.instant;
         if (passage.isSpotlit) slide = withSpotlight(std::move(slide));
-        const std::string& title = passage.headline.empty() ? from.title : passage.headline;
+        const std::string& title = passage.keepsCaption ? from.title : passage.headline;
         if (!add({renderer.draw(slide).front(),
                   title,
                   {},

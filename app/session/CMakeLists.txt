@@ -36,7 +36,9 @@ add_library(lockstep_session STATIC
     playback/milestone_text.cpp
     playback/narration.cpp
     playback/pacing.cpp
-    playback/playback.cpp
+    playback/playback.cpp playback/playback_instant.cpp
+    playback/resting_instant.cpp
+    playback/sentence_truth.cpp
     playback/timeline_layout.cpp
     playback/timeline_model.cpp
     presentation/live_headline.cpp

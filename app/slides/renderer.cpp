@@ -11,6 +11,7 @@
 #include "drawing/transform.h"
 #include "figures/sheet.h"
 #include "session/playback/narration.h"
+#include "session/playback/resting_instant.h"
 #include "slides/lesson_view.h"
 
 namespace lockstep::slides {
@@ -45,6 +46,8 @@ figures::View Renderer::viewOf(const Slide& slide, drawing::Size size) const {
     if (lesson::positionOf(*slide.run) != slide.at) lesson::moveTo(*slide.run, slide.at);
     if (slide.caption.empty() && session::isHidden(mainEvent(slide.run->events()), slide.view))
         view.captionText = session::hiddenEventText;
+    if (!view.state.instant.time && layout_.isSlide)
+        view.state.instant = session::restingInstant(slide.run->moment(), slide.view);
     return view;
 }
 

@@ -18,73 +18,74 @@ public:
 
     void addBeat(session::Beat beat) {
         beat.headline = std::max(beat.headline, from_.at.step);
-        way_.empty() ? lines_.show(beat) : lines_.reach(beat);
-        // The first slide has been on screen for a while.
-        if (way_.empty()) lines_.wait(session::milestoneSeconds);
-        lines_.wait(beat.motion + beat.hold + beat.travel);
-
         animate(beat.step, beat.motion > 0);
-        if (beat.motion > 0) {
-            Passage motion = passageAt(beat.step, beat.time);
-            motion.seconds = beat.motion;
-            motion.isSpotlit = beat.isSpotlit;
-            add(std::move(motion));
+        if (way_.empty()) {
+            lines_.show(beat, *to_.run);
+            lines_.wait(session::milestoneSeconds);  // the first slide has been on screen a while
+        } else {
+            lines_.reach(beat, *to_.run, beat.motion > 0 ? 0 : clock_.secondsUntilShown());
         }
-        Passage passage = passageAt(beat.step, beat.time);
-        passage.seconds = beat.hold;
-        passage.isSpotlit = beat.isSpotlit;
-        if (passage.seconds > 0) add(passage);
-        passage.until = beat.until;
-        passage.seconds = beat.travel;
-        passage.isSpotlit = false;
-        add(std::move(passage));
+        Passage passage{
+            {to_.at.branch, beat.step, beat.time}, beat.time, beat.motion, beat.isSpotlit};
+        passage.instant.isBeforeSending =
+            beat.hold > 0 && beat.importance >= session::Importance::action;
+        if (beat.motion > 0) add(passage);
+        passage.seconds = beat.hold / beat.decisions;
+        for (int decision = 1; beat.hold > 0 && decision <= beat.decisions; ++decision) {
+            isFirstHold_ = decision < beat.decisions;
+            add(passage);
+        }
+        add({passage.at, beat.until, beat.travel});
     }
 
     // Every token arrives before the next slide, which is a still picture.
     std::vector<Passage> finish() {
         const Step last = to_.at.step;
-        if (animate(last, pace_.kind == session::Pace::Kind::guided)) {
-            session::Beat beat{last};
-            beat.headline = last;
-            if (clock_.secondsLeft() >= session::readingSeconds) lines_.show(beat);
-        }
+        const bool isSlow = pace_.kind == session::Pace::Kind::guided;
+        animate(last, isSlow);
         if (!clock_.isMoving()) return std::move(way_);
-        Passage passage = passageAt(last, to_.at.time);
-        passage.seconds = clock_.secondsLeft();
+        session::Beat beat{last};
+        beat.headline = last;
+        beat.motion = clock_.slowSecondsLeft();
+        lines_.reach(beat, *to_.run);
+        Passage passage{to_.at, to_.at.time, clock_.secondsLeft()};
         add(std::move(passage));
         return std::move(way_);
     }
 
 private:
-    // Returns false if the step has been on screen before.
-    bool animate(Step step, bool isSlow) {
-        if (!pace_.timeStep || step <= animated_) return false;
-        animated_ = step;
+    // Moves the run to the step, and starts its motion unless it has been on screen before.
+    void animate(Step step, bool isSlow) {
         Timeline& run = *to_.run;
         if (step == run.step() + 1) run.forward();
         if (step != run.step()) run.seek(step);
+        if (!pace_.timeStep || step <= animated_) return;
+        animated_ = step;
         clock_.reach(step, run.time(), run.events(), pace_.timeStep(run.events(), run.world()),
                      isSlow);
-        return true;
     }
 
-    Passage passageAt(Step step, Time time) const {
-        Passage passage{{to_.at.branch, step, time}, time};
-        if (lines_.detail() <= from_.at.step) return passage;
+    void narrate(Passage& passage) const {
+        passage.instant.time = passage.at.time;
+        passage.instant.isNarrated = lines_.detail() == passage.at.step;
+        session::StepProgress progress = progressOf(clock_);
+        progress.isBeforeSending = passage.instant.isBeforeSending;
+        progress.isFirstHold = isFirstHold_;
         const session::Narration caption =
-            clock_.isExplaining(session::readingSeconds)
-                ? lines_.narrateCause(*to_.run, to_.view, Citations::omit, true)
-                : lines_.narrate(*to_.run, to_.view, Citations::omit, true);
-        if (lines_.headline() > from_.at.step) passage.headline = caption.what;
-        passage.detail = caption.why;
-        return passage;
+            lines_.narrate(*to_.run, to_.view, Citations::omit, true, progress);
+        passage.keepsCaption = caption.step == from_.at.step && !caption.what.empty();
+        if (!passage.keepsCaption) passage.headline = caption.what;
+        if (lines_.detail() > from_.at.step) passage.detail = caption.why;
     }
 
-    // Cuts the passage into samples for as long as tokens move.
+    // Cuts the passage into samples for as long as tokens move, or text follows the clock.
     void add(Passage rest) {
-        while (clock_.isMoving() && rest.seconds > sampleSeconds_) {
+        constexpr double clockSampleSeconds = 0.2;
+        const bool followsClock = pace_.followsClock && rest.until > rest.at.time;
+        while (clock_.isMoving() || followsClock) {
             Passage sample = rest;
-            sample.seconds = sampleSeconds_;
+            sample.seconds = clock_.isMoving() ? sampleSeconds_ : clockSampleSeconds;
+            if (rest.seconds <= sample.seconds) break;
             const auto span = static_cast<double>((rest.until - rest.at.time).count());
             sample.until =
                 rest.at.time + Duration(std::llround(span * sample.seconds / rest.seconds));
@@ -99,7 +100,9 @@ private:
     void append(Passage passage) {
         constexpr double shortest = 1.0 / 30;
         passage.animation = clock_.animation();
+        narrate(passage);
         clock_.wait(passage.seconds);
+        lines_.wait(passage.seconds);
         if (way_.size() > 1 && way_.back().seconds < shortest) {
             passage.seconds += way_.back().seconds;
             way_.pop_back();
@@ -112,6 +115,7 @@ private:
     session::Pace pace_;
     double sampleSeconds_;
     Step animated_ = from_.at.step;
+    bool isFirstHold_ = false;
     session::CaptionLines lines_;
     session::AnimationClock clock_;
     std::vector<Passage> way_;

@@ -15,10 +15,12 @@ struct Passage {
     Time until{};
     double seconds = 0;
     bool isSpotlit = false;
-    // Its caption. Until something happens after the first slide, the headline is empty.
+    // Its caption. The headline is empty while the first slide's stays, or nothing is told.
     std::string headline = {};
     std::string detail = {};
     figures::Animation animation = {};
+    figures::Instant instant = {};
+    bool keepsCaption = false;  // the first slide's headline is still true
 };
 
 // From one slide to the next, starting at the first slide's position. The way is empty if the next

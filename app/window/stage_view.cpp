@@ -98,7 +98,7 @@ void StageView::applyTopicPace() {
     const figures::TopicFigures* topic = topicFigures();
     if (!topic) return;
     session_.playback().setTopicSpeed(topic->pace);
-    session_.playback().setStepTimer(topic->timeStep);
+    session_.playback().setStepTimer(topic->timeStep, topic->followsClock);
 }
 
 void StageView::connectInput() {
@@ -342,7 +342,10 @@ figures::ViewState StageView::viewState() const {
     figures::ViewState state{roomOfPage(), tableFirst_, pointed_,
                              session_.focusServer().toStdString()};
     state.isOpenEnded = state.reserved.empty() && !presentationRoom_;
-    if (!editorView_) state.spotlight = session_.playback().spotlight(session_.lesson().view());
+    if (editorView_) return state;
+    state.spotlight = session_.playback().spotlight(session_.lesson().view());
+    if (!session_.isSettingUp())
+        state.instant = session_.playback().instant(session_.lesson().view());
     return state;
 }
 

@@ -4,7 +4,9 @@
 #include <algorithm>
 #include <set>
 
+#include "base/precondition.h"
 #include "kernel/step_trace.h"
+#include "kernel/step_words.h"
 
 namespace lockstep {
 
@@ -53,23 +55,55 @@ bool reportAlike(const TracedStep& one, const TracedStep& other) {
     });
 }
 
+bool isAmong(const Event& event, const std::vector<std::string>& ids) {
+    return std::find(ids.begin(), ids.end(), event.kind->id) != ids.end();
+}
+
+bool agreesOnDeclaredFields(const Event& one, const Event& other) {
+    for (std::size_t i = 0; i < one.kind->fieldCount; ++i) {
+        const std::string_view name = one.kind->fields[i].name;
+        for (std::size_t j = 0; j < other.kind->fieldCount; ++j) {
+            if (name == other.kind->fields[j].name &&
+                one.field(name) != other.field(name))
+                return false;
+        }
+    }
+    return true;
+}
+
+// One server's crash does not explain what happens to another.
+bool mayCause(const Event& cause, const Event& effect) {
+    const auto isServer = [](const Field& field) {
+        return field.kind == Field::Kind::server;
+    };
+    const std::optional<NamedField> about = subjectOf(cause);
+    const bool isAboutOther =
+        about && isServer(about->value) && !namesField(effect, about->value) &&
+        std::any_of(effect.fields.begin(), effect.fields.end(), isServer);
+    return !isAboutOther && agreesOnDeclaredFields(cause, effect);
+}
+
 class CauseFinder {
 public:
-    CauseFinder(const Timeline& timeline, Step step)
-        : trace_(timeline, step > maxLookback ? step - maxLookback : 1) {
+    CauseFinder(const Timeline& timeline, Step step,
+                std::span<const CauseRule> rules)
+        : trace_(timeline, step > maxLookback ? step - maxLookback : 1),
+          rules_(rules) {
         while (trace_.last() < step && trace_.extend()) {
         }
     }
 
     CausalChain find(const Events& violations) {
         follow(trace_.last());
+        followToken(trace_.steps().back());
         for (const Event& violation : violations)
             followDecisionsIn(violation);
         followQueue();
         if (!violations.empty()) followFlaws();
         followQueue();
 
-        CausalChain chain{{found_.begin(), found_.end()}, {}, {}};
+        CausalChain chain{
+            {found_.begin(), found_.end()}, {}, {}, hasCauseInStep_};
         for (const Step step : chain.steps) {
             const TracedStep& cause = trace_.at(step);
             if (cause.action.verb == Verb::deliver ||
@@ -110,11 +144,57 @@ private:
         while (followed_ < queue_.size()) {
             const TracedStep& step = trace_.at(queue_[followed_++]);
             follow(step.sentAt);
+            for (const Event& event : step.events)
+                if (const CauseRule* rule = findCauseRule(rules_, event))
+                    followRule(*rule, event, step.step);
             if (!step.server()) continue;
             followQuorum(step);
             followCited(step);
             if (step.isByClock && step.action.verb != Verb::deliver)
                 includeReasonForTimer(step);
+        }
+    }
+
+    // A request, call or job got here through its own earlier steps.
+    void followToken(const TracedStep& last) {
+        constexpr int maxTokenSteps = 8;
+        const Event* effect = mainEvent(last.events);
+        const auto token = effect ? subjectOf(*effect) : std::nullopt;
+        if (!token || token->value.kind != Field::Kind::number) return;
+        const auto isAboutToken = [&](const Event& event) {
+            const auto own = subjectOf(event);
+            return own && isSameSubject(*own, *token);
+        };
+        Step step = last.step;
+        for (int count = 0; count < maxTokenSteps && step > 0; ++count) {
+            step = latestBefore(step, [&](const TracedStep& earlier) {
+                return hasEventWhere(earlier, isAboutToken);
+            });
+            follow(step);
+        }
+    }
+
+    void followRule(const CauseRule& rule, const Event& effect, Step from) {
+        const Field* count = effect.find(rule.countField);
+        std::int64_t wanted = rule.causes.empty() ? 0
+                              : count             ? count->value
+                                                  : 1;
+        for (Step at = from; wanted > 0 && at >= trace_.first(); --at) {
+            const TracedStep& step = trace_.at(at);
+            const bool isExcluded =
+                hasEventWhere(step, [&](const Event& event) {
+                    return isAmong(event, rule.unless);
+                });
+            const Event* end =
+                at == from ? &effect : step.events.data() + step.events.size();
+            for (const Event* event = end; event != step.events.data();) {
+                if (!mayCause(*--event, effect)) continue;
+                if (isAmong(*event, rule.since)) return;
+                if (isExcluded || !isAmong(*event, rule.causes)) continue;
+                hasCauseInStep_ = hasCauseInStep_ || at == trace_.last();
+                follow(at);
+                if (--wanted == 0) return;
+            }
         }
     }
 
@@ -181,9 +261,11 @@ private:
     void followDecisionsIn(const Event& violation) {
         for (const Field& field : violation.fields) {
             const auto decides = [&](const Event& event) {
-                return !event.deciders.empty() && !event.fields.empty() &&
-                       event.fields[0] == field &&
-                       event.kind->weight == Weight::milestone;
+                if (event.deciders.empty() ||
+                    event.kind->weight != Weight::milestone)
+                    return false;
+                const auto decided = subjectOf(event);
+                return decided && decided->value == field;
             };
             follow(latestBefore(trace_.last() + 1, [&](const TracedStep& step) {
                 return hasEventWhere(step, decides);
@@ -215,6 +297,8 @@ private:
     }
 
     StepTrace trace_;
+    std::span<const CauseRule> rules_;
+    bool hasCauseInStep_ = false;
     std::set<Step> found_;
     std::vector<Step> queue_;
     std::size_t followed_ = 0;
@@ -222,13 +306,25 @@ private:
 
 }  // namespace
 
-CausalChain causesOf(const Timeline& timeline, Step step) {
+const CauseRule* findCauseRule(std::span<const CauseRule> rules,
+                               const Event& effect) {
+    for (const CauseRule& rule : rules) {
+        if (rule.event == effect.kind->id &&
+            (rule.field.empty() || effect.find(rule.field)))
+            return &rule;
+    }
+    return nullptr;
+}
+
+CausalChain causesOf(const Timeline& timeline, Step step,
+                     std::span<const CauseRule> rules) {
+    LOCKSTEP_REQUIRE(step >= 1 && step <= timeline.stepCount());
     Events violations;
     timeline.visitSteps(
         step, step,
         [&](Step, const AnyWorld& before, const AnyWorld& after,
             const Events&) { violations = violationsBetween(before, after); });
-    return CauseFinder(timeline, step).find(violations);
+    return CauseFinder(timeline, step, rules).find(violations);
 }
 
 Events violationsBetween(const AnyWorld& before, const AnyWorld& after) {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/precondition.h"
 #include "base/text.h"
 #include "kernel/label.h"
 #include "kernel/setup.h"
@@ -12,22 +13,64 @@
 namespace lockstep {
 namespace {
 
-// Walks through a template: plain(text) for what stands between places,
-// place(name, index) for {name}; the same name has the same index.
+// Calls plain(text) for the text between a template's placeholders, and
+// place(name) for each placeholder.
 template <class Plain, class Place>
 void walk(std::string_view text, Plain plain, Place place) {
-    std::vector<std::string_view> names;
     while (!text.empty()) {
         const std::size_t open = text.find('{');
         plain(text.substr(0, open));
         if (open == std::string_view::npos) return;
         const std::size_t close = text.find('}', open);
-        const auto name = text.substr(open + 1, close - open - 1);
-        auto found = std::find(names.begin(), names.end(), name);
-        if (found == names.end()) found = names.insert(names.end(), name);
-        place(name, static_cast<std::size_t>(found - names.begin()));
+        place(text.substr(open + 1, close - open - 1));
         text.remove_prefix(close + 1);
     }
+}
+
+// The position of a declared field, or else the number of declared fields.
+std::size_t declaredIndex(const EventKind& kind, std::string_view name) {
+    std::size_t index = 0;
+    while (index < kind.fieldCount && name != kind.fields[index].name)
+        ++index;
+    return index;
+}
+
+// The names of an event's values, in their order.
+SmallVector<std::string_view, maxEventFields> valueNames(const Event& event) {
+    SmallVector<std::string_view, maxEventFields> names;
+    for (std::size_t i = 0; i < event.kind->fieldCount; ++i)
+        names.emplace_back(event.kind->fields[i].name);
+    walk(
+        event.sentence.text, [](std::string_view) {},
+        [&](std::string_view name) {
+            if (std::find(names.begin(), names.end(), name) == names.end())
+                names.push_back(name);
+        });
+    return names;
+}
+
+std::size_t valueCount(const Event& event) {
+    return static_cast<std::size_t>(event.fields.end() - event.fields.begin());
+}
+
+// The number of values if the event has no such field.
+std::size_t valueIndex(const Event& event, std::string_view name) {
+    std::size_t index = declaredIndex(*event.kind, name);
+    if (index == event.kind->fieldCount) {
+        const auto names = valueNames(event);
+        const auto found = std::find(names.begin(), names.end(), name);
+        if (found == names.end()) return valueCount(event);
+        index = static_cast<std::size_t>(found - names.begin());
+    }
+    return std::min(index, valueCount(event));
+}
+
+bool namesInSentence(const Event& event, std::string_view name) {
+    bool isNamed = false;
+    walk(
+        event.sentence.text, [](std::string_view) {},
+        [&](std::string_view other) { isNamed = isNamed || other == name; });
+    return isNamed;
 }
 
 // Appends the pieces of a template. An aside in square brackets can span
@@ -74,21 +117,6 @@ std::string withLabels(const std::string& value, const Setup& setup) {
     return text::join(groups, " | ");
 }
 
-// A field as a sentence shows it, with the scenario's labels.
-std::string labelOf(const Field& field, const Setup& setup) {
-    using enum Field::Kind;
-    if (setup.scenario.labels.empty() || field.kind == number)
-        return toText(field, setup);
-    if (field.kind == duration || field.kind == word)
-        return setup.label(toText(field, setup));
-    if (field.kind != servers || field.value == 0)
-        return withLabels(toText(field, setup), setup);
-    std::vector<std::string> labels;
-    for (ServerId id : ServerSet(static_cast<std::uint64_t>(field.value)))
-        labels.push_back(setup.label(id));
-    return text::list(labels);
-}
-
 }  // namespace
 
 void addEvent(Events& events, const EventKind& kind, Sentence sentence,
@@ -96,6 +124,67 @@ void addEvent(Events& events, const EventKind& kind, Sentence sentence,
               MessageId cause) {
     events.push_back({&kind, sentence, fields, where ? *where : ServerId{},
                       where != nullptr, cause});
+    LOCKSTEP_REQUIRE(valueNames(events.back()).size() <= fields.size());
+}
+
+const Field* Event::find(std::string_view name) const {
+    const std::size_t index = valueIndex(*this, name);
+    return index < valueCount(*this) ? &*(fields.begin() + index) : nullptr;
+}
+
+Field* Event::find(std::string_view name) {
+    const std::size_t index = valueIndex(*this, name);
+    return index < valueCount(*this) ? &*(fields.begin() + index) : nullptr;
+}
+
+const Field& Event::field(std::string_view name) const {
+    static const Field missing;
+    LOCKSTEP_REQUIRE(declaredIndex(*kind, name) < kind->fieldCount);
+    const Field* found = find(name);
+    return found ? *found : missing;
+}
+
+std::int64_t Event::number(std::string_view name) const {
+    return field(name).value;
+}
+
+ServerId Event::server(std::string_view name) const {
+    return {static_cast<std::uint16_t>(field(name).value)};
+}
+
+Symbol Event::symbol(std::string_view name) const {
+    return static_cast<Symbol>(field(name).value);
+}
+
+std::vector<NamedField> namedFields(const Event& event) {
+    std::vector<NamedField> fields;
+    const auto names = valueNames(event);
+    std::size_t index = 0;
+    for (const Field& value : event.fields) {
+        if (index == names.size()) break;
+        const bool isInternal =
+            index < event.kind->fieldCount &&
+            event.kind->fields[index].use == FieldName::Use::internal;
+        const std::string_view name = names[index++];
+        if (!isInternal || namesInSentence(event, name))
+            fields.push_back({name, value});
+    }
+    return fields;
+}
+
+std::optional<NamedField> subjectOf(const Event& event) {
+    for (std::size_t i = 0; i < event.kind->fieldCount; ++i) {
+        const FieldName& declared = event.kind->fields[i];
+        if (declared.use == FieldName::Use::subject)
+            return NamedField{declared.name, event.field(declared.name)};
+    }
+    if (!event.atServer) return std::nullopt;
+    return NamedField{"server", event.where};
+}
+
+bool isSameSubject(const NamedField& one, const NamedField& other) {
+    return one.value == other.value &&
+           (one.value.kind != Field::Kind::number || one.name == other.name);
 }
 
 std::string toText(const Field& field, const Setup& setup) {
@@ -124,6 +213,20 @@ std::string toText(const Field& field, const Setup& setup) {
     return {};
 }
 
+std::string fieldLabel(const Field& field, const Setup& setup) {
+    using enum Field::Kind;
+    if (setup.scenario.labels.empty() || field.kind == number)
+        return toText(field, setup);
+    if (field.kind == duration || field.kind == word)
+        return setup.label(toText(field, setup));
+    if (field.kind != servers || field.value == 0)
+        return withLabels(toText(field, setup), setup);
+    std::vector<std::string> labels;
+    for (ServerId id : ServerSet(static_cast<std::uint64_t>(field.value)))
+        labels.push_back(setup.label(id));
+    return text::list(labels);
+}
+
 std::string toText(const Event& event, const Setup& setup) {
     Telling telling = told(event, setup);
     if (!telling.why.empty()) telling.what.append(" ").append(telling.why);
@@ -146,11 +249,9 @@ Telling told(const Event& event, const Setup& setup, Citations citations) {
             }
             writer.appendTemplate(*current, plain);
         },
-        [&](std::string_view, std::size_t index) {
-            if (index < event.fields.size()) {
-                writer.appendValue(*current,
-                                   labelOf(event.fields[index], setup));
-            }
+        [&](std::string_view name) {
+            if (const Field* field = event.find(name))
+                writer.appendValue(*current, fieldLabel(*field, setup));
         });
     return telling;
 }
@@ -158,13 +259,8 @@ Telling told(const Event& event, const Setup& setup, Citations citations) {
 std::vector<std::pair<std::string, std::string>> fieldsOf(const Event& event,
                                                           const Setup& setup) {
     std::vector<std::pair<std::string, std::string>> fields;
-    walk(
-        event.sentence.text, [](std::string_view) {},
-        [&](std::string_view name, std::size_t index) {
-            if (index == fields.size() && index < event.fields.size()) {
-                fields.emplace_back(name, toText(event.fields[index], setup));
-            }
-        });
+    for (const NamedField& field : namedFields(event))
+        fields.emplace_back(field.name, toText(field.value, setup));
     return fields;
 }
 

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <array>
 #include <concepts>
 #include <cstdint>
+#include <initializer_list>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -34,11 +36,52 @@ enum class Glyph : std::uint8_t {
     warning
 };
 
-// One kind of event of a topic, a constant: its id is a promise to scripts.
+inline constexpr std::size_t maxEventFields = 6;
+
+// A field that every event of a kind has.
+struct FieldName {
+    enum class Use : std::uint8_t {
+        plain,
+        subject,   // what the event is about
+        internal,  // left out of JSON, unless the sentence names it
+    };
+
+    constexpr FieldName(const char* fieldName = nullptr, Use as = Use::plain)
+        : name(fieldName), use(as) {}
+
+    const char* name;
+    Use use;
+};
+constexpr FieldName subject(const char* name) {
+    return {name, FieldName::Use::subject};
+}
+constexpr FieldName internal(const char* name) {
+    return {name, FieldName::Use::internal};
+}
+
+// A topic's constant for one kind of event. Its id and the names of its fields
+// are released, so they never change.
 struct EventKind {
+    // The first arguments of `say` are the values of these fields, in this
+    // order, however the sentence is worded.
+    constexpr EventKind(const char* eventId,
+                        std::initializer_list<FieldName> names,
+                        Weight eventWeight = Weight::plain,
+                        Glyph eventGlyph = Glyph::none)
+        : id(eventId), weight(eventWeight), glyph(eventGlyph) {
+        for (const FieldName& name : names)
+            fields[fieldCount++] = name;
+    }
+    constexpr explicit EventKind(const char* eventId,
+                                 Weight eventWeight = Weight::plain,
+                                 Glyph eventGlyph = Glyph::none)
+        : id(eventId), weight(eventWeight), glyph(eventGlyph) {}
+
     const char* id;  // "raft.vote_granted"
-    Weight weight = Weight::plain;
-    Glyph glyph = Glyph::none;
+    Weight weight;
+    Glyph glyph;
+    std::uint8_t fieldCount = 0;
+    std::array<FieldName, maxEventFields> fields = {};
 };
 
 // An English sentence with named places, "{voter} votes for {candidate}.",
@@ -102,17 +145,57 @@ struct Field {
     bool operator==(const Field&) const = default;
 };
 
+// An event's values. They cannot be indexed: code reads a field by its name.
+class FieldValues {
+public:
+    FieldValues() = default;
+    FieldValues(std::initializer_list<Field> values) : values_(values) {}
+
+    auto begin() const { return values_.begin(); }
+    auto end() const { return values_.end(); }
+    auto begin() { return values_.begin(); }
+    auto end() { return values_.end(); }
+
+private:
+    InlineVector<Field, maxEventFields> values_;
+};
+
 // What an action did, one for each noteworthy change.
 struct Event {
     const EventKind* kind;
     Sentence sentence;
-    InlineVector<Field, 6> fields;  // in order of first naming in the sentence
-    ServerId where;                 // the server it happened at
-    bool atServer = true;           // false: on the network, or everywhere
-    MessageId cause = 0;            // the message that caused it, 0 for none
+    // The fields that its kind declares, and then any others that the sentence
+    // names, in the order in which it first names them.
+    FieldValues fields;
+    ServerId where;        // the server it happened at
+    bool atServer = true;  // false: on the network, or everywhere
+    MessageId cause = 0;   // the message that caused it, 0 for none
     // The quorum that was counted, if the event is the decision of one.
     ServerSet deciders = {};
+
+    // These require a field that the kind declares.
+    const Field& field(std::string_view name) const;
+    std::int64_t number(std::string_view name) const;
+    ServerId server(std::string_view name) const;
+    Symbol symbol(std::string_view name) const;
+    // Null if this event has no such field.
+    const Field* find(std::string_view name) const;
+    Field* find(std::string_view name);
 };
+
+struct NamedField {
+    std::string_view name;
+    Field value;
+};
+
+// The fields that are reported, which are all but the internal ones.
+std::vector<NamedField> namedFields(const Event& event);
+
+// What an event is about: its declared subject, or else the server at which it
+// happened. An event about the whole system has none.
+std::optional<NamedField> subjectOf(const Event& event);
+// A server is the same subject under any field name, but call 4 is not job 4.
+bool isSameSubject(const NamedField& one, const NamedField& other);
 
 using Events = std::vector<Event>;
 
@@ -123,6 +206,9 @@ void addEvent(Events& events, const EventKind& kind, Sentence sentence,
               MessageId cause);
 
 std::string toText(const Field& field, const Setup& setup);
+
+// A field as a sentence shows it, with the scenario's labels.
+std::string fieldLabel(const Field& field, const Setup& setup);
 
 // The sentence with its places filled.
 std::string toText(const Event& event, const Setup& setup);
@@ -137,7 +223,7 @@ enum class Citations : std::uint8_t { keep, omit };
 Telling told(const Event& event, const Setup& setup,
              Citations citations = Citations::keep);
 
-// Visits the named places in order: name, filled text.
+// The names and values of namedFields(), as text.
 std::vector<std::pair<std::string, std::string>> fieldsOf(const Event& event,
                                                           const Setup& setup);
 

@@ -50,6 +50,13 @@ struct Moment {
     Step step = 0;
     Time time{};
     const History* history = nullptr;
+    // The step has decided, and the messages that it sends have not left yet.
+    bool isBeforeSending = false;
+
+    // Whether the picture shows this message of the world after the step.
+    bool hasSent(MessageId message) const {
+        return !isBeforeSending || message <= before->messagesSent();
+    }
 };
 
 }  // namespace lockstep

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "base/precondition.h"
+
 namespace lockstep {
 
 namespace {
@@ -39,6 +41,7 @@ StepTrace::StepTrace(const Timeline& timeline, Step first)
       world_(worldBefore(timeline, first)),
       steps_{{first > 0 ? first - 1 : 0}},
       verified_(first) {
+    LOCKSTEP_REQUIRE(first <= timeline.stepCount());
     world_->visitMessages([&](const MessageView& message) {
         trips_[message.id] = {message.sent};
     });

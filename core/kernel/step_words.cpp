@@ -22,13 +22,14 @@ bool isLoss(const EventKind& kind) {
 }  // namespace
 
 const Event* mainEvent(const Events& events) {
-    // A flawed decision comes first, then a loss, which leaves no trace. Among
-    // equals what a server did goes before what the network did, and the later
-    // before the earlier: a server adopts a term in order to vote in it.
+    // A flawed decision comes first, then a loss, which leaves no trace. Of two
+    // events with the same weight, one with a glyph wins, then one at a server,
+    // then the later one: a server adopts a term in order to vote in it.
     const auto rank = [](const Event& event) {
         return (event.sentence.flaw ? 200 : 0) +
                (isLoss(*event.kind) ? 100 : 0) +
-               static_cast<int>(event.kind->weight) * 2 +
+               static_cast<int>(event.kind->weight) * 4 +
+               (event.kind->glyph != Glyph::none ? 2 : 0) +
                (event.atServer ? 1 : 0);
     };
     const Event* best = nullptr;

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "base/precondition.h"
+
 namespace lockstep {
 namespace {
 
@@ -178,6 +180,7 @@ TimedAction Timeline::recorded(Step step) const {
 }
 
 TimedAction Timeline::recordedOn(int branch, Step step) const {
+    LOCKSTEP_REQUIRE(step >= 1 && step <= branches_[at(branch)].info.tip);
     const Branch& holder = owner(branch, step);
     return holder.actions[step - holder.info.fork - 1];
 }
@@ -200,6 +203,7 @@ const AnyWorld& Timeline::checkpointBefore(Step step, Step& found) const {
 }
 
 void Timeline::seek(Step step) {
+    LOCKSTEP_REQUIRE(step <= stepCount());
     events_.clear();
     Step from = 0;
     // The step itself is told again, so start before it.

@@ -2,6 +2,8 @@
 // Changes to what a timeline has already recorded.
 #include "kernel/timeline.h"
 
+#include "base/precondition.h"
+
 namespace lockstep {
 
 void Timeline::renameBranch(int branch, std::string name) {
@@ -29,6 +31,7 @@ Timeline::Savepoint Timeline::savepoint() const {
 }
 
 void Timeline::rollBack(const Savepoint& savepoint) {
+    LOCKSTEP_REQUIRE(savepoint.branchCount <= branches_.size());
     while (branches_.size() > savepoint.branchCount)
         branches_.pop_back();
     branch_ = savepoint.branch;

@@ -165,7 +165,8 @@ private:
                                    {{"character", name}}));
     }
 
-    bool wrong(int column, std::string message) {
+    // Inlining this makes GCC 12 report an overflow that cannot happen.
+    [[gnu::noinline]] bool wrong(int column, std::string message) {
         fault_ = Fault{{0, column}, std::move(message)};
         return false;
     }

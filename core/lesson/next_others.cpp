@@ -40,15 +40,17 @@ bool isNear(const Field& a, const Field& b) {
     return std::max(a.value, b.value) <= 2 * std::min(a.value, b.value);
 }
 
-// Whether the first field identifies something ("Call 24 is given up") rather
+// The first field, if it identifies something ("Call 24 is given up") rather
 // than counting something.
-bool beginsWithId(const Event& event, const Setup& setup) {
+std::optional<Field> leadingId(const Event& event) {
     constexpr std::string_view ids[] = {
         "attempt", "call",   "entry",   "first", "index", "job",
         "message", "number", "request", "round", "slot",  "worker"};
-    const auto fields = fieldsOf(event, setup);
-    return !fields.empty() &&
-           std::count(std::begin(ids), std::end(ids), fields.front().first) > 0;
+    const std::vector<NamedField> fields = namedFields(event);
+    if (fields.empty() ||
+        std::count(std::begin(ids), std::end(ids), fields.front().name) == 0)
+        return std::nullopt;
+    return fields.front().value;
 }
 
 constexpr EventKind nothing{"", Weight::small};
@@ -57,10 +59,9 @@ constexpr const char* nothingHappens =
 
 // Whether two sentences say the same but for numbers that nobody can tell
 // apart without reckoning.
-bool areNear(const Event& a, const Event& b, const Setup& setup) {
+bool areNear(const Event& a, const Event& b) {
     if (a.kind != b.kind || a.where != b.where) return false;
-    if (beginsWithId(a, setup) && a.fields.front() != b.fields.front())
-        return false;
+    if (leadingId(a) != leadingId(b)) return false;
     return std::equal(a.fields.begin(), a.fields.end(), b.fields.begin(),
                       b.fields.end(), isNear);
 }
@@ -107,7 +108,7 @@ bool OthersFinder::add(const std::string& text, std::string feedback) {
 // What comes in any case says so.
 void OthersFinder::addComing(const Coming& other, std::string feedback) {
     const auto isLike = [&](const Event& event) {
-        return areNear(event, other.event, setup_);
+        return areNear(event, other.event);
     };
     if (std::any_of(events_.begin(), events_.end(), isLike)) return;
     for (const Later& later : later_) {

@@ -66,12 +66,14 @@ Sandbox::Rule readRule(Fields& fields, Faults& faults) {
             {fields.textIfAny("code"), fields.placeOf("code")},
             readEach(fields, "lines", "a line", faults,
                      [](Fields& line) {
-                         return Sandbox::Line{line.text("text"),
-                                              readReferences(line, "events"),
-                                              readReferences(line, "values"),
-                                              line.placeOf("text"),
-                                              line.code("when", false),
-                                              readReferences(line, "flaws")};
+                         return Sandbox::Line{
+                             line.text("text"),
+                             readReferences(line, "events"),
+                             readReferences(line, "values"),
+                             line.placeOf("text"),
+                             line.code("when", false),
+                             readReferences(line, "flaws"),
+                             {line.textIfAny("if"), line.placeOf("if")}};
                      }),
             fields.code("when", false),
             fields.textIfAny("reason")};
@@ -109,6 +111,44 @@ std::vector<Sandbox::Example> readScenarios(Fields& file, Faults& faults) {
     });
 }
 
+Sandbox::Truth readTruth(Fields& fields) {
+    const std::string lasting = fields.textIfAny("while");
+    const std::string momentary = fields.textIfAny("if");
+    return {readReferences(fields, "events"),
+            fields.textIfAny("with"),
+            lasting.empty() ? Reference{momentary, fields.placeOf("if")}
+                            : Reference{lasting, fields.placeOf("while")},
+            !lasting.empty(),
+            fields.yesNo("sends"),
+            readReferences(fields, "say"),
+            readReferences(fields, "afterward")};
+}
+
+// One entry can have several effects. Adds the events that it names to `named`.
+std::vector<CauseRule> readCauseRules(Fields& fields,
+                                      std::vector<Reference>& named) {
+    const auto readIds = [&](const char* key) {
+        std::vector<std::string> ids;
+        for (const Reference& event : readReferences(fields, key)) {
+            named.push_back(event);
+            ids.push_back(event.name);
+        }
+        return ids;
+    };
+    CauseRule rule{{},
+                   fields.textIfAny("with"),
+                   readIds("after"),
+                   fields.textIfAny("count"),
+                   readIds("since"),
+                   readIds("unless")};
+    std::vector<CauseRule> rules;
+    for (const std::string& effect : readIds("events")) {
+        rule.event = effect;
+        rules.push_back(rule);
+    }
+    return rules;
+}
+
 Sandbox readSandboxFile(std::string_view text, Faults& faults) {
     const auto node = text.empty() ? std::nullopt : readYaml(text, {}, faults);
     if (!node) return {};
@@ -138,6 +178,14 @@ Sandbox readSandboxFile(std::string_view text, Faults& faults) {
     sandbox.milestones =
         readEach(file, "milestones", "a milestone", faults, readMilestone);
     sandbox.lookAhead = file.code("look-ahead", false);
+    sandbox.sentences =
+        readEach(file, "sentences", "a sentence", faults, readTruth);
+    const auto readCauses = [&](Fields& one) {
+        return readCauseRules(one, sandbox.causeEvents);
+    };
+    for (const auto& rules :
+         readEach(file, "causes", "a cause", faults, readCauses))
+        sandbox.causes.insert(sandbox.causes.end(), rules.begin(), rules.end());
     file.finish();
     assignScenarioIds(sandbox);
     return sandbox;

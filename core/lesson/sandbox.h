@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "kernel/cause_rule.h"
 #include "lesson/lesson.h"
 
 namespace lockstep::lesson {
@@ -69,6 +70,9 @@ struct Sandbox {
         Place place;
         Code when;  // if given, it is highlighted only while this holds
         std::vector<Reference> flaws = {};  // each of these strikes it out
+        // If given, an event runs this line only if this held before its step.
+        // It can name the event's fields: "{server}.term < {term}".
+        Reference condition = {};
     };
     struct Rule {
         std::string title;
@@ -89,6 +93,20 @@ struct Sandbox {
         Reference overlaps;
     };
 
+    // When an event's sentence is true. The first entry that matches is used.
+    struct Truth {
+        std::vector<Reference> events;
+        std::string field;    // if given, the event must have this field
+        Reference condition;  // as for a line; it must hold after the step
+        bool lasts = false;   // it stays the headline while that holds
+        bool sends = false;   // it is true once the step's messages have left
+        // Templates for its first sentence. They can also name the fields of
+        // the step's other events about the same subject.
+        std::vector<Reference> wordings = {};
+        // The same, for when the picture has moved on from the step's reasons.
+        std::vector<Reference> laterWordings = {};
+    };
+
     std::vector<Example> scenarios;  // the topic opens on the first
     std::vector<Button> actions;
     std::vector<Control> settings;
@@ -101,6 +119,9 @@ struct Sandbox {
     std::vector<Milestone> milestones = {};
     // If given, the timeline simulates ahead only while this holds.
     Code lookAhead = {};
+    std::vector<Truth> sentences = {};
+    std::vector<CauseRule> causes = {};
+    std::vector<Reference> causeEvents = {};  // all that those rules name
 
     // Null if the file does not describe this setting.
     const Control* find(std::string_view setting) const;

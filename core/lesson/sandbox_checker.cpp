@@ -84,6 +84,15 @@ void checkMilestones(const Sandbox& sandbox, std::vector<std::string> events,
         checkTemplates(entry.labels, faults);
         checkTemplates(entry.headlines, faults);
     }
+    for (const Sandbox::Truth& entry : sandbox.sentences) {
+        for (const Reference& event : entry.events)
+            requireKnown(event, "event", events, faults);
+        checkTemplates({entry.condition}, faults);
+        checkTemplates(entry.wordings, faults);
+        checkTemplates(entry.laterWordings, faults);
+    }
+    for (const Reference& event : sandbox.causeEvents)
+        requireKnown(event, "event", events, faults);
 }
 
 void checkRulesAndFlaws(const Sandbox& sandbox, const TopicInfo& topic,
@@ -106,6 +115,7 @@ void checkRulesAndFlaws(const Sandbox& sandbox, const TopicInfo& topic,
             faults.require(
                 firstCharacters(line.text, maxLineLength) == line.text,
                 line.place, "the line is longer than 38 characters; split it");
+            checkTemplates({line.condition}, faults);
             for (const Reference& event : line.events)
                 requireKnown(event, "event", events, faults);
             for (const Reference& flaw : line.flaws)

@@ -387,7 +387,7 @@ rules:
       - text: "remove: drain its open requests"
         events: [balance.down]
         values: "server {server}"
-      - text: "add: ramp up during slow start"
+      - text: "add: join, with slow start if set"
         events: [balance.up, balance.added]
         values: "server {server}"
 milestones:
@@ -409,3 +409,15 @@ milestones:
   - {event: balance.speed, label: "{server} runs at {speed}×"}
   - {event: balance.backup, label: "{server} is a backup"}
   - {event: balance.primary, label: "{server} is a primary", headline: "Server {server} becomes a primary server."}
+sentences:
+  - {events: balance.picked, afterward: "Request {request} goes to {server}."}
+  - {events: [balance.disabled, balance.found_down, balance.ejected], while: "health.{server} != up"}
+  - {events: balance.hung, if: "state.{server} != well"}
+  - {events: balance.weight, if: "weight.{server} = {weight}"}
+causes:
+  - {events: balance.disabled, after: [balance.failed, balance.timed_out], count: fails}
+  - {events: balance.ejected, after: [balance.failed, balance.timed_out], count: failures}
+  - {events: [balance.failed, balance.timed_out, balance.found_down, balance.failed_with_server], after: [server.crashed, balance.hung], since: server.restarted}
+  - {events: balance.found_up, after: [server.restarted, balance.found_down]}
+  - {events: balance.came_back, after: balance.ejected}
+  - {events: balance.crashed, after: [balance.down, balance.disabled, balance.found_down, balance.ejected]}

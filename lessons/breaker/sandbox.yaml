@@ -272,6 +272,7 @@ rules:
         values: "{calls} < {needed}"
       - text: "if too many failed or were slow:"
         events: [breaker.opened]
+        if: count(state.* = closed) >= 1
         values: ["{failures} of {calls} failed", "{slow} of {calls} slow", "{failures} in a row", "no successful test"]
       - text: "  open, and start the wait"
   - title: Breaker is open
@@ -298,6 +299,8 @@ rules:
       - text: "if the probes succeed: close"
         events: [breaker.closed]
       - text: "otherwise open again"
+        events: [breaker.opened]
+        if: count(state.* = half-open) >= 1
   - title: A call fails or is rejected
     code: breaker/calls#fall-back
     reason: A stale response is often more useful than an error.
@@ -319,7 +322,7 @@ milestones:
   - {event: breaker.opened, with: calls, label: Opens, headline: ["{breaker} opens: {failures} of {calls} calls failed.", "{breaker} opens."]}
   - {event: breaker.opened, with: failures, label: Opens}
   - {event: breaker.opened, with: wait, label: Reopens, headline: "{breaker} reopens: a probe failed."}
-  - {event: breaker.opened, label: Reopens, headline: ["{breaker} reopens: its probes took too long.", "{breaker} reopens."]}
+  - {event: breaker.opened, label: Reopens, headline: ["{breaker} reopens before its probes decide.", "{breaker} reopens."]}
   - {event: breaker.half_opened, flawed: yes, label: Half-open, headline: "{breaker} becomes half-open too early."}
   - {event: breaker.half_opened, label: Half-open, headline: ["{breaker} is half-open and allows a probe.", "{breaker} is half-open."]}
   - {event: breaker.closed, label: Closes}
@@ -338,3 +341,23 @@ milestones:
   - {event: breaker.fell_back, label: Fallback, headline: The fallback returns a cached response.}
   - {event: breaker.no_thread, label: No free thread}
   - {event: breaker.throttled, label: "Call {call} throttled"}
+sentences:
+  - {events: breaker.opened, while: "count(state.* = open) >= 1"}
+  - {events: breaker.half_opened, while: "count(state.* = half-open) >= 1"}
+  - {events: breaker.closed, if: "count(state.* = closed) >= 1"}
+  - {events: breaker.below_minimum, if: "count(state.* = closed) >= 1"}
+  - {events: breaker.probe_passed, if: "count(state.* = half-open) >= 1"}
+  - {events: breaker.call_passed, with: breaker, if: "count(state.* = closed) >= 1 or count(state.* = disabled) >= 1"}
+  - {events: breaker.call_refused, with: breaker, if: "count(state.* != closed) >= 1"}
+  - {events: breaker.dependency_down, if: "dependency.{host} = down"}
+  - {events: breaker.dependency_up, if: "dependency.{host} = up"}
+causes:
+  - {events: breaker.opened, with: slow, after: [breaker.call_slow, breaker.call_timed_out], count: slow, unless: breaker.outcome_ignored}
+  - events: breaker.opened
+    after: [breaker.call_failed, breaker.call_timed_out, breaker.turned_away, breaker.bad_request, breaker.half_opened]
+    count: failures
+    since: [breaker.closed, breaker.reset]
+    unless: breaker.outcome_ignored
+  - {events: breaker.half_opened, after: breaker.opened}
+  - {events: breaker.closed, after: [breaker.call_succeeded, breaker.call_slow, breaker.half_opened], unless: breaker.outcome_ignored}
+  - {events: breaker.call_failed, with: host, after: breaker.dependency_down, since: breaker.dependency_up}

@@ -384,3 +384,6 @@ milestones:
   - {event: byzantine.view_change, label: "{replica} wants view {view}", headline: "{replica} asks for view {view}, whose primary is {primary}."}
   - {event: byzantine.new_view, label: "View {view}", headline: "{primary} starts view {view}."}
   - {event: byzantine.planned, label: "{traitor} will lie"}
+causes:
+  - {events: byzantine.retried, after: byzantine.requested}
+  - {events: byzantine.view_change, after: byzantine.retried}

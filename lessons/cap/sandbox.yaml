@@ -274,3 +274,7 @@ milestones:
   - {event: cap.hint_stored, label: "Hint for {other}", headline: "{server} stores a hint for {other}."}
   - {event: cap.repair_stored, label: Read repair, headline: "{server} applies a read repair."}
   - {event: cap.behind_token, label: Response rejected}
+causes:
+  - {events: cap.unavailable, after: cap.asked}
+  - {events: cap.fault_stopped, after: cap.fault_started}
+  - {events: cap.fault_started}

@@ -309,3 +309,5 @@ milestones:
   - {event: chord.split, label: "{count} rings"}
   - {event: chord.merged, label: One ring}
   - {event: chord.manual_stabilize, label: "{node} stabilizes", headline: "{node} asks {successor} for its predecessor."}
+causes:
+  - {events: [chord.timed_out, chord.lookup_failed], after: [server.crashed, network.partitioned], since: [server.restarted, network.healed]}

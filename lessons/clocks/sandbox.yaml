@@ -107,10 +107,13 @@ rules:
         values: "lamport = {lamport}"
         flaws: [wall-clock-order]
       - text: "vector[self] = vector[self] + 1"
+        when: dial.order != causal
   - title: Send a message
     code: clocks/stamps#lamport
     lines:
       - text: "count the send as a local event"
+      - text: "on a broadcast: vector[self] += 1"
+        when: dial.order = causal
       - text: "attach the timestamps to the message"
         events: [clocks.sent, clocks.broadcast]
         values: "lamport = {lamport}"
@@ -124,6 +127,7 @@ rules:
       - text: "vector[i] = max(vector[i], msg[i])"
         flaws: [no-merge]
       - text: "vector[self] = vector[self] + 1"
+        when: dial.order != causal
   - title: Hybrid clock, at every event
     code: clocks/stamps#hybrid
     lines:

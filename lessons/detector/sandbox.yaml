@@ -271,3 +271,10 @@ milestones:
   - {event: detector.stale_write_accepted, label: Stale write, headline: "Storage accepts {client}'s stale write."}
   - {event: detector.lease_requested, label: Lease requested}
   - {event: detector.lease_checked, label: Lease checked}
+causes:
+  - {events: [detector.suspected_by_timeout, detector.suspected_by_phi, detector.suspected], after: [server.crashed, detector.paused, network.partitioned], since: [detector.trusted, server.restarted, detector.resumed, network.healed]}
+  - {events: detector.trusted, after: [detector.suspected_by_timeout, detector.suspected_by_phi]}
+  - {events: detector.resumed, after: detector.paused}
+  - {events: detector.declared_dead, after: detector.suspected}
+  - {events: detector.lease_expired, after: detector.lease_granted}
+  - {events: [detector.decided, detector.attacked_alone], after: detector.proposed}

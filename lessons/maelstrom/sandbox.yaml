@@ -115,19 +115,27 @@ settings:
     when: step < 0
 look-ahead: dial.program = example
 rules:
+  - title: Example node receives an echo
+    when: dial.program = example and dial.workload = echo
+    reason: The simplest workload checks only that a node can read and write messages.
+    lines:
+      - text: "reply with the same text"
   - title: Example node generates an id
+    when: dial.program = example and dial.workload = unique-ids
     code: maelstrom/examples#generate
     lines:
       - text: "counter += 1"
       - text: "id = (node name, time, counter)"
         flaws: [local-ids]
   - title: Example node learns a new value
+    when: dial.program = example and (dial.workload = broadcast or dial.workload = g-set)
     code: maelstrom/examples#gossip
     lines:
       - text: "store it and gossip it to neighbors"
       - text: "resend until each one acknowledges"
         flaws: [no-retry]
   - title: Example node adds to the counter
+    when: dial.program = example and (dial.workload = g-counter or dial.workload = pn-counter)
     code: maelstrom/examples#counter
     lines:
       - text: "update its own count"
@@ -135,6 +143,7 @@ rules:
         flaws: [send-deltas]
       - text: "on receipt: keep the larger counts"
   - title: Example backup receives a request
+    when: dial.program = example and dial.workload = lin-kv
     code: maelstrom/examples#fallback
     lines:
       - text: "forward it to the primary"
@@ -148,3 +157,6 @@ milestones:
   - {event: maelstrom.checking, label: Final check, headline: "The clients send a final {type}."}
   - {event: maelstrom.finished, label: Complete}
   - {event: maelstrom.failed, label: "{server} fails"}
+causes:
+  - {events: maelstrom.timed_out, after: [server.crashed, network.partitioned], since: [server.restarted, network.healed]}
+  - {events: [maelstrom.recovering, maelstrom.checking, maelstrom.finished]}

@@ -183,3 +183,6 @@ milestones:
   - {event: observe.calmed, label: Alert resolves}
   - {event: observe.tried_out, label: Alert tested, headline: "The alert detects {found} of {incidents} significant incidents."}
   - {event: observe.requested, label: "Request {request}"}
+causes:
+  - {events: [observe.paged, observe.ticketed], after: observe.refused}
+  - {events: observe.calmed, after: [observe.paged, observe.ticketed]}

@@ -263,3 +263,14 @@ milestones:
   - {event: paxos.reconfigured, label: New members, headline: ["{members} take over from slot {first}.", "New acceptors take over from slot {first}."]}
   - {event: paxos.decided_by_hand, label: Your decision, headline: "{node} follows your decision."}
   - {event: paxos.sent_by_hand, label: Request sent}
+sentences:
+  - {events: paxos.prepared, say: ["{proposer} starts ballot {ballot} for slots {instances}.", "{proposer} starts ballot {ballot}."], while: "{proposer}.phase = preparing and {proposer}.ballot = {ballot}"}
+  - {events: paxos.promised, if: "{acceptor}.promised = {ballot}"}
+  - {events: paxos.promise_counted, if: "{proposer}.ballot = {ballot}"}
+  - {events: paxos.issued, sends: yes, while: "{proposer}.phase = accepting and {proposer}.ballot = {ballot}"}
+  - {events: paxos.value_adopted, while: "{proposer}.phase = accepting and {proposer}.value = {value}"}
+  - {events: paxos.leading, while: "{proposer}.phase != idle and {proposer}.ballot = {ballot}"}
+  - {events: paxos.chosen, with: slot, while: "chosen.{slot} contains {value}"}
+  - {events: paxos.chosen, while: "chosen contains {value}"}
+causes:
+  - {events: paxos.prepared, after: [paxos.abandoned, paxos.proposed]}

@@ -234,3 +234,5 @@ milestones:
   - {event: queue.timed_out, label: "Call {call} times out"}
   - {event: queue.taken, label: "Message {message} taken"}
   - {event: queue.poisoned, label: Poison message}
+causes:
+  - {events: queue.out_of_order, after: queue.taken}

@@ -130,12 +130,12 @@ settings:
     tooltip: The factor by which clock speeds are assumed to differ. Leases are shortened by this factor.
     when: dial.reads = lease
 rules:
-  - title: Election timeout expires
+  - title: Server starts an election
     code: raft/election#start-election
     reason: Random timeouts let one server start first, which makes split votes rare.
     lines:
       - text: "with pre-vote: poll the others first"
-        events: [raft.pre_vote_started, raft.pre_vote_granted, raft.pre_vote_denied, raft.pre_vote_counted]
+        events: [raft.pre_vote_started, raft.pre_vote_counted]
         values: ["{votes} of {needed} needed", "term {term}"]
       - text: term += 1; vote for self
         events: [raft.election_started]
@@ -149,6 +149,7 @@ rules:
     lines:
       - text: adopt the term; become a follower
         events: [raft.term_adopted, raft.stepped_down]
+        if: "{server}.term < {term}"
         values: "term {term}"
         flaws: [ignores-newer-term]
   - title: Server receives RequestVote
@@ -164,6 +165,17 @@ rules:
       - text: "else: deny the vote"
         events: [raft.vote_denied]
         values: ["voted for {voted}", "asked {asked}, in term {term}", "{candidate}"]
+  - title: Server receives PreVote
+    when: dial.prevote = on
+    reason: A server that cannot win an election should not disrupt the current leader.
+    lines:
+      - text: "if no leader was heard recently"
+      - text: "    and log is up to date: say yes"
+        events: [raft.pre_vote_granted]
+        values: "{candidate}"
+      - text: "else: say no"
+        events: [raft.pre_vote_denied]
+        values: "{candidate}"
   - title: Candidate receives a vote
     code: raft/election#count-votes
     reason: Any two majorities share a server, and a server votes only once per term.
@@ -197,6 +209,10 @@ rules:
       - text: "if the term is current: reset timer"
         events: [raft.heartbeat_heard]
         values: "from {leader}"
+      - text: "  and if a candidate: step down"
+        events: [raft.stepped_down]
+        if: "{server}.term = {term}"
+        values: "term {term}"
       - text: "if old term or log mismatch: reject"
         events: [raft.append_refused]
         values: ["term {old} < {term}", "index {index}"]
@@ -294,3 +310,17 @@ milestones:
   - {event: raft.configuration_appended, with: old, label: Joint configuration, headline: "{server} appends the joint configuration."}
   - {event: raft.configuration_appended, label: New configuration, headline: ["{server} appends the configuration {members}.", "{server} appends a new configuration."]}
   - {event: raft.timeout_ignored, label: Timeout ignored}
+sentences:
+  - {events: raft.election_started, while: "{server}.role = candidate and {server}.term = {term}"}
+  - {events: raft.leader_elected, while: "{server}.role = leader and {server}.term = {term}"}
+  - {events: raft.stepped_down, if: "{server}.role != leader"}
+  - {events: raft.vote_granted, if: "{voter}.voted = {candidate} and {voter}.term = {term}"}
+  - {events: raft.term_adopted, if: "{server}.term = {term}"}
+  - {events: raft.request_accepted, while: "{server}.role = leader and {server}.term = {term} and {server}.commit < {index}"}
+  - {events: raft.committed, while: "{server}.commit = {index}"}
+  - {events: raft.commit_withheld, if: "{server}.commit < {index}"}
+  - {events: raft.commit_learned, if: "{server}.commit = {index}"}
+  - {events: raft.heartbeat_sent, if: "{server}.role = leader"}
+causes:
+  - {events: [raft.election_started, raft.pre_vote_started]}
+  - {events: raft.read_answered, after: raft.read_asked}

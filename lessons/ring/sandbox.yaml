@@ -223,14 +223,22 @@ rules:
     code: ring/change#add-server
     reason: On a ring, a new server takes over only the arcs that end at its points.
     lines:
+      - text: "add it to the list of servers"
+        events: [ring.server_added]
+        when: dial.scheme != ring and dial.scheme != bounded
       - text: "add its points"
+        when: dial.scheme = ring or dial.scheme = bounded
         events: [ring.server_added]
         values: "{server}"
   - title: A server leaves
     code: ring/change#remove-server
     reason: On a ring, each of its arcs passes to the next server clockwise.
     lines:
+      - text: "remove it from the list of servers"
+        events: [ring.server_removed]
+        when: dial.scheme != ring and dial.scheme != bounded
       - text: "remove its points"
+        when: dial.scheme = ring or dial.scheme = bounded
         events: [ring.server_removed]
         values: "{server}"
   - title: A point moves
@@ -273,3 +281,8 @@ milestones:
   - {event: ring.written, label: ["Write of {key}", Write]}
   - {event: ring.hit, label: ["{key} found", Key found]}
   - {event: ring.missed, label: ["{key} not found", Key not found]}
+causes:
+  - {events: [ring.keys_moved, ring.rebalanced], after: [ring.server_added, ring.server_removed, ring.weight_changed, ring.point_moved, dial.turned]}
+  - {events: ring.owner_found, after: [ring.searched, ring.key_hashed]}
+  - {events: [ring.hit, ring.missed], after: ring.written}
+  - {events: ring.no_owner, after: ring.server_removed}

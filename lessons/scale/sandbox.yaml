@@ -134,7 +134,9 @@ rules:
       - text: "each runs 1/N of the parallel part"
         events: [scale.parallel]
       - text: "repeat N − 1 times:"
+        when: dial.coherency > 0
       - text: "  each sends its result to one other"
+        when: dial.coherency > 0
         events: [scale.exchange]
         values: "round {round}"
       - text: "speedup = work / elapsed time"
@@ -158,3 +160,6 @@ milestones:
   - {event: scale.parallel, label: Parallel part}
   - {event: scale.waits, label: "Job {job} waits"}
   - {event: scale.began, label: "Job {job} starts"}
+causes:
+  - {events: scale.split_done, after: [scale.parallel, scale.serial]}
+  - {events: scale.rejected, after: scale.waits}

@@ -236,3 +236,5 @@ milestones:
   - {event: shard.promoted, label: "{server} promoted"}
   - {event: shard.stepped_down, label: "{server} steps down"}
   - {event: shard.requested, label: ["{kind} {key}", Request]}
+causes:
+  - {events: [shard.gave_up, shard.suspected, shard.blocked], after: [server.crashed, network.partitioned], since: [server.restarted, network.healed]}

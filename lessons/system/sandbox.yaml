@@ -422,3 +422,10 @@ milestones:
   - {event: system.incident, label: ["Incident at {server}", Incident]}
   - {event: system.evening, label: Shift begins}
   - {event: system.morning, label: Shift ends}
+sentences:
+  - {events: balance.picked, say: "Call {call} goes to {server}, as request {request}."}
+causes:
+  - {events: breaker.opened, after: [retry.failed, retry.timed_out, breaker.half_opened], count: failures, since: [breaker.closed, breaker.reset], unless: breaker.outcome_ignored}
+  - {events: breaker.closed, after: retry.succeeded}
+  - {events: [balance.hung, server.crashed], after: system.incident}
+  - {events: [system.incident, system.morning]}

@@ -91,7 +91,7 @@ TEST(RaftFigure, ATallyFillsInTheOrderOfTheVotesAndOutlastsTheElection) {
     EXPECT_EQ(words(mark(second, "votes/S3"), "count"), "S3: 2 of 5 votes");
     EXPECT_NE(part(mark(second, "votes/S4"), "S5-no"), nullptr);
     run.play({"deliver request-vote S3->S1", "deliver vote S1->S3"});
-    EXPECT_TRUE(mark(run.figure(window), "votes/S3/S1").flight) << "it drops into its slot";
+    EXPECT_FALSE(mark(run.figure(window), "votes/S3/S1").flight) << "the text counts it already";
     run.play({"deliver request-vote S3->S2", "deliver vote S2->S3"});
     const Figure third = run.figure(window);
     EXPECT_EQ(words(mark(third, "votes/S3"), "count"), "3 of 5 votes: elected");

@@ -70,7 +70,7 @@ TEST(ShardFigure, ShowsRowsAtTheirShards) {
     EXPECT_EQ(textIn(figure, "range/S3", "line-1"), "slots 10923–16383");
     EXPECT_EQ(textIn(figure, "status/C1", "text"), "write succeeded");
     EXPECT_EQ(findMark(figure, "stale/C1"), nullptr);
-    EXPECT_EQ(textIn(figure, "load/S3", "count"), "S3 received 1 request");
+    EXPECT_EQ(textIn(figure, "load/S3", "count"), "S3 received 1 client request");
 }
 
 TEST(ShardFigure, ShowsTheInputsOfTheRoutingDecision) {

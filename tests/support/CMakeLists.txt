@@ -8,7 +8,7 @@ target_include_directories(lockstep_test_support PUBLIC
 target_compile_definitions(lockstep_test_support PRIVATE
   "LOCKSTEP_SOURCE_DIR=\"${PROJECT_SOURCE_DIR}\""
   "LOCKSTEP_BINARY_DIR=\"${PROJECT_BINARY_DIR}\"")
-target_link_libraries(lockstep_test_support PUBLIC lockstep_options)
+target_link_libraries(lockstep_test_support PUBLIC lockstep_base)
 
 add_library(lockstep_sanitizer_flag INTERFACE)
 if(LOCKSTEP_SANITIZE)

@@ -6,6 +6,8 @@
 #include <string>
 #include <system_error>
 
+#include "base/precondition.h"
+
 namespace lockstep::testing {
 namespace {
 
@@ -31,6 +33,8 @@ OwnHome::OwnHome() {
     point("XDG_STATE_HOME", folder_ / "state");
     point("XDG_RUNTIME_DIR", folder_ / "runtime");
     ::unsetenv("XDG_CONFIG_DIRS");
+    checksPreconditions = true;
+    ::setenv(preconditionVariable, "1", 1);  // for the programs that a test starts
 }
 
 OwnHome::~OwnHome() {

@@ -145,6 +145,10 @@ TEST_F(Shell, WithoutMilestonesTheButtonGoesFromPickToPick) {
     window->startTopic(*catalog.find("balance"), false);
     for (int request = 1; request <= 8; ++request) {
         type(']');
+        EXPECT_TRUE(
+            workspace().narration().what().startsWith(u"Request %1 arrives"_s.arg(request)));
+        constexpr double untilAtRest = 10;
+        session().playback().tick(untilAtRest);
         EXPECT_TRUE(workspace().narration().what().startsWith(u"Request %1 goes"_s.arg(request)))
             << workspace().narration().what().toStdString();
     }

@@ -13,6 +13,7 @@ add_library(lockstep_figures_balance STATIC
   set_up_state.cpp
   set_up_table.cpp
   strips.cpp
-  traffic.cpp)
+  traffic.cpp
+  verdicts.cpp)
 target_link_libraries(lockstep_figures_balance
   PUBLIC lockstep_figures_tables PRIVATE lockstep_balance)

@@ -166,7 +166,8 @@ void addTo(FigureCatalog& catalog) {
                             .target = reachTarget},
                  .drawsBlanks = true,
                  .measureFrame = measureFrame,
-                 .timeStep = timeStep});
+                 .timeStep = timeStep,
+                 .followsClock = true});
 }
 
 }  // namespace lockstep::figures::balance

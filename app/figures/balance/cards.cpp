@@ -8,6 +8,7 @@
 #include "balance/replies.h"
 #include "figures/balance/scene.h"
 #include "figures/kit/card.h"
+#include "figures/kit/claims.h"
 #include "figures/kit/still_panel.h"
 
 namespace lockstep::figures::balance {
@@ -196,10 +197,10 @@ Phrase countsText(const Scene& scene, const core::Server& counts, double width) 
     return line;
 }
 
-void addTray(Figure& figure, const Scene& scene, const Layout& layout, ServerId id) {
+void addTray(Figure& figure, const Scene& scene, const Layout& layout, ServerId id,
+             const core::Server& counts) {
     const Rect card = layout.rectOf(id);
     const Rect tray = grown({0, 0, card.width - layout.nameWidth, card.height}, -2);
-    const core::Server counts = countsSeen(scene, id);
     const std::string open = std::to_string(counts.conns);
     const Phrase sentence =
         revealing("active.SERVER",
@@ -228,6 +229,7 @@ void addTray(Figure& figure, const Scene& scene, const Layout& layout, ServerId 
     Mark& count = addMark(figure, {"connections", scene.name(id)}, Role::note, Layer::nodes,
                           card.corner(), sentence);
     count.of = {"server", scene.name(id)};
+    if (!layout.hasBars) claimTotal(figure, count.id, {"open", scene.name(id)}, "text");
     count.label("text", revealing("active.SERVER", text), at, size::small, Weight::semibold,
                 Ink::text, Anchor::start);
 }
@@ -285,9 +287,18 @@ void layOutCards(Layout& layout, const Scene& scene) {
 }
 
 void addCards(Figure& figure, const Scene& scene, const Layout& layout) {
-    for (std::size_t i = 0; i < scene.size(); ++i) {
+    for (std::size_t i = 0; i < scene.size(); ++i)
         addServerCard(figure, scene, layout, serverAt(i));
-        addTray(figure, scene, layout, serverAt(i));
+}
+
+void addTrays(Figure& figure, const Scene& scene, const Layout& layout, const TokenCounts& tokens) {
+    for (std::size_t i = 0; i < scene.size(); ++i) {
+        core::Server counts = countsSeen(scene, serverAt(i));
+        if (!tokens.empty()) {
+            counts.conns = tokens[i].open;
+            if (counts.waiting > 0 && layout.slots > 0) counts.waiting = tokens[i].waiting;
+        }
+        addTray(figure, scene, layout, serverAt(i), counts);
     }
 }
 

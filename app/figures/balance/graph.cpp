@@ -234,7 +234,9 @@ void addServersPanel(Figure& figure, const Scene& scene, const Rect& area) {
     addBalancer(figure, scene, layout);
     layout.hasCards() ? addCards(figure, scene, layout) : addTiles(figure, scene, layout);
     if (!isFrame && !scene.view.isLane) addDecision(figure, scene, layout);
-    if (!scene.view.isBlank) addTraffic(figure, scene, layout);
+    const TokenCounts tokens =
+        scene.view.isBlank ? TokenCounts() : addTraffic(figure, scene, layout);
+    if (layout.hasCards()) addTrays(figure, scene, layout, tokens);
     if (layout.hasFooter) addFooter(figure, scene, layout);
     if (scene.view.controls) addRunControls(figure, scene, *scene.view.controls);
 }

@@ -63,6 +63,15 @@ void addPercentiles(Figure& figure, std::vector<Duration> latencies, const Laten
     }
 }
 
+// Replies from before a change of algorithm say nothing about this one.
+std::vector<core::Reply> currentReplies(const core::World& world) {
+    std::vector<core::Reply> replies = core::recentReplies(world);
+    std::erase_if(replies, [&](const core::Reply& reply) {
+        return reply.request < world.recent.firstRequest;
+    });
+    return replies;
+}
+
 // Rings this step's reply, and writes its latency below the title.
 void addLatestReply(Figure& figure, const core::Reply& reply, Point dot, Point corner, Ink ink) {
     const std::string time = shortTime(reply.latency, 3);
@@ -85,7 +94,7 @@ PlotTargets addLatencyPlot(Figure& figure, const Scene& scene, const Rect& area)
             if (hop.kind == Hop::Kind::plot && step->age < hop.phase.end())
                 pending.insert(hop.request);
     }
-    std::vector<core::Reply> replies = core::recentReplies(scene.after);
+    std::vector<core::Reply> replies = currentReplies(scene.after);
     const auto hasLanded = [&](const core::Reply& reply) {
         return !pending.contains(reply.request);
     };

@@ -11,6 +11,7 @@
 #include "balance/events.h"
 #include "balance/health.h"
 #include "balance/topic.h"
+#include "kernel/step_words.h"
 
 namespace lockstep::figures::balance {
 namespace {
@@ -30,10 +31,13 @@ public:
         for (const Event& event : events) {
             if (event.kind == &core::events.picked) ++picksLeft_;
             if (event.kind == &core::events.failed && hasEvent(events, core::events.failedToo))
-                crashed_.insert(static_cast<core::RequestNumber>(event.fields[0].value));
+                crashed_.insert(static_cast<core::RequestNumber>(event.number("request")));
         }
-        for (const Event& event : events)
+        for (const Event& event : events) {
+            const std::size_t earlierHops = plan.hops.size();
             read(event);
+            plan.cues.push_back(cueOf(event, plan.hops.size() > earlierHops));
+        }
         for (const auto& [request, index] : std::map(latest_))
             answer(plan.hops[index]);
     }
@@ -43,12 +47,10 @@ public:
 private:
     void read(const Event& event) {
         const auto is = [&](const EventKind& kind) { return event.kind == &kind; };
-        const auto request = [&] { return static_cast<std::uint32_t>(event.fields[0].value); };
-        const auto server = [&] {
-            return serverAt(static_cast<std::size_t>(event.fields[1].value));
-        };
+        const auto request = [&] { return static_cast<std::uint32_t>(event.number("request")); };
+        const auto server = [&] { return event.server("server"); };
         if (is(core::events.picked)) {
-            plan.client = static_cast<Symbol>(event.fields[3].value);
+            plan.client = event.symbol("client");
             send(request(), server(), --picksLeft_ == 0 ? tempo_.decide : 0, tempo_.stagger);
         }
         if (is(core::events.finished)) leave(request(), server(), Outcome::finished);
@@ -63,7 +65,21 @@ private:
             plan.probes = {0, tempo_.arrive};
             plan.seconds = 2 * tempo_.arrive;
         }
-        if (is(core::events.burstSent) && !latest_.empty()) sendUnlisted(request());
+        if (is(core::events.burstSent) && !latest_.empty())
+            sendUnlisted(static_cast<std::uint32_t>(event.number("more")));
+    }
+
+    // When the viewer sees the event, which has just been planned.
+    double cueOf(const Event& event, bool hasAddedHop) const {
+        const auto is = [&](const EventKind& kind) { return event.kind == &kind; };
+        if (is(core::events.checked) || is(core::events.foundDown) || is(core::events.foundUp))
+            return 2 * plan.probes.end();
+        if (plan.hops.empty()) return 0;
+        const Hop& hop = plan.hops.back();
+        if (is(core::events.failedToo)) return 0;
+        if (!hasAddedHop || hop.kind == Hop::Kind::arrive) return hop.phase.end();
+        if (hop.kind == Hop::Kind::leave) return hop.phase.start - hop.pause;
+        return hop.phase.start - std::max(0.0, hop.pause - scoringSeconds);
     }
 
     double nextStart(double gap) { return std::exchange(start_, start_ + gap); }
@@ -160,8 +176,14 @@ StepTiming timeStep(const Events& events, const AnyWorld& after) {
     const auto& world = after.as<core::World>();
     const StepPlan slow = planOf(events, world, true);
     if (slow.seconds == 0) return {};
-    StepTiming timing{slow.seconds,
-                      isCrowded(world) ? crowdedSeconds : planOf(events, world, false).seconds};
+    StepTiming timing{.slow = slow.seconds, .fast = crowdedSeconds, .cues = slow.cues};
+    if (!isCrowded(world)) {
+        const StepPlan fast = planOf(events, world, false);
+        timing.fast = fast.seconds;
+        timing.fastCue = *std::max_element(fast.cues.begin(), fast.cues.end());
+    }
+    timing.arrival = slow.hops.empty() ? "The load balancer sends its health checks."
+                                       : "Request {number} arrives at the load balancer.";
     if (slow.hops.empty()) return timing;
     // A retried request is late at its next server. Its step stays until the request has caught up.
     if (hasEvent(events, core::events.wentOn) && !isCrowded(world))
@@ -189,6 +211,15 @@ Scene::Scene(const Moment& moment, ViewState state)
         if (age >= hop.phase.start - std::max(0.0, hop.pause - scoringSeconds)) winner = &hop;
     }
     if (pick && winner != pick && age >= scoring().start) winner = nullptr;
+    // A burst may be narrated by an earlier pick. The scores are those of its last one.
+    const Event* told = mainEvent(events);
+    if (pick && age >= plan.seconds && told->kind == &core::events.picked &&
+        told->number("request") != pick->request) {
+        pick = nullptr;
+        for (const Hop& hop : plan.hops)
+            if (hop.kind == Hop::Kind::send && hop.request == told->number("request"))
+                winner = &hop;
+    }
     // A frame of a burst is about its result, not about its last pick.
     if (view.isFrame && after.picked != before.picked + 1) winner = nullptr;
     isOverridden =

@@ -37,6 +37,7 @@ struct StepPlan {
     Symbol client = Symbol::none;  // of the last pick
     MotionPhase probes;            // health checks on their way out; they take as long to return
     double seconds = 0;
+    std::vector<double> cues;                // see StepTiming
     std::map<std::uint16_t, double> errors;  // when each server's first reaches the load balancer
 };
 StepTiming timeStep(const Events& events, const AnyWorld& after);
@@ -117,7 +118,17 @@ void addCards(Figure& figure, const Scene& scene, const Layout& layout);
 void layOutTiles(Layout& layout, const Scene& scene);
 void addTiles(Figure& figure, const Scene& scene, const Layout& layout);
 void addDecision(Figure& figure, const Scene& scene, const Layout& layout);
-void addTraffic(Figure& figure, const Scene& scene, const Layout& layout);
+// The tokens that are drawn at each server. Empty if its requests are not drawn as tokens.
+struct TokenCount {
+    std::uint32_t open = 0;
+    std::uint32_t waiting = 0;
+};
+using TokenCounts = std::vector<TokenCount>;
+TokenCounts addTraffic(Figure& figure, const Scene& scene, const Layout& layout);
+// A paused picture shows at the servers which health checks and which attempts have just failed.
+void addVerdicts(Figure& figure, const Scene& scene, const Layout& layout);
+// The counts on the cards.
+void addTrays(Figure& figure, const Scene& scene, const Layout& layout, const TokenCounts& tokens);
 void addSpread(Figure& figure, const Scene& scene, const Rect& area);
 
 // Returns the places of the dots whose replies are still on their way.

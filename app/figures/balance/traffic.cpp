@@ -6,6 +6,7 @@
 
 #include "balance/replies.h"
 #include "figures/balance/scene.h"
+#include "figures/kit/claims.h"
 #include "figures/kit/token_flow.h"
 
 namespace lockstep::figures::balance {
@@ -95,12 +96,28 @@ public:
         flow_.draw(figure);
         for (std::size_t i = first; i < figure.marks.size(); ++i) {
             Mark& mark = figure.marks[i];
-            if (mark.id.kind() == "queue" && mark.role == Role::note)
+            if (mark.id.kind() == "queue" && mark.role == Role::note) {
                 mark.id = {"more", std::string(mark.id.name())};
+                claimMember(figure, mark.id, {"open", std::string(mark.id.name())}, "count");
+            }
             if (mark.id.kind() != "queue" || world_.settings.queue) continue;
             for (std::size_t place = 0; place < mark.parts.size(); ++place)
                 mark.parts[place].style.opacity = 0.8 * std::pow(0.55, place);
         }
+    }
+
+    TokenCounts counts() const {
+        TokenCounts all;
+        if (!hasTokens_) return all;
+        const std::vector<std::size_t> inPlaces = flow_.counts();
+        for (const auto& [index, station] : stations_) {
+            const std::size_t waiting = inPlaces[station.queue];
+            const std::size_t served =
+                station.workers == station.queue ? 0 : inPlaces[station.workers];
+            all.push_back({static_cast<std::uint32_t>(waiting + served),
+                           static_cast<std::uint32_t>(waiting)});
+        }
+        return all;
     }
 
 private:
@@ -119,6 +136,7 @@ private:
                          moved(layout_.queue, layout_.offsetOf(id)),
                          {"queue", scene_.name(id)},
                          layout_.cell};
+        queue.group = {"open", scene_.name(id)};
         if (layout_.slots > 0)
             queue.capacity = settings.queue.value_or(settings.service ? fadingPlaces : 0);
         station.workers = station.queue = flow_.add(queue);
@@ -131,8 +149,11 @@ private:
             workers = {workers.x - side, workers.y, workers.width + side, side};
         const auto kind = station.hasOneWorker ? TokenPlace::Kind::slots : TokenPlace::Kind::queue;
         if (layout_.slots > 0)
-            station.workers =
-                flow_.add({kind, workers, {"workers", scene_.name(id)}, {side, side}});
+            station.workers = flow_.add({.kind = kind,
+                                         .area = workers,
+                                         .id = {"workers", scene_.name(id)},
+                                         .cell = {side, side},
+                                         .group = queue.group});
         const std::uint32_t all =
             settings.service || settings.queue ? settings.workers : world_.asked;
         station.freeWorkers =
@@ -423,40 +444,16 @@ private:
     std::map<core::RequestNumber, Symbol> keys_;
 };
 
-// A paused picture shows at the servers which health checks and which attempts have just failed.
-void addVerdicts(Figure& figure, const Scene& scene, const Layout& layout) {
-    const auto add = [&](ItemId id, ServerId server, bool isGood, const std::string& description) {
-        Mark& mark = addMark(figure, std::move(id), Role::note, Layer::table, layout.doorOf(server),
-                             description);
-        mark.reveals = "state.SERVER";
-        addVerdictDisc(mark, {}, 7, isGood ? Ink::yes : Ink::no);
-    };
-    const MotionPhase probes = scene.plan.probes;
-    for (std::size_t i = 0; probes.seconds > 0 && scene.age >= 2 * probes.end() && i < scene.size();
-         ++i) {
-        const ServerId id = serverAt(i);
-        add({"check", scene.name(id)}, id, scene.works(id),
-            scene.label(id) + (scene.works(id) ? " passed" : " failed") + " its health check.");
-    }
-    const std::vector<Hop>& hops = scene.plan.hops;
-    for (std::size_t i = 1; i < hops.size(); ++i) {
-        const Hop& hop = hops[i - 1];
-        const bool isRetried = hops[i].kind == Hop::Kind::send && hop.kind == Hop::Kind::leave;
-        if (isRetried && scene.age >= hop.phase.start)
-            add({"request", hop.request, "at", scene.name(hop.server)}, hop.server, false,
-                "Request " + std::to_string(hop.request) + " failed at " + scene.label(hop.server) +
-                    " and was retried on another server.");
-    }
-}
-
 }  // namespace
 
-void addTraffic(Figure& figure, const Scene& scene, const Layout& layout) {
+TokenCounts addTraffic(Figure& figure, const Scene& scene, const Layout& layout) {
     PlotTargets dots =
         layout.plot.isEmpty() ? PlotTargets() : addLatencyPlot(figure, scene, layout.plot);
-    Traffic(scene, layout, std::move(dots)).draw(figure);
+    const Traffic traffic(scene, layout, std::move(dots));
+    traffic.draw(figure);
     if (layout.hasCards() && !scene.isFullSpeed() && !scene.view.isFrame)
         addVerdicts(figure, scene, layout);
+    return traffic.counts();
 }
 
 }  // namespace lockstep::figures::balance

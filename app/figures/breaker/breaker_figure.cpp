@@ -110,7 +110,8 @@ void addTo(FigureCatalog& catalog) {
                  .stateFacts = {"state", "state.BREAKER", "dependency.HOST", "calls", "last"},
                  .editor = breakerEditor(),
                  .drawsBlanks = true,
-                 .timeStep = timeStep});
+                 .timeStep = timeStep,
+                 .followsClock = true});
 }
 
 }  // namespace lockstep::figures::breaker

@@ -374,7 +374,10 @@ private:
         const double rate =
             static_cast<double>(calls) *
             (isCut ? 1e6 / static_cast<double>((scene_.now - log[i].at).count()) : 1);
-        const std::size_t held = world_.calls.size();
+        // A call that is still on its way to the breaker is no load yet.
+        std::size_t held = world_.calls.size();
+        for (std::size_t entry = log.end() - scene_.motions.size(); entry < log.end(); ++entry)
+            if (held > 0 && log[entry].kind == Kind::passed && scene_.isPending(entry)) --held;
         const bool isHolding = isStalled(scene_, {});
         const std::string text = capacity    ? fmt::format("{} of {} slots busy", held, *capacity)
                                  : isHolding ? text::count(held, "call") + " waiting"

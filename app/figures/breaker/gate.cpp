@@ -6,6 +6,7 @@
 #include <cmath>
 
 #include "figures/breaker/circuit.h"
+#include "figures/kit/claims.h"
 #include "figures/kit/count.h"
 #include "figures/kit/graph.h"
 
@@ -48,6 +49,7 @@ public:
         }
         addBox();
         if (gate_.trayHeight > 0) addTray();
+        if (figure_.claims && !scene_.throttles()) claimStates();
         if (!gate_.guard) return addDots();
         addAlias(figure_, {"breaker", core::nameOf(scene_.world, guard_)}, gate_.box);
         if (scene_.throttles()) return;
@@ -63,6 +65,17 @@ public:
     }
 
 private:
+    // A gate without a breaker of its own has a dot for each.
+    void claimStates() {
+        for (std::size_t guard = 0; guard < scene_.breakers.size(); ++guard) {
+            if (gate_.guard && guard != guard_) continue;
+            const std::string state = core::stateText(scene_.breakers[guard].reading.state);
+            claimFact(figure_, id_, "state." + quotedPart(core::nameOf(scene_.world, guard)),
+                      state);
+            if (!scene_.many()) claimFact(figure_, id_, "state", state);
+        }
+    }
+
     void addBox() {
         const bool hasState = gate_.guard && !scene_.throttles();
         const State was = shown_.change ? scene_.log[*shown_.change].before.state : state_;

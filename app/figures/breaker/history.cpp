@@ -338,8 +338,11 @@ Phrase countsOf(const Scene& scene) {
         counts += total("starved", Kind::starved, world.starved, " got no thread");
     if (world.badRequests > 0)
         counts += total("bad-requests", Kind::badRequest, world.badRequests, " got HTTP 400");
+    std::uint64_t fallbacks = world.fallbacks;
+    for (std::size_t i = scene.log.end() - scene.motions.size(); i < scene.log.end(); ++i)
+        if (scene.isPending(i) && scene.log[i].usedFallback) --fallbacks;
     if (world.around.fallback)
-        counts += revealing("fallbacks", " · " + text::count(world.fallbacks, "fallback"));
+        counts += revealing("fallbacks", " · " + text::count(fallbacks, "fallback"));
     return counts;
 }
 

@@ -38,6 +38,8 @@ std::string probeRule(const core::Rules& rules) {
     if (needed == 1) return "Closes if a probe succeeds.";
     if (rules.trip == core::Trip::consecutive)
         return fmt::format("Closes if {} probes succeed.", needed);
+    if (rules.slowCall < core::Rules().slowCall)
+        return fmt::format("Closes if few of {} probes fail or are slow.", needed);
     return fmt::format("Closes if under {} of {} probes fail.", percentText(rules.failureRate),
                        needed);
 }
@@ -72,11 +74,16 @@ void markTransition(StateMachine& machine, const Scene& scene, const Entry& entr
         way = machine.transitions.insert(
             way, {{"way", "by-hand"}, from, to, skipsProbe ? "no probe" : "manually"});
     } else if (entry.kind == Kind::switched) {
-        const bool timesOut = from == 2 && entry.stateAfter == State::open;
+        const bool timesOut =
+            from == 2 && entry.stateAfter == State::open && scene.world.rules.halfOpenWait;
         const bool hasWaited = to == 2 && entry.at >= entry.before.waitEnds;
         if (!hasWaited) way->label = timesOut ? "time limit" : "manually";
+    } else if (from == 2 && to == 1 && entry.kind == Kind::slow) {
+        way->label = "too slow";
+    } else if (from == 2 && entry.isLate) {
+        way->label = "late result";
     }
-    way->isTaken = true;
+    way->isTaken = !scene.view.isFrame;
 }
 
 StateMachine machineOf(const Scene& scene) {
@@ -116,10 +123,14 @@ StateMachine machineOf(const Scene& scene) {
             probes == 1            ? "probe succeeds"
             : scene.countsInARow() ? std::to_string(probes) + " probes succeed"
                                    : "enough probes succeed");
+    for (auto& way : machine.transitions)
+        if (!scene.many() && scene.breakers.front().reading.state == State::forcedOpen &&
+            way.from == 1 && way.to == 2)
+            way.label = "not while forced";
     std::optional<std::size_t> change;
     for (const Shown& shown : scene.breakers)
         change = std::max(change, shown.change);
-    if (change && !scene.view.isFrame) markTransition(machine, scene, scene.log[*change]);
+    if (change && !scene.view.isBlank) markTransition(machine, scene, scene.log[*change]);
     return machine;
 }
 
@@ -195,7 +206,7 @@ Phrase evidenceOf(const Scene& scene, std::size_t guard) {
             fmt::format("{} of {} sent", reading.probes, text::count(rules.probes, "probe")),
             "Testing for recovery");
     if (shown.isProbing && scene.countsInARow())
-        return reading.failuresInARow > 0 ? "A probe failed" : "No probe finished";
+        return reading.failuresInARow > 0 ? "A probe failed" : "Probes were cut short";
     if (scene.countsInARow())
         return revealing("dial.trip", "", "Failures: ") +
                revealing("failures", std::to_string(reading.failuresInARow), "?") +

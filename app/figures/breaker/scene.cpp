@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "breaker/events.h"
 #include "kernel/hash.h"
 #include "kernel/label.h"
 
@@ -57,6 +58,21 @@ double lengthOf(const std::vector<Motion>& motions) {
     return seconds;
 }
 
+// An event is shown when its call reaches the breaker. A breaker becomes half-open before the call
+// that finds its wait over, and makes its other changes after a result.
+std::vector<double> cuesOf(const Events& events, const core::CallLog& log, std::size_t first,
+                           const std::vector<Motion>& plan) {
+    std::vector<double> cues;
+    std::size_t entries = 0;
+    for (const Event& event : events) {
+        if (event.find("call")) ++entries;
+        const bool isBeforeCall = event.kind == &core::events.halfOpened && log[first].begins();
+        const std::size_t entry = isBeforeCall || entries == 0 ? entries : entries - 1;
+        cues.push_back(plan[std::min(entry, plan.size() - 1)].toBreaker.end());
+    }
+    return cues;
+}
+
 // Every step with a timing has log entries, so the moving steps are the log's last actions.
 std::vector<Motion> planMotions(const Scene& scene) {
     const core::CallLog& log = scene.log;
@@ -99,9 +115,15 @@ StepTiming timeStep(const Events& events, const AnyWorld& after) {
     if (log.end() == 0 || std::none_of(events.begin(), events.end(), isOwn)) return {};
     const std::size_t first = actionStart(log, log.end());
     const Entry& entry = log[first];
-    const double slow = lengthOf(planAction(log, first, log.end()));
-    return {slow, std::min(slow, fullSpeedShare * slow + (entry.ends() ? maxWait : 0)),
-            entry.begins(), entry.call == 0 ? ItemId() : tokenId(entry.call)};
+    const std::vector<Motion> plan = planAction(log, first, log.end());
+    const double slow = lengthOf(plan);
+    StepTiming timing{slow, std::min(slow, fullSpeedShare * slow + (entry.ends() ? maxWait : 0)),
+                      entry.begins(), entry.call == 0 ? ItemId() : tokenId(entry.call)};
+    timing.cues = cuesOf(events, log, first, plan);
+    timing.fastCue = timing.fast;
+    timing.arrival = entry.begins() ? "Call {number} approaches the breaker."
+                                    : "The result of call {number} returns to the breaker.";
+    return timing;
 }
 
 Scene::Scene(const Moment& moment, const ViewState& state)
@@ -148,7 +170,11 @@ const Motion* Scene::motionOf(std::size_t entry) const {
 
 bool Scene::isPending(std::size_t entry) const {
     const Motion* motion = motionOf(entry);
-    return motion && view.animation.steps[motion->step].age < motion->toBreaker.end();
+    if (!motion || view.animation.steps[motion->step].age >= motion->toBreaker.end()) return false;
+    // Once the step that is being explained takes effect, all earlier ones have too.
+    const MovingStep& latest = view.animation.steps.back();
+    if (!latest.isSlow || motion->step + 1 == view.animation.steps.size()) return true;
+    return latest.age < motionOf(actionStart(log, log.end()))->toBreaker.end();
 }
 
 double Scene::progress(std::size_t entry, MotionPhase Motion::*phase) const {

@@ -35,7 +35,7 @@ std::optional<Votes> replicaVotes(const StepOf<bft::World>& step, ServerId id,
     const bft::World& world = step.after;
     const bft::Replica& replica = world.replicas[id.index];
     const std::size_t number =
-        decision ? static_cast<std::size_t>(decision->fields[2].value) : activeNumber(step);
+        decision ? static_cast<std::size_t>(decision->number("number")) : activeNumber(step);
     if (replica.isChangingView || number > replica.log.size()) return std::nullopt;
     const bft::Entry& entry = replica.log[number - 1];
     const bool isPrepare =
@@ -129,7 +129,6 @@ std::vector<Quorum> quorumsAt(const Moment& moment) {
     std::stable_partition(quorum.members.begin(), quorum.members.end(), [&](std::size_t node) {
         return votes->earlier.contains(serverAt(node));
     });
-    quorum.hasNewMember = votes->voters != votes->earlier;
     quorum.brief =
         nodeText(world, id) +
         revealing(neededFact, fmt::format(": {} of {}", votes->voters.size(), votes->needed));

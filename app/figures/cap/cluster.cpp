@@ -184,8 +184,6 @@ std::optional<Quorum> quorumOf(const Step& step, const core::Client& client) {
     if (client.counted.value && (!isCounting || !client.answered.empty()))
         quorum.members = nodesOf(client.counted->latest);
     quorum.counter = client.self.index;
-    quorum.hasNewMember =
-        isDecisive || client.answered.size() > step.before.client(client.self).answered.size();
     // A stand-in takes the slot of a replica that has not replied.
     Quorum::Count count{quorum.members, static_cast<int>(needed)};
     for (std::size_t i = 0; count.voters.size() < world.replicaCount(); ++i)
@@ -194,7 +192,9 @@ std::optional<Quorum> quorumOf(const Step& step, const core::Client& client) {
         count.text =
             progressText(static_cast<std::size_t>(client.answered.size()), needed, isReading);
     } else if (isDecisive) {
-        count.text = isReading ? "Read quorum" : "Write quorum";
+        // A write also begins by reading timestamps, so this is not yet its quorum.
+        const bool hasSecondPhase = isReading && client.asked != 0;
+        count.text = hasSecondPhase ? "Query quorum" : isReading ? "Read quorum" : "Write quorum";
     } else {
         count.text = "Last quorum";
         count.needed = static_cast<int>(quorum.members.size());
@@ -202,7 +202,9 @@ std::optional<Quorum> quorumOf(const Step& step, const core::Client& client) {
     quorum.brief = isCounting ? briefProgress(client, needed) : "Quorum";
     quorum.description = step.label(client.self) + ": " + count.text + '.';
     quorum.counts = {std::move(count)};
-    quorum.legend = isCounting ? "replies counted" : isReading ? "read quorum" : "write quorum";
+    quorum.legend = isCounting || (isReading && client.asked != 0) ? "replies counted"
+                    : isReading                                    ? "read quorum"
+                                                                   : "write quorum";
     quorum.reveals = isCounting ? answerFact : sizeFact;
     quorum.membersFact = answerFact;
     quorum.neededFact = isCounting ? neededFact : sizeFact;

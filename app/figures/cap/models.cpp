@@ -124,8 +124,12 @@ void addCosts(Figure& figure, const core::World& world, const Rect& area) {
     const auto addCount = [&](const char* fact, const std::string& title, std::uint32_t count) {
         add(fact, title, std::to_string(count), count != 0);
     };
+    // No time passes while messages are delivered by hand, so there is nothing to measure.
     add("latency", "Mean latency",
-        world.answers == 0 ? "–" : shortTime(Duration(world.waited / world.answers)), false);
+        world.answers == 0 || Duration(world.waited).count() == 0
+            ? "–"
+            : shortTime(Duration(world.waited / world.answers)),
+        false);
     addCount("unavailable", "Timeouts", world.history.unavailable);
     addCount("stale", "Stale reads", world.history.missed);
     // Not "lost", which would be mistaken for lost updates: there the store keeps every write.

@@ -180,6 +180,7 @@ void addTo(FigureCatalog& catalog) {
     topic.editor = chordEditor({chordDiagram<true>});
     topic.pace = 0.02;
     topic.drawsBlanks = true;
+    topic.followsClock = true;
     catalog.add(std::move(topic));
 }
 

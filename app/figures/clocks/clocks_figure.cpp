@@ -152,7 +152,8 @@ void addTo(FigureCatalog& catalog) {
                  .isImported = isImportedLog,
                  .stateFacts = {"lamport.EVENT", "vector.EVENT", "hybrid.EVENT", "SERVER.clock"},
                  .editor = clocksEditor(),
-                 .drawsBlanks = true});
+                 .drawsBlanks = true,
+                 .followsClock = true});
 }
 
 }  // namespace lockstep::figures::clocks

@@ -150,7 +150,8 @@ void addTo(FigureCatalog& catalog) {
                                 "SERVER.phi", "SERVER.gaps", "SERVER.deviation",
                                 "SERVER.sees.SERVER", "holder", "writer", "highest-token"},
                  .framePanels = {"timeout"},
-                 .drawsBlanks = true});
+                 .drawsBlanks = true,
+                 .followsClock = true});
 }
 
 }  // namespace lockstep::figures::detector

@@ -10,6 +10,13 @@
 namespace lockstep::figures::eventual {
 namespace {
 
+// What an update adds, removes or writes. A counter's event also has its new value.
+std::string operandOf(const Event& update, const Setup& setup) {
+    for (const char* name : {"word", "words", "number", "value"})
+        if (const auto* field = update.find(name)) return toText(*field, setup);
+    return {};
+}
+
 // The value, and what a merge compares.
 std::vector<std::string> replicaLines(const core::World& world, ServerId id) {
     const core::State& state = world.stateOf(id);
@@ -45,8 +52,7 @@ void styleStoryStep(SequenceEvent& event, const Moment& moment, const Action& ac
     for (const Event& one : step.events) {
         for (const auto& [verb, prefix] : prefixes) {
             if (one.kind == &core::events.updated && action.verb == topicAction(verb).verb)
-                event.labels = {
-                    {storyText({}, prefix + toText(one.fields[1], *step.after.setup)).text}};
+                event.labels = {{storyText({}, prefix + operandOf(one, *step.after.setup)).text}};
         }
     }
 }

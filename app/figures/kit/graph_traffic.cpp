@@ -341,7 +341,7 @@ GraphMessage styledMessage(const AnyWorld& world, const MessageView& view,
 void addEndedMessages(GraphTraffic& traffic, const Moment& moment, const MessageStyle& style) {
     std::map<MessageId, GraphMessage> lost;
     for (const Event& event : *moment.events) {
-        if (const auto id = lostIn(event)) lost[*id] = messageIn(event);
+        if (const auto id = lostIn(event); id && moment.hasSent(*id)) lost[*id] = messageIn(event);
     }
     const Action action =
         moment.history && moment.step > 0 ? moment.history->actionAt(moment.step) : Action();
@@ -393,10 +393,9 @@ Flight openPartOfLink(const NodeGraph& graph, const GraphMessage& message) {
 }
 
 GraphMessage messageIn(const Event& loss) {
-    if (loss.fields.size() < 3) return {};
     return {{},
-            static_cast<std::size_t>(loss.fields[1].value),
-            static_cast<std::size_t>(loss.fields[2].value)};
+            static_cast<std::size_t>(loss.number("from")),
+            static_cast<std::size_t>(loss.number("to"))};
 }
 
 GraphMessage asLost(MessageId id, GraphMessage message) {
@@ -414,6 +413,7 @@ GraphTraffic trafficOf(const Moment& moment, const MessageStyle& style) {
     traffic.until = std::max(moment.time, next ? next->time : moment.time).count();
     if (moment.before && moment.events) addEndedMessages(traffic, moment, style);
     moment.after->visitMessages([&](const MessageView& view) {
+        if (!moment.hasSent(view.id)) return;
         traffic.messages.push_back(styledMessage(*moment.after, view, style));
         traffic.messages.back().isNew = moment.before && view.id > moment.before->messagesSent();
     });

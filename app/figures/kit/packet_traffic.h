@@ -28,7 +28,7 @@ GraphTraffic packetTraffic(const Moment& moment, std::size_t limit, const StyleP
     GraphTraffic traffic;
     for (const Event& event : moment.events ? *moment.events : StepOf<World>::none) {
         const auto id = lostIn(event);
-        if (!id || traffic.messages.size() == limit) continue;
+        if (!id || !moment.hasSent(*id) || traffic.messages.size() == limit) continue;
         const auto* packet = before.find(*id);
         traffic.messages.push_back(asLost(*id, packet ? styled(*packet) : messageIn(event)));
     }
@@ -41,7 +41,7 @@ GraphTraffic packetTraffic(const Moment& moment, std::size_t limit, const StyleP
 
     std::vector<decltype(after.find(0))> packets;
     for (const auto& packet : after.packets)
-        packets.push_back(&packet);
+        if (moment.hasSent(packet.id)) packets.push_back(&packet);
     const auto end = packets.begin() + static_cast<std::ptrdiff_t>(std::min(limit, packets.size()));
     std::partial_sort(packets.begin(), end, packets.end(), [](const auto* a, const auto* b) {
         return std::tie(a->due, a->id) < std::tie(b->due, b->id);

@@ -142,8 +142,8 @@ std::function<void(Mark&)> packetIcon(PacketLook look, Ink ink) {
 
 std::optional<MessageId> lostIn(const Event& event) {
     const bool isLost = event.kind == &network::lost || event.kind == &network::dropped;
-    if (!isLost || event.fields.empty()) return std::nullopt;
-    return static_cast<MessageId>(event.fields[0].value);
+    if (!isLost) return std::nullopt;
+    return static_cast<MessageId>(event.number("message"));
 }
 
 Mark packetMark(MessageId id, const Flight& way, bool isNew) {

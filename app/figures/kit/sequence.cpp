@@ -5,6 +5,7 @@
 #include <cmath>
 #include <map>
 
+#include "figures/kit/claims.h"
 #include "figures/kit/sequence_layout.h"
 
 namespace lockstep::figures {
@@ -113,6 +114,26 @@ Point SequenceLayout::undecidedEnd(const Arrow& arrow) const {
     }
     const double towardSender = laneY[arrow.message->from] - laneY[lane];
     return {x, laneY[lane] + std::copysign(std::min(gap, 0.55 * pitch), towardSender)};
+}
+
+void SequenceLayout::claimMerged(Figure& figure, const Mark& mark, const Label& label) const {
+    if (!figure.claims || label.arrivals.size() < 2 || !label.message->customLabel.empty()) return;
+    const auto isText = [](const Part& part) {
+        return std::holds_alternative<drawing::Text>(part.shape);
+    };
+    const auto text = std::find_if(mark.parts.begin(), mark.parts.end(), isText);
+    if (text == mark.parts.end()) return;
+    claimTotal(figure, mark.id, mark.id, text->key);
+    for (const std::size_t arrow : label.arrivals) {
+        const SequenceMessage& one = *arrows[arrow].message;
+        if (one.isRejection == label.message->isRejection && one.status == label.message->status)
+            claimMember(figure, mark.id, mark.id);
+    }
+}
+
+bool shareLabel(const SequenceMessage& a, const SequenceMessage& b) {
+    return a.name == b.name && a.contents == b.contents && a.ink == b.ink &&
+           a.isRejection == b.isRejection;
 }
 
 SequenceLines messageLines(const SequenceMessage& message, std::size_t count, Ink ink,

@@ -166,10 +166,6 @@ private:
         layout_.arrows.push_back(arrow);
     }
 
-    static bool shareLabel(const SequenceMessage& a, const SequenceMessage& b) {
-        return a.name == b.name && a.contents == b.contents && a.ink == b.ink;
-    }
-
     Label labelOf(const SequenceMessage& message, std::size_t count, bool isAtSender) const {
         if (message.isBlank) return {{blankText()}, &message, isAtSender};
         const bool isFilled = isAtSender && message.status != SequenceMessage::Status::planned;

@@ -67,6 +67,8 @@ struct SequenceLayout {
     SequenceLines fitted(SequenceLines lines) const;
     // Messages without an arrival time end one above another, so that none seems to arrive first.
     Point undecidedEnd(const Arrow& arrow) const;
+    // A label such as "3 × vote" must count only the arrows that say the same as its first.
+    void claimMerged(Figure& figure, const Mark& mark, const Label& label) const;
 };
 
 inline constexpr double minEventSpacing = 16;
@@ -87,5 +89,8 @@ double sequenceWidth(const Sequence& sequence, Size size);
 
 // Draws the direction of time, the counts of what is left out, and the cut.
 void addSequenceHeader(Figure& figure, const Sequence& sequence, const SequenceLayout& layout);
+
+// Whether one label can stand for both messages.
+bool shareLabel(const SequenceMessage& a, const SequenceMessage& b);
 
 }  // namespace lockstep::figures

@@ -46,7 +46,8 @@ public:
     SequencePainter(const Sequence& sequence, const SequenceLayout& layout)
         : sequence_(sequence), layout_(layout) {}
 
-    Figure draw() && {
+    Figure draw(const Figure& page) && {
+        figure_.claims = page.claims;
         std::vector<std::string> labels;
         for (const SequenceLane& lane : sequence_.lanes)
             labels.push_back(lane.label);
@@ -436,6 +437,7 @@ private:
         }
         const bool hasBadge = message && message->isRejection;
         addLines(mark, label.lines, {hasBadge ? SequenceLayout::badgeWidth / 2 : 0, 0});
+        layout_.claimMerged(figure_, mark, label);
         if (!hasBadge) return;
         const Point badge = rect.corner() + Point{9, 7.5};
         mark.add("badge", Circle{badge, 6}, filled(Ink::no));
@@ -453,7 +455,7 @@ private:
 
 SequenceExtent drawSequence(Figure& figure, const Sequence& sequence, const Rect& area) {
     const SequenceLayout layout = layOutSequence(sequence, {area.width, area.height});
-    Figure drawn = scaled(SequencePainter(sequence, layout).draw(), layout.scale);
+    Figure drawn = scaled(SequencePainter(sequence, layout).draw(figure), layout.scale);
     for (Mark& mark : drawn.marks) {
         if (!findMark(figure, mark.id.key())) continue;
         if (mark.of.empty()) mark.of = mark.id;

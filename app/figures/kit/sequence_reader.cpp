@@ -13,6 +13,11 @@
 namespace lockstep::figures {
 namespace {
 
+bool isAbout(const Event& event, ServerId server) {
+    const std::optional<NamedField> about = subjectOf(event);
+    return about && about->value == Field(server);
+}
+
 class SequenceReader {
 public:
     SequenceReader(const AnyWorld& world, const SequenceStyle& style)
@@ -154,7 +159,7 @@ private:
         } else if (!label && (sent || local != events.end())) {
             event.lane = sent ? sent->from : local->where.index;
         } else if (isTopicVerb(action.verb) && action.a.index < servers_ && !events.empty() &&
-                   !events.front().fields.empty() && events.front().fields[0] == Field(action.a)) {
+                   isAbout(events.front(), action.a)) {
             event.lane = action.a.index;  // the subject of both the action and its narration
         } else {
             event.kind = Kind::global;
@@ -214,26 +219,36 @@ private:
 
     // A message that is lost as it is sent, or inferred from an imported log, is never in flight.
     void addUnseenMessage(Step step, const Event& event) {
-        const auto field = [&](std::size_t i) {
-            return static_cast<std::uint32_t>(event.fields[i].value);
+        const auto field = [&](const char* name) {
+            return static_cast<std::uint32_t>(event.number(name));
         };
-        if (event.kind == &network::lost && event.fields.size() >= 3) {
-            SequenceMessage lost{{"message", field(0)}, field(1), field(2), step, step,
+        if (event.kind == &network::lost) {
+            SequenceMessage lost{{"message", field("message")},
+                                 field("from"),
+                                 field("to"),
+                                 step,
+                                 step,
                                  Status::lost};
             lost.ink = Ink::muted;
             // A topic's action can also lose messages that were already in flight.
-            SequenceMessage& message = messages_.emplace(field(0), std::move(lost)).first->second;
+            SequenceMessage& message =
+                messages_.emplace(field("message"), std::move(lost)).first->second;
             message.endedAt = step;
             message.status = Status::lost;
         } else if (event.kind == &network::inferred) {
-            std::int64_t eventsSince = field(3);
+            std::int64_t eventsSince = field("count");
             const auto& events = sequence_.events;
             const auto send = std::find_if(events.rbegin(), events.rend(), [&](const auto& one) {
-                return one.kind == Kind::normal && one.lane == field(2) && eventsSince-- == 0;
+                return one.kind == Kind::normal && one.lane == field("sender") &&
+                       eventsSince-- == 0;
             });
             const Step sentAt = send == events.rend() ? 0 : send->number;
-            messages_[field(1)] = {{"message", field(1)}, field(2), event.where.index, sentAt, step,
-                                   Status::delivered};
+            messages_[field("message")] = {{"message", field("message")},
+                                           field("sender"),
+                                           event.where.index,
+                                           sentAt,
+                                           step,
+                                           Status::delivered};
         }
     }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "drawing/bounds.h"
+#include "figures/kit/claims.h"
 #include "figures/kit/graph.h"
 
 namespace lockstep::figures {
@@ -51,6 +52,7 @@ private:
         mark.label(key + "count", fits ? count.text : brief,
                    {area.center().x, area.bottom() - tallyTextHeight / 2 - 2}, size::small,
                    Weight::semibold, isCallout_ ? ink_ : Ink::text);
+        claimTotal(figure_, quorum_.id, quorum_.id.child(key + "count"), key + "count");
         const auto slots = static_cast<double>(count.voters.size());
         const double pitch =
             std::min(slotPitch, (area.width - 2 * tallyPadding - thresholdGap) / slots);
@@ -83,20 +85,14 @@ private:
         }
     }
 
-    // A reply that has just been counted comes from the counting node, and drops into its slot.
+    // A reply is in its slot as soon as the text counts it.
     void addMember(std::size_t member, const std::string& key, Point place, double radius) {
         const NodeGraph::Node& node = graph_.nodes[member];
         Mark& mark = addMark(figure_, quorum_.id.child(key + node.name), Role::decoration,
                              Layer::packets, place);
         mark.reveals = quorum_.reveals;
-        if (quorum_.counter) {
-            const NodeGraph::Node& counter = graph_.nodes[*quorum_.counter];
-            mark.of = {"server", counter.name};
-            if (quorum_.hasNewMember && member == quorum_.members.back())
-                mark.flight = Flight{
-                    counter.center * graph_.scale + graph_.area.corner() * (1 - graph_.scale),
-                    place, figure_.time, figure_.time};
-        }
+        if (quorum_.counter) mark.of = {"server", graph_.nodes[*quorum_.counter].name};
+        claimMember(figure_, mark.id, quorum_.id.child(key + "count"));
         mark.add("token", Circle{{}, radius}, outlined(ink_, quorum_.ink, 1)).reveals =
             quorum_.membersFact;
         if (textWidth(node.label, size::small, Weight::bold) > 2 * radius - 3) return;

@@ -33,7 +33,6 @@ struct Quorum {
     std::vector<std::size_t> members = {};
     std::vector<std::size_t> refusers = {};
     std::optional<std::size_t> counter = {};  // the node that counts
-    bool hasNewMember = false;                // this step counted the last member
     std::vector<Count> counts = {};
     Phrase brief = {};        // where the tally has no room: "2 of 5"
     Phrase title = {};        // of the outline

@@ -4,6 +4,8 @@
 
 #include "figures/kit/tier_graph_layout.h"
 
+#include "figures/kit/claims.h"
+
 namespace lockstep::figures {
 namespace {
 
@@ -228,7 +230,9 @@ private:
         const auto placeOf = [&](double slot) {
             return Point{pitch * (slot - (total - 1) / 2.0), layout_.hasSmallDots ? -10.0 : -13.0};
         };
+        claimTotal(figure_, mark.id, mark.id, "count");
         for (int i = 0; i < total; ++i) {
+            if (i < count.heard) claimMember(figure_, mark.id, mark.id);
             mark.add("dot" + std::to_string(i), Circle{placeOf(i), radius},
                      i < count.heard ? outlined(node.ink, node.ink, 1.3)
                                      : outlined(Ink::ground, Ink::muted, 1.3));

@@ -3,7 +3,9 @@
 
 #include <algorithm>
 
+#include "base/precondition.h"
 #include "figures/controls.h"
+#include "figures/kit/claims.h"
 
 namespace lockstep::figures {
 namespace {
@@ -96,11 +98,13 @@ TokenFlow::Journey& TokenFlow::journeyOf(const ItemId& token) {
 }
 
 void TokenFlow::put(TokenLook look, Spot spot) {
+    LOCKSTEP_REQUIRE(spot.place < places_.size());
     Journey& journey = journeyOf(look.id);
     journey.rest.emplace(std::move(look), spot);
 }
 
 void TokenFlow::move(const MovingStep& step, Move move) {
+    LOCKSTEP_REQUIRE(move.from.place < places_.size() && move.to.place < places_.size());
     std::vector<Leg>& legs = journeyOf(move.look.id).legs;
     move.phase.start -= step.age;
     // A token that is still on its way catches up over its next moves, at up to twice their speed.
@@ -138,6 +142,21 @@ std::size_t TokenFlow::count(PlaceIndex place) const {
         if (position && !position->leg && position->to.place == place) ++sum;
     }
     return sum;
+}
+
+std::vector<std::size_t> TokenFlow::counts() const {
+    std::vector<std::size_t> sums;
+    sums.reserve(places_.size());
+    for (const TokenPlace& place : places_)
+        sums.push_back(place.unlisted);
+    for (const Journey& journey : journeys_) {
+        const std::optional<Position> position = positionOf(journey);
+        if (!position) continue;
+        const ItemId& group = places_[position->to.place].group;
+        if (!position->leg || (!group.empty() && group == places_[position->from.place].group))
+            ++sums[position->to.place];
+    }
+    return sums;
 }
 
 bool TokenFlow::hasLanded(const ItemId& token) const {
@@ -216,6 +235,7 @@ void TokenFlow::drawPlace(Figure& figure, PlaceIndex index,
                          place.center(static_cast<double>(place.cells() - 1)),
                          std::to_string(piled) + " more.");
     pile.reveals = place.reveals;
+    claimMember(figure, pile.id, place.group, "count");
     const Size box{textWidth(text, size::small, Weight::bold) + 6, size::small + 4};
     pile.add("pile", Box{around({}, box), 4}, filled(Ink::muted.soft()));
     pile.label("count", text, {}, size::small, Weight::bold, Ink::text);
@@ -227,6 +247,9 @@ void TokenFlow::drawToken(Figure& figure, const Position& position, bool hasTrai
                          places_[position.to.place].center(position.toIndex), look.description);
     mark.lit = look.isLit;
     mark.reveals = look.reveals;
+    if (const ItemId& group = places_[position.to.place].group;
+        figure.claims && group == places_[position.from.place].group)
+        claimMember(figure, mark.id, group);
     if (position.leg) {
         const std::vector<Point> way =
             wayOf(position.leg->move, places_[position.from.place].center(position.fromIndex),

@@ -50,6 +50,7 @@ struct TokenPlace {
     // Tokens that are there but were not listed. Those that do not fit become "+12".
     std::size_t unlisted = 0;
     std::string_view reveals = {};  // hides that number
+    ItemId group = {};              // of the total that counts its tokens; see claims.h
 
     std::size_t cells() const;
     Point center(double index) const;
@@ -88,6 +89,8 @@ public:
 
     // The tokens that the viewer sees there: a token counts from when it lands until it leaves.
     std::size_t count(PlaceIndex place) const;
+    // For every place at once. A token that moves within a group counts where it is going.
+    std::vector<std::size_t> counts() const;
     bool hasLanded(const ItemId& token) const;
 
     void draw(Figure& figure) const;

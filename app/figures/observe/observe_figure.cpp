@@ -192,7 +192,8 @@ void addTo(FigureCatalog& catalog) {
                  .isImported = isImported,
                  .stateFacts = {"took.REQUEST", "log.REQUEST", "SERVER.PERCENTILE", "budget",
                                 "page", "ticket"},
-                 .drawsBlanks = true});
+                 .drawsBlanks = true,
+                 .followsClock = true});
 }
 
 }  // namespace lockstep::figures::observe

@@ -196,7 +196,16 @@ private:
         label.reveals = criticalFact;
         const Point above{0, -graph_.nodes[userIndex].radius - 14};
         label.add("leader", segment({}, above), stroked(Ink::accent, 1.2));
-        addPill(label, "name", "critical path", above, Ink::accent);
+        // With clock skew, the trace's timestamps can point to a path that nobody waited for.
+        const bool isSkewed =
+            std::any_of(world_.services.begin(), world_.services.end(),
+                        [](const shop::Service& one) { return one.offset.count() != 0; });
+        if (isSkewed)
+            label.description =
+                "The thick edges are the critical path according to the trace, whose timestamps "
+                "come from skewed clocks.";
+        addPill(label, "name", isSkewed ? "tracer's critical path" : "critical path", above,
+                Ink::accent);
     }
 
     // These take no simulated time, so they slide along the edge in the step that sends them.

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 
 #include "figures/kit/card.h"
 #include "figures/kit/value_table.h"
@@ -206,7 +207,12 @@ void addBudget(Figure& figure, const shop::World& world, const Rect& panel) {
     constexpr double maxHeight = 64;
     const Rect area = around(panel.center(), {panel.width, std::min(panel.height, maxHeight)});
     const double left = shop::budgetLeft(world.tally, world.cluster.now, world.alerting) / 1e6;
-    const Phrase label = revealing("budget", text::percent(left), "?") + " left";
+    // A budget that has begun to burn is never rounded up to the whole.
+    constexpr double nearlyWhole = 0.99;
+    const bool isBarelyUsed = left < 1 && left > nearlyWhole;
+    const std::string share =
+        isBarelyUsed ? text::decimal(std::floor(left * 1e4) / 100, 2) + '%' : text::percent(left);
+    const Phrase label = revealing("budget", share, "?") + " left";
     const std::string objective = text::percent(world.alerting.objective / 1e6, 4);
     Mark& mark = addMark(figure, "budget", Role::note, Layer::nodes, {},
                          "The error budget has " + label + '.');

@@ -73,8 +73,8 @@ void addChosen(std::vector<Quorum>& all, const StepOf<protocol::World>& step,
         // A log has a quorum for every slot, so each is shown only as it forms.
         for (const Event& event : step.events) {
             if (event.kind == &protocol::events.valueChosen)
-                all.push_back(chosenQuorum(world, "first", event.deciders,
-                                           static_cast<Symbol>(event.fields[0].value), true));
+                all.push_back(
+                    chosenQuorum(world, "first", event.deciders, event.symbol("value"), true));
         }
         return;
     }

@@ -241,9 +241,21 @@ ObserverWords observerWords(const World& world) {
     if (!values.empty()) return chosenWords(world, values);
     ObserverWords words;
     const Tally& tally = world.ghosts.observer.tallies[1];
-    const auto nearest = std::max_element(
-        tally.counts.begin(), tally.counts.end(),
-        [](const auto& a, const auto& b) { return a.acceptors.size() < b.acceptors.size(); });
+    // A ballot is dead once too many acceptors have promised a higher one.
+    const auto canWin = [&](const auto& count) {
+        int possible = 0;
+        for (const protocol::Acceptor& acceptor : world.acceptors)
+            if (count.acceptors.contains(serverAt(acceptor.number)) ||
+                !(count.ballot < acceptor.promised))
+                ++possible;
+        return possible >= world.quorum2();
+    };
+    auto nearest = tally.counts.end();
+    for (auto count = tally.counts.begin(); count != tally.counts.end(); ++count) {
+        if (canWin(*count) &&
+            (nearest == tally.counts.end() || count->acceptors.size() > nearest->acceptors.size()))
+            nearest = count;
+    }
     words.text = "No value is chosen yet";
     if (nearest != tally.counts.end()) {
         words.detail = revealing(quorumFact(Reply::acceptance),

@@ -131,18 +131,18 @@ Hops callHops(const Events& events, const core::World& world) {
     };
     for (const Event& event : events) {
         const auto is = [&](const EventKind& kind) { return event.kind == &kind; };
-        const auto field = [&](std::size_t i) { return event.fields[i].value; };
+        const Field* call = event.find("call");
+        if (!call) continue;
+        const Field* server = event.find("server");
         if (is(core::events.called) || is(core::events.calledOn)) {
-            send(field(1), field(0), Hop::Part::inside, 0);
+            send(call->value, event.number("server"), Hop::Part::inside, 0);
         } else if (is(core::events.waits)) {
-            send(field(0), field(1), Hop::Part::inside, 1e10);
-        } else if (is(core::events.answered)) {
-            respond(field(0), lastStage, Hop::Part::inside, true);
-        } else if (is(core::events.callFailed) && event.fields.size() == 1) {
-            respond(field(0), lastStage, Hop::Part::inside, false);
-        } else if (is(core::events.callFailed) && event.fields[0].kind == Field::Kind::number) {
-            send(field(0), field(1), Hop::Part::entry, 0);
-            respond(field(0), field(1), Hop::Part::entry, false);
+            send(call->value, event.number("server"), Hop::Part::inside, 1e10);
+        } else if (is(core::events.answered) || (is(core::events.callFailed) && !server)) {
+            respond(call->value, lastStage, Hop::Part::inside, is(core::events.answered));
+        } else if (is(core::events.callFailed)) {
+            send(call->value, server->value, Hop::Part::entry, 0);
+            respond(call->value, server->value, Hop::Part::entry, false);
         }
     }
     return hops;

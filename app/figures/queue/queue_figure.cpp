@@ -151,7 +151,8 @@ void addTo(FigureCatalog& catalog) {
                  .editor = {.addLabel = addConsumerLabel, .countSetting = "consumers"},
                  .framePanels = {"queue"},
                  .drawsBlanks = true,
-                 .timeStep = timeStep});
+                 .timeStep = timeStep,
+                 .followsClock = true});
 }
 
 }  // namespace lockstep::figures::queue

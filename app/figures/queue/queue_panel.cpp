@@ -134,7 +134,7 @@ Station slotStation(const Step& step, const core::World& settled, ServerId id) {
     }
     const core::Consumer& consumer = settled.queue.consumers[id.index];
     const auto isTimeout = [&](const Event& event) {
-        return event.kind == &core::events.shown && event.fields[1].value == id.index;
+        return event.kind == &core::events.shown && event.server("consumer") == id;
     };
     if (std::any_of(step.events.begin(), step.events.end(), isTimeout)) {
         slot.note("timed out", Ink::no);
@@ -231,38 +231,36 @@ public:
 
     void read(const Event& event) {
         const auto is = [&](const EventKind& kind) { return event.kind == &kind; };
-        const auto number = [&](std::size_t i) {
-            return static_cast<core::Number>(event.fields[i].value);
-        };
+        const auto message = [&] { return static_cast<core::Number>(event.number("message")); };
         if (is(core::events.published)) {
-            hops.push_back({look(number(0)), {"senders"}, lineOf(number(0))});
+            hops.push_back({look(message()), {"senders"}, lineOf(message())});
         } else if (is(core::events.refused) || is(core::events.blocked)) {
-            const Hop::Stop door{lineOf(number(0)).station, Hop::Part::entry};
-            hops.push_back({look(number(0)), {"senders"}, door, 0.7});
-            hops.push_back({withOutcome(look(number(0)), false), door, {"senders"}, 0.7});
+            const Hop::Stop door{lineOf(message()).station, Hop::Part::entry};
+            hops.push_back({look(message()), {"senders"}, door, 0.7});
+            hops.push_back({withOutcome(look(message()), false), door, {"senders"}, 0.7});
             if (is(core::events.blocked)) hops.back().look.badge = TokenLook::Badge::minus;
         } else if (is(core::events.taken)) {
-            deliver(number(1), serverAt(number(0)));
+            deliver(message(), event.server("consumer"));
         } else if (is(core::events.done) || is(core::events.doneAgain)) {
-            const ServerId id = serverAt(number(0));
+            const ServerId id = event.server("consumer");
             // A duplicate is not counted, so it does not get in.
             Hop::Stop end{"processed",
                           is(core::events.done) ? Hop::Part::inside : Hop::Part::entry};
             if (!hasDoneNode(world_)) end = {consumerId(world_, id), Hop::Part::exit};
-            hops.push_back({withOutcome(deliveryLook(world_, number(1), id), is(core::events.done)),
+            hops.push_back({withOutcome(deliveryLook(world_, message(), id), is(core::events.done)),
                             {consumerId(world_, id)},
                             end});
         } else if (is(core::events.acknowledged)) {
-            acknowledge(number(1), serverAt(number(0)));
+            acknowledge(message(), event.server("consumer"));
         } else if (is(core::events.failed)) {
-            const ServerId id = serverAt(number(0));
-            hops.push_back({withOutcome(deliveryLook(world_, number(1), id), false),
+            const ServerId id = event.server("consumer");
+            hops.push_back({withOutcome(deliveryLook(world_, message(), id), false),
                             {consumerId(world_, id)},
                             {slotId(world_, id), Hop::Part::exit}});
-            hops.push_back({look(number(1)), {slotId(world_, id)}, lineOf(number(1)), 1, true});
+            hops.push_back({look(message()), {slotId(world_, id)}, lineOf(message()), 1, true});
         } else if (is(core::events.shown)) {
             hops.push_back(
-                {look(number(0)), {slotId(world_, serverAt(number(1)))}, lineOf(number(0))});
+                {look(message()), {slotId(world_, event.server("consumer"))}, lineOf(message())});
         } else if (!hops.empty() && hops.back().look.id.kind() == "message") {
             if (is(core::events.dead)) hops.back().to = {"dead"};
             if (is(core::events.lost)) hops.pop_back();

@@ -21,22 +21,20 @@ struct LogEntry {
 
 void appendToLog(std::vector<LogEntry>& log, const Event& event, lockstep::Step step,
                  const Setup& setup) {
-    const auto messageAt = [&](std::size_t field) {
-        return static_cast<core::Number>(event.fields[field].value);
-    };
+    const auto message = [&] { return static_cast<core::Number>(event.number("message")); };
     const auto byConsumer = [&](ItemId id, Note verdict) {
-        const ServerId consumer = serverAt(static_cast<std::size_t>(event.fields[0].value));
-        log.push_back({std::move(id), messageAt(1), std::move(verdict), setup.label(consumer)});
+        const ServerId consumer = event.server("consumer");
+        log.push_back({std::move(id), message(), std::move(verdict), setup.label(consumer)});
     };
     if (event.kind == &core::events.done) {
-        byConsumer({"done", messageAt(1)}, {"processed", Ink::yes, "done"});
+        byConsumer({"done", message()}, {"processed", Ink::yes, "done"});
     } else if (event.kind == &core::events.doneAgain) {
-        byConsumer({"duplicate", messageAt(1), event.fields[2].value},
+        byConsumer({"duplicate", message(), event.number("count")},
                    {"duplicate", Ink::no, "twice"});
     } else if (event.kind == &core::events.failed) {
         byConsumer({"failure", step}, {"failed", Ink::no, "receives.NUMBER"});
     } else if (event.kind == &core::events.lost) {
-        log.push_back({{"lost", messageAt(0)}, messageAt(0), {"lost", Ink::no, "lost"}});
+        log.push_back({{"lost", message()}, message(), {"lost", Ink::no, "lost"}});
     } else if (event.kind == &core::events.outOfOrder && !log.empty()) {
         log.back().verdict = {"out of order", Ink::no, "order"};
     }

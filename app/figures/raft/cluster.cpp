@@ -20,6 +20,14 @@ bool hasChanged(const Scene& scene, ServerId id) {
            scene.before.cluster.machine(id).slow != scene.after.cluster.machine(id).slow;
 }
 
+// A leader that adds servers may change nothing of its own yet, but the step is about it.
+bool addsServers(const Scene& scene, ServerId id) {
+    const auto isAtIt = [&](const Event& event) { return event.atServer && event.where == id; };
+    const auto hasJoined = [&](const protocol::Server& one) { return scene.joined(one.id); };
+    return std::any_of(scene.events.begin(), scene.events.end(), isAtIt) &&
+           std::any_of(scene.after.servers.begin(), scene.after.servers.end(), hasJoined);
+}
+
 Phrase summaryOf(const protocol::World& world, const protocol::Server& server) {
     const Look look = lookOf(world, server.id);
     if (look == Look::down) return revealing(roleFact, "crashed");
@@ -82,7 +90,7 @@ ServerGraph::Server describeServer(const Scene& scene, const protocol::Server& s
     node.summaryInk = isPending ? Ink::muted : node.role.ink;
     const Timer& timer = look == Look::leader ? server.heartbeatTimer : server.electionTimer;
     if (world.up(id) && timer.running) node.timer = countdownOf(timer);
-    node.isLit = hasChanged(scene, id);
+    node.isLit = hasChanged(scene, id) || addsServers(scene, id);
     node.description = sentenceOf(world, id);
     node.tip = tipOf(world, id);
     return node;

@@ -30,7 +30,6 @@ struct Decision {
 // What a server's last steps tell that its state does not.
 struct RecentCounting {
     std::vector<std::size_t> replies = {};  // who replied, the latest last
-    Step lastReply = 0;
     std::optional<Decision> decision = {};
 };
 
@@ -38,17 +37,16 @@ void noteEvent(const Event& event, Step step, lockstep::Time time, RecentCountin
     const auto& kinds = protocol::events;
     const bool isAck = event.kind == &kinds.replicated;
     if (isAck || event.kind == &kinds.voteCounted || event.kind == &kinds.preVoteCounted) {
-        const auto sender = static_cast<std::size_t>(event.fields[isAck ? 0 : 1].value);
+        const auto sender = std::size_t{event.server(isAck ? "follower" : "voter").index};
         std::erase(recent.replies, sender);
         recent.replies.push_back(sender);
-        recent.lastReply = step;
     }
     if (event.deciders.empty() || event.kind == &kinds.commitWithheld) return;
     const bool isCommit = event.kind == &kinds.committed;
     const Counted vote = event.kind == &kinds.leaderElected ? Counted::votes : Counted::preVotes;
     recent.decision = {isCommit ? Counted::copies : vote,
                        event.deciders,
-                       isCommit ? static_cast<protocol::Index>(event.fields[0].value) : 0,
+                       isCommit ? static_cast<protocol::Index>(event.number("index")) : 0,
                        step,
                        time,
                        event.sentence.flaw.has_value()};
@@ -131,7 +129,6 @@ private:
         Quorum quorum = tally(server, decision, verdict);
         quorum.state = decision.step == moment_.step ? State::decisive : State::settled;
         quorum.ink = decision.isFlawed ? Ink::no : Ink::leader;
-        quorum.hasNewMember = quorum.hasNewMember && quorum.state == State::decisive;
         return quorum;
     }
 
@@ -152,9 +149,6 @@ private:
         };
         std::stable_sort(quorum.members.begin(), quorum.members.end(),
                          [&](std::size_t a, std::size_t b) { return order(a) < order(b); });
-        quorum.hasNewMember = recent.lastReply == moment_.step && !recent.replies.empty() &&
-                              !quorum.members.empty() &&
-                              quorum.members.back() == recent.replies.back();
         quorum.reveals = isCopies ? commitFact : roleFact;
         quorum.membersFact = isCopies ? matchFact : votedFact;
         quorum.neededFact = votesFact;

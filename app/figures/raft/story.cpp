@@ -113,8 +113,9 @@ void styleStoryStep(SequenceEvent& event, const Moment& moment, const Action& ac
         const bool isWrite =
             one.kind == &kinds.requestAccepted || one.kind == &kinds.requestRefused;
         if ((isRead || isWrite) && isTopicVerb(action.verb))
-            event.request =
-                storyText({}, (isRead ? "read " : "") + toText(one.fields[1], setup)).text;
+            event.request = storyText({}, (isRead ? "read " : "") +
+                                              toText(one.field(isRead ? "key" : "command"), setup))
+                                .text;
         if (one.kind == &kinds.requestRefused || one.kind == &kinds.readRefused)
             event.response = "rejected";
         if (one.kind == &kinds.requestAnswered) {

@@ -55,7 +55,7 @@ void CallTokens::addBackoffs(Station& station) const {
 void CallTokens::addHops(Hops& hops, const Event& event, Hop::Stop& service) const {
     constexpr double length = 1.3;
     const auto is = [&](const EventKind& one) { return event.kind == &one; };
-    const auto field = [&](std::size_t i) { return event.fields[i].value; };
+    const auto field = [&](const char* name) { return event.number(name); };
     const auto waitingPlace = [&](std::int64_t call, std::int64_t attempt) {
         return Hop::Stop{retrierOf(attempt), Hop::Part::inside, static_cast<double>(call)};
     };
@@ -74,34 +74,36 @@ void CallTokens::addHops(Hops& hops, const Event& event, Hop::Stop& service) con
     };
     if (is(core::events.tried)) {
         service.part = world.health == core::Health::down ? Hop::Part::entry : Hop::Part::inside;
-        hops.push_back(
-            {lookOf(field(0), field(1)),
-             field(1) == 1 ? Hop::Stop{client, Hop::Part::exit} : waitingPlace(field(0), field(1)),
-             placeOf(field(0)), length});
-        hops.back().look.note = revealing("attempts", fmt::format("attempt {}", field(1)));
+        hops.push_back({lookOf(field("call"), field("attempt")),
+                        field("attempt") == 1 ? Hop::Stop{client, Hop::Part::exit}
+                                              : waitingPlace(field("call"), field("attempt")),
+                        placeOf(field("call")), length});
+        hops.back().look.note = revealing("attempts", fmt::format("attempt {}", field("attempt")));
     } else if (is(core::events.dropped) || is(core::events.conflict)) {
         service.part = Hop::Part::entry;
         if (!hops.empty()) hops.back().to = service;
     } else if (is(core::events.succeeded)) {
-        respond(field(0), field(1), true, "success");
+        respond(field("call"), field("attempt"), true, "success");
     } else if (is(core::events.failed) || is(core::events.forbidden) ||
                is(core::events.pushedBack)) {
-        respond(field(1), field(0), false, "error");
+        respond(field("call"), field("attempt"), false, "error");
     } else if (is(core::events.timedOut)) {
         // The attempt stays where it is, abandoned.
         service.part = Hop::Part::entry;
-        respond(field(1), field(0), false, "timeout");
+        respond(field("call"), field("attempt"), false, "timeout");
     } else if (is(core::events.replyLost)) {
-        respond(field(1), field(0), false, "no response");
+        respond(field("call"), field("attempt"), false, "no response");
         hops.back().look.fill = TokenLook::Fill::hollow;
     } else if (is(core::events.backsOff)) {
-        TokenLook look = withOutcome(lookOf(field(0), field(2) - 1), false);
+        TokenLook look = withOutcome(lookOf(field("call"), field("next") - 1), false);
         if (hops.empty() || hops.back().look.id != look.id || hops.back().to.station != client)
             hops.push_back({std::move(look), service, {}, length});
-        hops.back().to = waitingPlace(field(0), field(2));
+        hops.back().to = waitingPlace(field("call"), field("next"));
     } else if (is(core::events.wasted)) {
-        hops.push_back(
-            {abandonedLook(field(1), field(0)), service, {service.station, Hop::Part::exit}, 0.6});
+        hops.push_back({abandonedLook(field("call"), field("attempt")),
+                        service,
+                        {service.station, Hop::Part::exit},
+                        0.6});
     }
 }
 

@@ -53,7 +53,9 @@ Note callerState(const Scene& scene) {
     if (!latest) return {"no calls yet", Ink::muted, "open"};
     if (latest->succeeded) return {"call succeeded", Ink::yes, "goodput"};
     if (latest->gaveUp) return {"gave up", Ink::no, "gaveup"};
-    if (!latest->retry) return {"no response yet", Ink::text};
+    // With several layers, the one that retries may be further down.
+    const bool retriesItself = latest->attempts.rbegin()->first % fanOutBelow(settings, 0) == 0;
+    if (!latest->retry || !retriesItself) return {"no response yet", Ink::text};
     return {(settings.hedge ? "hedging after " : "backing off for ") +
                 shortTime(latest->retry->due - latest->retry->started),
             Ink::candidate, "delays"};
@@ -107,7 +109,8 @@ Station callerStation(const Scene& scene, std::uint32_t layer) {
     if (const CallView* call = scene.latest()) {
         const std::int64_t sent =
             (call->attempts.rbegin()->first - 1) / fanOutBelow(settings, layer) + 1;
-        caller.note(text::count(sent, "attempt"), Ink::request, "attempts", {"sent", layer + 1});
+        caller.note(text::count(sent, "attempt") + " sent", Ink::request, "attempts",
+                    {"sent", layer + 1});
     }
     if (layer == 0) addClientNotes(caller, scene);
     return caller;

@@ -145,7 +145,8 @@ void addTo(FigureCatalog& catalog) {
                  .framePanels = {"timeline"},
                  .drawsBlanks = true,
                  .measureFrame = measureFrame,
-                 .timeStep = timeStep});
+                 .timeStep = timeStep,
+                 .followsClock = true});
 }
 
 }  // namespace lockstep::figures::retry

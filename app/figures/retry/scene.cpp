@@ -12,32 +12,32 @@ public:
         : scene_(scene), step_(step), time_(scene.moment.history->timeAt(step)) {}
 
     void read(const Event& event) {
-        const auto field = [&](std::size_t i) { return event.fields[i].value; };
+        const auto field = [&](const char* name) { return event.number(name); };
         const auto is = [&](const EventKind& kind) { return event.kind == &kind; };
         if (is(core::events.tried)) {
-            scene_.calls[field(0)].attempts[field(1)] = {time_, time_};
-            scene_.calls[field(0)].changed = step_ == scene_.moment.step;
-            record(scene_.requests, field(0), field(1), Result::pending);
+            scene_.calls[field("call")].attempts[field("attempt")] = {time_, time_};
+            scene_.calls[field("call")].changed = step_ == scene_.moment.step;
+            record(scene_.requests, field("call"), field("attempt"), Result::pending);
         } else if (is(core::events.succeeded)) {
-            endAttempt(field(0), field(1), Result::success);
-            if (CallView* call = find(field(0))) call->succeeded = true;
+            endAttempt(field("call"), field("attempt"), Result::success);
+            if (CallView* call = find(field("call"))) call->succeeded = true;
         } else if (is(core::events.failed) || is(core::events.pushedBack) ||
                    is(core::events.forbidden)) {
-            endAttempt(field(1), field(0), Result::error);
+            endAttempt(field("call"), field("attempt"), Result::error);
             scene_.responses.forbidsRetry = is(core::events.forbidden);
-            if (is(core::events.pushedBack)) scene_.responses.retryAfter = Duration(field(2));
+            if (is(core::events.pushedBack)) scene_.responses.retryAfter = Duration(field("time"));
         } else if (is(core::events.timedOut)) {
-            endAttempt(field(1), field(0), Result::timeout);
+            endAttempt(field("call"), field("attempt"), Result::timeout);
         } else if (is(core::events.replyLost)) {
-            endAttempt(field(1), field(0), Result::lost);
+            endAttempt(field("call"), field("attempt"), Result::lost);
         } else if (is(core::events.crashed)) {
-            if (const CallView* call = find(field(0)))
-                endAttempt(field(0), call->attempts.rbegin()->first, Result::lost);
+            if (const CallView* call = find(field("call")))
+                endAttempt(field("call"), call->attempts.rbegin()->first, Result::lost);
         } else if (is(core::events.backsOff)) {
-            if (CallView* call = find(field(0)))
-                call->attempts.rbegin()->second.backoff = Duration(field(1));
+            if (CallView* call = find(field("call")))
+                call->attempts.rbegin()->second.backoff = Duration(field("delay"));
         } else if (is(core::events.gaveUp)) {
-            if (CallView* call = find(field(0))) giveUp(*call);
+            if (CallView* call = find(field("call"))) giveUp(*call);
         }
     }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "figures/kit/claims.h"
 #include "figures/kit/graph.h"
 #include "figures/ring/scene.h"
 
@@ -107,6 +108,13 @@ void addHistogram(Figure& figure, const Scene& scene, const RingFace& face) {
     addBars("moved", scene.summary->movedKeys, scene.progress(scene.timing.sweep), Ink::text);
 }
 
+struct FlowCount {
+    std::size_t mark = 0;  // of its arrow
+    std::string text;
+    Rect pill;
+    Ink ink;
+};
+
 // Wider for more keys. While a bar's keys move, dots run along it.
 void addFlows(Figure& figure, const Scene& scene, const BinRow& row) {
     const Summary& summary = *scene.summary;
@@ -114,7 +122,7 @@ void addFlows(Figure& figure, const Scene& scene, const BinRow& row) {
     if (scene.progress(scene.timing.sweep) < 1) return;
     const std::size_t count = std::min(summary.flows.size(), maxFlows);
     const double slots = std::max(2.0, static_cast<double>(summary.bins.size())) - 1;
-    std::vector<Rect> taken;
+    std::vector<FlowCount> counts;
     for (std::size_t i = 0; i < count; ++i) {
         const Summary::Flow& flow = summary.flows[i];
         const Symbol from = summary.bins[flow.from].server;
@@ -143,12 +151,19 @@ void addFlows(Figure& figure, const Scene& scene, const BinRow& row) {
         }
         const std::string text = count == 1 ? counted(flow.keys, "key") : text::grouped(flow.keys);
         const Rect pill = around(pointAt(0.5) - Point{0, count == 1 ? 12.0 : 0}, pillSize(text));
-        const auto covers = [&](const Rect& other) { return overlap(pill, other); };
-        if (count > 5 || (count > 1 && row.air < 48) || pill.y < row.top - row.air - 2 ||
-            std::any_of(taken.begin(), taken.end(), covers))
-            continue;
-        taken.push_back(pill);
-        addPill(mark, "count", text, pill.center(), ink);
+        const auto covers = [&](const FlowCount& other) { return overlap(pill, other.pill); };
+        if (pill.y >= row.top - row.air - 2 && std::none_of(counts.begin(), counts.end(), covers))
+            counts.push_back({figure.marks.size() - 1, text, pill, ink});
+    }
+    // Some of the numbers would not add up to the keys that moved, so it is all of them or none.
+    constexpr std::size_t maxCounts = 5;
+    if (counts.size() < summary.flows.size() || count > maxCounts || (count > 1 && row.air < 48))
+        return;
+    for (const FlowCount& one : counts) {
+        Mark& mark = figure.marks[one.mark];
+        addPill(mark, "count", one.text, one.pill.center(), one.ink);
+        claimMember(figure, mark.id, {"moved"}, mark.parts.back().key);
+        if (&one == counts.data()) claimSize(figure, mark.id, {"moved"}, summary.moved);
     }
 }
 

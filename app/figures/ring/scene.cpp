@@ -377,7 +377,7 @@ StepTiming timeStep(const Events& events, const AnyWorld& after) {
     }
     for (const Event& event : events)
         if (event.kind == &network::dialTurned && world.placement->keys->size() <= maxDots &&
-            world.setup->symbols.text(static_cast<Symbol>(event.fields[0].value)) == "replicas")
+            world.setup->symbols.text(event.symbol("dial")) == "replicas")
             return {replicateSeconds, 1.2};
     if (hasEvent(events, kinds.replicasFound)) return {2.8, 0.9};
     if (hasEvent(events, kinds.searched) || hasEvent(events, kinds.pointsPassed) ||

@@ -386,7 +386,8 @@ std::vector<std::string> noteTexts(const Scene& scene, const Summary::Bin& bin) 
     if (scheme == Scheme::jump) return {"bucket " + index, '#' + index};
     if (scheme != Scheme::bounded) return {"", ""};
     const std::uint64_t capacity = scene.placement().capacities[bin.index];
-    if (bin.keys >= capacity) return {"full", "full"};
+    // While keys move, the bin does not hold them all yet.
+    if (bin.keys >= capacity && !scene.isRebalancing()) return {"full", "full"};
     return {"max " + text::grouped(capacity), "≤" + text::grouped(capacity)};
 }
 

@@ -127,7 +127,9 @@ double waitWhenBusy(const World& world, double busy) {
     const core::Settings& settings = world.settings;
     const core::Law law = core::lawOf(settings);
     const double rate = law.one / core::stretch(law, settings.workers);
-    const auto wait = core::meanWait({busy * rate * settings.workers, rate, settings.workers});
+    // Separate queues behave like one worker each, with its share of the jobs.
+    const auto workers = world.has(core::Flaw::ownQueues) ? 1 : settings.workers;
+    const auto wait = core::meanWait({busy * rate * workers, rate, workers});
     return wait.value_or(1e9);
 }
 

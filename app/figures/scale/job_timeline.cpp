@@ -21,7 +21,7 @@ std::vector<JobTimes> recentlyFinished(const Moment& moment) {
     std::vector<JobTimes> jobs;
     const auto read = [&](const Event& event, auto, const World& before, const World& after) {
         if (event.kind != &core::events.finished) return;
-        const auto worker = static_cast<std::size_t>(event.fields[0].value - 1);
+        const auto worker = static_cast<std::size_t>(event.number("worker") - 1);
         const core::Job& job = before.jobs[before.workers[worker].job];
         jobs.push_back({job.number, job.arrived, job.began, after.cluster.now, true});
     };

@@ -110,6 +110,7 @@ void addTo(FigureCatalog& catalog) {
     figures.isImported = [](const Moment& moment) {
         return beginsWith(moment, lockstep::scale::ScaleVerb::points);
     };
+    figures.followsClock = true;
     catalog.add(std::move(figures));
 }
 

@@ -135,34 +135,38 @@ Hops hopsOf(const Events& events, const World& world) {
     const bool hasFinished = hasEvent(events, core::events.finished);
     Hops hops;
     for (const Event& event : events) {
-        const auto field = [&](std::size_t i) { return event.fields[i].value; };
+        const auto field = [&](const char* name) { return event.number(name); };
         if (event.kind == &core::events.waits) {
             // Only the job's later hops, or its place at rest, say which worker's queue it joins.
-            hops.push_back({jobLook(field(0)),
+            hops.push_back({jobLook(field("job")),
                             {"source"},
                             {hasOwnQueues(world) ? ItemId() : "queue"},
                             1,
                             hasFinished});
         } else if (event.kind == &core::events.began) {
-            const auto worker = static_cast<std::size_t>(field(0) - 1);
+            const auto worker = static_cast<std::size_t>(field("worker") - 1);
             const core::Slot slot =
                 worker < world.workers.size() ? world.workers[worker].job : core::noSlot;
-            const bool isRunning = slot != core::noSlot && world.jobs[slot].number == field(1);
+            const bool isRunning = slot != core::noSlot && world.jobs[slot].number == field("job");
             const bool isNew =
                 isRunning ? world.jobs[slot].began == world.jobs[slot].arrived : !hasFinished;
             if (isNew) {
-                hops.push_back(
-                    {jobLook(field(1)), {"source"}, workerAt(field(0)), 1.5, hasFinished});
+                hops.push_back({jobLook(field("job")),
+                                {"source"},
+                                workerAt(field("worker")),
+                                1.5,
+                                hasFinished});
             } else if (!hasOwnQueues(world)) {
-                hops.push_back({jobLook(field(1)), {"queue"}, workerAt(field(0))});
+                hops.push_back({jobLook(field("job")), {"queue"}, workerAt(field("worker"))});
             }
         } else if (event.kind == &core::events.finished) {
-            hops.push_back({withOutcome(jobLook(field(1)), true), workerAt(field(0)), {"done"}});
+            hops.push_back(
+                {withOutcome(jobLook(field("job")), true), workerAt(field("worker")), {"done"}});
         } else if (event.kind == &core::events.rejected) {
             const Hop::Stop door{hasOwnQueues(world) ? ItemId("worker", 1) : "queue",
                                  Hop::Part::entry};
-            hops.push_back({jobLook(field(0)), {"source"}, door, 0.7});
-            hops.push_back({withOutcome(jobLook(field(0)), false), door, {"source"}, 0.7});
+            hops.push_back({jobLook(field("job")), {"source"}, door, 0.7});
+            hops.push_back({withOutcome(jobLook(field("job")), false), door, {"source"}, 0.7});
         }
     }
     return hops;

@@ -24,7 +24,8 @@ void addLoad(Figure& figure, const core::World& world, const Rect& area) {
     for (std::size_t i = 0; i < counts.size(); ++i) {
         const ServerId id = world.shards[i * world.dials.replicas].id;
         const std::string count = text::count(counts[i], "request");
-        const std::string full = world.setup->label(id) + " received " + count;
+        const std::string full =
+            world.setup->label(id) + " received " + text::count(counts[i], "client request");
         Mark& mark = addMark(figure, {"load", world.setup->name(id)}, Role::note,
                              {area.x + gap + pitch * static_cast<double>(i), area.y},
                              revealing("requests.SERVER", full + '.'));

@@ -38,12 +38,12 @@ void recordAttempt(std::vector<CallRow>& rows, std::int64_t call, const AttemptO
 
 void recordEvent(std::vector<CallRow>& rows, const Event& event) {
     const auto endAttempt = [&](const char* text, Ink ink) {
-        recordAttempt(rows, event.fields[1].value, {event.fields[0].value, text, ink});
+        recordAttempt(rows, event.number("call"), {event.number("attempt"), text, ink});
     };
     if (event.kind == &retry::events.tried) {
-        recordAttempt(rows, event.fields[0].value, {event.fields[1].value});
+        recordAttempt(rows, event.number("call"), {event.number("attempt")});
     } else if (event.kind == &retry::events.succeeded) {
-        recordAttempt(rows, event.fields[0].value, {event.fields[1].value, "succeeded", Ink::yes});
+        recordAttempt(rows, event.number("call"), {event.number("attempt"), "succeeded", Ink::yes});
     } else if (event.kind == &retry::events.failed) {
         endAttempt("failed", Ink::no);
     } else if (event.kind == &retry::events.timedOut) {

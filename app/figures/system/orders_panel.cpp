@@ -115,25 +115,25 @@ Hops orderHops(const Events& events, const core::World& world) {
     Hops hops;
     for (const Event& event : events) {
         const auto is = [&](const EventKind& kind) { return event.kind == &kind; };
-        const auto field = [&](std::size_t i) { return event.fields[i].value; };
-        const auto server = [&](std::size_t i) {
-            return serverAt(static_cast<std::size_t>(field(i)));
-        };
+        const auto message = [&] { return event.number("message"); };
         if (is(balance::events.finished)) {
-            sender = {serverId(world, server(1)), Hop::Part::exit};
+            sender = {serverId(world, event.server("server")), Hop::Part::exit};
         } else if (is(orders::events.published)) {
-            hops.push_back({orderLook(world, field(0)), sender, {"queue"}});
+            hops.push_back({orderLook(world, message()), sender, {"queue"}});
         } else if (is(orders::events.taken)) {
-            hops.push_back(
-                {orderLook(world, field(1)), {"queue"}, {serverId(world, server(0))}, 0.8});
+            hops.push_back({orderLook(world, message()),
+                            {"queue"},
+                            {serverId(world, event.server("consumer"))},
+                            0.8});
         } else if (is(orders::events.shown)) {
-            hops.push_back({orderLook(world, field(0)),
-                            {serverId(world, server(1)), Hop::Part::entry},
+            hops.push_back({orderLook(world, message()),
+                            {serverId(world, event.server("consumer")), Hop::Part::entry},
                             {"queue"}});
         } else if (is(orders::events.acknowledged) &&
-                   world.orders.queue.consumers[server(0).index].message != field(1)) {
-            const ItemId consumer = serverId(world, server(0));
-            hops.push_back({withOutcome(orderLook(world, field(1)), true),
+                   world.orders.queue.consumers[event.server("consumer").index].message !=
+                       message()) {
+            const ItemId consumer = serverId(world, event.server("consumer"));
+            hops.push_back({withOutcome(orderLook(world, message()), true),
                             {consumer},
                             {consumer, Hop::Part::exit},
                             0.6});

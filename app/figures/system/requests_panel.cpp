@@ -208,9 +208,8 @@ Hops requestHops(const Events& events, const core::World& world) {
     for (const Event& event : events) {
         const auto is = [&](const EventKind& kind) { return event.kind == &kind; };
         const auto server = [&](Hop::Part part) {
-            return Hop::Stop{
-                serverId(world, serverAt(static_cast<std::size_t>(event.fields[1].value))), part,
-                static_cast<double>(event.fields[0].value)};
+            return Hop::Stop{serverId(world, event.server("server")), part,
+                             static_cast<double>(event.number("request"))};
         };
         const auto stopAt = [&](const Hop::Stop& stop) {
             at = stop;

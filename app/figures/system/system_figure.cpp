@@ -119,7 +119,8 @@ void addTo(FigureCatalog& catalog) {
                                 "role.SERVER", "rows.SERVER", "orders.open"},
                  .framePanels = {"requests"},
                  .drawsBlanks = true,
-                 .timeStep = timeStep});
+                 .timeStep = timeStep,
+                 .followsClock = true});
 }
 
 }  // namespace lockstep::figures::system

@@ -14,6 +14,8 @@ constexpr double overtakenSpeedUp = 6;
 void AnimationClock::reach(Step step, Time time, const Events& events,
                            const figures::StepTiming& timing, bool isSlow) {
     latest_ = step;
+    timing_ = timing;
+    if (!isSlow) untilShown_ = std::max(untilShown_, timing.fastCue);
     const double seconds = isSlow ? timing.slow : timing.fast;
     if (seconds <= 0) return;
     std::vector<figures::MovingStep>& steps = animation_.steps;
@@ -25,6 +27,7 @@ void AnimationClock::reach(Step step, Time time, const Events& events,
 void AnimationClock::wait(double seconds) {
     constexpr double roundingError = 1e-9;
     if (seconds <= 0) return;
+    untilShown_ = std::max(0.0, untilShown_ - seconds);
     for (figures::MovingStep& step : animation_.steps)
         step.age += step.isSlow && step.step != latest_ ? seconds * overtakenSpeedUp : seconds;
     // Steps leave in order, so that a diagram always knows what came after one that still moves.
@@ -36,6 +39,7 @@ void AnimationClock::wait(double seconds) {
 
 void AnimationClock::clear() {
     animation_.steps.clear();
+    untilShown_ = 0;
     animation_.isFullSpeed = false;
 }
 

@@ -21,10 +21,11 @@ public:
     // Until the latest slow step has come to rest, and until every step has.
     double slowSecondsLeft() const;
     double secondsLeft() const;
-    // Whether the latest step is still in a slow motion that lasts at least this long in all.
-    bool isExplaining(double minSeconds) const {
-        return slowSecondsLeft() > 0 && animation_.steps.back().seconds >= minSeconds;
-    }
+    // Until the picture has shown the events of every fast step so far.
+    double secondsUntilShown() const { return untilShown_; }
+    // Null once it has left the screen.
+    const figures::MovingStep* latestStep() const { return animation_.find(latest_); }
+    const figures::StepTiming& latestTiming() const { return timing_; }
 
     void setFullSpeed(bool isFullSpeed) { animation_.isFullSpeed = isFullSpeed; }
     void follow(drawing::ItemId token) { animation_.followed = std::move(token); }
@@ -32,6 +33,8 @@ public:
 private:
     figures::Animation animation_;
     Step latest_ = 0;
+    figures::StepTiming timing_;
+    double untilShown_ = 0;
 };
 
 }  // namespace lockstep::session

@@ -5,7 +5,9 @@
 #include <limits>
 #include <map>
 
+#include "kernel/step_words.h"
 #include "lesson/stopwatch.h"
+#include "session/playback/sentence_truth.h"
 
 namespace lockstep::session {
 namespace {
@@ -85,9 +87,10 @@ public:
         for (Beat& beat : beats_) {
             slowDown =
                 beat.isInExample ? exampleSlowDown : std::max(1.0, slowDown * recoveryPerStep);
-            beat.hold = holdFor(beat.importance);
+            beat.hold = holdFor(beat.importance) * beat.decisions;
             if (beat.motion > 0 && beat.headline == beat.step && !beat.isSpotlit)
-                beat.hold = std::max(0.0, std::max(beat.hold, readingSeconds) - beat.motion);
+                beat.hold = std::max(
+                    0.0, std::max(beat.hold, readingSeconds) - (beat.motion - beat.decidedAt));
             repeats = beat.importance == Importance::repeated ? repeats + 1 : 0;
             if (beat.step == trace_.last()) break;
             const TracedStep& next = trace_.at(beat.step + 1);
@@ -102,6 +105,8 @@ public:
             }
             if (!next.isByClock && beat.until == beat.time)
                 beat.travel = secondsBeforeStepByHand(beat, repeats);
+            if (beat.hold > 0 && tellsSending(beat))
+                beat.travel = std::max(beat.travel, readingSeconds);
         }
         // The viewer sees the starting state before its first change sets things in motion.
         if (beats_.front().step == 0 && opensWithMotion_)
@@ -111,6 +116,12 @@ public:
     }
 
 private:
+    // Its messages get a sentence of their own after the hold.
+    bool tellsSending(const Beat& beat) const {
+        const Event* event = mainEvent(trace_.at(beat.step).events);
+        return event && SentenceTruth(*event, trace_.world().setup()).sends;
+    }
+
     void noteDecision(const Beat& beat) {
         constexpr int maxHops = 3;
         if (beat.importance != Importance::milestone && beat.importance != Importance::phase)
@@ -184,10 +195,21 @@ void letTokensLand(std::span<Beat> beats, const Beat* next) {
 void holdForAudience(std::span<Beat> beats) {
     for (Beat& beat : beats) {
         if (beat.importance == Importance::milestone) {
-            beat.hold = projectedMilestoneSeconds;
+            beat.hold = projectedMilestoneSeconds * beat.decisions;
         } else if (beat.importance >= Importance::action || beat.motion >= readingSeconds / 2) {
-            beat.hold = std::max(beat.hold, projectedReadingSeconds - beat.motion);
+            beat.hold = std::max(beat.hold, projectedReadingSeconds * beat.decisions -
+                                                (beat.motion - beat.decidedAt));
         }
+    }
+}
+
+void findSupersedingSteps(std::span<Beat> beats, const StepTrace& trace) {
+    constexpr Step maxLookAhead = 64;
+    for (Beat& beat : beats) {
+        const Event* event = mainEvent(trace.at(beat.step).events);
+        const Step last = std::min(trace.last(), beat.step + maxLookAhead);
+        for (Step later = beat.step + 1; event && later <= last && beat.supersededAt == 0; ++later)
+            if (isSuperseded(*event, trace.at(later).events)) beat.supersededAt = later;
     }
 }
 
@@ -262,6 +284,7 @@ void timeBeats(std::span<Beat> beats, const Beat* next, const StepTrace& trace, 
         if (pace.timeStep) letTokensLand(beats, next);
         if (pace.isProjected) holdForAudience(beats);
     }
+    findSupersedingSteps(beats, trace);
     measureToHeadlines(beats, next && next->isSpotlit ? 0 : never);
 }
 
@@ -270,6 +293,14 @@ void measureToHeadlines(std::span<Beat> beats, double secondsAfter) {
     for (auto beat = beats.rbegin(); beat != beats.rend(); ++beat) {
         beat->untilNextHeadline = seconds + beat->motion + beat->hold + beat->travel;
         seconds = beat->motion + beat->hold >= readingSeconds - 1e-9 ? 0 : beat->untilNextHeadline;
+    }
+    std::vector<double> starts{0};
+    for (const Beat& beat : beats)
+        starts.push_back(starts.back() + beat.motion + beat.hold + beat.travel);
+    for (std::size_t i = 0; i < beats.size(); ++i) {
+        if (beats[i].supersededAt == 0) continue;
+        const std::size_t end = i + (beats[i].supersededAt - beats[i].step);
+        beats[i].trueSeconds = starts[std::min(end, beats.size())] - starts[i];
     }
 }
 

@@ -1,74 +1,220 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "session/playback/caption_lines.h"
 
+#include <algorithm>
 #include <utility>
 
-namespace lockstep::session {
+#include "base/message.h"
+#include "base/precondition.h"
+#include "figures/panel.h"
 
-void CaptionLines::show(const Beat& beat) {
-    headline_ = beat.headline;
-    detail_ = beat.step;
-    headlineAge_ = detailAge_ = 0;
+namespace lockstep::session {
+namespace {
+
+// An explanation is long, and a heartbeat is no reason to replace anything soon.
+constexpr double longReadingSeconds = 3;
+// A sentence is in the present tense, so it leaves after this long unless its condition lasts.
+constexpr double staleSeconds = 6;
+constexpr double roundingSlack = 1e-9;
+
+std::optional<std::size_t> indexIn(const Events& events, const Event* event) {
+    if (!event) return std::nullopt;
+    return static_cast<std::size_t>(event - events.data());
 }
 
-void CaptionLines::reach(const Beat& beat) {
-    constexpr double longReadingSeconds = 3;
-    if (beat.motion + beat.hold >= readingSeconds - 1e-9) return show(beat);
-    if (beat.untilNextHeadline < readingSeconds) return;
-    if (beat.headline != headline_) {
-        if (headlineAge_ < readingSeconds) return;
-        show(beat);
-        detail_ = headline_;
+// The main event among those that a slow motion has shown so far.
+std::optional<std::size_t> shownEvent(const Events& events, const figures::StepTiming& timing,
+                                      double age) {
+    if (timing.cues.empty()) {
+        const Event* main = mainEvent(events);
+        const bool comesLast =
+            main && main->kind->weight == Weight::milestone && timing.slow >= readingSeconds;
+        return indexIn(events, comesLast ? events.data() : main);
+    }
+    LOCKSTEP_REQUIRE(timing.cues.size() == events.size());
+    Events shown;
+    std::vector<std::size_t> indexes;
+    for (std::size_t i = 0; i < events.size(); ++i) {
+        if (timing.cues[i] > age) continue;
+        shown.push_back(events[i]);
+        indexes.push_back(i);
+    }
+    const auto main = indexIn(shown, mainEvent(shown));
+    return main ? std::optional(indexes[*main]) : std::nullopt;
+}
+
+// The reasons for a decision are true only while the picture shows its step.
+void dropReasons(Narration& text, const Events& step, const Setup& setup) {
+    text.why.clear();
+    if (!text.event) return;
+    std::string plain = rewordedSentence(*text.event, step, setup, SentenceTime::afterward);
+    if (!plain.empty()) text.what = std::move(plain);
+}
+
+// A still panel shows the end of each step at once.
+bool showsStill(const lesson::View& view) {
+    const auto isStill = [](const lesson::Reference& panel) {
+        return panel.name.ends_with(figures::stillSuffix);
+    };
+    return !view.panels.empty() && isStill(view.panels.front());
+}
+
+Narration arrivalNarration(const figures::StepTiming& timing) {
+    if (timing.token.empty()) return {timing.arrival, {}};
+    return {text::message(timing.arrival, {{"number", timing.token.number().value_or(0)}}), {}};
+}
+
+}  // namespace
+
+StepProgress progressOf(const AnimationClock& clock) {
+    const figures::MovingStep* step = clock.latestStep();
+    if (!step) return {};
+    const figures::StepTiming& timing = clock.latestTiming();
+    if (step->isSlow && clock.slowSecondsLeft() > 0) return {&timing, step->age};
+    // A fast motion is too quick to tell its events one by one.
+    constexpr double beforeEveryCue = -1;
+    if (!step->isSlow && step->age < timing.fastCue) return {&timing, beforeEveryCue};
+    return {};
+}
+
+CaptionLines::Line::Line(Step lineStep, const Events& stepEvents, const Setup& setup)
+    : step(lineStep), events(stepEvents), event(indexIn(events, mainEvent(events))) {
+    if (event) truth = SentenceTruth(events[*event], setup);
+}
+
+bool CaptionLines::Line::survives(const Timeline& timeline) const {
+    if (!truth.holds(timeline.world())) return false;
+    if (truth.lasts) return true;
+    return age < staleSeconds && !(event && isSuperseded(events[*event], timeline.events()));
+}
+
+Narration CaptionLines::Line::narrate(const Timeline& timeline, Citations citations) const {
+    if (step == timeline.step()) return session::narrate(timeline, citations);
+    if (!text || std::get<Citations>(*text) != citations ||
+        std::get<std::size_t>(*text) != timeline.revision())
+        text.emplace(citations, timeline.revision(), narrateStep(timeline, step, citations));
+    return std::get<Narration>(*text);
+}
+
+void CaptionLines::show(const Beat& beat, const Timeline& timeline) {
+    LOCKSTEP_REQUIRE(beat.step == timeline.step());
+    pending_.reset();
+    later_.reset();
+    previous_.reset();
+    Line own(beat.step, timeline.events(), timeline.setup());
+    own.isHeld = beat.importance >= Importance::repeated || beat.motion >= readingSeconds / 2;
+    if (beat.headline != beat.step && beat.headline > 0) {
+        if (headline() != beat.headline)
+            headline_.emplace(beat.headline, timeline.eventsAt(beat.headline), timeline.setup());
+        if (headline_->truth.lasts && headline_->truth.holds(timeline.world())) {
+            headline_->isHeld = true;
+            later_ = std::move(own);
+            return;
+        }
+    }
+    headline_ = std::move(own);
+}
+
+void CaptionLines::reach(const Beat& beat, const Timeline& timeline, double delay) {
+    LOCKSTEP_REQUIRE(beat.step == timeline.step());
+    if (beat.motion + beat.hold >= readingSeconds - roundingSlack) {
+        std::optional<Line> previous = headline_;
+        show(beat, timeline);
+        previous_ = std::move(previous);
         return;
     }
-    // A headline's explanation is long, and a heartbeat is no reason to replace anything soon.
-    const bool waitsLong = detail_ == headline_ || beat.importance == Importance::routine;
-    if (detailAge_ < (waitsLong ? longReadingSeconds : readingSeconds)) return;
-    detail_ = beat.step;
-    detailAge_ = 0;
+    previous_.reset();
+    for (std::optional<Line>* line : {&headline_, &later_, &pending_})
+        if (*line && (*line)->step < beat.step && !(*line)->survives(timeline)) line->reset();
+    if (headline() == 0 && later_) headline_ = std::exchange(later_, std::nullopt);
+    if (pending_ || std::min(beat.untilNextHeadline, beat.trueSeconds) - delay < readingSeconds)
+        return;
+
+    const bool isBelow = headline_ && headline_->truth.lasts;
+    if (const auto& replaced = isBelow && later_ ? later_ : headline_) {
+        const bool waitsLong = (isBelow && !later_) || beat.importance == Importance::routine;
+        if (replaced->age + delay < (waitsLong ? longReadingSeconds : readingSeconds)) return;
+    }
+    Line line(beat.step, timeline.events(), timeline.setup());
+    line.isHeld = beat.importance >= Importance::repeated;
+    line.explains = beat.motion + beat.hold + beat.travel - delay >= readingSeconds;
+    line.age = -delay;
+    if (delay > 0) {
+        pending_ = std::move(line);
+    } else {
+        place(std::move(line));
+    }
+}
+
+void CaptionLines::place(Line line) {
+    if (headline_ && headline_->truth.lasts && !line.isHeld) {
+        later_ = std::move(line);
+    } else {
+        headline_ = std::move(line);
+        later_.reset();
+    }
 }
 
 void CaptionLines::wait(double seconds) {
-    headlineAge_ += seconds;
-    detailAge_ += seconds;
+    for (std::optional<Line>* line : {&headline_, &later_, &pending_})
+        if (*line) (*line)->age += seconds;
+    if (pending_ && pending_->age >= 0) place(*std::exchange(pending_, std::nullopt));
 }
 
-Narration CaptionLines::narrationOf(const Timeline& timeline, Step step,
-                                    Citations citations) const {
-    if (step == timeline.step()) return session::narrate(timeline, citations);
-    if (std::exchange(revision_, timeline.revision()) != timeline.revision()) narrations_.clear();
-    std::erase_if(narrations_, [this](const auto& known) {
-        return known.first.first != headline_ && known.first.first != detail_;
-    });
-    const auto [known, isNew] = narrations_.try_emplace({step, citations});
-    if (isNew) known->second = narrateStep(timeline, step, citations);
-    return known->second;
+void CaptionLines::forgetText() {
+    headline_.reset();
+    later_.reset();
+    pending_.reset();
+    previous_.reset();
+}
+
+std::optional<std::size_t> CaptionLines::toldEvent(const Timeline& timeline,
+                                                   const StepProgress& progress) const {
+    const Events& events = timeline.events();
+    if (progress.timing) return shownEvent(events, *progress.timing, progress.age);
+    if (!progress.isBeforeSending || headline() != timeline.step() || events.empty())
+        return indexIn(events, mainEvent(events));
+    const std::vector<const Event*> decisions = decisionsOf(events, timeline.world());
+    return indexIn(events, progress.isFirstHold ? decisions.front() : decisions.back());
 }
 
 Narration CaptionLines::narrate(const Timeline& timeline, const lesson::View& view,
-                                Citations citations, bool isBrief) const {
-    Narration lines = unlessHidden(narrationOf(timeline, headline_, citations), view);
-    if (detail_ != headline_) {
-        const Narration detail = unlessHidden(narrationOf(timeline, detail_, citations), view);
-        lines.why = isBrief || detail.why.empty() ? detail.what : detail.what + ' ' + detail.why;
-    }
+                                Citations citations, bool isBrief,
+                                const StepProgress& motion) const {
+    StepProgress progress = motion;
+    if (showsStill(view)) progress.timing = nullptr;
+    const auto textOf = [&](const Line& line) {
+        Narration text = line.narrate(timeline, citations);
+        if (line.step == timeline.step() && line.event) {
+            const std::optional<std::size_t> told = toldEvent(timeline, progress);
+            if (!told) text = arrivalNarration(*progress.timing);
+            if (told && told != line.event && (!text.breaksPromise || progress.timing))
+                text = narrateEvent(timeline.moment(), timeline.events()[*told], citations);
+            text.isPrelude = progress.timing && !progress.timing->cues.empty() &&
+                             told != line.event &&
+                             !(text.event && text.event->kind->weight == Weight::milestone);
+        }
+        text.step = line.step;
+        text.isHeld = line.isHeld;
+        const bool isOwnStep = line.step == timeline.step() && line.explains;
+        if (!isOwnStep && !line.truth.lasts && !text.breaksPromise)
+            dropReasons(text, line.events, timeline.setup());
+        return unlessHidden(std::move(text), view);
+    };
+    if (!headline_) return {};
+    // The picture has not changed yet, and an arrival is too short to read about.
+    const bool isArriving =
+        headline() == timeline.step() && progress.timing && !toldEvent(timeline, progress);
+    // At full speed, it is not known exactly when the picture changes.
+    if (isArriving && progress.age >= 0 && previous_ && previous_->event) return textOf(*previous_);
+    Narration lines = textOf(*headline_);
+    if (!later_) return lines;
+    const Narration later = textOf(*later_);
+    lines.why = text::message(
+        "Later: {event}",
+        {{"event", isBrief || later.why.empty() ? later.what : later.what + ' ' + later.why}});
+    lines.later = std::make_shared<const Narration>(later);
     return lines;
-}
-
-Narration CaptionLines::narrateCause(const Timeline& timeline, const lesson::View& view,
-                                     Citations citations, bool isBrief) const {
-    Narration result = narrate(timeline, view, citations, isBrief);
-    if (headline_ != timeline.step() || result.breaksPromise || !result.event ||
-        result.event->kind->weight != Weight::milestone)
-        return result;
-    const Event& cause = timeline.events().front();
-    if (&cause == result.event) return result;
-    const Events alone{cause};
-    Moment moment = timeline.moment();
-    moment.events = &alone;
-    result = session::narrate(moment, citations);
-    result.event = &cause;
-    return unlessHidden(std::move(result), view);
 }
 
 }  // namespace lockstep::session

@@ -1,46 +1,76 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The two lines below a playing run: a headline, and a second line for routine events. Each stays
-// long enough to read, so some steps get no line. The event log has them all.
+// The two lines below a playing run: a headline, and its explanation or else a later event. A line
+// appears when the picture shows its event, and leaves when it stops being true. An event that
+// would not stay true for long enough to be read gets no line, but the event log has them all.
 #pragma once
 
-#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <tuple>
 
+#include "session/playback/animation_clock.h"
 #include "session/playback/narration.h"
 #include "session/playback/pacing.h"
+#include "session/playback/sentence_truth.h"
 
 namespace lockstep::session {
 
+// How far the current step has been shown. The default is its end.
+struct StepProgress {
+    const figures::StepTiming* timing = nullptr;  // until its motion has shown it
+    double age = 0;                               // of that motion
+    bool isBeforeSending = false;
+    bool isFirstHold = false;  // of two
+};
+StepProgress progressOf(const AnimationClock& clock);
+
+// Every function that takes a timeline requires it to be at the latest step that was reached.
 class CaptionLines {
 public:
     // Shows a step at once, as after a step, a jump or an action.
-    void show(const Beat& beat);
-    // Playback has reached a step, which gets a line only if there is time to read it.
-    void reach(const Beat& beat);
+    void show(const Beat& beat, const Timeline& timeline);
+    // Playback has reached the next step, which the picture shows after `delay` seconds.
+    void reach(const Beat& beat, const Timeline& timeline, double delay = 0);
     void wait(double seconds);
 
-    Step headline() const { return headline_; }
-    // If this is the headline's own step, the second line explains the headline.
-    Step detail() const { return detail_; }
+    // The steps of the lines; 0 if there is none. Without a later event, both are the headline's.
+    Step headline() const { return headline_ ? headline_->step : 0; }
+    Step detail() const { return later_ ? later_->step : headline(); }
 
-    // `what` is the headline and `why` the second line, which `isBrief` limits to one sentence.
+    // `isBrief` limits the second line to one sentence.
     Narration narrate(const Timeline& timeline, const lesson::View& view, Citations citations,
-                      bool isBrief) const;
-    // While a milestone's slow motion lasts, the headline is its cause: "D joins the ring."
-    Narration narrateCause(const Timeline& timeline, const lesson::View& view, Citations citations,
-                           bool isBrief) const;
+                      bool isBrief, const StepProgress& progress = {}) const;
+    // The index of the current step's event that is told at this point. Nothing before the first.
+    std::optional<std::size_t> toldEvent(const Timeline& timeline,
+                                         const StepProgress& progress) const;
     // For another run or branch.
-    void forgetText() { narrations_.clear(); }
+    void forgetText();
 
 private:
-    Narration narrationOf(const Timeline& timeline, Step step, Citations citations) const;
+    struct Line {
+        Line(Step lineStep, const Events& stepEvents, const Setup& setup);
 
-    Step headline_ = 0;
-    Step detail_ = 0;
-    double headlineAge_ = 0;
-    double detailAge_ = 0;
-    // Narrating an earlier step replays the run.
-    mutable std::map<std::pair<Step, Citations>, Narration> narrations_;
-    mutable std::size_t revision_ = 0;
+        Step step;
+        Events events;
+        std::optional<std::size_t> event;  // the one that it tells
+        SentenceTruth truth;
+        bool isHeld = false;   // playback stopped for it
+        bool explains = true;  // its own step lasts long enough to read its explanation
+        double age = 0;        // negative until the picture shows it
+        // Narrating an earlier step replays the run.
+        mutable std::optional<std::tuple<Citations, std::size_t, Narration>> text = {};
+
+        bool survives(const Timeline& timeline) const;
+        Narration narrate(const Timeline& timeline, Citations citations) const;
+    };
+
+    void place(Line line);
+
+    std::optional<Line> headline_;
+    std::optional<Line> later_;
+    std::optional<Line> pending_;   // until the picture shows it
+    std::optional<Line> previous_;  // the headline before a step that is held
 };
 
 }  // namespace lockstep::session

@@ -2,6 +2,7 @@
 #include "session/playback/milestone_text.h"
 
 #include <algorithm>
+#include <deque>
 #include <utility>
 
 #include "base/message.h"
@@ -15,8 +16,10 @@
 namespace lockstep::session {
 namespace {
 
-const std::string* findEventField(const EventFields& fields, std::string_view name) {
-    for (const auto& [known, value] : fields)
+// Null if there is none.
+template <class Fields>
+auto findEventField(Fields& fields, std::string_view name) -> decltype(&fields.front().second) {
+    for (auto& [known, value] : fields)
         if (known == name) return &value;
     return nullptr;
 }
@@ -51,10 +54,11 @@ const lesson::Sandbox::Milestone* findMilestone(const Event& event, const EventF
 
 // A change of a setting is described with the labels that the settings panel has.
 void useSettingLabels(EventFields& fields, const lesson::Sandbox& content) {
-    const lesson::Sandbox::Control* control = content.find(fields[0].second);
+    std::string& setting = *findEventField(fields, "dial");
+    const lesson::Sandbox::Control* control = content.find(setting);
     if (!control) return;
-    fields[0].second = control->label;
-    std::string& value = fields[1].second;
+    setting = control->label;
+    std::string& value = *findEventField(fields, "value");
     for (const lesson::Sandbox::Option& option : control->options)
         if (option.value.name == value) value = option.label;
     value = valueLabel({}, {}, value);
@@ -122,15 +126,14 @@ std::string partitionSidesText(const Field& groups, const Setup& setup) {
 Telling tellWithLists(Event event, const Setup& setup, Citations citations) {
     const auto isSet = [](const Field& field) { return field.kind == Field::Kind::servers; };
     const bool hasSeveral = std::count_if(event.fields.begin(), event.fields.end(), isSet) > 1;
-    std::vector<std::string> lists(event.fields.size());
-    for (std::size_t i = 0; i < lists.size(); ++i) {
-        Field& field = event.fields[i];
+    std::deque<std::string> lists;  // the fields point into these
+    for (Field& field : event.fields) {
         if (!isSet(field)) continue;
         std::vector<std::string> names;
         for (const ServerId id : ServerSet(static_cast<std::uint64_t>(field.value)))
             names.push_back(setup.label(id));
-        lists[i] = hasSeveral ? '{' + text::join(names, ", ") + '}' : text::list(names);
-        if (names.size() > 1) field = lists[i].c_str();
+        lists.push_back(hasSeveral ? '{' + text::join(names, ", ") + '}' : text::list(names));
+        if (names.size() > 1) field = lists.back().c_str();
     }
     return told(event, setup, citations);
 }
@@ -166,8 +169,9 @@ Telling describeForLearner(const Event& event, const Setup& setup, Citations cit
     if (event.kind == &network::dialTurned)
         useSettingLabels(fields, lesson::builtInSandbox(setup.scenario.topic));
     if (event.kind == &network::partitioned)
-        fields[0].second = partitionSidesText(event.fields[0], setup);
-    if (fields[0].first == "message") fields[0].second = messageNoun(event.fields[0], before);
+        *findEventField(fields, "groups") = partitionSidesText(event.field("groups"), setup);
+    if (std::string* message = findEventField(fields, "message"))
+        *message = messageNoun(event.field("message"), before);
     if (event.kind == &network::duplicated) telling.why.clear();
     if (std::string filled = fillTemplate(pattern, fields); !filled.empty())
         telling.what = std::move(filled);
@@ -175,9 +179,9 @@ Telling describeForLearner(const Event& event, const Setup& setup, Citations cit
 }
 
 EventFields labeledFields(const Event& event, const Setup& setup) {
-    EventFields fields = fieldsOf(event, setup);
-    for (std::size_t i = 0; i < fields.size(); ++i)
-        fields[i].second = toText(Event{event.kind, "{field}", {event.fields[i]}, {}}, setup);
+    EventFields fields;
+    for (const NamedField& field : namedFields(event))
+        fields.emplace_back(field.name, fieldLabel(field.value, setup));
     return fields;
 }
 

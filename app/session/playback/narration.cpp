@@ -8,6 +8,7 @@
 #include "exercises/checking.h"
 #include "experiment/findings.h"
 #include "session/playback/milestone_text.h"
+#include "session/playback/sentence_truth.h"
 
 namespace lockstep::session {
 namespace {
@@ -36,9 +37,13 @@ Narration narrate(const Moment& moment, Citations citations) {
     }
     const Event* event = mainEvent(*moment.events);
     if (!event) return {quietStep(moment), {}};
-    const Telling both =
-        describeForLearner(*event, moment.after->setup(), citations, moment.before);
-    return {both.what, both.why, event};
+    return narrateEvent(moment, *event, citations);
+}
+
+Narration narrateEvent(const Moment& moment, const Event& event, Citations citations) {
+    const Telling both = describeForLearner(event, moment.after->setup(), citations, moment.before);
+    const std::string reworded = rewordedSentence(event, *moment.events, moment.after->setup());
+    return {reworded.empty() ? both.what : reworded, both.why, &event};
 }
 
 Narration narrate(const Timeline& timeline, Citations citations) {
@@ -60,6 +65,7 @@ Narration narrateStep(const Timeline& timeline, Step step, Citations citations) 
         narration =
             narrate({&before, &after, events.get(), step, after.now(), &timeline}, citations);
         narration.events = events;
+        narration.before = before.clone();
     };
     timeline.visitSteps(step, step, visit);
     for (const Break& found : timeline.breaks()) {

@@ -21,10 +21,18 @@ struct Narration {
     bool breaksPromise = false;                 // that is what matters most
     std::shared_ptr<const Events> events = {};  // holds `event`, if the moment is gone
     const InvariantSpec* violated = nullptr;
+    std::shared_ptr<const AnyWorld> before = {};  // the world before `events`
+
+    // These are set in playback.
+    Step step = 0;
+    bool isHeld = false;     // it is more than a routine event
+    bool isPrelude = false;  // its step will tell a more important event shortly
+    std::shared_ptr<const Narration> later = {};  // what `why` tells, if it is a separate event
 };
 
 using lockstep::mainEvent;
 Narration narrate(const Moment& moment, Citations citations = Citations::keep);
+Narration narrateEvent(const Moment& moment, const Event& event, Citations citations);
 // The step that a run is at; a promise that it breaks goes before its events.
 Narration narrate(const Timeline& timeline, Citations citations = Citations::keep);
 // The same for any step of the current branch, which it replays.

@@ -5,8 +5,11 @@
 #include <algorithm>
 #include <span>
 
+#include "base/precondition.h"
 #include "kernel/network_events.h"
+#include "kernel/step_words.h"
 #include "session/playback/beat_timing.h"
+#include "session/playback/sentence_truth.h"
 
 namespace lockstep::session {
 namespace {
@@ -53,6 +56,7 @@ Importance importanceOfMark(std::span<const Mark> marks, double speed) {
 }  // namespace
 
 const Beat& Pacer::untimedAt(Step step) {
+    LOCKSTEP_REQUIRE(step <= timeline_.stepCount());
     if (!isCurrent() || step < trace_->first() || step > trace_->first() + 2 * maxStretch)
         jumpTo(step);
     while (beats_.back().step < step) {
@@ -148,6 +152,7 @@ bool Pacer::extend() {
 Importance Pacer::importanceOfEvents(const TracedStep& step) {
     Importance importance = Importance::routine;
     bool isDecision = false;
+    bool isFirstOfKind = false;
     for (const Event& event : step.events) {
         if (event.kind->weight == Weight::small && !event.sentence.flaw) continue;
         importance = std::max(importance, Importance::plain);
@@ -155,13 +160,14 @@ Importance Pacer::importanceOfEvents(const TracedStep& step) {
         if (event.kind->weight != Weight::milestone) {
             // An event with a glyph, such as a refusal, is held the first time in a stretch.
             if (event.kind->glyph != Glyph::none && heldKinds_.insert(event.kind).second)
-                isDecision = true;
+                isFirstOfKind = true;
             continue;
         }
         recentMarks_.push_back({step.step, step.time, event.kind, event.where, event.atServer});
         importance = std::max(importance, importanceOfMark(recentMarks_, pace_.speed));
     }
-    const bool isPhase = isDecision && importance == Importance::plain && ++phases_ <= maxPhases;
+    const bool isPhase = importance == Importance::plain &&
+                         (isFirstOfKind || (isDecision && ++phases_ <= maxPhases));
     return isPhase ? Importance::phase : importance;
 }
 
@@ -180,6 +186,10 @@ Beat Pacer::classify(const TracedStep& step) {
     beat.headline = headline_ > 0 ? headline_ : step.step;
     beat.isSpotlit = pace_.kind == Pace::Kind::guided && beat.importance >= Importance::familiar;
     if (pace_.kind == Pace::Kind::guided && pace_.timeStep) timeMotion(beat, step, isAction);
+    beat.isByClock = step.isByClock;
+    // A slow motion shows one event after another by itself.
+    if (beat.importance >= Importance::phase && beat.motion == 0 && step.events.size() > 1)
+        beat.decisions = static_cast<int>(decisionsOf(step.events, trace_->world()).size());
     return beat;
 }
 
@@ -204,6 +214,8 @@ void Pacer::timeMotion(Beat& beat, const TracedStep& step, bool isAction) {
     if (beat.isInExample || isFollowed || beat.importance >= Importance::action)
         beat.motion = timing.slow;
     if (beat.motion < readingSeconds / 2) return;
+    if (!timing.cues.empty())
+        beat.decidedAt = timing.cues[mainEvent(step.events) - step.events.data()];
     beat.headline = beat.step;
     // An earlier headline would be out of date if it came back, so each step speaks for itself.
     if (beat.importance < Importance::repeated) headline_ = 0;

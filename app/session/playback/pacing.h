@@ -3,6 +3,7 @@
 // beats, and tests can read them without a clock. Pacing never changes the simulation.
 #pragma once
 
+#include <limits>
 #include <optional>
 #include <set>
 #include <vector>
@@ -14,7 +15,7 @@
 
 namespace lockstep::session {
 
-// No line of a caption is replaced sooner than this.
+// No line of a caption is replaced sooner than this, unless it stops being true.
 inline constexpr double readingSeconds = 1.2;
 inline constexpr double milestoneSeconds = 2;
 // A room needs longer than one reader does.
@@ -36,6 +37,7 @@ struct Pace {
     drawing::ItemId followed = {};
     bool isProjected = false;
     Step resumesAt = 0;  // the viewer has rested here, so the next action is not a repetition
+    bool followsClock = false;  // see TopicFigures
 };
 
 // In rising order. From `repeated` on, a step is a headline, and from `action` on, Guided holds it.
@@ -64,6 +66,12 @@ struct Beat {
     double untilNextHeadline = 0;
     double motion = 0;         // the step's own animation, if it is slow
     bool isInExample = false;  // the clock runs slowly after it
+    bool isByClock = false;    // otherwise, a user or a script chose the step
+    int decisions = 1;         // each gets an equal share of the hold
+    double decidedAt = 0;      // when its motion shows its main event
+    // The first later step that is about the same subject, if any, and the time until then.
+    Step supersededAt = 0;
+    double trueSeconds = std::numeric_limits<double>::infinity();
 };
 
 // Plans a run one stretch at a time. A stretch begins at a milestone, so a step gets the same beat

@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "base/message.h"
+#include "base/precondition.h"
 #include "base/text.h"
-#include "figures/spotlight.h"
 #include "lesson/stopwatch.h"
 #include "session/playback/beat_timing.h"
 #include "session/playback/milestone_text.h"
@@ -18,6 +18,7 @@ namespace lockstep::session {
 namespace {
 
 constexpr Step stepsAFrame = 400;
+constexpr double clockRedrawSeconds = 0.05;
 constexpr std::array<double, 13> usualSpeeds{0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1,
                                              0.2,   0.5,   1,     2,    5,    10};
 
@@ -44,6 +45,7 @@ Playback::Playback(Run& run) : run_(run) {
         isReleased_ = true;
         // The new run may be of another topic, so the front end sets its timer again.
         timeStep_ = nullptr;
+        followsClock_ = false;
         clock_ = {};
         animatedStep_ = run_.timeline().step();
     });
@@ -57,6 +59,7 @@ void Playback::noticeJump() {
     isReleased_ = !std::exchange(isUserMove_, false);
     hasJumped_ = true;
     explanation_.reset();
+    causes_.reset();
     lines_.forgetText();
 }
 
@@ -64,6 +67,7 @@ void Playback::noticeJump() {
 void Playback::noticeMove(Move move) {
     constexpr double rapidSeconds = 0.25;
     const Step step = run_.timeline().step();
+    showsSent_ = false;
     if (std::exchange(isAdvancing_, false) && step == animatedStep_) return;
     const figures::MovingStep* previous = animation().find(animatedStep_);
     const bool isRapid = previous && previous->age < rapidSeconds;
@@ -82,7 +86,8 @@ void Playback::animateStep(bool isSlow) {
                  timeStep_(timeline.events(), timeline.world()), isSlow);
 }
 
-void Playback::setStepTimer(figures::StepTimer timeStep) {
+void Playback::setStepTimer(figures::StepTimer timeStep, bool followsClock) {
+    followsClock_ = followsClock;
     if (std::exchange(timeStep_, timeStep) != timeStep) pacer_.reset();
 }
 
@@ -95,8 +100,10 @@ void Playback::toggleFollowing(const drawing::ItemId& token) {
 void Playback::tick(double seconds) {
     if (playing_) return advance(seconds);
     if (!clock_.isMoving()) return;
+    const Phase earlier = phase();
     clock_.wait(pace_ == Pace::Kind::guided ? seconds * speed_ / topicSpeed_ : seconds);
-    if (clock_.isMoving()) return animationChanged.notify();
+    if (clock_.isMoving())
+        return phase() == earlier ? animationChanged.notify() : spotlightChanged.notify();
     clock_.clear();
     spotlightChanged.notify();
 }
@@ -112,6 +119,7 @@ Pacer& Playback::pacer() const {
 }
 
 const Beat& Playback::currentBeat() const {
+    LOCKSTEP_REQUIRE(run_.hasTimeline());
     const Step step = run_.timeline().step();
     const bool isPlanned = !beats_.empty() && step >= beats_.front().step && step < target_;
     return isPlanned ? beats_[step - beats_.front().step] : pacer().at(step);
@@ -132,7 +140,7 @@ void Playback::showCurrentStep() {
     // The user knows what they did, so a slider does not stop the clock, and a crash only briefly.
     held_ = beat.isSpotlit && !isReleased_ ? beat.hold - reading : beat.hold;
     hasJumped_ = false;
-    lines_.show(beat);
+    lines_.show(beat, run_.timeline());
 }
 
 void Playback::play() {
@@ -232,35 +240,6 @@ void Playback::playRecording(const lesson::Recording& recording) {
     playTo(end, lesson::secondsToShow(end - recording.start, timePasses), pace_);
 }
 
-bool Playback::canExplain(const lesson::View& view) const {
-    if (!run_.hasTimeline() || target_ || view.isAsking || view.work || hidesFlaws(view))
-        return false;
-    narration({}, false);  // brings the lines up to date
-    const Narration headline = lines_.narrate(run_.timeline(), {}, Citations::keep, playing_);
-    const Event* event = headline.event;
-    return run_.timeline().step() > 0 &&
-           (headline.breaksPromise ||
-            (event && (event->kind->weight == Weight::milestone ||
-                       event->kind->glyph != Glyph::none || !event->deciders.empty())));
-}
-
-void Playback::explain(const lesson::View& view) {
-    if (!canExplain(view))
-        return run_.tell("“Why?” explains milestones and violations, once no question is open.");
-    const Step step = lines_.headline();
-    CausalChain chain = causesOf(run_.timeline(), step);
-    if (chain.steps.size() == 1) {
-        return run_.tell(StepTrace(run_.timeline(), step).at(step).isByClock
-                             ? "No earlier event led to this one. A timer ran out."
-                             : "No earlier event led to this one. It was a user's action.");
-    }
-    run_.goTo(chain.steps.front());
-    std::vector<Beat> beats = beatsOfChain(run_.timeline(), chain);
-    explanation_ = std::move(chain);
-    playBeats(std::move(beats), step);
-    held_ = 0;
-}
-
 void Playback::setPace(Pace::Kind pace) {
     if (std::exchange(pace_, pace) == pace) return;
     pacer_.reset();
@@ -327,43 +306,15 @@ std::string Playback::speedHint() const {
     return speedMeaning(speed_) + ". Long idle periods play faster.";
 }
 
-figures::Spotlight Playback::spotlight(const lesson::View& view) const {
-    if (view.isAsking || view.work) return {};
-    if (explanation_) return {explanation_->servers, explanation_->messages};
-    const Timeline& timeline = run_.timeline();
-    if (isReleased_ || !view.emphasis.highlights.empty() || !view.emphasis.callouts.empty())
-        return {};
-    const Beat& beat = playing_ ? currentBeat() : pacer().untimedAt(timeline.step());
-    return beat.isSpotlit ? figures::spotlightOn(timeline.moment()) : figures::Spotlight();
-}
-
-Narration Playback::narration(const lesson::View& view, bool isInLesson) const {
-    const Timeline& timeline = run_.timeline();
-    if (isInLesson && (!playing_ || view.isAsking || view.work))
-        return narrateInLesson(timeline, view);
-    if (!playing_ || hasJumped_) {
-        Beat beat = pacer().untimedAt(timeline.step());
-        // Someone who steps wants to read about that step, unless it is routine.
-        const bool isStepped = isStepping() && beat.importance >= Importance::plain;
-        if (isStepped || explanation_ || !timeline.currentBreaks().empty())
-            beat.headline = beat.step;
-        lines_.show(beat);
-    }
-    if (isInLesson && lines_.headline() == 0) return {"This is the initial state.", {}};
-    const Citations citations = isInLesson ? Citations::omit : Citations::keep;
-    if (clock_.isExplaining(readingSeconds))
-        return lines_.narrateCause(timeline, view, citations, playing_);
-    return lines_.narrate(timeline, view, citations, playing_);
-}
-
 // Moves through the current beat. Returns true if it is over.
 bool Playback::spend(double& seconds) {
     const Beat beat = currentBeat();
     if (std::exchange(step_, beat.step) != beat.step) {
         held_ = traveled_ = 0;
         isReleased_ = false;
-        lines_.reach(beat);
+        sinceRedraw_ = 0;
         animateStep(beat.motion > 0);
+        lines_.reach(beat, run_.timeline(), beat.motion > 0 ? 0 : clock_.secondsUntilShown());
     }
     const auto take = [&](double wanted) {
         const double taken = std::clamp(wanted, 0.0, seconds);
@@ -391,11 +342,11 @@ void Playback::advance(double seconds) {
     if (hasJumped_ || step_ != run_.timeline().step()) showCurrentStep();
     if (pace_ == Pace::Kind::guided && (!target_ || explanation_)) seconds *= speed_ / topicSpeed_;
     const Step from = step_;
-    const bool wasSpotlit = !isReleased_ && currentBeat().isSpotlit;
+    const Phase earlier = phase();
+    sinceRedraw_ += seconds;
     bool isIdle = false;
     bool arrives = false;
     const bool wasMoving = clock_.isMoving();
-    const bool wasExplaining = clock_.isExplaining(readingSeconds);
     isAdvancing_ = true;
     run_.advanceWhile(
         [&](std::optional<Time> next) {
@@ -411,11 +362,14 @@ void Playback::advance(double seconds) {
     if (arrives) return arrive();
     const Beat beat = currentBeat();
     const double span = static_cast<double>((beat.until - beat.time).count());
+    const Time wasShown = run_.shownTime();
     run_.showTime(beat.time + Duration(std::llround(span * traveled_)));
-    const bool hasExplained = wasExplaining && !clock_.isExplaining(readingSeconds);
-    if (step_ == from && (hasExplained || (wasSpotlit && isReleased_))) {
+    const bool isClockDue =
+        followsClock_ && run_.shownTime() != wasShown && sinceRedraw_ >= clockRedrawSeconds;
+    if (step_ == from && phase() != earlier) {
         spotlightChanged.notify();
-    } else if (step_ == from && wasMoving) {
+    } else if (step_ == from && (wasMoving || isClockDue)) {
+        sinceRedraw_ = 0;
         animationChanged.notify();
     }
     if (!isIdle) return;

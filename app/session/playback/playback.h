@@ -6,6 +6,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <tuple>
 
 #include "figures/panel.h"
 #include "lesson/page_player.h"
@@ -53,7 +54,8 @@ public:
     bool isAnimating() const { return playing_ || clock_.isMoving(); }
     void tick(double seconds);
     const figures::Animation& animation() const { return clock_.animation(); }
-    void setStepTimer(figures::StepTimer timeStep);
+    // See TopicFigures for both.
+    void setStepTimer(figures::StepTimer timeStep, bool followsClock = false);
     // Slows down for this token's steps, or stops doing so if it is followed already.
     void toggleFollowing(const drawing::ItemId& token);
 
@@ -88,7 +90,15 @@ public:
     }  // "1" for Guided, or "1/50" for Steady
     std::string speedHint() const;
 
-    // Both require a run, and take the view of the lesson's page, if there is one.
+    // A run that rests on a decision has not sent that step's messages yet. This shows them.
+    void showSentMessages();
+
+    // These require a run, and take the view of the lesson's page, if there is one.
+    figures::Instant instant(const lesson::View& view) const;
+    Step headlineStep() const {
+        updateLines();
+        return lines_.headline();
+    }
     figures::Spotlight spotlight(const lesson::View& view) const;
     // A lesson's caption cites no sources. At rest, it narrates the step that the page is about.
     Narration narration(const lesson::View& view, bool isInLesson) const;
@@ -98,6 +108,13 @@ public:
     Notifier<Playback> animationChanged;  // has moved on without a step
 
 private:
+    // What the picture and the narration show between two steps. Observers hear when it changes.
+    using Phase = std::tuple<bool, bool, Step, Step, std::optional<std::size_t>>;
+
+    Phase phase() const;
+    StepProgress progress(const lesson::View& view) const;
+    void updateLines() const;
+    const CausalChain& causesOfHeadline() const;
     Pace paceSetting() const;
     Pacer& pacer() const;
     void playBeats(std::vector<Beat> beats, Step target);
@@ -127,9 +144,13 @@ private:
     double held_ = 0;      // in seconds
     double traveled_ = 0;  // from 0 to 1
     bool isReleased_ = true;
+    bool showsSent_ = false;  // the user has asked to see the messages of this step
     bool isUserMove_ = false;
     bool hasJumped_ = false;  // since the last frame
     mutable CaptionLines lines_;
+    mutable std::optional<CausalChain> causes_;  // of the latest headline that was asked about
+    bool followsClock_ = false;
+    double sinceRedraw_ = 0;
 
     figures::StepTimer timeStep_ = nullptr;
     AnimationClock clock_;

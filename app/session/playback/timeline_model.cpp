@@ -137,6 +137,28 @@ void TimelineModel::setShowsWholeRun(bool showsWholeRun) {
     if (std::exchange(showsWholeRun_, showsWholeRun) != showsWholeRun) scaledFor_.reset();
 }
 
+void TimelineModel::placeMilestones(std::vector<TimelineMilestone> all, const LabelWidth& measure) {
+    const auto place = [&] {
+        view_.milestones = placeDiamonds(all, width_);
+        for (TimelineMilestone& milestone : view_.milestones) {
+            milestone.label = milestone.isViolation ? violationLabel : labelOf(milestone.step);
+            milestone.labelWidth = measure(milestone.label);
+        }
+        placeLabels(view_.milestones, width_);
+    };
+    place();
+    // A neighbor's label would read as the label of the milestone that the headline tells.
+    const Step told = simulation_.playback.headlineStep();
+    const auto isTold = [told](const TimelineMilestone& one) { return one.step == told; };
+    const auto shown = std::find_if(view_.milestones.begin(), view_.milestones.end(), isTold);
+    if (std::none_of(all.begin(), all.end(), isTold) ||
+        (shown != view_.milestones.end() && !shown->label.empty()))
+        return;
+    for (TimelineMilestone& milestone : all)
+        milestone.rank = isTold(milestone) ? 0 : std::max(1, milestone.rank);
+    place();
+}
+
 const TimelineView& TimelineModel::update(double width, const LabelWidth& measure) {
     width_ = std::max(1.0, width);
     if (!isLaidOut()) chooseScale();
@@ -152,12 +174,7 @@ const TimelineView& TimelineModel::update(double width, const LabelWidth& measur
     if (end <= timeline().stepCount()) view_.nextPage = end;
     if (hidesFuture()) end = std::min(end, timeline().step() + 1);
 
-    if (!hidesEvents()) view_.milestones = placeDiamonds(candidates(first, end), width_);
-    for (TimelineMilestone& milestone : view_.milestones) {
-        milestone.label = milestone.isViolation ? violationLabel : labelOf(milestone.step);
-        milestone.labelWidth = measure(milestone.label);
-    }
-    placeLabels(view_.milestones, width_);
+    if (!hidesEvents()) placeMilestones(candidates(first, end), measure);
     for (const Step step : flawedSteps(timeline()))
         if (step >= first && step < end) view_.flaws.push_back(placeOf(step));
     addTicks();

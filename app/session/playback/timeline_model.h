@@ -81,6 +81,7 @@ private:
     void turnPage();
     std::string labelOf(Step step);
     std::vector<TimelineMilestone> candidates(Step first, Step end) const;
+    void placeMilestones(std::vector<TimelineMilestone> all, const LabelWidth& measure);
     void addTicks();
     void addLanes();
 

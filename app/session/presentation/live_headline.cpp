@@ -31,58 +31,43 @@ void LiveHeadline::follow(bool fades) {
     if (!simulation_.run.hasTimeline()) return;
     mayFade_ = fades;
     const bool hasActed = std::exchange(hasActed_, false);
-    if (simulation_.playback.isPlaying() && !hasActed && !shown_.text.empty()) {
-        followPlayback();
-        if (age_ >= projectedReadingSeconds) showWanted();
-        return;
-    }
-    // Someone who takes a single step wants to read about it, even if it is routine.
+    const Playback& playback = simulation_.playback;
     const Timeline& timeline = simulation_.run.timeline();
-    const bool isStepped =
-        hasActed || simulation_.playback.isStepping() || !timeline.currentBreaks().empty();
-    const Step latest = isStepped ? 0 : simulation_.playback.currentBeat().headline;
-    const Narration narration =
-        unlessHidden(latest > 0 ? narrateStep(timeline, latest, Citations::omit)
-                                : narrate(timeline, Citations::omit),
-                     simulation_.flow.view());
-    const bool isStart = timeline.step() == 0 && !narration.breaksPromise;
-    wanted_ = isStart ? scenarioLine() : lineFor(narration);
-    narratedStep_.reset();
-    showWanted();
-}
-
-void LiveHeadline::followPlayback() {
-    const Beat beat = simulation_.playback.currentBeat();
     const lesson::View view = simulation_.flow.view();
-    const bool isOwn = beat.headline == beat.step;
-    const bool isHeld = beat.importance >= Importance::action || beat.motion >= readingSeconds / 2;
-    if (!isHeld && beat.untilNextHeadline < projectedReadingSeconds) return;
-    if (beat.headline == 0 || (isOwn && !isHeld && beat.importance < Importance::repeated)) {
-        wanted_ = scenarioLine();
-    } else if (isOwn && beat.isSpotlit && beat.motion >= projectedReadingSeconds) {
-        // A milestone's slow motion shows its cause first.
-        wanted_ = lineFor(simulation_.playback.narration(view, true));
-    } else if (std::exchange(narratedStep_, beat.headline) != beat.headline) {
-        const Timeline& timeline = simulation_.run.timeline();
-        wanted_ =
-            lineFor(unlessHidden(narrateStep(timeline, beat.headline, Citations::omit), view));
-    }
+    Narration narration = playback.narration(view, playback.isPlaying());
+    // Someone who takes a single step wants to read about it, even if it is routine.
+    const bool isStepped = hasActed || playback.isStepping();
+    if (narration.later && (isStepped || !timeline.currentBreaks().empty()))
+        narration = Narration(*narration.later);
+    // A room could not read it in time, and the picture has not contradicted the line before.
+    if (narration.isPrelude && playback.isPlaying() && !shown_.text.empty()) return;
+    const bool isNews = narration.isHeld || !playback.isPlaying() || hasActed;
+    const bool hasLine =
+        narration.breaksPromise || (isNews && timeline.step() > 0 && !narration.what.empty());
+    if (told_ && (!SentenceTruth(*told_, timeline.setup()).holds(timeline.world()) ||
+                  (timeline.step() != toldStep_ && isSuperseded(*told_, timeline.events()))))
+        told_.reset();
+    // A line that is still true stays if the scenario's name would be replaced at once.
+    if (!hasLine && told_ && playback.isPlaying() &&
+        (age_ < projectedReadingSeconds ||
+         playback.currentBeat().untilNextHeadline < projectedReadingSeconds))
+        return;
+    told_ = hasLine && narration.event ? std::optional(*narration.event) : std::nullopt;
+    toldStep_ = narration.step;
+    show(hasLine ? lineFor(narration) : scenarioLine());
 }
 
-bool LiveHeadline::showWanted() {
-    if (wanted_.text == shown_.text) return false;
+void LiveHeadline::show(Headline line) {
+    if (line.text == shown_.text) return;
     // While a key repeats, a fade would never finish.
     isFading_ = mayFade_ && !isFading_ && !shown_.text.empty();
-    // The opening line does not delay the first event.
-    age_ = shown_.text.empty() ? projectedReadingSeconds : 0;
-    shown_ = wanted_;
-    return true;
+    age_ = 0;
+    shown_ = std::move(line);
 }
 
 bool LiveHeadline::tick(double seconds) {
     age_ += seconds;
-    if (std::exchange(isFading_, isFading_ && age_ < headlineFadeSeconds)) return true;
-    return (age_ >= projectedReadingSeconds || !simulation_.playback.isPlaying()) && showWanted();
+    return std::exchange(isFading_, isFading_ && age_ < headlineFadeSeconds);
 }
 
 }  // namespace lockstep::session

@@ -20,10 +20,9 @@ public:
 
     const Headline& shown() const { return shown_; }
     double opacity() const;
-    bool isChanging() const { return isFading_ || wanted_.text != shown_.text; }
+    bool isChanging() const { return isFading_; }
 
-    // Call this after the run has moved. During playback, a new line waits until the audience has
-    // read the current one, unless the presenter has just acted.
+    // Call this after the run has moved, or the narration has changed.
     void follow(bool fades);
     void expectAction() { hasActed_ = true; }
     // Returns true if the line looks different now.
@@ -32,13 +31,12 @@ public:
 private:
     Headline scenarioLine() const;
     Headline lineFor(const Narration& narration) const;
-    void followPlayback();
-    bool showWanted();
+    void show(Headline line);
 
     const Simulation& simulation_;
     Headline shown_;
-    Headline wanted_;
-    std::optional<Step> narratedStep_;
+    std::optional<Event> told_;  // the event of that line, while it is true
+    Step toldStep_ = 0;
     double age_ = 0;
     bool hasActed_ = false;
     bool mayFade_ = false;

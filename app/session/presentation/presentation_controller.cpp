@@ -53,7 +53,7 @@ PresentationController::PresentationController(Simulation& simulation, Presentat
     run_.moved.subscribe(lifetime_, [this](Move) { noticeMove(); });
     run_.acted.subscribe(lifetime_, [this] { headline_.expectAction(); });
     playback_.spotlightChanged.subscribe(lifetime_, [this] {
-        if (!stop() && playback_.isPlaying()) noticeMove();
+        if (!stop()) noticeMove();
     });
     playback_.changed.subscribe(lifetime_, [this] {
         if (!view_.isMoving && (!stop() || view_.isExploring)) viewChanged.notify();

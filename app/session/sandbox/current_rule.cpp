@@ -37,10 +37,14 @@ std::vector<ActiveLine> linesOfHeadline(const Simulation& simulation) {
     const Timeline& timeline = simulation.run.timeline();
     const lesson::Sandbox& content = simulation.sandbox.content();
     if (hidesActiveRule(simulation)) return {};
-    if (simulation.playback.isStepping()) return activeLines(content, timeline);
-    const Narration headline = simulation.playback.narration({}, false);
-    return activeLines(content, timeline, headline.events ? *headline.events : timeline.events(),
-                       headline.event);
+    Narration told = simulation.playback.narration({}, false);
+    if (told.later && simulation.playback.isStepping()) told = Narration(*told.later);
+    const Events& events = told.events ? *told.events : timeline.events();
+    // The picture has not shown any event yet.
+    if (!told.event) return {};
+    return activeLines(content, timeline,
+                       {events, told.before ? *told.before : timeline.before(), told.event,
+                        told.event == mainEvent(events)});
 }
 
 std::string reasonOfRule(const lesson::Sandbox::Rule& rule, const TopicInfo& topic) {

@@ -6,6 +6,7 @@
 #include "kernel/step_words.h"
 #include "lesson/run.h"
 #include "session/playback/milestone_text.h"
+#include "session/playback/sentence_truth.h"
 #include "session/sandbox/sandbox_visibility.h"
 
 namespace lockstep::session {
@@ -19,20 +20,26 @@ bool breaksLine(std::size_t flaw, const lesson::Sandbox::Line& line, const Timel
                        [&](const lesson::Reference& one) { return one.name == name; });
 }
 
-void addLinesOf(const Event& event, const lesson::Sandbox& content, const Timeline& timeline,
-                std::vector<ActiveLine>& active) {
-    const Setup& setup = timeline.setup();
+bool ranLine(const Event& event, const lesson::Sandbox::Line& line, const AnyWorld& before) {
     const auto isThisEvent = [&](const lesson::Reference& id) { return id.name == event.kind->id; };
+    if (std::none_of(line.events.begin(), line.events.end(), isThisEvent)) return false;
+    if (line.condition.name.empty()) return true;
+    const auto condition = fillCondition(line.condition.name, event, before.setup());
+    return condition && holdsIn(*condition, before);
+}
+
+void addLinesOf(const Event& event, const AnyWorld& before, const lesson::Sandbox& content,
+                const Timeline& timeline, std::vector<ActiveLine>& active) {
+    const Setup& setup = timeline.setup();
     for (std::size_t rule = 0; rule < content.rules.size(); ++rule) {
         const auto& lines = content.rules[rule].lines;
         for (std::size_t line = 0; line < lines.size(); ++line) {
-            const auto& events = lines[line].events;
             const auto isThisLine = [&](const ActiveLine& one) {
                 return one.rule == rule && one.line == line;
             };
             const auto flaw = event.sentence.flaw;
             const bool isBroken = flaw && breaksLine(*flaw, lines[line], timeline);
-            if ((!isBroken && std::none_of(events.begin(), events.end(), isThisEvent)) ||
+            if ((!isBroken && !ranLine(event, lines[line], before)) ||
                 std::any_of(active.begin(), active.end(), isThisLine) ||
                 !lineApplies(lines[line], timeline) || !isRuleShown(content.rules[rule], timeline))
                 continue;
@@ -47,15 +54,18 @@ void addLinesOf(const Event& event, const lesson::Sandbox& content, const Timeli
 }  // namespace
 
 std::vector<ActiveLine> activeLines(const lesson::Sandbox& content, const Timeline& timeline) {
-    return activeLines(content, timeline, timeline.events(), mainEvent(timeline.events()));
+    return activeLines(content, timeline,
+                       {timeline.events(), timeline.before(), mainEvent(timeline.events())});
 }
 
 std::vector<ActiveLine> activeLines(const lesson::Sandbox& content, const Timeline& timeline,
-                                    const Events& events, const Event* primary) {
+                                    const RuleStep& step) {
     std::vector<ActiveLine> active;
-    if (primary) addLinesOf(*primary, content, timeline, active);
-    for (const Event& event : events)
-        if (&event != primary) addLinesOf(event, content, timeline, active);
+    if (step.primary) addLinesOf(*step.primary, step.before, content, timeline, active);
+    for (const Event& event : step.events) {
+        if (&event == step.primary && !step.isComplete) break;
+        if (&event != step.primary) addLinesOf(event, step.before, content, timeline, active);
+    }
     std::stable_partition(active.begin(), active.end(),
                           [](const ActiveLine& line) { return line.isBroken; });
     return active;

@@ -22,9 +22,16 @@ struct ActiveLine {
 
 // Each line appears once. Broken lines come first, then those of the step's main event.
 std::vector<ActiveLine> activeLines(const lesson::Sandbox& content, const Timeline& timeline);
-// The same for the events of an earlier step. `primary` is one of them, or null.
+// The same for any step. `primary` is one of its events, or null. A line of a later event has not
+// run yet, unless the step is complete.
+struct RuleStep {
+    const Events& events;
+    const AnyWorld& before;
+    const Event* primary = nullptr;
+    bool isComplete = true;
+};
 std::vector<ActiveLine> activeLines(const lesson::Sandbox& content, const Timeline& timeline,
-                                    const Events& events, const Event* primary);
+                                    const RuleStep& step);
 
 // Whether the line's condition, if it has one, holds at the current step.
 bool lineApplies(const lesson::Sandbox::Line& line, const Timeline& timeline);

@@ -97,7 +97,7 @@ Stage::Stage(Context& context, std::size_t slot)
     });
     diagram.figureChanged.subscribe([this] { invalidate(); });
     run.replaced.subscribe([this] {
-        playback.setStepTimer(topicFigures().timeStep);
+        playback.setStepTimer(topicFigures().timeStep, topicFigures().followsClock);
         highlights_.clear();
         pointedItem_ = {};
         if (flow.isOpen() || pacedTopic_ != &topic()) preferredPanel_.clear();
@@ -234,7 +234,10 @@ figures::View Stage::figureView(drawing::Size pixels) const {
     view.state.reserved = reserved_;
     view.state.isOpenEnded = reserved_.empty() && !slideArea_;
     view.state.hovered = pointedItem_;
-    if (!setUp.isOpen()) view.state.spotlight = playback.spotlight(flow.view());
+    if (!setUp.isOpen()) {
+        view.state.spotlight = playback.spotlight(flow.view());
+        view.state.instant = playback.instant(flow.view());
+    }
     slides::applyLessonView(view, flow.view(), topic());
     view.highlights.insert(view.highlights.end(), highlights_.begin(), highlights_.end());
     if (preferredPanel_.empty()) return view;

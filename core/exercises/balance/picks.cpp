@@ -104,7 +104,7 @@ Trace readTrace(const Timeline& run, Step start) {
                              : Symbol::none;
             for (const Event& event : events)
                 if (event.kind == &core::events.picked)
-                    key = static_cast<Symbol>(event.fields[3].value);
+                    key = event.symbol("client");
             trace.arrivals.push_back(
                 {{*before, key},
                  std::exchange(earlier, {}),

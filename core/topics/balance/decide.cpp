@@ -111,7 +111,8 @@ void decideHealth(World& world, const Decision& decision, const Server& was,
     stopWatching(world);
     if (!playing.events) return;
     std::erase_if(*playing.events, [&](const Event& event) {
-        return !event.fields.empty() && event.fields[0] == Field(id);
+        const std::optional<NamedField> about = subjectOf(event);
+        return about && about->value == Field(id);
     });
     say(playing, events.decided,
         decision.number("count")

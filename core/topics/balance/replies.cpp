@@ -10,6 +10,7 @@ void recordReply(World& world, Slot slot) {
     const Reply reply{request.number, request.server,
                       world.server(request.server).conns, now - request.arrived,
                       end ? now - end->started : Duration{}};
+    world.recent.policy = world.settings.policy;
     world.latencyLog.add(reply.latency);
     ChunkedList<Reply>& replies = world.recent.replies;
     if (replies.size() < repliesKept) {
@@ -17,6 +18,12 @@ void recordReply(World& world, Slot slot) {
     } else {
         replies.set(world.finished % repliesKept, reply);
     }
+}
+
+void noteAlgorithm(World& world) {
+    if (world.recent.policy == world.settings.policy) return;
+    world.recent.policy = world.settings.policy;
+    world.recent.firstRequest = world.asked + 1;
 }
 
 std::vector<Reply> recentReplies(const World& world) {

@@ -10,6 +10,8 @@ namespace lockstep::balance {
 
 // Call this just before the request in the slot finishes.
 void recordReply(World& world, Slot slot);
+// Call this after a setting has changed.
+void noteAlgorithm(World& world);
 // Oldest first.
 std::vector<Reply> recentReplies(const World& world);
 

@@ -4,6 +4,7 @@
 #include "balance/claims.h"
 #include "balance/events.h"
 #include "balance/health.h"
+#include "balance/replies.h"
 #include "balance/serve.h"
 #include "balance/start.h"
 #include "base/message.h"
@@ -310,6 +311,7 @@ void Topic::start(World& world, std::vector<Fault>& faults) {
 
 void Topic::setDial(World& world, std::size_t index, DialValue value) {
     DeclaredTopic::setDial(world, index, value);
+    noteAlgorithm(world);
     stopWatching(world);
 }
 

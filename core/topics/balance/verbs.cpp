@@ -258,7 +258,10 @@ const std::vector<DeclaredVerb<World>> verbsOfServers{
      [](World& world, const Action& action, const Playing& playing) {
          world.server(action.a).hangs = true;
          say(playing, events.hung,
-             "{server} hangs. It still accepts requests but never responds.",
+             world.up(action.a) ? "{server} hangs. It still accepts requests "
+                                  "but never responds."
+                                : "{server} is set to hang. It has crashed, so "
+                                  "it accepts no requests for now.",
              action.a);
      },
      isSo<&Server::hangs, true>},

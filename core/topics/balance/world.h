@@ -228,6 +228,9 @@ struct Recent {
     static constexpr bool isDerived = true;
 
     ChunkedList<Reply> replies;  // a ring buffer, indexed by World::finished
+    // The algorithm, and the first request that arrived while it was in use.
+    Policy policy = {};
+    RequestNumber firstRequest = 0;
 
     bool operator==(const Recent& /*other*/) const { return true; }
 };

@@ -73,13 +73,14 @@ void sayProbe(const Breaker& breaker, CallNumber call,
         by.say(
             events.probePassed,
             {Flaw::openDoor,
-             "Call {call} passes, although the half-open breaker has reached "
-             "its probe limit. A correct breaker would reject the call."},
+             "Call {call} is allowed through, although the half-open breaker "
+             "has reached its probe limit. A correct breaker would reject the "
+             "call."},
             call);
     } else {
         by.say(events.probePassed,
-               "Call {call} passes as probe {number} of {probes}.", call,
-               breaker.probesLetThrough, by.rules.probes);
+               "Call {call} is allowed through as probe {number} of {probes}.",
+               call, breaker.probesLetThrough, by.rules.probes);
     }
 }
 
@@ -284,7 +285,8 @@ bool letsThrough(Breaker& breaker, CallNumber call, const Circumstances& by) {
     switch (breaker.state) {
         case State::closed:
             by.say(events.callPassed,
-                   "Call {call} passes. {breaker} is closed.", call, by.who);
+                   "Call {call} is allowed through. {breaker} is closed.", call,
+                   by.who);
             return true;
         case State::open: {
             // A call that arrives exactly when the wait ends becomes a probe.
@@ -308,7 +310,8 @@ bool letsThrough(Breaker& breaker, CallNumber call, const Circumstances& by) {
             return false;
         case State::disabled:
             by.say(events.callPassed,
-                   "Call {call} passes. {breaker} is disabled.", call, by.who);
+                   "Call {call} is allowed through. {breaker} is disabled.",
+                   call, by.who);
             return true;
     }
     return false;
@@ -384,7 +387,7 @@ void becomeHalfOpen(Breaker& breaker, const Circumstances& by, bool onCall) {
 void reopen(Breaker& breaker, const Circumstances& by) {
     open(breaker, by);
     by.say(events.opened,
-           "{breaker} reopens because its probes did not finish in time.",
+           "{breaker} reopens without waiting any longer for its probes.",
            by.who);
 }
 // [reopen]

@@ -95,6 +95,11 @@ public:
 
     // What is still in it at a moment.
     Tally tally(const Rules& rules, Time now) const;
+    // When the last outcome was added.
+    std::optional<Time> latest() const {
+        return current().empty() ? std::nullopt
+                                 : std::optional(current().back().at);
+    }
     template <class Visit>
     void visit(const Rules& rules, Time now, Visit visit) const {
         for (std::size_t i = firstOf(rules, now); i < outcomes_.size(); ++i) {
@@ -149,6 +154,9 @@ struct Breaker {
     bool operator==(const Breaker&) const = default;
 };
 
+// An array, so that every event names it by the same address.
+inline constexpr char soleBreaker[] = "The breaker";
+
 // What a breaker acts by and speaks through.
 struct Circumstances {
     const Rules& rules;
@@ -156,8 +164,8 @@ struct Circumstances {
     Time now;
     std::uint64_t& nextOrder;
     const Playing& playing;
-    Random* random = nullptr;   // for jitter; without it there is none
-    Field who = "The breaker";  // as sentences call it
+    Random* random = nullptr;  // for jitter; without it there is none
+    Field who = soleBreaker;   // as sentences call it
     // When it really opened, even if a flaw kept it from recording the time.
     Time openedAt = never;
 

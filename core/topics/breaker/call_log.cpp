@@ -5,10 +5,14 @@ namespace lockstep::breaker {
 
 Reading readingOf(const World& world, std::size_t guard) {
     const Breaker& breaker = world.guards[guard].breaker;
+    // An open breaker keeps showing the calls that tripped it.
+    const Time at = breaker.state == State::open
+                        ? breaker.window.latest().value_or(world.cluster.now)
+                        : world.cluster.now;
     return {breaker.state,
             breaker.state == State::halfOpen
                 ? breaker.probes
-                : tallyOf(breaker, world.rules, world.cluster.now),
+                : tallyOf(breaker, world.rules, at),
             breaker.failuresInARow,
             breaker.probesLetThrough,
             breaker.openedAt,

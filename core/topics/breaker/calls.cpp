@@ -203,16 +203,18 @@ void fallBack(World& world, const Playing& playing) {
 }
 // [fall-back]
 
+Field subjectFor(const World& world, std::size_t guard) {
+    if (world.guards.size() == 1) return soleBreaker;
+    return world.setup->symbols.intern(
+        "The breaker for " + labelNames(nameOf(world, guard), *world.setup));
+}
+
 void change(World& world, std::size_t guard, const Playing& playing,
             FunctionRef<void(Breaker&, const Circumstances&)> how) {
     Circumstances by{world.rules,       world.flaws,
                      world.cluster.now, world.cluster.nextOrder,
                      playing,           &world.cluster.random};
-    if (world.guards.size() > 1 && playing.events) {
-        by.who = world.setup->symbols.intern(
-            "The breaker for " +
-            labelNames(nameOf(world, guard), *world.setup));
-    }
+    if (playing.events) by.who = subjectFor(world, guard);
     Ghosts& ghosts = world.guards[guard].ghosts;
     Breaker& breaker = world.guards[guard].breaker;
     const State before = breaker.state;
@@ -292,7 +294,7 @@ void forceCall(World& world, bool passes, const Playing& playing) {
         isProbe  ? events.probePassed
         : passes ? events.callPassed
                  : events.refused,
-        passes ? "As you decided, call {call} passes."
+        passes ? "As you decided, call {call} is allowed through."
                : "As you decided, call {call} is rejected.",
         world.asked);
     if (!passes) fallBack(world, playing);

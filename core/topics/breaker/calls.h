@@ -69,4 +69,7 @@ Sentence aboutHost(const World& world, ServerId host, Sentence byDefault,
 // Adds a call in progress without asking the breaker, for the starting state.
 void placeCall(World& world, std::uint32_t caller, ServerId host);
 
+// How a sentence names this breaker.
+Field subjectFor(const World& world, std::size_t guard);
+
 }  // namespace lockstep::breaker

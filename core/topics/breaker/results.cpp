@@ -10,11 +10,18 @@ namespace {
 
 void tell(World& world, const Call& call, Result result,
           const Playing& playing) {
+    if (!playing.events) return;
+    // The breaker that may count this result against the dependency.
+    const bool isHarmless = result == Result::badRequest &&
+                            world.rules.clientErrors != ClientErrors::failure;
+    const Field counter =
+        isHarmless ? Field()
+                   : subjectFor(world, guardOf(world, call.caller, call.host));
     if (result == Result::timedOut) {
         say(playing, events.gaveUp,
             "Call {call} times out after {time}. A call that gets no response "
             "in time is treated as a failure.",
-            call.number, world.cluster.now - call.started);
+            call.number, counter, world.cluster.now - call.started);
     } else if (result == Result::overloaded) {
         say(playing, events.turnedAway,
             aboutHost(
@@ -25,28 +32,29 @@ void tell(World& world, const Call& call, Result result,
                 "already at its concurrency limit of {capacity}.",
                 "Call {call} fails because host {host} is overloaded. It "
                 "is already at its concurrency limit of {capacity}."),
-            call.number, call.host, *world.around.capacity);
+            call.number, counter, call.host, *world.around.capacity);
     } else if (result == Result::badRequest) {
         say(playing, events.badRequest,
             "Call {call} gets HTTP 400. The request was invalid, but the "
             "dependency is working.",
-            call.number);
+            call.number, counter);
     } else if (result == Result::failed && !isUp(world, call.host)) {
         say(playing, events.failed,
             aboutHost(world, call.host,
                       "Call {call} fails because the {host} is down.",
                       "Call {call} fails because {host} is down.",
                       "Call {call} fails because host {host} is down."),
-            call.number, call.host);
+            call.number, counter, call.host);
     } else if (result == Result::failed) {
-        say(playing, events.failed, "Call {call} fails.", call.number);
+        say(playing, events.failed, "Call {call} fails.", call.number, counter);
     } else if (result == Result::slow) {
         say(playing, events.wasSlow,
             "Call {call} succeeds but counts as slow. It took longer than "
             "{limit}.",
-            call.number, world.rules.slowCall);
+            call.number, counter, world.rules.slowCall);
     } else {
-        say(playing, events.succeeded, "Call {call} succeeds.", call.number);
+        say(playing, events.succeeded, "Call {call} succeeds.", call.number,
+            counter);
     }
 }
 
@@ -132,6 +140,9 @@ void finish(World& world, CallNumber number, Result result,
         if (bare.number == number) bare.until = world.cluster.now;
     }
     const bool isSlow = world.cluster.now - call.started > world.rules.slowCall;
+    // A host that has gone down in the meantime sends no response.
+    if (!isUp(world, call.host) && result != Result::timedOut)
+        result = Result::failed;
     if (isSlow && result == Result::succeeded) result = Result::slow;
     endCall(world, call, result, isSlow, playing);
 }

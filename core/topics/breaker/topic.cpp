@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "breaker/corrections.h"
 #include "breaker/events.h"
 #include "breaker/start.h"
 #include "catalog/catalog.h"
@@ -338,12 +339,6 @@ const std::vector<DeclaredClaim<World>> claims{
      "counting", callsEndOnce},
 };
 
-const std::vector<Correction> corrections{
-    {"0.3.0", "probes",
-     "a half-open breaker with a sliding window decides as soon as the minimum "
-     "number of calls have finished"},
-};
-
 std::vector<const char*> notes() {
     return {
         "The scenario's servers are the hosts of the dependency. By default, "
@@ -372,7 +367,7 @@ Declaration<World> Topic::declare() {
     about.flaws = flaws();
     about.protocol = protocol();
     about.eventKinds = eventsIn(events);
-    about.corrections = corrections;
+    about.corrections = corrections();
     about.givens = givenSpecs();
     about.notes = notes();
     return {about, verbs(), dials, facts(), claims, gauges()};

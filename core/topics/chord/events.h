@@ -6,43 +6,84 @@
 namespace lockstep::chord {
 
 struct EventKinds {
-    EventKind started{"chord.lookup_started", Weight::milestone, Glyph::pencil};
+    EventKind started{"chord.lookup_started",
+                      {subject("node"), "key"},
+                      Weight::milestone,
+                      Glyph::pencil};
     EventKind forwarded{"chord.forwarded"};
-    EventKind resolved{"chord.resolved"};
-    EventKind answered{"chord.answered"};
-    EventKind done{"chord.lookup_done", Weight::milestone, Glyph::check};
-    EventKind abandoned{"chord.lookup_failed", Weight::milestone, Glyph::cross};
-    EventKind missedWrap{"chord.wraparound_missed"};
-    EventKind joining{"chord.joining", Weight::milestone, Glyph::up};
-    EventKind joined{"chord.joined", Weight::milestone, Glyph::star};
-    EventKind asked{"chord.stabilizing", Weight::small};
-    EventKind reported{"chord.neighbors_sent", Weight::small};
-    EventKind newSuccessor{"chord.new_successor", Weight::milestone,
+    EventKind resolved{"chord.resolved",
+                       {subject("node"), "next", "key", "from", "to"}};
+    EventKind answered{"chord.answered", {subject("node"), "key"}};
+    EventKind done{"chord.lookup_done",
+                   {subject("node"), "key", "owner"},
+                   Weight::milestone,
+                   Glyph::check};
+    EventKind abandoned{"chord.lookup_failed",
+                        {subject("node"), "key"},
+                        Weight::milestone,
+                        Glyph::cross};
+    EventKind missedWrap{"chord.wraparound_missed",
+                         {subject("node"), "from", "key", "to"}};
+    EventKind joining{"chord.joining",
+                      {subject("node"), "contact", "id"},
+                      Weight::milestone,
+                      Glyph::up};
+    EventKind joined{"chord.joined",
+                     {subject("node"), "successor"},
+                     Weight::milestone,
+                     Glyph::star};
+    EventKind asked{
+        "chord.stabilizing", {subject("node"), "successor"}, Weight::small};
+    EventKind reported{
+        "chord.neighbors_sent", {subject("node"), "to"}, Weight::small};
+    EventKind newSuccessor{"chord.new_successor",
+                           {subject("node"), "successor", "old"},
+                           Weight::milestone,
                            Glyph::star};
-    EventKind notifying{"chord.notifying", Weight::small};
-    EventKind newPredecessor{"chord.new_predecessor"};
-    EventKind samePredecessor{"chord.predecessor_kept", Weight::small};
-    EventKind keysSent{"chord.keys_sent"};
-    EventKind keysKept{"chord.keys_kept"};
-    EventKind keysReceived{"chord.keys_received"};
-    EventKind fixing{"chord.fixing_finger", Weight::small};
+    EventKind notifying{
+        "chord.notifying", {subject("node"), "successor"}, Weight::small};
+    EventKind newPredecessor{"chord.new_predecessor",
+                             {subject("node"), "predecessor"}};
+    EventKind samePredecessor{"chord.predecessor_kept",
+                              {subject("node"), "predecessor"},
+                              Weight::small};
+    EventKind keysSent{"chord.keys_sent",
+                       {subject("node"), "keys", "to", "from", "id"}};
+    EventKind keysKept{"chord.keys_kept", {subject("node"), "keys", "to"}};
+    EventKind keysReceived{"chord.keys_received",
+                           {subject("node"), "keys", "from"}};
+    EventKind fixing{
+        "chord.fixing_finger",
+        {subject("node"), "finger", "start", "id", "offset", "size"},
+        Weight::small};
     EventKind fingerHop{"chord.finger_hop", Weight::small};
-    EventKind fingerFixed{"chord.finger_fixed"};
-    EventKind fingerKept{"chord.finger_kept", Weight::small};
-    EventKind pinged{"chord.pinged", Weight::small};
-    EventKind ignored{"chord.ignored", Weight::small};
-    EventKind timedOut{"chord.timed_out", Weight::milestone, Glyph::clock};
-    EventKind failedOver{"chord.failed_over"};
+    EventKind fingerFixed{"chord.finger_fixed",
+                          {subject("node"), "finger", "target"}};
+    EventKind fingerKept{"chord.finger_kept",
+                         {subject("node"), "finger", "target"},
+                         Weight::small};
+    EventKind pinged{"chord.pinged", {subject("node"), "other"}, Weight::small};
+    EventKind ignored{"chord.ignored", {subject("node")}, Weight::small};
+    EventKind timedOut{"chord.timed_out",
+                       {subject("node"), "other"},
+                       Weight::milestone,
+                       Glyph::clock};
+    EventKind failedOver{"chord.failed_over",
+                         {subject("node"), "failed", "next"}};
     // Transcripts omit periodic stabilization, but show these steps.
-    EventKind manualAsk{"chord.manual_stabilize"};
-    EventKind manualReport{"chord.manual_neighbors"};
-    EventKind manualNotify{"chord.manual_notify"};
-    EventKind manualKeep{"chord.manual_predecessor_kept"};
+    EventKind manualAsk{"chord.manual_stabilize",
+                        {subject("node"), "successor"}};
+    EventKind manualReport{"chord.manual_neighbors", {subject("node"), "to"}};
+    EventKind manualNotify{"chord.manual_notify",
+                           {subject("node"), "successor"}};
+    EventKind manualKeep{"chord.manual_predecessor_kept",
+                         {subject("node"), "predecessor"}};
     EventKind allStabilize{"chord.all_stabilizing", Weight::milestone,
                            Glyph::clock};
     EventKind allFix{"chord.all_fixing_fingers", Weight::milestone,
                      Glyph::clock};
-    EventKind split{"chord.split", Weight::milestone, Glyph::warning};
+    EventKind split{
+        "chord.split", {"count", "node"}, Weight::milestone, Glyph::warning};
     EventKind merged{"chord.merged", Weight::milestone, Glyph::heal};
 };
 inline constexpr EventKinds events;

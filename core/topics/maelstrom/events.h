@@ -26,30 +26,52 @@ enum class NodeVerb {
 };
 
 struct EventKinds {
-    EventKind started{"maelstrom.started"};
-    EventKind received{"maelstrom.received"};
-    EventKind woke{"maelstrom.woke"};
-    EventKind sent{"maelstrom.sent"};
-    EventKind logged{"maelstrom.logged", Weight::small};
+    EventKind started{"maelstrom.started", {subject("server")}};
+    EventKind received{"maelstrom.received",
+                       {subject("server"), "type", "sender"}};
+    EventKind woke{"maelstrom.woke", {subject("server")}};
+    EventKind sent{"maelstrom.sent", {subject("server")}};
+    EventKind logged{
+        "maelstrom.logged", {subject("server"), "line"}, Weight::small};
     EventKind quiet{"maelstrom.quiet", Weight::small};
-    EventKind served{"maelstrom.served"};
-    EventKind requested{"maelstrom.requested", Weight::plain, Glyph::pencil};
-    EventKind answered{"maelstrom.answered"};
-    EventKind acknowledged{"maelstrom.acknowledged", Weight::milestone,
+    EventKind served{"maelstrom.served",
+                     {subject("service"), "server", "type", "response"}};
+    EventKind requested{"maelstrom.requested",
+                        {subject("client"), "request", "server"},
+                        Weight::plain,
+                        Glyph::pencil};
+    EventKind answered{"maelstrom.answered",
+                       {subject("client"), "server", "request", "result"}};
+    EventKind acknowledged{"maelstrom.acknowledged",
+                           {subject("client"), "server", "request"},
+                           Weight::milestone,
                            Glyph::pencil};
-    EventKind ignored{"maelstrom.ignored"};
-    EventKind timedOut{"maelstrom.timed_out", Weight::milestone, Glyph::clock};
-    EventKind recovering{"maelstrom.recovering", Weight::milestone,
-                         Glyph::heal};
-    EventKind checking{"maelstrom.checking", Weight::milestone, Glyph::star};
-    EventKind finished{"maelstrom.finished", Weight::milestone, Glyph::check};
-    EventKind failed{"maelstrom.failed", Weight::milestone, Glyph::warning};
+    EventKind ignored{"maelstrom.ignored",
+                      {subject("client"), "type", "server"}};
+    EventKind timedOut{"maelstrom.timed_out",
+                       {subject("client"), "server", "request"},
+                       Weight::milestone,
+                       Glyph::clock};
+    EventKind recovering{
+        "maelstrom.recovering", {"pause"}, Weight::milestone, Glyph::heal};
+    EventKind checking{"maelstrom.checking",
+                       {"type", "servers"},
+                       Weight::milestone,
+                       Glyph::star};
+    EventKind finished{"maelstrom.finished",
+                       {"requests", "succeeded"},
+                       Weight::milestone,
+                       Glyph::check};
+    EventKind failed{"maelstrom.failed",
+                     {subject("server"), "problem"},
+                     Weight::milestone,
+                     Glyph::warning};
 
     // Only with a flaw.
-    EventKind localId{"maelstrom.local_id"};
-    EventKind gossipedOnce{"maelstrom.gossiped_once"};
-    EventKind deltaSent{"maelstrom.delta_sent"};
-    EventKind staleFallback{"maelstrom.stale_fallback"};
+    EventKind localId{"maelstrom.local_id", {subject("server"), "id"}};
+    EventKind gossipedOnce{"maelstrom.gossiped_once", {subject("server")}};
+    EventKind deltaSent{"maelstrom.delta_sent", {subject("server")}};
+    EventKind staleFallback{"maelstrom.stale_fallback", {subject("server")}};
 };
 inline constexpr EventKinds events;
 

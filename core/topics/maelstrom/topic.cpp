@@ -121,7 +121,9 @@ bool isOutbound(const Message& message) {
 // or a service, one end is replaced by its name.
 void nameParty(const Message& message, const Playing& playing) {
     if (!playing.events || message.route == Route::peer) return;
-    playing.events->back().fields[isOutbound(message) ? 2 : 1] = message.party;
+    Event& loss = playing.events->back();
+    if (Field* end = loss.find(isOutbound(message) ? "to" : "from"))
+        *end = message.party;
 }
 
 void describeTopic(TopicInfo& about) {

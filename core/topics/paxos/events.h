@@ -7,50 +7,97 @@
 namespace lockstep::paxos {
 
 struct EventKinds {
-    EventKind valueProposed{"paxos.proposed", Weight::milestone, Glyph::pencil};
-    EventKind commandQueued{"paxos.command_queued"};
-    EventKind ballotPrepared{"paxos.prepared", Weight::milestone, Glyph::clock};
-    EventKind promiseGiven{"paxos.promised"};
-    EventKind requestRefused{"paxos.refused", Weight::plain, Glyph::cross};
-    EventKind promiseCounted{"paxos.promise_counted"};
-    EventKind promiseIgnored{"paxos.promise_ignored", Weight::small};
-    EventKind valueAdopted{"paxos.value_adopted", Weight::milestone,
+    EventKind valueProposed{"paxos.proposed",
+                            {subject("proposer"), "value"},
+                            Weight::milestone,
+                            Glyph::pencil};
+    EventKind commandQueued{"paxos.command_queued", {"value", "ballot"}};
+    EventKind ballotPrepared{"paxos.prepared",
+                             {subject("proposer"), "ballot"},
+                             Weight::milestone,
+                             Glyph::clock};
+    EventKind promiseGiven{"paxos.promised", {subject("acceptor"), "ballot"}};
+    EventKind requestRefused{
+        "paxos.refused",
+        {subject("acceptor"), "what", "ballot", "promised"},
+        Weight::plain,
+        Glyph::cross};
+    EventKind promiseCounted{
+        "paxos.promise_counted",
+        {subject("proposer"), "acceptor", "ballot", "promises", "needed"}};
+    EventKind promiseIgnored{"paxos.promise_ignored",
+                             {subject("proposer"), "acceptor", "ballot"},
+                             Weight::small};
+    EventKind valueAdopted{"paxos.value_adopted",
+                           {subject("proposer"), "value", "ballot"},
+                           Weight::milestone,
                            Glyph::pencil};
-    EventKind valueFree{"paxos.value_free"};
-    EventKind promisesIgnored{"paxos.promises_ignored"};
-    EventKind nothingToPropose{"paxos.nothing_to_propose"};
-    EventKind proposalIssued{"paxos.issued"};
-    EventKind proposalAccepted{"paxos.accepted"};
-    EventKind acceptCounted{"paxos.accept_counted"};
-    EventKind acceptIgnored{"paxos.accept_ignored", Weight::small};
-    EventKind attemptDone{"paxos.done"};
-    EventKind attemptAbandoned{"paxos.abandoned", Weight::milestone,
-                               Glyph::cross};
-    EventKind nackIgnored{"paxos.nack_ignored", Weight::small};
-    EventKind retryScheduled{"paxos.retry_scheduled"};
-    EventKind valueChosen{"paxos.chosen", Weight::milestone, Glyph::check};
-    EventKind voteCounted{"paxos.vote_counted"};
+    EventKind valueFree{"paxos.value_free", {subject("proposer"), "value"}};
+    EventKind promisesIgnored{"paxos.promises_ignored",
+                              {subject("proposer"), "value", "other"}};
+    EventKind nothingToPropose{"paxos.nothing_to_propose",
+                               {subject("proposer")}};
+    EventKind proposalIssued{"paxos.issued", {subject("proposer")}};
+    EventKind proposalAccepted{"paxos.accepted",
+                               {subject("acceptor"), "value"}};
+    EventKind acceptCounted{"paxos.accept_counted",
+                            {subject("proposer"), "acceptor"}};
+    EventKind acceptIgnored{"paxos.accept_ignored",
+                            {subject("proposer"), "acceptor", "ballot"},
+                            Weight::small};
+    EventKind attemptDone{"paxos.done", {subject("proposer"), "value"}};
+    EventKind attemptAbandoned{
+        "paxos.abandoned",
+        {subject("proposer"), "ballot", "acceptor", "promised"},
+        Weight::milestone,
+        Glyph::cross};
+    EventKind nackIgnored{"paxos.nack_ignored",
+                          {subject("proposer"), "acceptor", "ballot"},
+                          Weight::small};
+    EventKind retryScheduled{"paxos.retry_scheduled", {subject("proposer")}};
+    EventKind valueChosen{
+        "paxos.chosen", {subject("value")}, Weight::milestone, Glyph::check};
+    EventKind voteCounted{
+        "paxos.vote_counted",
+        {subject("learner"), "acceptor", "value", "ballot", "votes", "needed"}};
     EventKind voteKnown{"paxos.vote_known", Weight::small};
-    EventKind valueLearned{"paxos.learned", Weight::milestone, Glyph::up};
-    EventKind leaderBegan{"paxos.leading", Weight::milestone, Glyph::star};
-    EventKind slotFixed{"paxos.slot_fixed"};
-    EventKind gapFilled{"paxos.gap_filled"};
-    EventKind slotsExecuted{"paxos.executed"};
-    EventKind executionHeld{"paxos.execution_held"};
-    EventKind promiseForgotten{"paxos.promise_forgotten"};
-    EventKind sentByHand{"paxos.sent_by_hand"};
+    EventKind valueLearned{"paxos.learned",
+                           {subject("learner"), "value"},
+                           Weight::milestone,
+                           Glyph::up};
+    EventKind leaderBegan{"paxos.leading",
+                          {subject("proposer"), "ballot", "promises", "needed"},
+                          Weight::milestone,
+                          Glyph::star};
+    EventKind slotFixed{"paxos.slot_fixed", {"value", "slot", "ballot"}};
+    EventKind gapFilled{"paxos.gap_filled", {"slot", "proposer"}};
+    EventKind slotsExecuted{"paxos.executed", {subject("learner"), "slot"}};
+    EventKind executionHeld{"paxos.execution_held",
+                            {subject("learner"), "slot", "gap"}};
+    EventKind promiseForgotten{"paxos.promise_forgotten",
+                               {subject("acceptor"), "ballot"}};
+    EventKind sentByHand{"paxos.sent_by_hand",
+                         {subject("proposer"), "acceptor", "kind"}};
 
     // Only with a flaw.
-    EventKind reportIgnored{"paxos.report_ignored"};
-    EventKind ballotForgotten{"paxos.ballot_forgotten"};
+    EventKind reportIgnored{"paxos.report_ignored",
+                            {subject("proposer"), "value", "ballot", "other"}};
+    EventKind ballotForgotten{"paxos.ballot_forgotten",
+                              {subject("acceptor"), "value", "ballot"}};
 
-    EventKind reconfigured{"paxos.reconfigured", Weight::milestone,
+    EventKind reconfigured{"paxos.reconfigured",
+                           {"members", "first", "slot", "alpha"},
+                           Weight::milestone,
                            Glyph::star};
-    EventKind slotHeld{"paxos.slot_held"};
-    EventKind membersPrepared{"paxos.members_prepared"};
-    EventKind decidedByHand{"paxos.decided_by_hand", Weight::milestone,
+    EventKind slotHeld{"paxos.slot_held", {subject("proposer"), "slot"}};
+    EventKind membersPrepared{"paxos.members_prepared",
+                              {subject("proposer"), "ballot", "members"}};
+    EventKind decidedByHand{"paxos.decided_by_hand",
+                            {subject("node"), "decision"},
+                            Weight::milestone,
                             Glyph::pencil};
-    EventKind acceptanceForgotten{"paxos.acceptance_forgotten"};
+    EventKind acceptanceForgotten{"paxos.acceptance_forgotten",
+                                  {subject("acceptor"), "value"}};
 };
 inline constexpr EventKinds events;
 

@@ -188,7 +188,7 @@ FactTable<World> facts() {
               return world.setup->name(*server.votedFor);
           }},
          {"SERVER.votes", list, "SERVER",
-          "The servers whose votes SERVER has received.",
+          "The servers whose votes SERVER holds.",
           [](auto& world, auto& server) -> Value {
               return textOf(world, server.votesGranted);
           }},

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What playback emphasizes and narrates at the instant on screen, and "Why?".
+#include <utility>
+
+#include "figures/spotlight.h"
+#include "session/playback/playback.h"
+#include "session/playback/resting_instant.h"
+
+namespace lockstep::session {
+
+figures::Spotlight Playback::spotlight(const lesson::View& view) const {
+    if (view.isAsking || view.work) return {};
+    if (explanation_) return {explanation_->servers, explanation_->messages};
+    const Timeline& timeline = run_.timeline();
+    if (isReleased_ || !view.emphasis.highlights.empty() || !view.emphasis.callouts.empty())
+        return {};
+    const Beat& beat = playing_ ? currentBeat() : pacer().untimedAt(timeline.step());
+    return beat.isSpotlit ? figures::spotlightOn(timeline.moment()) : figures::Spotlight();
+}
+
+void Playback::showSentMessages() {
+    if (playing_ || !run_.hasTimeline() || !progress({}).isBeforeSending) return;
+    isReleased_ = showsSent_ = true;
+    spotlightChanged.notify();
+}
+
+StepProgress Playback::progress(const lesson::View& view) const {
+    StepProgress result = progressOf(clock_);
+    const Timeline& timeline = run_.timeline();
+    if (view.isAsking || view.work || timeline.step() == 0) return result;
+    if (isReleased_) {
+        const bool isOnSlide =
+            isProjected_ && !playing_ && !showsSent_ && run_.shownTime() == timeline.time();
+        result.isBeforeSending =
+            isOnSlide && restingInstant(timeline.moment(), view).isBeforeSending;
+    } else if (playing_) {
+        const Beat& beat = currentBeat();
+        result.isBeforeSending = beat.hold > 0 && beat.importance >= Importance::action;
+        result.isFirstHold = held_ < beat.hold / beat.decisions && beat.decisions > 1;
+    } else {
+        // Someone who acts or delivers messages by hand needs to see them.
+        const Beat& beat = pacer().untimedAt(timeline.step());
+        result.isBeforeSending = beat.isByClock && beat.importance >= Importance::phase &&
+                                 run_.shownTime() == beat.time && view.emphasis.empty();
+    }
+    return result;
+}
+
+figures::Instant Playback::instant(const lesson::View& view) const {
+    const Timeline& timeline = run_.timeline();
+    return {progress(view).isBeforeSending,
+            !playing_ || hasJumped_ || lines_.detail() == timeline.step(), run_.shownTime()};
+}
+
+Playback::Phase Playback::phase() const {
+    const StepProgress now = progress({});
+    return {isReleased_ || !playing_ || !currentBeat().isSpotlit, now.isBeforeSending,
+            lines_.headline(), lines_.detail(), lines_.toldEvent(run_.timeline(), now)};
+}
+
+// While the run plays, spend() keeps the lines up to date.
+void Playback::updateLines() const {
+    if (playing_ && !hasJumped_ && step_ == run_.timeline().step()) return;
+    const Timeline& timeline = run_.timeline();
+    Beat beat = pacer().untimedAt(timeline.step());
+    // Someone who steps wants to read about that step, unless it is routine.
+    const bool isStepped = isStepping() && beat.importance >= Importance::plain;
+    if (isStepped || explanation_ || !timeline.currentBreaks().empty()) beat.headline = beat.step;
+    lines_.show(beat, timeline);
+}
+
+Narration Playback::narration(const lesson::View& view, bool isInLesson) const {
+    const Timeline& timeline = run_.timeline();
+    const bool isAtRest = !playing_ && !progressOf(clock_).timing;
+    if (isInLesson && (isAtRest || view.isAsking || view.work))
+        return narrateInLesson(timeline, view);
+    updateLines();
+    if (isInLesson && timeline.step() == 0) return {"This is the initial state.", {}};
+    return lines_.narrate(timeline, view, isInLesson ? Citations::omit : Citations::keep, playing_,
+                          progress(view));
+}
+
+const CausalChain& Playback::causesOfHeadline() const {
+    const Timeline& timeline = run_.timeline();
+    if (!causes_ || causes_->steps.back() != lines_.headline())
+        causes_ = causesOf(timeline, lines_.headline(), causeRulesOf(timeline.topic().info()));
+    return *causes_;
+}
+
+bool Playback::canExplain(const lesson::View& view) const {
+    if (!run_.hasTimeline() || target_ || view.isAsking || view.work || hidesFlaws(view))
+        return false;
+    const Narration headline = narration({}, false);
+    const Event* event = headline.event;
+    const bool isDecision =
+        headline.breaksPromise ||
+        (event && (event->kind->weight == Weight::milestone || event->kind->glyph != Glyph::none ||
+                   !event->deciders.empty()));
+    if (!isDecision || headline.step == 0) return false;
+    // Finding the causes replays the run, but a message always has a sender.
+    const bool isAnswer = event && event->cause > run_.timeline().start().messagesSent();
+    return isAnswer || !causesOfHeadline().isEmpty();
+}
+
+void Playback::explain(const lesson::View& view) {
+    if (!canExplain(view) || causesOfHeadline().isEmpty())
+        return run_.tell(
+            "“Why?” replays the events that led to a milestone or a violation, once no question "
+            "is open.");
+    CausalChain chain = causesOfHeadline();
+    const Step step = chain.steps.back();
+    // The step itself shows a cause that is part of it, such as a server that joins.
+    run_.goTo(chain.steps.size() > 1 ? chain.steps.front() : step - 1);
+    if (chain.steps.size() == 1) return void(run_.step());
+    std::vector<Beat> beats = beatsOfChain(run_.timeline(), chain);
+    explanation_ = std::move(chain);
+    playBeats(std::move(beats), step);
+    held_ = 0;
+}
+
+}  // namespace lockstep::session

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The beats of a step, and "Why?", as a viewer sees them.
+#include <gmock/gmock.h>
+
+#include <algorithm>
+
+#include "frames/sources.h"
+#include "lesson/run.h"
+#include "support/paths.h"
+
+namespace lockstep::frames {
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+
+std::shared_ptr<Timeline> played(const std::string& script) {
+    std::vector<Fault> errors;
+    return lesson::playScript({script, {}}, topics(), errors);
+}
+
+std::size_t messagesIn(const Frame& frame) {
+    return static_cast<std::size_t>(std::count_if(
+        frame.figure.marks.begin(), frame.figure.marks.end(), [](const drawing::Mark& mark) {
+            return mark.role == drawing::Role::packet && mark.id.kind() == "packet";
+        }));
+}
+
+// The main events of the steps that "Why?" replays before the run's last step.
+std::vector<std::string> causesOfLastStep(const std::string& script) {
+    const auto run = played(script);
+    Viewer viewer(run, [](const Frame&) {});
+    session::Playback& playback = viewer.simulation().playback;
+    EXPECT_TRUE(playback.canExplain({}));
+    playback.explain({});
+    std::vector<std::string> causes;
+    if (!playback.explanation()) return causes;
+    for (const Step step : playback.explanation()->steps)
+        causes.push_back(session::narrateStep(*run, step, Citations::omit).what);
+    causes.pop_back();
+    return causes;
+}
+
+TEST(Beats, TwoDecisionsInOneStepGetTwoHolds) {
+    const std::string script =
+        testing::readFile(testing::sourceFolder() / "tests/frames/runs/raft-heal.lockstep");
+    std::vector<std::pair<Step, std::string>> held;
+    scriptSource("heal", script, 70).watch([&](const Frame& frame) {
+        const std::pair line(frame.run->step(), frame.narration.what);
+        if (frame.isHeld && (held.empty() || held.back() != line)) held.push_back(line);
+    });
+    const auto first = std::find_if(held.begin(), held.end(), [](const auto& line) {
+        return line.second.ends_with("steps down.");
+    });
+    ASSERT_LT(first + 1, held.end());
+    EXPECT_EQ(first[1].first, first->first);
+    EXPECT_THAT(first[1].second, HasSubstr("truncates its log"));
+}
+
+TEST(Beats, StepRestsOnTheDecisionUntilTheUserAsksForItsMessages) {
+    const auto run = played("topic raft\nservers 3\ntimeout S1\nrun until leaders != none\n");
+    run->back();
+    std::size_t drawn = 0;
+    Viewer viewer(run, [&](const Frame& frame) { drawn = messagesIn(frame); });
+    viewer.step();
+    const std::size_t before = drawn;
+    viewer.simulation().playback.showSentMessages();
+    viewer.look();
+    EXPECT_EQ(drawn, before + 2) << "one heartbeat for each follower";
+}
+
+TEST(Why, ReplaysTheFailuresThatTrippedThisBreaker) {
+    EXPECT_THAT(causesOfLastStep("topic breaker\ntrip consecutive 3\nsucceed\nfail\nfail\nfail\n"),
+                ElementsAre("Call 2 fails.", "Call 3 fails."));
+    EXPECT_THAT(
+        causesOfLastStep(
+            "topic breaker\nservers a b\nscope host\ntrip consecutive 2\nfail\nfail\nfail\n"),
+        ElementsAre("Call 1 fails."));
+}
+
+TEST(Why, IsNotOfferedForAUsersAction) {
+    Viewer viewer(played("topic raft\ncrash S1\n"), [](const Frame&) {});
+    EXPECT_FALSE(viewer.simulation().playback.canExplain({}));
+}
+
+TEST(Why, ReplaysTheJoinThatMovedKeys) {
+    const auto run = played("topic ring\nservers a b c\nkeys 12\nadd d\n");
+    Viewer viewer(run, [](const Frame&) {});
+    session::Playback& playback = viewer.simulation().playback;
+    playback.explain({});
+    EXPECT_THAT(playback.narration({}, false).what, HasSubstr("d joins"));
+}
+
+}  // namespace
+}  // namespace lockstep::frames

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// One frame of the screen, as a front end shows it, and the checks on it.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "figures/view.h"
+#include "session/playback/narration.h"
+#include "session/sandbox/current_rule.h"
+
+namespace lockstep::frames {
+
+struct Frame {
+    const Timeline* run = nullptr;  // at the frame's step
+    const figures::TopicFigures* topic = nullptr;
+    double seconds = 0;  // since playback began
+    Time time{};         // on the simulated clock
+    figures::View view = {};
+    drawing::Figure figure = {};  // the last one that the front end was told to build
+    session::Narration narration = {};
+    session::RuleView rule = {};
+    bool offersWhy = false;
+    bool isHeld = false;  // playback has stopped the clock for a decision
+    bool isAsking = false;
+    // Empty unless the headline is a milestone, and the timeline has just been laid out.
+    std::optional<std::string> timelineLabel = {};
+};
+
+enum class Check : std::uint8_t {
+    sentence,
+    subject,
+    rule,
+    cause,
+    number,
+    identity,
+    beat,
+    clock,
+    answer
+};
+const char* nameOf(Check check);
+
+struct Finding {
+    Check check = Check::sentence;
+    std::string text;
+};
+using Findings = std::vector<Finding>;
+
+// The narration, the rule and "Why?".
+void checkWords(const Frame& frame, Findings& findings);
+// Totals, the places and names of objects, beats, the clock and answers.
+void checkPicture(const Frame& frame, Findings& findings);
+
+inline Findings checkFrame(const Frame& frame) {
+    Findings findings;
+    checkWords(frame, findings);
+    checkPicture(frame, findings);
+    return findings;
+}
+
+}  // namespace lockstep::frames

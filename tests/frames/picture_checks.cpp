@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// These checks read the text that is drawn, which the program itself never does.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cctype>
+#include <iterator>
+#include <map>
+#include <set>
+
+#include "drawing/spoilers.h"
+#include "frames/frame.h"
+
+namespace lockstep::frames {
+namespace {
+
+using drawing::Claim;
+using drawing::Mark;
+
+// The first number that is not part of a name such as "S1". It may have thousands separators.
+std::optional<std::int64_t> firstNumberIn(const std::string& text) {
+    const auto isDigit = [&](std::size_t at) {
+        return at < text.size() && std::isdigit(static_cast<unsigned char>(text[at])) != 0;
+    };
+    for (std::size_t at = 0; at < text.size(); ++at) {
+        if (!isDigit(at) || (at > 0 && text[at - 1] != ' ' && text[at - 1] != '+')) continue;
+        std::int64_t number = 0;
+        for (; isDigit(at) || (at < text.size() && text[at] == ',' && isDigit(at + 1)); ++at)
+            if (isDigit(at)) number = 10 * number + (text[at] - '0');
+        return number;
+    }
+    return std::nullopt;
+}
+
+const std::string* textOf(const Mark& mark, const std::string& key) {
+    for (const drawing::Part& part : mark.parts) {
+        const auto* text = std::get_if<drawing::Text>(&part.shape);
+        if (text && part.key == key) return &text->words;
+    }
+    return nullptr;
+}
+
+// In "entry 3 on 2 of 5", the count is the number before "of". "Primary + 1 of 2" counts two.
+std::optional<std::int64_t> countIn(const std::string& text) {
+    const std::size_t of = text.find(" of ");
+    if (of == std::string::npos) return firstNumberIn(text);
+    const std::size_t space = text.rfind(' ', of - 1);
+    const std::size_t start = space == std::string::npos ? 0 : space;
+    const auto count = firstNumberIn(text.substr(start, of - start));
+    if (!count) return std::nullopt;
+    return *count + (text.substr(0, start).ends_with(" +") ? 1 : 0);
+}
+
+// A mark that slides into its place has not arrived yet.
+bool isInPlace(const Mark& mark) { return !mark.flight; }
+
+void checkTotals(const Frame& frame, Findings& findings) {
+    std::map<std::string, std::int64_t> members;
+    for (const Claim& claim : *frame.figure.claims) {
+        const Mark* mark = findMark(frame.figure, claim.mark.key());
+        if (claim.kind != Claim::Kind::member || !mark || !isInPlace(*mark)) continue;
+        const std::string* text = claim.part.empty() ? nullptr : textOf(*mark, claim.part);
+        members[claim.name] += text ? firstNumberIn(*text).value_or(0) : 1;
+    }
+    for (const Claim& claim : *frame.figure.claims) {
+        const Mark* mark = findMark(frame.figure, claim.mark.key());
+        if (claim.kind != Claim::Kind::total || !mark) continue;
+        const std::string* text = claim.part.empty() ? &claim.value : textOf(*mark, claim.part);
+        const auto total = text ? countIn(*text) : std::nullopt;
+        if (!total || *total == members[claim.name]) continue;
+        findings.push_back({Check::number, fmt::format("{} says “{}”, but {} are drawn", claim.name,
+                                                       *text, members[claim.name])});
+    }
+}
+
+bool isObject(const Mark& mark) {
+    return mark.role == drawing::Role::entry || mark.role == drawing::Role::packet ||
+           mark.role == drawing::Role::node;
+}
+
+// Two tokens in one worker would be two requests that it serves at once.
+void checkSharedPlaces(const Frame& frame, Findings& findings) {
+    if (!frame.figure.claims) return;
+    std::map<std::pair<double, double>, std::string> occupants;
+    for (const Claim& claim : *frame.figure.claims) {
+        const Mark* mark = findMark(frame.figure, claim.mark.key());
+        if (claim.kind != Claim::Kind::member || !mark || mark->role != drawing::Role::entry)
+            continue;
+        const auto [other, isFree] =
+            occupants.emplace(std::pair(mark->place.x, mark->place.y), mark->id.key());
+        if (!isFree && other->second != mark->id.key())
+            findings.push_back(
+                {Check::identity, mark->id.key() + " is in the place of " + other->second});
+    }
+}
+
+void checkIdentities(const Frame& frame, Findings& findings) {
+    std::set<std::string> seen;
+    for (const Mark& mark : frame.figure.marks) {
+        if (isObject(mark) && !seen.insert(mark.id.key()).second)
+            findings.push_back({Check::identity, mark.id.key() + " is in two places"});
+    }
+    checkSharedPlaces(frame, findings);
+    const session::Narration& line = frame.narration;
+    const auto subject = line.event ? subjectOf(*line.event) : std::nullopt;
+    if (!subject || subject->value.kind != Field::Kind::number || !frame.topic->timeStep ||
+        line.step != frame.run->step() || line.breaksPromise)
+        return;
+    // The sentence must call the token that moves by the number on it.
+    const drawing::ItemId token =
+        frame.topic->timeStep(frame.run->events(), frame.run->world()).token;
+    const Mark* mark = token.empty() ? nullptr : findMark(frame.figure, token.key());
+    const std::string* label = mark ? textOf(*mark, "text") : nullptr;
+    const auto number = label ? firstNumberIn(*label) : std::nullopt;
+    if (!number) return;
+    // Another event may move another token, unless some event says that the two are one object.
+    bool movesOther = false;
+    bool isSameObject = false;
+    for (const Event& event : frame.run->events()) {
+        const auto other = subjectOf(event);
+        const Field* same = event.find(subject->name);
+        if (!other || other->value.value != *number) continue;
+        movesOther = true;
+        isSameObject = isSameObject || (same && *same == subject->value);
+    }
+    if (movesOther && !isSameObject) return;
+    if ((' ' + line.what + ' ').find(fmt::format(" {} ", *number)) == std::string::npos &&
+        line.what.find(fmt::format(" {}.", *number)) == std::string::npos)
+        findings.push_back(
+            {Check::identity, fmt::format("“{}” moves the token {}", line.what, *label)});
+}
+
+void checkHold(const Frame& frame, Findings& findings) {
+    if (!frame.isHeld) return;
+    for (const Mark& mark : frame.figure.marks) {
+        if (mark.id.kind() == "packet" && mark.id.number() > frame.run->before().messagesSent()) {
+            findings.push_back(
+                {Check::beat, mark.id.key() + " has left before its decision was shown"});
+            return;
+        }
+    }
+}
+
+std::multiset<std::string> textsIn(const drawing::Figure& figure) {
+    std::multiset<std::string> texts;
+    for (const Mark& mark : figure.marks) {
+        // Which labels have room depends on where the messages are.
+        if (mark.layer >= drawing::Layer::packets && mark.role != drawing::Role::entry) continue;
+        for (const drawing::Part& part : mark.parts)
+            if (const auto* text = std::get_if<drawing::Text>(&part.shape))
+                texts.insert(text->words);
+    }
+    return texts;
+}
+
+// The text on screen must be that of the time on screen, give or take one redraw.
+void checkClock(const Frame& frame, Findings& findings) {
+    if (frame.time.count() <= frame.figure.time || frame.isAsking) return;
+    figures::TopicFigures topic = *frame.topic;
+    topic.followsClock = true;
+    figures::View view = frame.view;
+    const auto textsAt = [&](Time time) {
+        view.state.instant.time = time;
+        return textsIn(buildFigure(topic, frame.run->moment(), view));
+    };
+    const auto current = textsAt(frame.time);
+    const auto shown = textsAt(Time(frame.figure.time));
+    std::vector<std::string> missing;
+    std::set_difference(current.begin(), current.end(), shown.begin(), shown.end(),
+                        std::back_inserter(missing));
+    if (!missing.empty())
+        findings.push_back(
+            {Check::clock, "the picture should say “" + missing.front() + "” by now"});
+}
+
+void checkAnswers(const Frame& frame, Findings& findings) {
+    if (!frame.isAsking) return;
+    const auto report = [&](const std::string& what) {
+        findings.push_back({Check::answer, what + " while a question is open"});
+    };
+    const std::vector<std::string>& hidden = frame.view.hiddenFacts;
+    for (const Mark& mark : frame.figure.marks) {
+        for (const std::string_view fact : factsRevealedBy(mark))
+            if (std::count(hidden.begin(), hidden.end(), fact) > 0)
+                report(fmt::format("{} reveals {}", mark.id.key(), fact));
+    }
+    if (frame.narration.event) report("“" + frame.narration.what + "” is shown");
+    if (frame.offersWhy) report("“Why?” is offered");
+}
+
+}  // namespace
+
+const char* nameOf(Check check) {
+    constexpr const char* names[] = {"sentence", "subject", "rule",  "cause", "number",
+                                     "identity", "beat",    "clock", "answer"};
+    return names[static_cast<std::size_t>(check)];
+}
+
+void checkPicture(const Frame& frame, Findings& findings) {
+    if (frame.figure.claims && frame.view.hiddenFacts.empty()) checkTotals(frame, findings);
+    checkIdentities(frame, findings);
+    checkHold(frame, findings);
+    checkClock(frame, findings);
+    checkAnswers(frame, findings);
+}
+
+}  // namespace lockstep::frames

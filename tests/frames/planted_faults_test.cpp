@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Each test changes the frames of a real run in one way, mostly as version 0.6.0 showed them, and
+// expects the audit to notice.
+#include <gmock/gmock.h>
+
+#include <algorithm>
+#include <set>
+
+#include "frames/sources.h"
+#include "lesson/sandbox.h"
+#include "support/paths.h"
+
+namespace lockstep::frames {
+namespace {
+
+using ::testing::Contains;
+using Plant = std::function<void(Frame&)>;
+
+std::string reportedRun(const std::string& name) {
+    return testing::readFile(testing::sourceFolder() / "tests/frames/runs" / (name + ".lockstep"));
+}
+
+std::string firstScenario(const std::string& topic) {
+    return lesson::builtInSandbox(topic).scenarios.front().script.text;
+}
+
+// The checks that fail once the fault is planted. None may fail without it.
+std::set<Check> failuresWith(const std::string& script, const Plant& plant,
+                             std::vector<std::string> panels = {}) {
+    constexpr double seconds = 40;
+    std::set<Check> failed;
+    const std::string error =
+        scriptSource("planted", script, seconds, std::move(panels)).watch([&](const Frame& frame) {
+            for (const Finding& finding : checkFrame(frame))
+                ADD_FAILURE() << finding.text;
+            Frame changed = frame;
+            plant(changed);
+            for (const Finding& finding : checkFrame(changed))
+                failed.insert(finding.check);
+        });
+    EXPECT_EQ(error, "");
+    return failed;
+}
+
+bool tells(const Frame& frame, std::string_view eventId) {
+    return frame.narration.event && frame.narration.event->kind->id == eventId;
+}
+
+// The first line about such an event stays on screen for the rest of the run.
+Plant keepingLine(const char* eventId) {
+    return [eventId, kept = std::optional<session::Narration>()](Frame& frame) mutable {
+        if (!kept && tells(frame, eventId)) {
+            kept = frame.narration;
+            kept->events = std::make_shared<const Events>(Events{*kept->event});
+            kept->event = kept->events->data();
+        }
+        if (kept && kept->step <= frame.run->step()) frame.narration = *kept;
+        frame.rule = {};
+    };
+}
+
+void replaceText(Frame& frame, std::string_view from, const std::string& to) {
+    for (drawing::Mark& mark : frame.figure.marks) {
+        for (drawing::Part& part : mark.parts) {
+            auto* text = std::get_if<drawing::Text>(&part.shape);
+            if (text && text->words.find(from) != std::string::npos) text->words = to;
+        }
+    }
+}
+
+TEST(PlantedFaults, TheBreakerIsClosedUnderAnOpenBreaker) {
+    EXPECT_THAT(failuresWith(reportedRun("breaker-outage"), keepingLine("breaker.call_passed")),
+                Contains(Check::sentence));
+}
+
+TEST(PlantedFaults, TheHighestScoreStaysWhileTheScoresChange) {
+    EXPECT_THAT(failuresWith(reportedRun("balance-weights"), keepingLine("balance.picked")),
+                Contains(Check::sentence));
+}
+
+TEST(PlantedFaults, TheBreakerOpensBeforeThePictureShowsIt) {
+    const auto tellsEarly = [](Frame& frame) {
+        frame.narration = session::narrate(*frame.run);
+        frame.narration.step = frame.run->step();
+    };
+    EXPECT_THAT(failuresWith(reportedRun("breaker-outage"), tellsEarly), Contains(Check::sentence));
+}
+
+TEST(PlantedFaults, AnotherAcceptorIsLit) {
+    EXPECT_THAT(failuresWith(firstScenario("paxos"), keepingLine("paxos.prepared")),
+                Contains(Check::subject));
+}
+
+TEST(PlantedFaults, TheTimelineNamesAnotherServer) {
+    const auto mislabel = [](Frame& frame) {
+        if (frame.timelineLabel) frame.timelineLabel = "S1 truncates log";
+    };
+    EXPECT_THAT(failuresWith(firstScenario("raft"), mislabel), Contains(Check::subject));
+}
+
+TEST(PlantedFaults, TheRuleForAHigherTermIsShownForAnEqualOne) {
+    const auto showHigherTerm = [](Frame& frame) {
+        if (!tells(frame, "raft.stepped_down") || !frame.narration.event->find("leader")) return;
+        const auto& rules = lesson::builtInSandbox("raft").rules;
+        const auto rule = std::find_if(rules.begin(), rules.end(), [](const auto& one) {
+            return one.code.name == "raft/election#adopt-term";
+        });
+        frame.rule = {static_cast<std::size_t>(rule - rules.begin()), {}, rule->title,
+                      {{rule->lines.front().text, false, true}},      {}, {}};
+    };
+    EXPECT_THAT(failuresWith(reportedRun("raft-same-term"), showHigherTerm), Contains(Check::rule));
+}
+
+TEST(PlantedFaults, WhyIsOfferedWithoutACause) {
+    EXPECT_THAT(failuresWith(firstScenario("raft"), [](Frame& frame) { frame.offersWhy = true; }),
+                Contains(Check::cause));
+}
+
+TEST(PlantedFaults, TheTallyCountsAVoteThatIsStillTraveling) {
+    const auto setInFlight = [](Frame& frame) {
+        for (drawing::Mark& mark : frame.figure.marks)
+            if (mark.id.key().starts_with("votes/S3/S")) mark.flight = drawing::Flight();
+    };
+    EXPECT_THAT(failuresWith(firstScenario("raft"), setInFlight), Contains(Check::number));
+}
+
+TEST(PlantedFaults, ACardWithARequestSaysThatNoneIsOpen) {
+    const auto miscount = [](Frame& frame) { replaceText(frame, "1 open", "0 open"); };
+    EXPECT_THAT(failuresWith(firstScenario("balance"), miscount), Contains(Check::number));
+}
+
+TEST(PlantedFaults, AMergedLabelCountsADenialAsAVote) {
+    const auto miscount = [](Frame& frame) { replaceText(frame, " × ", "9 × vote"); };
+    EXPECT_THAT(failuresWith(reportedRun("raft-seven"), miscount, {"space-time"}),
+                Contains(Check::number));
+}
+
+TEST(PlantedFaults, ARequestIsInTwoPlaces) {
+    const auto duplicate = [](Frame& frame) {
+        if (const drawing::Mark* token = findMark(frame.figure, "request/1"))
+            frame.figure.marks.push_back(drawing::Mark(*token));
+    };
+    EXPECT_THAT(failuresWith(firstScenario("balance"), duplicate), Contains(Check::identity));
+}
+
+TEST(PlantedFaults, TheSentenceAndTheTokenHaveDifferentNumbers) {
+    const auto rename = [](Frame& frame) {
+        if (tells(frame, "balance.picked")) frame.narration.what = "Request 9999 goes to S1.";
+    };
+    EXPECT_THAT(failuresWith(firstScenario("system"), rename), Contains(Check::identity));
+}
+
+TEST(PlantedFaults, AHeldFrameHasTheNextMessages) {
+    const auto sendEarly = [](Frame& frame) {
+        frame.view.state.instant.isBeforeSending = false;
+        frame.figure = buildFigure(*frame.topic, frame.run->moment(), frame.view);
+    };
+    EXPECT_THAT(failuresWith(reportedRun("paxos-lost-accepts"), sendEarly), Contains(Check::beat));
+}
+
+TEST(PlantedFaults, TheDetectorsClockStandsStillBetweenSteps) {
+    const auto freeze = [](Frame& frame) { frame.figure.time = frame.run->time().count(); };
+    EXPECT_THAT(failuresWith(firstScenario("detector"), freeze), Contains(Check::clock));
+}
+
+TEST(PlantedFaults, TheTallyAnswersAnOpenQuestion) {
+    const auto ask = [](Frame& frame) {
+        frame.isAsking = true;
+        frame.view.hiddenFacts = {"SERVER.votes"};
+        frame.narration = {};
+        frame.offersWhy = false;
+    };
+    EXPECT_THAT(failuresWith(firstScenario("raft"), ask), Contains(Check::answer));
+}
+
+}  // namespace
+}  // namespace lockstep::frames

@@ -1,0 +1,261 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "frames/sources.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cctype>
+#include <filesystem>
+#include <set>
+#include <utility>
+
+#include "builder/document_file.h"
+#include "builder/gallery.h"
+#include "io/read_file.h"
+#include "kernel/offers.h"
+#include "kernel/random.h"
+#include "lesson/files.h"
+#include "lesson/reader.h"
+#include "lesson/run.h"
+#include "lesson/sandbox.h"
+#include "script/text.h"
+#include "session/study/skill_book.h"
+
+namespace lockstep::frames {
+namespace {
+
+constexpr double scenarioSeconds = 25;
+constexpr double fileSeconds = 180;
+constexpr int steppedSteps = 6;
+
+std::string firstError(const std::vector<Fault>& errors) {
+    if (errors.empty()) return "it cannot be played";
+    return fmt::format("line {}: {}", errors.front().place.line, errors.front().message);
+}
+
+// The stops are the pages of a lesson, and the slides of a lecture.
+std::string watchLesson(const lesson::Lesson& lesson, const FrameSink& sink) {
+    std::vector<Fault> errors;
+    const std::vector<lesson::Stop> stops = lesson::stopsOf(lesson, topics(), errors);
+    const lesson::Stop* previous = nullptr;
+    for (const lesson::Stop& stop : stops) {
+        const lesson::Stop* from = std::exchange(previous, &stop);
+        if (!stop.run || !showsDiagram(stop.view.layout) || stop.view.findings) continue;
+        const drawing::Size size{figures::lessonDiagramPixels.width / figures::screenScale,
+                                 figures::lessonDiagramPixels.height / figures::screenScale};
+        const bool plays = from && from->run == stop.run && from->at.branch == stop.at.branch;
+        for (const bool isOnTheWay : {true, false}) {
+            if (isOnTheWay && (!plays || from->at.step >= stop.at.step)) continue;
+            lesson::moveTo(*stop.run, isOnTheWay ? from->at : stop.at);
+            Viewer viewer(stop.run, sink, stop.view);
+            viewer.setSize(size);
+            isOnTheWay ? viewer.playTo(stop.at.step) : viewer.look();
+        }
+    }
+    return errors.empty() ? "" : firstError(errors);
+}
+
+std::string watchFigure(const std::string& text, const FrameSink& sink) {
+    std::vector<Fault> errors;
+    const auto document = builder::readDocument(text, topics(), errors);
+    if (!document) return firstError(errors);
+    Timeline& run = *document->run;
+    for (const builder::Frame& shown : document->frames) {
+        lesson::moveTo(run, shown.at);
+        Frame frame{.run = &run, .topic = &diagramsOf(run), .time = run.time()};
+        frame.view.caption = false;
+        frame.view.collectsClaims = true;
+        frame.view.state.framePanels = document->panels;
+        frame.view.state.isFrame = true;
+        for (const figures::Panel& panel :
+             diagramFor(*frame.topic, run.moment(), frame.view).panels)
+            if (panel.draw &&
+                std::count(document->panels.begin(), document->panels.end(), panel.name) > 0)
+                frame.view.panels.push_back(panel.name);
+        frame.figure = buildFigure(*frame.topic, run.moment(), frame.view);
+        if (!shown.caption) frame.narration = session::narrate(run, Citations::omit);
+        frame.narration.step = run.step();
+        sink(frame);
+    }
+    return {};
+}
+
+std::optional<Action> randomAction(const Timeline& run, Random& random) {
+    const AnyWorld& world = run.world();
+    const TopicInfo& topic = run.topic().info();
+    std::vector<Offer> offers = offersAtWorld(world, topic);
+    const auto add = [&](const std::vector<Offer>& more) {
+        offers.insert(offers.end(), more.begin(), more.end());
+    };
+    if (const std::vector<ServerId> servers = serversInUse(world, topic); !servers.empty()) {
+        const ServerId server = servers[random.below(servers.size())];
+        const ServerId other = servers[random.below(servers.size())];
+        add(offersAtServer(world, topic, server));
+        if (topic.network && other != server) add(offersAtLink(world, server, other));
+    }
+    std::erase_if(offers,
+                  [](const Offer& one) { return !one.open.empty() || !one.refusal.empty(); });
+    if (offers.empty()) return std::nullopt;
+    return offers[random.below(offers.size())].action;
+}
+
+std::string watchRandomRun(const std::string& topic, std::uint64_t seed, const FrameSink& sink) {
+    constexpr int actions = 6;
+    constexpr std::uint64_t maxSecondsBetween = 6;
+    Random random(seed);
+    const auto& scenarios = lesson::builtInSandbox(topic).scenarios;
+    std::vector<Fault> errors;
+    const auto example =
+        lesson::playScript(scenarios[random.below(scenarios.size())].script, topics(), errors);
+    if (!example) return firstError(errors);
+    Scenario scenario = example->setup().scenario;
+    scenario.seed = random.next() % 1000;
+    std::shared_ptr<Timeline> run = Timeline::start(example->topic(), scenario, errors);
+    // The scenario's own size stays if the topic refuses another.
+    for (std::uint64_t more = scenario.derivedServers ? 0 : random.below(4); more > 0; --more) {
+        scenario.servers.push_back({"x" + std::to_string(more)});
+        if (auto larger = Timeline::start(example->topic(), scenario, errors))
+            run = std::move(larger);
+    }
+    if (!run) return firstError(errors);
+    Viewer viewer(run, sink);
+    viewer.setSize(random.below(2) == 0 ? drawing::Size{900, 440} : drawing::Size{420, 380});
+    for (int count = 0; count < actions; ++count) {
+        if (const auto action = randomAction(*run, random)) viewer.simulation().run.act(*action);
+        viewer.look();
+        viewer.play(static_cast<double>(1 + random.below(maxSecondsBetween)));
+    }
+    return {};
+}
+
+// Faults that differ only in their numbers are the same fault.
+std::string withoutDigits(std::string text) {
+    std::erase_if(text, [](unsigned char letter) { return std::isdigit(letter) != 0; });
+    return text;
+}
+
+}  // namespace
+
+Source scriptSource(std::string name, std::string script, double seconds,
+                    std::vector<std::string> panels) {
+    return {
+        std::move(name),
+        [script = std::move(script), seconds, panels = std::move(panels)](const FrameSink& sink) {
+            std::vector<Fault> errors;
+            const auto run = lesson::playScript({script, {}}, topics(), errors);
+            if (!run) return firstError(errors);
+            run->seek(0);
+            Viewer viewer(run, sink);
+            viewer.setPanels(panels);
+            viewer.play(seconds);
+            viewer.simulation().run.goToStart();
+            for (int count = 0; count < steppedSteps && viewer.simulation().run.canStep(); ++count)
+                viewer.step();
+            return std::string();
+        }};
+}
+
+Sources scenariosOf(const std::string& topic, double seconds) {
+    Sources sources;
+    for (const lesson::Sandbox::Example& scenario : lesson::builtInSandbox(topic).scenarios)
+        sources.push_back(
+            scriptSource("scenario/" + topic + '/' + scenario.id, scenario.script.text, seconds));
+    return sources;
+}
+
+Sources randomRunsOf(const std::string& topic, std::uint64_t firstSeed, std::size_t count) {
+    Sources sources;
+    for (std::uint64_t seed = firstSeed; seed < firstSeed + count; ++seed) {
+        sources.push_back({fmt::format("random/{}/{}", topic, seed), [=](const FrameSink& sink) {
+                               return watchRandomRun(topic, seed, sink);
+                           }});
+    }
+    return sources;
+}
+
+Sources lessonsOf(const std::string& topic) {
+    Sources sources;
+    for (const std::string& id : lesson::embeddedLessonIds()) {
+        if (!id.starts_with(topic + '/')) continue;
+        sources.push_back({"lesson/" + id, [id](const FrameSink& sink) {
+                               const auto file = lesson::embeddedLessonFile(id);
+                               return file ? watchLesson(lesson::readLesson(*file).lesson, sink)
+                                           : "it is missing";
+                           }});
+    }
+    return sources;
+}
+
+Sources figuresOf(const std::string& topic) {
+    Sources sources;
+    for (const builder::GalleryEntry& entry : builder::gallery()) {
+        if (!entry.id.starts_with(topic + '/')) continue;
+        sources.push_back({"figure/" + entry.id, [&entry](const FrameSink& sink) {
+                               return watchFigure(entry.text, sink);
+                           }});
+    }
+    return sources;
+}
+
+Sources problemsOf(const std::string& topic) {
+    const auto watch = [topic](const FrameSink& sink) {
+        // Nothing is answered, so nothing is written there.
+        const session::LessonShelf shelf(std::filesystem::temp_directory_path() /
+                                         "lockstep-no-progress");
+        session::SkillBook book(shelf, [] { return lesson::Day(); });
+        std::uint64_t seed = 0;
+        for (const session::SkillProgress& skill : book.skillsOf(topic)) {
+            for (const practice::Source& source : skill.sources) {
+                const auto problem = practice::makeProblem(source, ++seed, topics());
+                if (!problem || problem->kind == practice::Problem::Kind::fixed) continue;
+                if (const std::string error = watchLesson(problem->lesson, sink); !error.empty())
+                    return source.id + ": " + error;
+            }
+        }
+        return std::string();
+    };
+    return {{"problems/" + topic, watch}};
+}
+
+Sources everythingOf(const std::string& topic) {
+    constexpr std::size_t randomRuns = 6;
+    Sources all = scenariosOf(topic, scenarioSeconds);
+    for (const Sources& more : {randomRunsOf(topic, 1, randomRuns), lessonsOf(topic),
+                                figuresOf(topic), problemsOf(topic)})
+        all.insert(all.end(), more.begin(), more.end());
+    return all;
+}
+
+Source fileSource(const std::string& path) {
+    return {path, [path](const FrameSink& sink) {
+                const io::ReadResult file = io::readFile(path, script::longestText);
+                if (!file.error.empty()) return file.error;
+                if (path.ends_with(builder::figureExtension)) return watchFigure(file.bytes, sink);
+                if (!lesson::hasLessonEnding(path))
+                    return scriptSource(path, file.bytes, fileSeconds).watch(sink);
+                const lesson::Reading reading = lesson::readLesson(path, file.bytes);
+                return reading.faults.empty() ? watchLesson(reading.lesson, sink)
+                                              : firstError(reading.faults);
+            }};
+}
+
+std::size_t audit(const Source& source,
+                  const std::function<void(const Frame*, const Finding&)>& report) {
+    std::set<std::string> reported;
+    std::size_t frames = 0;
+    const std::string error = source.watch([&](const Frame& frame) {
+        ++frames;
+        for (const Finding& finding : checkFrame(frame))
+            if (reported.insert(withoutDigits(finding.text)).second) report(&frame, finding);
+    });
+    if (!error.empty()) report(nullptr, {Check::sentence, error});
+    return frames;
+}
+
+std::string describe(const Source& source, const Frame* frame, const Finding& finding) {
+    if (!frame) return source.name + ": " + finding.text;
+    return fmt::format("{}, {:.1f} s, step {}: {}: {}", source.name, frame->seconds,
+                       frame->run->step(), nameOf(finding.check), finding.text);
+}
+
+}  // namespace lockstep::frames

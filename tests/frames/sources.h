@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the frame audit watches.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "frames/viewer.h"
+
+namespace lockstep::frames {
+
+struct Source {
+    std::string name;  // "scenario/raft/split-vote"
+    // Returns an error if there is nothing to watch.
+    std::function<std::string(const FrameSink&)> watch;
+};
+using Sources = std::vector<Source>;
+
+Sources scenariosOf(const std::string& topic, double seconds);
+// Each of these starts from a scenario with another seed and size, and takes random actions.
+Sources randomRunsOf(const std::string& topic, std::uint64_t firstSeed, std::size_t count);
+// The pages and slides of its lessons and lectures.
+Sources lessonsOf(const std::string& topic);
+Sources figuresOf(const std::string& topic);
+Sources problemsOf(const std::string& topic);
+// All of the above, at the lengths that CI uses.
+Sources everythingOf(const std::string& topic);
+
+// A script, a lesson or a figure, by the file's extension.
+Source fileSource(const std::string& path);
+// A run that is played, and then stepped through, from its start. `panels` may be empty.
+Source scriptSource(std::string name, std::string script, double seconds,
+                    std::vector<std::string> panels = {});
+
+// Calls `report` for the first frame of each distinct fault. Returns the number of frames.
+std::size_t audit(const Source& source,
+                  const std::function<void(const Frame*, const Finding&)>& report);
+// "scenario/raft/split-vote, 3.2 s, step 14: sentence: …"
+std::string describe(const Source& source, const Frame* frame, const Finding& finding);
+
+}  // namespace lockstep::frames

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "frames/viewer.h"
+
+#include <utility>
+
+#include "lesson/stopwatch.h"
+#include "slides/lesson_view.h"
+
+namespace lockstep::frames {
+namespace {
+
+constexpr double frameSeconds = 0.1;
+constexpr double maxMotionSeconds = 20;
+constexpr double maxRecordingSeconds = 60;
+constexpr double timelineWidth = 900;
+
+}  // namespace
+
+const Catalog& topics() {
+    static const Catalog catalog = allTopics();
+    return catalog;
+}
+
+const figures::TopicFigures& diagramsOf(const Timeline& run) {
+    static const figures::FigureCatalog catalog = figures::allFigures();
+    return *catalog.find(run.topic().info().id);
+}
+
+Viewer::Viewer(std::shared_ptr<Timeline> run, FrameSink sink,
+               std::optional<lesson::View> lessonView)
+    : sink_(std::move(sink)), lessonView_(std::move(lessonView)) {
+    frame_.run = run.get();
+    frame_.topic = &diagramsOf(*run);
+    simulation_.run.adopt(std::move(run), {});
+    session::Playback& playback = simulation_.playback;
+    playback.setTopicSpeed(frame_.topic->pace);
+    playback.setStepTimer(frame_.topic->timeStep, frame_.topic->followsClock);
+    simulation_.run.moved.subscribe([this](session::Move) { isStale_ = true; });
+    playback.spotlightChanged.subscribe([this] { isStale_ = true; });
+    playback.animationChanged.subscribe([this] { isStale_ = true; });
+}
+
+void Viewer::play(double seconds) {
+    simulation_.playback.play();
+    watchWhile(seconds, [this] { return simulation_.playback.isAnimating(); });
+}
+
+void Viewer::playTo(Step step) {
+    const Timeline& run = simulation_.run.timeline();
+    if (step <= run.step()) return;
+    const double seconds = lesson::secondsToShow(step - run.step(), run.timeAt(step) > run.time());
+    simulation_.playback.playTo(step, seconds, session::Pace::Kind::guided);
+    watchWhile(maxRecordingSeconds, [this] { return simulation_.playback.isPlaying(); });
+}
+
+void Viewer::step() {
+    simulation_.run.step();
+    look();
+    watchWhile(maxMotionSeconds, [this] { return simulation_.playback.isAnimating(); });
+}
+
+void Viewer::watchWhile(double seconds, const std::function<bool()>& continues) {
+    for (const double end = frame_.seconds + seconds; frame_.seconds < end && continues();) {
+        simulation_.playback.tick(frameSeconds);
+        frame_.seconds += frameSeconds;
+        look();
+    }
+}
+
+void Viewer::rebuild() {
+    const lesson::View page = lessonView_.value_or(lesson::View());
+    figures::View view{size_, false};
+    view.panels = panels_;
+    view.minScale = lessonView_ ? 0 : 1;
+    view.collectsClaims = true;
+    view.state.isOpenEnded = !lessonView_;
+    view.state.spotlight = simulation_.playback.spotlight(page);
+    view.state.instant = simulation_.playback.instant(page);
+    view.state.animation = simulation_.playback.animation();
+    slides::applyLessonView(view, page, frame_.run->topic().info());
+    frame_.view = view;
+    frame_.figure = *simulation_.diagram.build(*frame_.topic, std::move(view));
+    if (!frame_.figure.claims)
+        frame_.figure.claims = std::make_shared<std::vector<drawing::Claim>>();
+}
+
+// The label of the headline's milestone, the first time that it is told.
+std::optional<std::string> Viewer::timelineLabel() {
+    const session::Narration& line = frame_.narration;
+    if (lessonView_ || !line.event || line.event->kind->weight != Weight::milestone ||
+        line.step != frame_.run->step() ||
+        (line.step == labeledStep_ && line.event->kind == labeledKind_))
+        return std::nullopt;
+    labeledStep_ = line.step;
+    labeledKind_ = line.event->kind;
+    for (const session::TimelineMilestone& milestone : timeline_.update(timelineWidth).milestones)
+        if (milestone.step == line.step) return milestone.label;
+    return "";
+}
+
+void Viewer::look() {
+    const session::Playback& playback = simulation_.playback;
+    const lesson::View page = lessonView_.value_or(lesson::View());
+    if (std::exchange(isStale_, false)) rebuild();
+    frame_.time = simulation_.run.shownTime();
+    frame_.narration = playback.narration(page, lessonView_.has_value());
+    // At rest, a lesson narrates the step that it shows.
+    if (lessonView_ && !playback.isPlaying()) frame_.narration.step = frame_.run->step();
+    if (!lessonView_) frame_.rule = session::currentRule(simulation_, frame_.rule.index);
+    frame_.offersWhy = !lessonView_ && playback.canExplain(page);
+    frame_.isAsking = page.isAsking || page.work;
+    frame_.isHeld = playback.isPlaying() && !frame_.view.state.spotlight.servers.empty();
+    frame_.timelineLabel = timelineLabel();
+    sink_(frame_);
+}
+
+}  // namespace lockstep::frames
