@@ -187,7 +187,7 @@ Narration CaptionLines::narrate(const Timeline& timeline, const lesson::View& vi
         Narration text = line.narrate(timeline, citations);
         if (line.step == timeline.step() && line.event) {
             const std::optional<std::size_t> told = toldEvent(timeline, progress);
-            if (!told) text = arrivalNarration(*progress.timing);
+            if (!told && progress.timing) text = arrivalNarration(*progress.timing);
             if (told && told != line.event && (!text.breaksPromise || progress.timing))
                 text = narrateEvent(timeline.moment(), timeline.events()[*told], citations);
             text.isPrelude = progress.timing && !progress.timing->cues.empty() &&
