@@ -71,6 +71,20 @@ GridNeeds withSmallerMinimums(GridNeeds needs, Size share) {
     return needs;
 }
 
+// The legible ones come first, from the roomiest on, and then the others by the size of their text.
+std::vector<FrameGrid> tighterGrids(const GridNeeds& needs, const GridLimits& limits) {
+    constexpr Size shares[] = {{0.9, 1},    {1, 0.85},  {0.9, 0.85}, {0.8, 1},    {1, 0.7},
+                               {0.8, 0.85}, {0.7, 1},   {0.8, 0.7},  {0.7, 0.85}, {0.7, 0.7},
+                               {0.6, 0.85}, {0.6, 0.7}, {0.5, 0.85}, {0.5, 0.7},  {0.5, 0.55}};
+    std::vector<FrameGrid> grids;
+    for (const Size share : shares)
+        grids.push_back(chooseGrid(withSmallerMinimums(needs, share), limits));
+    std::stable_sort(grids.begin(), grids.end(), [&](const FrameGrid& one, const FrameGrid& other) {
+        return std::min(one.scale, limits.minScale) > std::min(other.scale, limits.minScale);
+    });
+    return grids;
+}
+
 std::vector<drawing::Part> gutterParts(const figures::Panel& panel) {
     Figure sample;
     if (panel.frame.drawGutter) {
@@ -129,17 +143,16 @@ public:
     }
 
     // A panel's minimum size allows for any state, but these frames may need less. If the text is
-    // too small, this takes the first tighter layout in which it is legible and nothing collides.
+    // too small, this takes the roomiest layout in which it is legible and nothing collides, or
+    // else the one with the largest text.
     Composition tightenIfTooSmall(Composition roomy) {
         if (grid_.scale >= limits_.minScale) return roomy;
-        constexpr Size shares[] = {{0.9, 1},    {1, 0.85},   {0.9, 0.85}, {0.8, 1},
-                                   {1, 0.7},    {0.8, 0.85}, {0.7, 1},    {0.8, 0.7},
-                                   {0.7, 0.85}, {0.7, 0.7},  {0.6, 0.85}, {0.6, 0.7}};
+        constexpr double worthwhileGain = 1.1;
         const FrameGrid roomyGrid = grid_;
         const bool fitted = calloutsFit_;
-        for (const Size share : shares) {
-            grid_ = chooseGrid(withSmallerMinimums(needs_, share), limits_);
-            if (grid_.scale < limits_.minScale) continue;
+        for (const FrameGrid& grid : tighterGrids(needs_, limits_)) {
+            if (grid.scale < std::min(limits_.minScale, roomyGrid.scale * worthwhileGain)) break;
+            grid_ = grid;
             calloutsFit_ = true;
             Composition tight = draw(false);
             if (calloutsFit_ && !isCrowded(tight, roomy)) return tight;

@@ -29,7 +29,7 @@ Rect united(const Rect& a, const Rect& b) {
     return {x, y, std::max(a.right(), b.right()) - x, std::max(a.bottom(), b.bottom()) - y};
 }
 
-double length(Point vector) { return std::hypot(vector.x, vector.y); }
+double length(Point vector) { return std::sqrt(vector.x * vector.x + vector.y * vector.y); }
 
 double distance(Point a, Point b) { return length(b - a); }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <vector>
 
 #include "drawing/bounds.h"
 #include "figures/kit/marks.h"
@@ -45,35 +46,78 @@ bool partTouches(const Part& one, const Rect& spot) {
     return overlap(boundsOf(one), spot);
 }
 
+bool isObstacle(const Mark& mark) { return !mark.flight && mark.layer != Layer::packets; }
+
+bool blocks(const Mark& mark, const Part& one, const Rect& spot) {
+    const Rect local = moved(grown(spot, spotMargin), mark.place * -1);
+    if (!partTouches(one, local) || one.key == "halo") return false;
+    return mark.id.kind() != "side" || !contains(boundsOf(one), local);
+}
+
+// For testing many spots in one figure.
+class SpotObstacles {
+public:
+    explicit SpotObstacles(const Figure& figure)
+        : page_{0, 0, figure.size.width, figure.size.height} {
+        for (const Mark& mark : figure.marks) {
+            if (!isObstacle(mark)) continue;
+            for (const Part& one : mark.parts) {
+                Rect bounds = boundsOf(one);
+                // An arc blocks its whole circle.
+                if (const auto* arc = std::get_if<Arc>(&one.shape))
+                    bounds = grown(around(arc->center, {}), arc->radius + one.style.width);
+                parts_.push_back({grown(moved(bounds, mark.place), spotMargin + 1), &mark, &one});
+            }
+        }
+    }
+
+    bool isFree(const Rect& spot) {
+        if (!contains(page_, spot)) return false;
+        const auto found = std::find_if(parts_.begin(), parts_.end(), [&](const Entry& entry) {
+            return overlap(entry.reach, spot) && blocks(*entry.mark, *entry.part, spot);
+        });
+        if (found == parts_.end()) return true;
+        std::iter_swap(parts_.begin(), found);  // it probably blocks the next spot too
+        return false;
+    }
+
+private:
+    struct Entry {
+        Rect reach;
+        const Mark* mark;
+        const Part* part;
+    };
+
+    Rect page_;
+    std::vector<Entry> parts_;
+};
+
 }  // namespace
 
 bool isSpotFree(const Figure& figure, const Rect& spot) {
     if (!contains(Rect{0, 0, figure.size.width, figure.size.height}, spot)) return false;
-    for (const Mark& mark : figure.marks) {
-        if (mark.flight || mark.layer == Layer::packets) continue;
-        const Rect local = moved(grown(spot, spotMargin), mark.place * -1);
-        for (const Part& one : mark.parts) {
-            if (!partTouches(one, local) || one.key == "halo") continue;
-            if (mark.id.kind() != "side" || !contains(boundsOf(one), local)) return false;
-        }
-    }
-    return true;
+    return std::none_of(figure.marks.begin(), figure.marks.end(), [&](const Mark& mark) {
+        return isObstacle(mark) &&
+               std::any_of(mark.parts.begin(), mark.parts.end(),
+                           [&](const Part& one) { return blocks(mark, one, spot); });
+    });
 }
 
 Rect findFreeSpot(const Figure& figure, Size size, const Rect& nodes) {
     constexpr int pitch = 12;
     constexpr double gap = 30;  // for the labels that come and go around nodes
     const Point ideal{nodes.center().x, nodes.bottom() + gap + size.height / 2};
+    SpotObstacles obstacles(figure);
     Rect best;
     double bestCost = std::numeric_limits<double>::infinity();
     const auto consider = [&](Point center) {
         const Rect spot = around(center, size);
         double cost = distance(center, ideal) + (overlap(spot, nodes) ? 40 : 0);
         // The extra margin keeps small changes from pushing the button away.
-        if (cost >= bestCost || !isSpotFree(figure, grown(spot, 2))) return;
-        if (!isSpotFree(figure, grown(spot, 9))) cost += 1000;  // it would look cramped
+        if (cost >= bestCost || !obstacles.isFree(grown(spot, 2))) return;
+        if (!obstacles.isFree(grown(spot, 9))) cost += 1000;  // it would look cramped
         // An outline that appears around a node would push it away.
-        if (cost < bestCost && !isSpotFree(figure, grown(spot, 22))) cost += 150;
+        if (cost < bestCost && !obstacles.isFree(grown(spot, 22))) cost += 150;
         if (cost >= bestCost) return;
         best = spot;
         bestCost = cost;

@@ -60,7 +60,7 @@ add_library(lockstep_session STATIC
     sandbox/prediction_controller.cpp
     sandbox/quick_actions.cpp
     sandbox/rerun.cpp
-    sandbox/rule_finder.cpp
+    sandbox/rule_finder.cpp sandbox/lit_rule.cpp
     sandbox/sandbox_actions.cpp
     sandbox/sandbox_controller.cpp
     sandbox/sandbox_rules.cpp
@@ -68,7 +68,7 @@ add_library(lockstep_session STATIC
     sandbox/sandbox_visibility.cpp
     sandbox/setting_scale.cpp
     sandbox/violation_search.cpp
-    set_up/reach_search.cpp
+    set_up/reach_search.cpp set_up/saved_set_ups.cpp
     set_up/set_up_controller.cpp
     start/tour_controller.cpp
     task/goal_checklist.cpp

@@ -258,6 +258,7 @@ void MarksLayer::paint(QPainter* painter, const QStyleOptionGraphicsItem*, QWidg
         brush.paint(at(*figure_, time_), false);
         return;
     }
+    brush.paintForScreen(glyphs_);
     still_.paint(*painter, *widget, shown_, theme_);
     for (const Shown& shown : shown_)
         if (!shown.isStill) paintShown(shown, *painter, brush);
@@ -365,6 +366,7 @@ const MarksLayer::Sprite& MarksLayer::spriteFor(const Piece& piece, double scale
     painter.translate(QPointF(phase) / phases - corner);
     painter.scale(scale, scale);
     theme::FigurePainter brush(painter, theme_);
+    brush.paintForScreen(glyphs_);
     brush.paint(piece.mark);
     painter.end();
     sprite.pixmap.setDevicePixelRatio(ratio);

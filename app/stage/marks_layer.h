@@ -15,6 +15,7 @@
 #include "stage/shown.h"
 #include "stage/still_picture.h"
 #include "theme/figure_painter.h"
+#include "theme/glyph_cache.h"
 #include "theme/theme.h"
 
 namespace lockstep::stage {
@@ -70,6 +71,7 @@ private:
     std::vector<Shown> shown_;  // in painting order
     std::map<std::string, Sprite> sprites_;
     double spriteScale_ = 0;
+    theme::GlyphCache glyphs_;
     StillPicture still_;
     bool tweening_ = false;
     bool isLong_ = false;  // the tween

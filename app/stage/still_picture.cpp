@@ -50,7 +50,7 @@ void StillPicture::paintArea(QPainter& painter, const QRect& area, const std::ve
     painter.fillRect(area, theme.color(drawing::Ink::ground));
     painter.setTransform(place_);
     theme::FigurePainter brush(painter, theme);
-    brush.setGlyphCache(glyphs_);
+    brush.paintForScreen(glyphs_);
     for (const Shown& one : shown)
         if (one.isStill && area.intersects(deviceRect(place_, one.bounds))) brush.paint(*one.mark);
     painter.restore();

@@ -6,8 +6,10 @@ if(LOCKSTEP_CORE_ONLY)
   return()
 endif()
 
+lockstep_optimise(2)
 add_library(lockstep_theme STATIC
     bitmaps.cpp
+    fast_stroke.cpp
     figure_painter.cpp
     fonts.cpp
     glyph_cache.cpp

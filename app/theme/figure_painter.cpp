@@ -10,6 +10,7 @@
 #include "drawing/shapes.h"
 #include "drawing/text_direction.h"
 #include "theme/bitmaps.h"
+#include "theme/fast_stroke.h"
 #include "theme/glyph_cache.h"
 
 namespace lockstep::theme {
@@ -162,18 +163,30 @@ void FigurePainter::paint(const Part& part) {
     } else if (part.bitmap) {
         paintBitmap(painter_, *part.bitmap, std::get<Box>(part.shape).rect);
     } else {
-        painter_.setPen(penFor(part.shape, style, theme_));
+        paintShape(part);
+        paintPattern(part);
+    }
+    if (style.opacity < 1) painter_.setOpacity(before);
+}
+
+void FigurePainter::paintShape(const Part& part) {
+    const Style& style = part.style;
+    const QPen pen = penFor(part.shape, style, theme_);
+    const Box* box = std::get_if<Box>(&part.shape);
+    const bool isRectangle = box && box->corner == 0;
+    const bool strokesFast = glyphs_ && pen.style() == Qt::SolidLine && !isRectangle;
+    if (style.fill || !strokesFast) {
+        painter_.setPen(strokesFast ? QPen(Qt::NoPen) : pen);
         painter_.setBrush(style.fill ? QBrush(theme_.color(style.fill)) : QBrush(Qt::NoBrush));
         if (const Circle* circle = std::get_if<Circle>(&part.shape))
             painter_.drawEllipse(toQt(circle->center), circle->radius, circle->radius);
         // A rectangle is painted several times as fast as a path that is one.
-        else if (const Box* box = std::get_if<Box>(&part.shape); box && box->corner == 0)
+        else if (isRectangle)
             painter_.drawRect(toQt(box->rect));
         else
             painter_.drawPath(pathOf(part.shape));
-        paintPattern(part);
     }
-    if (style.opacity < 1) painter_.setOpacity(before);
+    if (strokesFast) strokeFast(painter_, pathOf(part.shape), pen.color(), style.width);
 }
 
 void FigurePainter::paintText(const Text& text, const Style& style) {

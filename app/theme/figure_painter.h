@@ -20,8 +20,8 @@ public:
 
     // Words as outlines instead of letters, for files that must not depend on fonts.
     void setOutlines(bool outlines) { outlines_ = outlines; }
-    // For the screen only, because files need text rather than glyphs.
-    void setGlyphCache(GlyphCache& cache) { glyphs_ = &cache; }
+    // Paints faster, in ways that suit only pixels: files need text and vectors.
+    void paintForScreen(GlyphCache& cache) { glyphs_ = &cache; }
 
     // Everything, lowest layer first; the ground too unless it is to shine through.
     void paint(const drawing::Figure& figure, bool withGround);
@@ -29,12 +29,13 @@ public:
 
 private:
     void paint(const drawing::Part& part);
+    void paintShape(const drawing::Part& part);
     void paintText(const drawing::Text& text, const drawing::Style& style);
     void paintPattern(const drawing::Part& part);
 
     QPainter& painter_;
     const Theme& theme_;
-    GlyphCache* glyphs_ = nullptr;
+    GlyphCache* glyphs_ = nullptr;  // only on screen
     bool outlines_ = false;
 };
 

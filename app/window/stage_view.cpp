@@ -168,6 +168,7 @@ bool StageView::isTaken(const QString& markId) const {
 void StageView::applyLook() {
     stage_->setTheme(look_.theme());
     stage_->setReducedMotion(look_.reducedMotion());
+    session_.playback().reducesMotion = [isReduced = look_.reducedMotion()] { return isReduced; };
     stage_->setTextSize(look_.textSize());
     rebuild(false);
 }

@@ -75,7 +75,7 @@ void playLink(World& world, const Action& action, const Playing& playing) {
             action.b);
     } else if (open) {
         say(playing, network::healed,
-            "{to} receives messages from {from} again.", action.b, action.a);
+            "The link from {from} to {to} is restored.", action.a, action.b);
     } else if (both) {
         say(playing, network::cut,
             "The link between {from} and {to} is cut. No message gets "
@@ -83,8 +83,8 @@ void playLink(World& world, const Action& action, const Playing& playing) {
             action.a, action.b);
     } else {
         say(playing, network::cut,
-            "The link from {from} to {to} is cut. Messages the other way still "
-            "arrive.",
+            "The link from {from} to {to} is cut. This does not affect "
+            "messages in the other direction.",
             action.a, action.b);
     }
 }
@@ -100,7 +100,7 @@ void playNetwork(World& world, const Action& action, const Playing& playing) {
         cluster.partitioned = false;
         cluster.sidesToCome = Symbol::none;
         say(playing, network::healed,
-            "The network is healed. Every server can reach every other one.");
+            "The network is healed. No link is cut any more.");
         return;
     }
     const Symbol text = symbolOf(action.n);

@@ -272,7 +272,7 @@ rules:
         values: "{calls} < {needed}"
       - text: "if too many failed or were slow:"
         events: [breaker.opened]
-        if: count(state.* = closed) >= 1
+        if: "state.{guard} = closed"
         values: ["{failures} of {calls} failed", "{slow} of {calls} slow", "{failures} in a row", "no successful test"]
       - text: "  open, and start the wait"
   - title: Breaker is open
@@ -300,7 +300,7 @@ rules:
         events: [breaker.closed]
       - text: "otherwise open again"
         events: [breaker.opened]
-        if: count(state.* = half-open) >= 1
+        if: "state.{guard} = half-open"
   - title: A call fails or is rejected
     code: breaker/calls#fall-back
     reason: A stale response is often more useful than an error.
@@ -342,7 +342,7 @@ milestones:
   - {event: breaker.no_thread, label: No free thread}
   - {event: breaker.throttled, label: "Call {call} throttled"}
 sentences:
-  - {events: breaker.opened, while: "count(state.* = open) >= 1"}
+  - {events: breaker.opened, while: "state.{guard} = open"}
   - {events: breaker.half_opened, while: "count(state.* = half-open) >= 1"}
   - {events: breaker.closed, if: "count(state.* = closed) >= 1"}
   - {events: breaker.below_minimum, if: "count(state.* = closed) >= 1"}

@@ -330,3 +330,5 @@ milestones:
   - {event: broadcast.sent, label: ["{node} sends {message}", Broadcast]}
   - {event: broadcast.agreed, label: "Priority {priority}", headline: "{message} gets the final priority {priority}."}
   - {event: broadcast.delivered, label: ["{node} delivers {message}", Delivery], headline: "{node} delivers {message}."}
+sentences:
+  - {events: broadcast.delivered, if: "delivered-by.{message} contains {node}"}

@@ -384,6 +384,10 @@ milestones:
   - {event: byzantine.view_change, label: "{replica} wants view {view}", headline: "{replica} asks for view {view}, whose primary is {primary}."}
   - {event: byzantine.new_view, label: "View {view}", headline: "{primary} starts view {view}."}
   - {event: byzantine.planned, label: "{traitor} will lie"}
+sentences:
+  - {events: byzantine.turned, if: "traitors contains {traitor}"}
+  - {events: byzantine.view_change, if: "{replica}.view = {view}"}
+  - {events: byzantine.new_view, if: "{primary}.view = {view}"}
 causes:
   - {events: byzantine.retried, after: byzantine.requested}
   - {events: byzantine.view_change, after: byzantine.retried}

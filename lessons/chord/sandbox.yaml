@@ -309,5 +309,12 @@ milestones:
   - {event: chord.split, label: "{count} rings"}
   - {event: chord.merged, label: One ring}
   - {event: chord.manual_stabilize, label: "{node} stabilizes", headline: "{node} asks {successor} for its predecessor."}
+sentences:
+  - {events: chord.joining, if: "{node}.status = joining"}
+  - {events: chord.joined, if: "{node}.successor = {successor}"}
+  - {events: chord.new_successor, if: "{node}.successor = {successor}"}
+  - {events: chord.split, if: "rings = {count}"}
+  - {events: chord.merged, if: "rings = 1"}
+  - {events: chord.lookup_done, if: "owner = {owner}"}
 causes:
   - {events: [chord.timed_out, chord.lookup_failed], after: [server.crashed, network.partitioned], since: [server.restarted, network.healed]}

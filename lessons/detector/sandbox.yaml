@@ -271,6 +271,16 @@ milestones:
   - {event: detector.stale_write_accepted, label: Stale write, headline: "Storage accepts {client}'s stale write."}
   - {event: detector.lease_requested, label: Lease requested}
   - {event: detector.lease_checked, label: Lease checked}
+sentences:
+  - {events: detector.suspected_by_timeout, if: "{server}.by-timeout = suspected"}
+  - {events: detector.suspected_by_phi, if: "{server}.by-phi = suspected"}
+  - {events: detector.paused, if: "{server}.process = paused"}
+  - {events: detector.resumed, if: "{server}.process = up"}
+  - {events: detector.suspected, if: "{server}.sees.{target} = suspect"}
+  - {events: detector.declared_dead, if: "{server}.sees.{other} = dead"}
+  - {events: detector.lease_granted, if: "holder = {client}"}
+  - {events: detector.lease_denied, if: "holder = {holder}"}
+  - {events: detector.lease_expired, if: "holder != {client}"}
 causes:
   - {events: [detector.suspected_by_timeout, detector.suspected_by_phi, detector.suspected], after: [server.crashed, detector.paused, network.partitioned], since: [detector.trusted, server.restarted, detector.resumed, network.healed]}
   - {events: detector.trusted, after: [detector.suspected_by_timeout, detector.suspected_by_phi]}

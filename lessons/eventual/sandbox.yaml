@@ -190,3 +190,5 @@ milestones:
   - {event: eventual.converged, label: Converged}
   - {event: eventual.clock_set, label: Clock set}
   - {event: eventual.sent, label: "{sender} sends"}
+sentences:
+  - {events: eventual.converged, if: "converged = yes"}

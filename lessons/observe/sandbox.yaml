@@ -183,6 +183,9 @@ milestones:
   - {event: observe.calmed, label: Alert resolves}
   - {event: observe.tried_out, label: Alert tested, headline: "The alert detects {found} of {incidents} significant incidents."}
   - {event: observe.requested, label: "Request {request}"}
+sentences:
+  - {events: observe.paged, if: "page = firing"}
+  - {events: observe.ticketed, if: "ticket = firing"}
 causes:
   - {events: [observe.paged, observe.ticketed], after: observe.refused}
   - {events: observe.calmed, after: [observe.paged, observe.ticketed]}

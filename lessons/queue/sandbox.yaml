@@ -234,5 +234,7 @@ milestones:
   - {event: queue.timed_out, label: "Call {call} times out"}
   - {event: queue.taken, label: "Message {message} taken"}
   - {event: queue.poisoned, label: Poison message}
+sentences:
+  - {events: queue.dead, if: "dead >= 1"}
 causes:
   - {events: queue.out_of_order, after: queue.taken}

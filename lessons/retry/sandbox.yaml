@@ -311,3 +311,7 @@ milestones:
   - {event: retry.dependency_hangs, label: Service pauses}
   - {event: retry.backs_off, label: "Call {call} backs off"}
   - {event: retry.attempt, label: "Call {call}"}
+sentences:
+  - {events: retry.dependency_down, if: "dependency = down"}
+  - {events: retry.dependency_hangs, if: "dependency = hangs"}
+  - {events: retry.dependency_up, if: "dependency != down and dependency != hangs"}

@@ -15,7 +15,7 @@ scenarios:
       topic scale
       workers 3
       arrivals 24
-      flaw own-queues
+      queues separate
   - name: Amdahl's law
     id: amdahls-law
     description: Eight workers share one job, and seven of them wait for its serial part.
@@ -92,6 +92,12 @@ settings:
   - name: queue
     label: Queue limit
     tooltip: A new job is rejected if this many jobs are already waiting.
+  - name: queues
+    label: Queues
+    tooltip: Whether the workers share one queue or each has its own.
+    choices:
+      - {value: shared, label: Shared, description: A free worker takes the oldest job.}
+      - {value: separate, label: Separate, description: Each job joins the queue of a random worker.}
 
 rules:
   - title: A job arrives
@@ -99,6 +105,11 @@ rules:
     lines:
       - text: "if a worker is idle: start(job)"
         flaws: [own-queues]
+        when: dial.queues = shared
+      - text: "pick a random worker and its queue"
+        when: dial.queues = separate
+      - text: "if that worker is idle: start(job)"
+        when: dial.queues = separate
       - text: "else if queue is full: reject job"
         events: [scale.rejected]
         values: "job {job}"
@@ -134,9 +145,9 @@ rules:
       - text: "each runs 1/N of the parallel part"
         events: [scale.parallel]
       - text: "repeat N − 1 times:"
-        when: dial.coherency > 0
+        when: dial.coherency > 0 %
       - text: "  each sends its result to one other"
-        when: dial.coherency > 0
+        when: dial.coherency > 0 %
         events: [scale.exchange]
         values: "round {round}"
       - text: "speedup = work / elapsed time"

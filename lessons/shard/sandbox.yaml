@@ -236,5 +236,10 @@ milestones:
   - {event: shard.promoted, label: "{server} promoted"}
   - {event: shard.stepped_down, label: "{server} steps down"}
   - {event: shard.requested, label: ["{kind} {key}", Request]}
+sentences:
+  - {events: shard.added, if: "shards contains {shard}"}
+  - {events: shard.blocked, if: "blocked contains {shard}"}
+  - {events: shard.promoted, if: "role.{server} = primary"}
+  - {events: shard.stepped_down, if: "role.{server} != primary"}
 causes:
   - {events: [shard.gave_up, shard.suspected, shard.blocked], after: [server.crashed, network.partitioned], since: [server.restarted, network.healed]}

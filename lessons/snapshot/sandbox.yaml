@@ -173,3 +173,6 @@ milestones:
   - {event: snapshot.overtaken, label: Overtaken, headline: "A message from {from} to {to} overtakes an earlier one."}
   - {event: snapshot.complete, label: Snapshot complete, headline: "The snapshot is complete, with a total of ${total}."}
   - {event: snapshot.transfer_sent, label: "{process} sends ${amount}"}
+sentences:
+  - {events: snapshot.state_recorded, if: "{process}.status != unrecorded"}
+  - {events: snapshot.complete, if: "snapshot = complete"}

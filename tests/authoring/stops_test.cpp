@@ -255,6 +255,18 @@ TEST_F(Authoring, AQuestionAboutAnElectionRulesOutOtherTimeouts) {
     EXPECT_TRUE(aboutTheLeader("topic raft\nseed 1\n").empty()) << "two candidates race";
 }
 
+// A candidate that steps down has received votes, but holds none.
+TEST_F(Authoring, AQuestionAboutVotesAsksWhatTheServerHolds) {
+    const auto timeline = run("topic raft\n");
+    const std::vector<FactSpec> facts = allFacts(timeline->topic().info());
+    const auto votes = std::find_if(facts.begin(), facts.end(), [](const FactSpec& fact) {
+        return std::string_view(fact.name) == "SERVER.votes";
+    });
+    ASSERT_NE(votes, facts.end());
+    EXPECT_EQ(authoring::questionAbout({*votes, {"S5"}, "S3 S5", "none"}, timeline->setup()),
+              "whose votes will S5 hold");
+}
+
 TEST_F(Authoring, FactLabelsBecomeQuestions) {
     const auto timeline = run("topic raft\n");
     const auto ask = [&](const char* name, FactKind kind, const char* label,

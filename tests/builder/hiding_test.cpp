@@ -49,6 +49,19 @@ TEST(Hiding, ANodeLeavesEveryPanelAndTheLegendSaysSo) {
     }
 }
 
+TEST(Hiding, TheAltTextLeavesOutAHiddenNode) {
+    Document document = figureOf("cluster", election);
+    document.hidden = {"S1"};
+    EXPECT_THAT(drawn(document).description.text, HasSubstr("S2"));
+    EXPECT_THAT(drawn(document).description.text, Not(HasSubstr("S1 is")));
+}
+
+TEST(FigureWords, AWaitThatWasEndedByHandDoesNotClaimItsFullLength) {
+    const std::string open = "topic breaker\nwait 30 s\nfail\nfail\nfail\nfail\nfail\nrun 6 s\n";
+    EXPECT_THAT(textOf(figureOf("states", open)), HasSubstr("after 30 s"));
+    EXPECT_THAT(textOf(figureOf("states", open + "half-open\n")), Not(HasSubstr("after 30 s")));
+}
+
 TEST(Hiding, ALogClosesUpAndKeepsItsIndexes) {
     Document document = figureOf("logs", election);
     document.showsLegend = false;

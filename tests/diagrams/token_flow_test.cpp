@@ -41,7 +41,7 @@ TEST(TokenFlow, ATokenIsCountedAndRecoloredOnlyWhenItLands) {
         Line line;
         line.flow.put(Line::token(1, Ink::yes), {line.queue});
         line.flow.move(Line::stepAt(age), {Line::token(1), {line.source}, {line.queue}, {1, 1}});
-        EXPECT_EQ(line.flow.count(line.queue), age > 2 ? 1U : 0U);
+        EXPECT_EQ(line.flow.counts()[line.queue], age > 2 ? 1U : 0U);
         EXPECT_EQ(line.flow.hasLanded({"request", 1}), age > 2);
         EXPECT_EQ(line.xOf(1), age < 1 ? std::nullopt : std::optional(age > 2 ? 385.0 : 195.0));
         const Figure figure = line.drawn();
@@ -86,7 +86,7 @@ TEST(TokenFlow, WhatDoesNotFitIsCountedInTheLastCell) {
     line.enqueue(6);
     EXPECT_EQ(line.xOf(4), std::nullopt);
     EXPECT_EQ(findMark(line.drawn(), "queue/more")->description.text, "3 more.");
-    EXPECT_EQ(line.flow.count(line.queue), 6U);
+    EXPECT_EQ(line.flow.counts()[line.queue], 6U);
 }
 
 TEST(TokenFlow, AClickFollowsAToken) {

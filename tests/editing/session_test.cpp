@@ -2,47 +2,90 @@
 // Saved drafts, and what the diagram's controls show in lessons and presentations.
 #include <gmock/gmock.h>
 
+#include <fstream>
+
 #include "driver.h"
 #include "figures/header_edits.h"
 #include "figures/space_time.h"
 #include "kernel/step_words.h"
 #include "session/presentation/presentation_controller.h"
+#include "support/isolation.h"
 
 namespace lockstep::testing {
 namespace {
 
-void openWithSavedDraft(Driver& user, std::string& saved) {
-    user.setUp.storage = {
-        [&saved](const std::string&) { return saved; },
-        [&saved](const std::string&, const std::string& script) { saved = script; }};
-    user.openSetUp();
-}
+class SavedDrafts : public ::testing::Test {
+protected:
+    void open(Driver& user) {
+        user.setUp.storage.emplace(files, home.folder() / "draft.");
+        user.openSetUp();
+    }
+    void putOnDisk(const std::string& bytes) const {
+        std::ofstream(home.folder() / "draft.raft") << bytes;
+    }
 
-TEST(SavedDrafts, ContinueOnTheSameRunAndAreOfferedOnAnother) {
-    std::string saved;
+    OwnHome home;
+    io::SavedFiles files;
+};
+
+TEST_F(SavedDrafts, ContinueOnTheSameRunAndAreOfferedOnAnother) {
     Driver first("topic raft\nservers 3");
-    openWithSavedDraft(first, saved);
-    EXPECT_EQ(saved, "");
+    open(first);
+    EXPECT_THAT(first.setUp.storage->load("raft"), ::testing::IsEmpty());
     first.click("entry/S1/1");
 
     Driver same("topic raft\nservers 3");
-    openWithSavedDraft(same, saved);
+    open(same);
     EXPECT_EQ(same.fact("S1.terms"), "1");
 
     Driver other("topic raft\nservers 5");
-    openWithSavedDraft(other, saved);
+    open(other);
     EXPECT_EQ(other.fact("S1.terms"), "none");
     other.setUp.startFrom(other.setUp.view().examples.size() - 1);
     EXPECT_EQ(other.header(), first.header());
 }
 
-TEST(SavedDrafts, AreIgnoredIfTheyAreDamaged) {
-    for (std::string saved : {"nonsense", "topic paxos", "topic raft\ngiven S77 log=x"}) {
+TEST_F(SavedDrafts, OfTwoWindowsAreBothKept) {
+    Driver left("topic raft\nservers 3");
+    Driver right("topic raft\nservers 3");
+    open(left);
+    open(right);
+    left.click("entry/S1/1");
+    right.click("entry/S2/1");
+    left.click("entry/S3/1");
+    EXPECT_EQ(left.setUp.storage->load("raft").size(), 2U);
+
+    Driver next("topic raft\nservers 3");
+    open(next);
+    EXPECT_EQ(next.header(), left.header());
+    next.setUp.startFrom(next.setUp.view().examples.size() - 1);
+    EXPECT_EQ(next.header(), right.header());
+}
+
+TEST_F(SavedDrafts, OfEarlierReleasesSurviveANewDraft) {
+    for (const std::string comments : {"", "# draft 7\n", "# kept seed 0\n# draft 7\n"}) {
+        putOnDisk(comments + "topic raft\nservers 4\n");
+        Driver first("topic raft\nservers 3");
+        open(first);
+        first.click("entry/S1/1");
+        Driver next("topic raft\nservers 3");
+        open(next);
+        EXPECT_EQ(next.header(), first.header());
+        next.setUp.startFrom(next.setUp.view().examples.size() - 1);
+        EXPECT_EQ(next.fact("S4.terms"), "none");
+    }
+    EXPECT_THAT(files.takeReports(), ::testing::IsEmpty());
+}
+
+TEST_F(SavedDrafts, AreNotOfferedIfTheyAreDamaged) {
+    for (const char* saved : {"nonsense", "topic paxos", "topic raft\ngiven S77 log=x\n"}) {
+        putOnDisk(saved);
         Driver user("topic raft");
-        openWithSavedDraft(user, saved);
+        open(user);
         EXPECT_FALSE(user.setUp.view().canUndo);
         EXPECT_NE(user.setUp.view().examples.back(), "Previous draft");
     }
+    EXPECT_THAT(files.takeReports(), ::testing::Not(::testing::IsEmpty()));
 }
 
 TEST(SwitchingToRun, RestartsOnlyIfTheDraftHasChanged) {

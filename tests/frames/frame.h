@@ -49,12 +49,14 @@ using Findings = std::vector<Finding>;
 
 // The narration, the rule and "Why?".
 void checkWords(const Frame& frame, Findings& findings);
+void checkRuleAgainstCode(const Frame& frame, Findings& findings);
 // Totals, the places and names of objects, beats, the clock and answers.
 void checkPicture(const Frame& frame, Findings& findings);
 
 inline Findings checkFrame(const Frame& frame) {
     Findings findings;
     checkWords(frame, findings);
+    checkRuleAgainstCode(frame, findings);
     checkPicture(frame, findings);
     return findings;
 }

@@ -111,6 +111,24 @@ TEST(PlantedFaults, TheRuleForAHigherTermIsShownForAnEqualOne) {
     EXPECT_THAT(failuresWith(reportedRun("raft-same-term"), showHigherTerm), Contains(Check::rule));
 }
 
+// The sandbox file lists this event in both rules, so only the code can tell which one ran.
+TEST(PlantedFaults, TheTripRuleIsShownForAFailedProbe) {
+    const auto& rules = lesson::builtInSandbox("breaker").rules;
+    const auto trip = std::find_if(rules.begin(), rules.end(), [](const auto& one) {
+        return one.code.name == "breaker/breaker#judge-window";
+    });
+    Findings findings;
+    scriptSource("probe", "topic breaker\ntrip consecutive 1\nfail\nhalf-open\ncall\nfail 2", 20)
+        .watch([&](Frame frame) {
+            if (frame.run->step() < 4) return;
+            frame.rule = {static_cast<std::size_t>(trip - rules.begin()), {}, trip->title,
+                          {{trip->lines.at(1).text, false, true}},        {}, {}};
+            checkRuleAgainstCode(frame, findings);
+        });
+    ASSERT_FALSE(findings.empty());
+    EXPECT_THAT(findings.front().text, ::testing::HasSubstr("Breaker is half-open"));
+}
+
 TEST(PlantedFaults, WhyIsOfferedWithoutACause) {
     EXPECT_THAT(failuresWith(firstScenario("raft"), [](Frame& frame) { frame.offersWhy = true; }),
                 Contains(Check::cause));

@@ -110,7 +110,7 @@ TEST(LiveRun, EveryHeadlineStaysForTwoSeconds) {
             projector.tick();
             age += frameSeconds;
             if (std::exchange(shown, projector.headline()) == projector.headline()) continue;
-            EXPECT_GE(std::exchange(age, 0), 2 - frameSeconds) << topic << ": " << shown;
+            EXPECT_GE(std::exchange(age, 0), 2 - frameSeconds) << topic << ": before " << shown;
             EXPECT_LT(projector.player->headline().opacity(), 1);
             ++changes;
         }

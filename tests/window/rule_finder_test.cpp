@@ -7,7 +7,7 @@
 #include <sstream>
 
 #include "catalog/embedded.h"
-#include "window/panels/lit_rule.h"
+#include "session/sandbox/lit_rule.h"
 
 namespace lockstep::testing {
 namespace {
@@ -138,7 +138,7 @@ TEST(RuleFinder, TheLinesThatDoItAreFound) {
     EXPECT_THAT(done(15), ::testing::ElementsAre(12)) << "before the block that says it";
 }
 
-std::string textOf(const window::LitRule& ran) {
+std::string textOf(const session::LitRule& ran) {
     std::string text;
     for (const int line : ran.lit)
         text += ran.rule.lines[static_cast<std::size_t>(line - ran.rule.firstLine)] + '\n';
@@ -163,7 +163,7 @@ TEST(RuleFinder, WhatOnlyNarratesLeadsToTheRuleThatCallsIt) {
     eachSentence([&](std::string_view file, int number, const std::string& line) {
         if (file != "core/topics/raft/votes.cpp" || line.find("voteCounted") == std::string::npos)
             return;
-        const window::LitRule ran = window::ruleOfSentence(file, number);
+        const session::LitRule ran = session::ruleOfSentence(file, number);
         EXPECT_EQ(ran.rule.name, "count-votes");
         EXPECT_THAT(textOf(ran), ::testing::HasSubstr(".insert(voter)"));
         ++met;
@@ -174,7 +174,7 @@ TEST(RuleFinder, WhatOnlyNarratesLeadsToTheRuleThatCallsIt) {
 TEST(RuleFinder, NoSentenceIsLitInThePlaceOfWhatItTellsOf) {
     static const std::regex narration(R"(^ *(\w+\.)?say\w*\()");
     eachSentence([&](std::string_view file, int number, const std::string&) {
-        const window::LitRule ran = window::ruleOfSentence(file, number);
+        const session::LitRule ran = session::ruleOfSentence(file, number);
         const auto isCode = [](const session::RuleLine& line) {
             return line.text.starts_with("    ") && line.text.ends_with(';') &&
                    !std::regex_search(line.text, narration);

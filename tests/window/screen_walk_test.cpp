@@ -142,7 +142,7 @@ Work ScreenWalk::work() {
              {"study", describePage(window->studyPage().page().controller())},
              {"sandbox", sandboxRun ? describeRun(*sandboxRun) : ""},
              {"editor", author().hasDocument() ? author().editor().document().bytes() : ""},
-             {"set up", session().setUp().storage.load("raft")},
+             {"set up", text::join(session().setUp().storage->load("raft"), "")},
              {"presentation", lectureVotes_}};
     if (shown == "study" && window->studyPage().page().controller().defersFeedback())
         examWork_ = study().problem() ? all["study"] : "";

@@ -67,7 +67,9 @@ std::pair<const char*, NodeLook> healthOf(const Scene& scene, ServerId host) {
         return {"slow", {Ink::candidate}};
     if (settings.errors == 0 && (failures > 1 || isFlaky(scene, host)))
         return {"flaky", {Ink::candidate}};
-    return {settings.errors == 0 && failures == 0 ? "healthy" : "up", {Ink::leader}};
+    // A script decides how its calls end, so only a response shows that the host is healthy.
+    const bool isUnknown = !settings.service && !hasRecentSuccess;
+    return {settings.errors == 0 && failures == 0 && !isUnknown ? "healthy" : "up", {Ink::leader}};
 }
 
 }  // namespace lockstep::figures::breaker

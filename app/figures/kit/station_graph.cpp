@@ -110,7 +110,7 @@ private:
         const Station& station = *layout_.boxes[index].station;
         if (view_.isBlank && !station.isDown) return {"", Ink::follower};
         Note state = station.state;
-        if (station.count) state.text = station.count(flow_.count(index));
+        if (station.count) state.text = station.count(flow_.counts()[index]);
         return state;
     }
 
@@ -345,16 +345,17 @@ Station peopleStation(ItemId id, std::string name) {
             .isServer = false};
 }
 
-Station doneStation(ItemId id, std::string name, std::uint64_t total, std::string noun,
+Station doneStation(ItemId id, std::string name, std::uint64_t total, std::string_view noun,
                     std::string_view reveals) {
     const auto icon = [](Mark& mark, double radius) {
         mark.add("check", checkGlyph({}, 0.8 * radius), stroked(Ink::yes, 3.2));
     };
+    const std::string done = noun.empty() ? text::grouped(total) : text::count(total, noun);
     return {.id = std::move(id),
             .name = std::move(name),
             .state = {"", Ink::text, reveals},
-            .count = [noun = std::move(noun)](std::size_t n) { return text::count(n, noun); },
-            .unlisted = static_cast<std::size_t>(total),
+            // Work is done when its token sets out for here, as the other panels say too.
+            .count = [done](std::size_t) { return done; },
             .icon = icon,
             .isServer = false};
 }

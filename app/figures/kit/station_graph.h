@@ -44,7 +44,7 @@ struct Station {
     std::size_t cells = slots;
     bool isDense = false;  // tokens shrink until all cells fit
     std::vector<Token> tokens = {};
-    std::size_t unlisted = 0;  // for a node, the tokens that have ended there
+    std::size_t unlisted = 0;
     ItemId tray = id.child("tray");
     std::string_view trayReveals = {};
     std::vector<Caption> captions = {};  // below it; those that do not fit are in the tooltip
@@ -142,8 +142,8 @@ Moment settledMoment(const Moment& moment, const ViewState& view);
 
 // A node with three people, for whoever sends the work.
 Station peopleStation(ItemId id, std::string name);
-// A node with a check mark, which counts the finished work.
-Station doneStation(ItemId id, std::string name, std::uint64_t total, std::string noun,
+// A node with a check mark, which counts the finished work. The noun may be empty.
+Station doneStation(ItemId id, std::string name, std::uint64_t total, std::string_view noun,
                     std::string_view reveals);
 // The state, or "crashed", and a caption if the machine is slow.
 Station machineStation(const Setup& setup, ServerId id, const Machine& machine, Station::Form form,

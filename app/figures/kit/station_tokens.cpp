@@ -81,7 +81,7 @@ private:
         double order;
     };
 
-    // A token on its way to a node, or to the unlisted end of a queue, is not counted there yet.
+    // A token on its way to the unlisted end of a queue is not counted there yet.
     void addPlaces() {
         std::vector<std::size_t> inbound(layout_.boxes.size());
         for (const auto& [key, legs] : journeys_) {

@@ -135,15 +135,6 @@ std::optional<TokenFlow::Position> TokenFlow::positionOf(const Journey& journey)
     return Position{&journey.rest->first, journey.rest->second, journey.rest->second};
 }
 
-std::size_t TokenFlow::count(PlaceIndex place) const {
-    std::size_t sum = places_[place].unlisted;
-    for (const Journey& journey : journeys_) {
-        const std::optional<Position> position = positionOf(journey);
-        if (position && !position->leg && position->to.place == place) ++sum;
-    }
-    return sum;
-}
-
 std::vector<std::size_t> TokenFlow::counts() const {
     std::vector<std::size_t> sums;
     sums.reserve(places_.size());

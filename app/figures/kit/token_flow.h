@@ -87,9 +87,8 @@ public:
     // In the order of the moves. A token that starts at a point appears when its first move does.
     void move(const MovingStep& step, Move move);
 
-    // The tokens that the viewer sees there: a token counts from when it lands until it leaves.
-    std::size_t count(PlaceIndex place) const;
-    // For every place at once. A token that moves within a group counts where it is going.
+    // The tokens that the viewer sees in each place. A token counts from when it lands until it
+    // leaves, but one that moves within a group counts where it is going.
     std::vector<std::size_t> counts() const;
     bool hasLanded(const ItemId& token) const;
 

@@ -245,8 +245,7 @@ ObserverWords observerWords(const World& world) {
     const auto canWin = [&](const auto& count) {
         int possible = 0;
         for (const protocol::Acceptor& acceptor : world.acceptors)
-            if (count.acceptors.contains(serverAt(acceptor.number)) ||
-                !(count.ballot < acceptor.promised))
+            if (count.acceptors.contains(acceptor.server) || !(count.ballot < acceptor.promised))
                 ++possible;
         return possible >= world.quorum2();
     };

@@ -336,7 +336,6 @@ Panel queuePanel(const Moment& moment, const ViewState& view) {
     addConsumers(graph, moment, settled, partitions);
     if (hasDoneNode(world)) {
         Station done = doneStation("processed", "Done", world.queue.done, "", "done");
-        done.count = [](std::size_t count) { return text::grouped(count); };
         graph.columns.push_back({{std::move(done)}, 2});
     }
     return stationPanel("queue", std::move(graph), moment, view, Dock::center, 620);

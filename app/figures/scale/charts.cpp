@@ -41,9 +41,9 @@ WorldChart waitChart(const AnyWorld& any) {
     WorldChart chart;
     chart.unit = "s";
     chart.across = "Utilization (%)";
-    ChartLine wait = chartLine(world.has(core::Flaw::ownQueues) ? "predicted for separate queues"
-                               : isErlang(world)                ? "predicted (Erlang C)"
-                                                                : "with exponential service times",
+    ChartLine wait = chartLine(world.hasOwnQueues() ? "predicted for separate queues"
+                               : isErlang(world)    ? "predicted (Erlang C)"
+                                                    : "with exponential service times",
                                0);
     for (int percent = 0; percent <= 95; percent += 5)
         wait.points.push_back({double(percent), waitWhenBusy(world, percent / 100.0)});

@@ -128,7 +128,7 @@ double waitWhenBusy(const World& world, double busy) {
     const core::Law law = core::lawOf(settings);
     const double rate = law.one / core::stretch(law, settings.workers);
     // Separate queues behave like one worker each, with its share of the jobs.
-    const auto workers = world.has(core::Flaw::ownQueues) ? 1 : settings.workers;
+    const auto workers = world.hasOwnQueues() ? 1 : settings.workers;
     const auto wait = core::meanWait({busy * rate * workers, rate, workers});
     return wait.value_or(1e9);
 }

@@ -42,7 +42,7 @@ std::vector<MetricCard> tilesOf(const World& world) {
     const auto predicted = core::predictedWait(world);
     const bool comes = world.settings.arrivals.has_value();
     // The Erlang C formula assumes one shared queue.
-    const bool isPredictable = isErlang(world) && !world.has(core::Flaw::ownQueues);
+    const bool isPredictable = isErlang(world) && !world.hasOwnQueues();
     const bool isOmitting = truth && 2 * *truth > 3 * *measured;
     const std::string capacity = "capacity " + text::decimal(core::predictedThroughput(world), 1);
     const std::string wait = predicted && isPredictable ? "predicted " + shortTime(*predicted)

@@ -22,9 +22,8 @@ std::size_t workersPresent(const World& world) {
     return present;
 }
 
-bool hasOwnQueues(const World& world) { return world.has(core::Flaw::ownQueues); }
 bool isPool(const World& world) {
-    return !hasOwnQueues(world) && workersPresent(world) > maxWorkerRows;
+    return !world.hasOwnQueues() && workersPresent(world) > maxWorkerRows;
 }
 bool isStalled(const World& world) { return world.stalledUntil > world.cluster.now; }
 
@@ -65,7 +64,7 @@ Station sourceStation(const World& world, const World& settled) {
     if (settings.clients) source.note(text::count(*settings.clients, "client"));
     if (settings.arrivals)
         source.note(text::decimal(static_cast<double>(*settings.arrivals) / 1e6, 2) + " jobs/s");
-    if (hasOwnQueues(world))
+    if (world.hasOwnQueues())
         source.note(text::grouped(settled.waiting) + " waiting", Ink::text, "waiting", "queue");
     if (settled.rejected > 0)
         source.note(text::grouped(settled.rejected) + " rejected", Ink::no, "rejected", "rejected");
@@ -96,11 +95,11 @@ Station workerStation(const World& world, const World& settled, std::uint32_t in
                                                             : fmt::format(" is running job {}.",
                                                                           world.jobs[job].number));
     worker.slots = 1;
-    worker.cells = hasOwnQueues(world) ? 10 : 1;
-    worker.tray = {hasOwnQueues(world) ? "queue" : "slot", index + 1};
+    worker.cells = world.hasOwnQueues() ? 10 : 1;
+    worker.tray = {world.hasOwnQueues() ? "queue" : "slot", index + 1};
     worker.isServer = false;
     addRunningJob(worker, world, index, 0);
-    if (hasOwnQueues(world)) addWaitingJobs(worker, world, world.workers[index].line);
+    if (world.hasOwnQueues()) addWaitingJobs(worker, world, world.workers[index].line);
     return worker;
 }
 
@@ -140,7 +139,7 @@ Hops hopsOf(const Events& events, const World& world) {
             // Only the job's later hops, or its place at rest, say which worker's queue it joins.
             hops.push_back({jobLook(field("job")),
                             {"source"},
-                            {hasOwnQueues(world) ? ItemId() : "queue"},
+                            {world.hasOwnQueues() ? ItemId() : "queue"},
                             1,
                             hasFinished});
         } else if (event.kind == &core::events.began) {
@@ -156,14 +155,14 @@ Hops hopsOf(const Events& events, const World& world) {
                                 workerAt(field("worker")),
                                 1.5,
                                 hasFinished});
-            } else if (!hasOwnQueues(world)) {
+            } else if (!world.hasOwnQueues()) {
                 hops.push_back({jobLook(field("job")), {"queue"}, workerAt(field("worker"))});
             }
         } else if (event.kind == &core::events.finished) {
             hops.push_back(
                 {withOutcome(jobLook(field("job")), true), workerAt(field("worker")), {"done"}});
         } else if (event.kind == &core::events.rejected) {
-            const Hop::Stop door{hasOwnQueues(world) ? ItemId("worker", 1) : "queue",
+            const Hop::Stop door{world.hasOwnQueues() ? ItemId("worker", 1) : "queue",
                                  Hop::Part::entry};
             hops.push_back({jobLook(field("job")), {"source"}, door, 0.7});
             hops.push_back({withOutcome(jobLook(field("job")), false), door, {"source"}, 0.7});
@@ -178,7 +177,7 @@ Panel workersPanel(const Moment& moment, const ViewState& view) {
     StationGraph graph{.hopsOf = [&world](const Events& events) { return hopsOf(events, world); },
                        .widestToken = std::to_string(world.arrived)};
     graph.columns.push_back({{sourceStation(world, settled)}, 3, 54});
-    if (!hasOwnQueues(world)) {
+    if (!world.hasOwnQueues()) {
         graph.columns.push_back({{queueStation(world)}, 1, 80});
         graph.links.push_back({{"links", "queue"}, "source", "queue"});
     }

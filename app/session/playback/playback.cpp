@@ -314,7 +314,8 @@ bool Playback::spend(double& seconds) {
         isReleased_ = false;
         sinceRedraw_ = 0;
         animateStep(beat.motion > 0);
-        lines_.reach(beat, run_.timeline(), beat.motion > 0 ? 0 : clock_.secondsUntilShown());
+        const bool isShownNow = beat.motion > 0 || reducesMotion();
+        lines_.reach(beat, run_.timeline(), isShownNow ? 0 : clock_.secondsUntilShown());
     }
     const auto take = [&](double wanted) {
         const double taken = std::clamp(wanted, 0.0, seconds);

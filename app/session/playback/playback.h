@@ -103,6 +103,9 @@ public:
     // A lesson's caption cites no sources. At rest, it narrates the step that the page is about.
     Narration narration(const lesson::View& view, bool isInLesson) const;
 
+    // If this returns true, the front end shows the end of each step at once, and so does the text.
+    std::function<bool()> reducesMotion = [] { return false; };
+
     Notifier<Playback> changed;           // started, stopped or changed speed
     Notifier<Playback> spotlightChanged;  // or the narration has, without a step
     Notifier<Playback> animationChanged;  // has moved on without a step

@@ -25,7 +25,7 @@ void Playback::showSentMessages() {
 }
 
 StepProgress Playback::progress(const lesson::View& view) const {
-    StepProgress result = progressOf(clock_);
+    StepProgress result = reducesMotion() ? StepProgress() : progressOf(clock_);
     const Timeline& timeline = run_.timeline();
     if (view.isAsking || view.work || timeline.step() == 0) return result;
     if (isReleased_) {
@@ -71,7 +71,7 @@ void Playback::updateLines() const {
 
 Narration Playback::narration(const lesson::View& view, bool isInLesson) const {
     const Timeline& timeline = run_.timeline();
-    const bool isAtRest = !playing_ && !progressOf(clock_).timing;
+    const bool isAtRest = !playing_ && (reducesMotion() || !progressOf(clock_).timing);
     if (isInLesson && (isAtRest || view.isAsking || view.work))
         return narrateInLesson(timeline, view);
     updateLines();
@@ -92,10 +92,7 @@ bool Playback::canExplain(const lesson::View& view) const {
         return false;
     const Narration headline = narration({}, false);
     const Event* event = headline.event;
-    const bool isDecision =
-        headline.breaksPromise ||
-        (event && (event->kind->weight == Weight::milestone || event->kind->glyph != Glyph::none ||
-                   !event->deciders.empty()));
+    const bool isDecision = headline.breaksPromise || (event && isDecisionEvent(*event));
     if (!isDecision || headline.step == 0) return false;
     // Finding the causes replays the run, but a message always has a sender.
     const bool isAnswer = event && event->cause > run_.timeline().start().messagesSent();

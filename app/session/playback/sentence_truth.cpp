@@ -27,12 +27,12 @@ bool onlySends(const Event& event, const Setup& setup) {
     return entry && entry->sends && !event.sentence.flaw;
 }
 
+}  // namespace
+
 bool isDecisionEvent(const Event& event) {
     return event.kind->weight == Weight::milestone || event.kind->glyph != Glyph::none ||
            event.sentence.flaw || !event.deciders.empty();
 }
-
-}  // namespace
 
 std::optional<script::Expression> fillCondition(std::string_view pattern, const Event& event,
                                                 const Setup& setup) {

@@ -35,6 +35,9 @@ struct SentenceTruth {
     bool holds(const AnyWorld& world) const { return !condition || holdsIn(*condition, world); }
 };
 
+// A milestone, a refusal, or an event that a quorum or a flaw decided.
+bool isDecisionEvent(const Event& event);
+
 // The events that a step's holds tell, in order: an earlier decision that is still true after the
 // step, and its main event. An event that only sends messages gives way to the one that decided
 // to. There are at most two.

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <functional>
 #include <map>
 #include <utility>
 
@@ -22,8 +23,8 @@ namespace lockstep::session {
 struct DraftHistory {
     std::vector<Scenario> versions;
     std::size_t current = 0;
-    std::string runHeader;             // of the run that it belongs to
-    std::optional<Scenario> previous;  // the last edited draft of another run
+    std::string runHeader;           // of the run that it belongs to
+    std::vector<Scenario> previous;  // of other runs and windows, newest first
     // The draft that started the run. It may order and spell its settings unlike runHeader.
     std::string startedHeader;
 
@@ -49,8 +50,8 @@ std::shared_ptr<Timeline> startDraft(const Run& run, const Scenario& header, std
 
 // The first line of a saved draft identifies the run that it belongs to.
 std::string draftComment(const DraftHistory& history) {
-    return "# draft " + std::to_string(Digest().add(std::string_view(history.runHeader)).value()) +
-           '\n';
+    return std::string(SavedSetUps::draftMark) +
+           std::to_string(Digest().add(std::string_view(history.runHeader)).value()) + '\n';
 }
 
 std::optional<Scenario> readDraft(const std::string& source, const Run& run) {
@@ -116,9 +117,10 @@ std::vector<DraftExample> SetUpController::State::examples(const Simulation& sim
                                 editor.capture(played->world(), header);
                         }});
     }
-    if (history->previous)
-        list.push_back(
-            {"Previous draft", [this](Scenario& header) { header = *history->previous; }});
+    for (std::size_t i = 0; i < history->previous.size(); ++i) {
+        list.push_back({i == 0 ? "Previous draft" : "Previous draft " + std::to_string(i + 1),
+                        [this, i](Scenario& header) { header = history->previous[i]; }});
+    }
     return list;
 }
 
@@ -156,38 +158,57 @@ void SetUpController::openHistory(const figures::TopicFigures& topic, bool resum
     const Scenario header = run.presentScenario();
     if (std::exchange(history.runHeader, script::writeHead(header)) != script::writeHead(header)) {
         history.startedHeader.clear();
-        std::optional<Scenario> latest;
-        if (history.current > 0) latest = history.versions[history.current];
-        if (history.versions.empty() && storage.load) {
-            const std::string saved = storage.load(topic.topic);
-            latest = readDraft(saved, run);
-            resumes = resumes || saved.starts_with(draftComment(history));
-            const std::string start = script::writeHead(run.timeline().setup().scenario);
-            if (saved == draftComment(history) + start) history.startedHeader = start;
+        std::optional<Scenario> resumed;
+        if (history.versions.empty()) resumed = loadDrafts(topic.topic, resumes);
+        bool hasOtherDraft = history.versions.empty() && !history.previous.empty();
+        if (history.current > 0 &&
+            script::writeHead(history.versions[history.current]) != history.runHeader) {
+            const Scenario& latest = history.versions[history.current];
+            hasOtherDraft = !resumes;
+            if (resumes) resumed = latest;
+            if (!resumes) history.previous.insert(history.previous.begin(), latest);
+            if (history.previous.size() > SavedSetUps::maxDrafts) history.previous.pop_back();
         }
         // A setting that was changed during the run may not be valid at its start.
         std::string error;
         history.versions.assign(
             1, startDraft(run, header, error) ? header : run.timeline().setup().scenario);
-        if (latest && script::writeHead(*latest) != history.runHeader) {
-            if (resumes) {
-                history.versions.push_back(*latest);
-            } else {
-                history.previous = latest;
-                run.tell("To continue your last setup, start from the example “Previous draft”.");
-            }
-        }
+        if (resumed && script::writeHead(*resumed) != history.runHeader)
+            history.versions.push_back(*resumed);
+        if (hasOtherDraft && !resumed)
+            run.tell("To continue your last setup, start from the example “Previous draft”.");
         history.current = history.versions.size() - 1;
     }
     showVersion(history.current);
 }
 
+// Returns the draft to continue: the newest if `resumes`, and otherwise the one of this run.
+std::optional<Scenario> SetUpController::loadDrafts(const std::string& topic, bool resumes) {
+    if (!storage) return std::nullopt;
+    const Run& run = simulation_.run;
+    DraftHistory& history = *state_->history;
+    const std::string start = script::writeHead(run.timeline().setup().scenario);
+    std::optional<Scenario> resumed;
+    for (const std::string& saved : storage->load(topic)) {
+        std::optional<Scenario> draft = readDraft(saved, run);
+        if (!draft) continue;
+        if (!resumed && (resumes || saved.starts_with(draftComment(history)))) {
+            resumed = std::move(draft);
+            storage->resume(topic, saved);
+            if (saved == draftComment(history) + start) history.startedHeader = start;
+        } else if (script::writeHead(*draft) != history.runHeader) {
+            history.previous.push_back(std::move(*draft));
+        }
+    }
+    return resumed;
+}
+
 // Opening Set up without editing must not replace an earlier draft.
-void SetUpController::saveDraft() const {
+void SetUpController::saveDraft() {
     const DraftHistory& history = *state_->history;
-    if (!storage.save || history.versions.size() == 1) return;
+    if (!storage || history.versions.size() == 1) return;
     const Scenario& header = history.versions[history.current];
-    storage.save(header.topic, draftComment(history) + script::writeHead(header));
+    storage->save(header.topic, draftComment(history) + script::writeHead(header));
 }
 
 bool SetUpController::isOpen() const { return state_->draft != nullptr; }

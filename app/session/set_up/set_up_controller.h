@@ -2,7 +2,6 @@
 // Set up: edits a draft of the script header, and leaves the run alone until the user starts it.
 #pragma once
 
-#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -11,6 +10,7 @@
 #include "figures/catalog.h"
 #include "session/run/notifier.h"
 #include "session/set_up/reach_search.h"
+#include "session/set_up/saved_set_ups.h"
 
 namespace lockstep::session {
 
@@ -26,12 +26,6 @@ struct SetUpView {
     bool canAsk = false;       // "Can this happen?"
     bool isSearching = false;
     std::optional<ReachAnswer> answer;  // until the next edit
-};
-
-// Keeps each topic's latest draft, as a script, from one launch to the next.
-struct DraftStorage {
-    std::function<std::string(const std::string& topic)> load;  // empty if there is none
-    std::function<void(const std::string& topic, const std::string& script)> save;
 };
 
 class SetUpController {
@@ -81,13 +75,14 @@ public:
     void showProblem(std::size_t index);
 
     Notifier<SetUpController> changed;
-    DraftStorage storage;  // optional
+    std::optional<SavedSetUps> storage;
 
 private:
     struct State;
 
     void openHistory(const figures::TopicFigures& topic, bool resumes);
-    void saveDraft() const;
+    std::optional<Scenario> loadDrafts(const std::string& topic, bool resumes);
+    void saveDraft();
     void show(std::shared_ptr<Timeline> timeline);
     void showVersion(std::size_t index);
     void closeWith(std::shared_ptr<Timeline> timeline);

@@ -1,32 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "web/engine/set_up.h"
 
-#include "io/atomic_write.h"
-#include "io/read_file.h"
 #include "script/recording.h"
-#include "script/text.h"
 #include "web/engine/scripts.h"
 
 namespace lockstep::web {
 
-namespace {
-
-session::DraftStorage draftStorage(Context& context) {
-    const std::string prefix = (context.shelf.progressFolder() / "draft.").string();
-    return {[prefix](const std::string& topic) {
-                return io::readFile(prefix + topic, script::longestText).bytes;
-            },
-            [prefix, &context](const std::string& topic, const std::string& source) {
-                if (!io::writeFile(prefix + topic, source)) context.hasSaved = true;
-            }};
-}
-
-}  // namespace
-
 SetUpMode::SetUpMode(Context& context, Stage& stage, Screen& screen) : stage_(stage) {
     Commands& commands = screen.commands;
     session::SetUpController& setUp = stage.setUp;
-    setUp.storage = draftStorage(context);
+    setUp.storage.emplace(context.shelf.files(), context.shelf.progressFolder() / "draft.");
     commands.on<request::OpenSetUp>([this] { stage_.setUp.open(stage_.topicFigures()); });
     commands.on<request::CancelSetUp>([&setUp] { setUp.cancel(); });
     commands.on<request::SwitchToRun>([&setUp] { setUp.switchToRun(); });

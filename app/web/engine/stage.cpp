@@ -95,6 +95,7 @@ Stage::Stage(Context& context, std::size_t slot)
     playback.animationChanged.subscribe([this] {
         if (!context_.reducesMotion || !playback.isAnimating()) isStale_ = true;
     });
+    playback.reducesMotion = [this] { return context_.reducesMotion; };
     diagram.figureChanged.subscribe([this] { invalidate(); });
     run.replaced.subscribe([this] {
         playback.setStepTimer(topicFigures().timeStep, topicFigures().followsClock);

@@ -127,14 +127,15 @@ void CodePanel::showRulesOfStep() {
         if (&event != main) events.push_back(&event);
     }
 
-    std::vector<LitRule> shown;
+    std::vector<session::LitRule> shown;
     for (const Event* event : events) {
         if (session::isHidden(event, session_.lesson().view())) continue;
-        LitRule ran = ruleOfSentence(event->sentence.file, event->sentence.line);
+        session::LitRule ran = session::ruleOfSentence(event->sentence.file, event->sentence.line);
         if (ran.lit.empty()) continue;
-        const auto place = std::find_if(shown.begin(), shown.end(), [&](const LitRule& one) {
-            return one.rule.file == ran.rule.file && one.rule.contains(ran.lit.front());
-        });
+        const auto place =
+            std::find_if(shown.begin(), shown.end(), [&](const session::LitRule& one) {
+                return one.rule.file == ran.rule.file && one.rule.contains(ran.lit.front());
+            });
         if (place != shown.end()) {
             place->lit.insert(place->lit.end(), ran.lit.begin(), ran.lit.end());
         } else if (shown.size() < mostRules) {
@@ -145,7 +146,7 @@ void CodePanel::showRulesOfStep() {
     if (moment.step == 0) {
         shown_.clear();
     } else if (shown.empty()) {
-        for (LitRule& one : shown_)
+        for (session::LitRule& one : shown_)
             one.lit.clear();
     } else {
         shown_ = std::move(shown);
@@ -167,13 +168,13 @@ void CodePanel::display() {
         return;
     }
     const bool speaks = std::any_of(shown_.begin(), shown_.end(),
-                                    [](const LitRule& one) { return !one.lit.empty(); });
+                                    [](const session::LitRule& one) { return !one.lit.empty(); });
     file_->setText(QString::fromStdString(shown_.front().rule.file));
     section_->setText(speaks || asked_ ? QString::fromStdString(shown_.front().rule.section)
                                        : tr("from an earlier step"));
     std::vector<CodeLine> lines;
     std::string file = shown_.front().rule.file;
-    for (const LitRule& one : shown_) {
+    for (const session::LitRule& one : shown_) {
         if (&one != &shown_.front()) {
             lines.push_back({0, {}, false});
             QString heading = u"⋯ "_s + QString::fromStdString(one.rule.name);
@@ -182,7 +183,7 @@ void CodePanel::display() {
             }
             lines.push_back({0, heading, false});
         }
-        for (const RuleLine& line : folded(one.rule)) {
+        for (const session::RuleLine& line : folded(one.rule)) {
             const bool lit = std::count(one.lit.begin(), one.lit.end(), line.number) > 0;
             lines.push_back({line.number, text(line.text), lit});
         }
@@ -192,13 +193,14 @@ void CodePanel::display() {
 
 // Who is sent to a rule has just seen what it does: the latest step of a while that went through
 // it.
-std::vector<int> CodePanel::litLast(const Rule& rule) const {
+std::vector<int> CodePanel::litLast(const session::Rule& rule) const {
     constexpr Step farthestBack = 60;
     const Timeline& timeline = session_.timeline();
     std::vector<int> lit;
     const auto look = [&](const Events& events) {
         for (const Event& event : events) {
-            LitRule ran = ruleOfSentence(event.sentence.file, event.sentence.line);
+            session::LitRule ran =
+                session::ruleOfSentence(event.sentence.file, event.sentence.line);
             const bool isIt =
                 ran.rule.file == rule.file && !ran.lit.empty() && rule.contains(ran.lit.front());
             if (isIt) lit = std::move(ran.lit);
@@ -213,7 +215,7 @@ std::vector<int> CodePanel::litLast(const Rule& rule) const {
 }
 
 bool CodePanel::showRule(const QString& link) {
-    Rule rule = ruleBehind(link.toStdString());
+    session::Rule rule = session::ruleBehind(link.toStdString());
     if (rule.lines.empty()) return false;
     std::vector<int> lit = session_.hasRun() ? litLast(rule) : std::vector<int>();
     shown_ = {{std::move(rule), std::move(lit)}};
@@ -225,14 +227,14 @@ bool CodePanel::showRule(const QString& link) {
 
 QStringList CodePanel::ruleNames() const {
     QStringList names;
-    for (const LitRule& one : shown_)
+    for (const session::LitRule& one : shown_)
         names << QString::fromStdString(one.rule.name);
     return names;
 }
 
 QList<int> CodePanel::litLines() const {
     QList<int> lines;
-    for (const LitRule& one : shown_)
+    for (const session::LitRule& one : shown_)
         lines.append(QList<int>(one.lit.begin(), one.lit.end()));
     return lines;
 }

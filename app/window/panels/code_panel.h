@@ -10,7 +10,7 @@
 #include <functional>
 #include <vector>
 
-#include "window/panels/lit_rule.h"
+#include "session/sandbox/lit_rule.h"
 #include "window/panels/session_panel.h"
 
 namespace lockstep::window {
@@ -72,12 +72,12 @@ public:
     QList<int> litLines() const;
 
 private:
-    std::vector<int> litLast(const Rule& rule) const;
+    std::vector<int> litLast(const session::Rule& rule) const;
     void refresh() override;
     void showRulesOfStep();
     void display();
 
-    std::vector<LitRule> shown_;
+    std::vector<session::LitRule> shown_;
     bool asked_ = false;  // by its link, not gone through by the step
     QLabel* file_ = nullptr;
     QLabel* section_ = nullptr;

@@ -153,6 +153,9 @@ void StatusLine::write(const QString& status) {
     for (const QWidget* beside : std::initializer_list<const QWidget*>{way_, branch_, lesson_}) {
         if (!beside->isHidden()) room -= beside->sizeHint().width() + layout()->spacing();
     }
+    // Measuring a long sentence at every step is slow.
+    const Fitted wanted{sentence, text_->font(), {room, height()}};
+    if (std::exchange(fitted_, wanted) == wanted) return;
     // The header has room for two lines.
     const QFontMetrics metrics = text_->fontMetrics();
     if (metrics.horizontalAdvance(sentence) > room && height() >= 2 * metrics.height()) {

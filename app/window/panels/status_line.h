@@ -40,6 +40,14 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
+    struct Fitted {
+        QString sentence;
+        QFont font;
+        QSize room;
+
+        bool operator==(const Fitted&) const = default;
+    };
+
     void refresh();
     void write(const QString& status);
     void offerReplay();
@@ -51,6 +59,7 @@ private:
     const Look& look_;
     QString words_;
     QString hint_;
+    Fitted fitted_;  // what text_ shows
     QLabel* text_;
     QPushButton* way_;
     QToolButton* branch_;

@@ -60,10 +60,6 @@ std::unique_ptr<QLockFile> lockOf(const QString& openFile) {
     return lock;
 }
 
-QString draftFile(const QString& folder, const std::string& topic) {
-    return folder + u"/draft-%1.lockstep"_s.arg(QString::fromStdString(topic));
-}
-
 QFileInfoList filesOf(const QString& folder, const QString& pattern) {
     return QDir(folder).entryInfoList({pattern}, QDir::Files);
 }
@@ -300,17 +296,6 @@ std::map<std::string, AutosavedRun> AutosaveStore::latestOfTopics() {
         if (!known.when.isValid() || known.when <= bookmark->when) known = *bookmark;
     }
     return latest;
-}
-
-void AutosaveStore::saveDraft(const std::string& topic, const std::string& script) {
-    const QString path = draftFile(folder_, topic);
-    if (script.empty()) return files_->remove(path.toStdWString(), runFormat);
-    write(path, {}, [script] { return script; }, {});
-}
-
-std::string AutosaveStore::loadDraft(const std::string& topic) {
-    const std::optional<AutosavedRun> draft = load(draftFile(folder_, topic));
-    return draft ? draft->recording.toStdString() : std::string();
 }
 
 void AutosaveStore::write(const QString& path, AutosavedRun run, RecordingWriter recording,

@@ -105,10 +105,6 @@ public:
     // By topic: the bookmark or the sandbox run that was saved last.
     std::map<std::string, AutosavedRun> latestOfTopics();
 
-    // Each topic has one Set up draft, which all windows share.
-    void saveDraft(const std::string& topic, const std::string& script);
-    std::string loadDraft(const std::string& topic);
-
     // Waits until all is written.
     void finish() { files_->finish(); }
 

@@ -161,10 +161,9 @@ RunKeeper::RunKeeper(Session& session, const QString& folder, std::function<Cont
     });
     connect(&session_, &Session::runChanged, &soon_, qOverload<>(&QTimer::start));
     connect(&session_, &Session::runChanged, this, &RunKeeper::noteLatestRun);
-    session_.setUp().storage = {[this](const std::string& topic) { return runs_.loadDraft(topic); },
-                                [this](const std::string& topic, const std::string& script) {
-                                    runs_.saveDraft(topic, script);
-                                }};
+    session_.setUp().storage.emplace(*session.savedFiles(),
+                                     std::filesystem::path(folder.toStdWString()) / "draft-",
+                                     ".lockstep");
     connect(&session_, &Session::setUpChanged, &soon_, qOverload<>(&QTimer::start));
     connect(&runs_, &AutosaveStore::failed, this, [this](const QString& why) {
         // To be tried again.

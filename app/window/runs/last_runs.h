@@ -34,7 +34,7 @@ public:
 
     RunKeeper(Session& session, const QString& folder, std::function<Context()> context,
               QObject* parent = nullptr);
-    ~RunKeeper() override { session_.setUp().storage = {}; }
+    ~RunKeeper() override { session_.setUp().storage.reset(); }
 
     // What the window had open that was left last, whether it was closed or killed; see
     // AutosaveStore::takeOver. Its run is opened with bringBack().

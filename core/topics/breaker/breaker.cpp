@@ -149,13 +149,14 @@ bool opensByRate(Breaker& breaker, Tally tally, const Circumstances& by) {
         by.say(events.opened,
                "{breaker} opens with a failure rate of {failures} in {calls}. "
                "Its failure threshold is {threshold}%.",
-               by.who, tally.failures, tally.calls,
+               by.who, by.guard, tally.failures, tally.calls,
                percent(by.rules.failureRate));
     } else {
         by.say(events.opened,
                "{breaker} opens with a slow call rate of {slow} in {calls}. "
                "Its slow call threshold is {threshold}%.",
-               by.who, tally.slow, tally.calls, percent(by.rules.slowRate));
+               by.who, by.guard, tally.slow, tally.calls,
+               percent(by.rules.slowRate));
     }
     return true;
 }
@@ -172,7 +173,8 @@ void judgeRow(Breaker& breaker, const Circumstances& by) {
                  "reject all calls for {wait}."
                : "{breaker} opens after {failures} failures in a row. It is "
                  "set to reject all calls for {wait}.",
-           by.who, breaker.failuresInARow, by.rules.wait + breaker.waitShift);
+           by.who, by.guard, breaker.failuresInARow,
+           by.rules.wait + breaker.waitShift);
 }
 // [count-in-a-row]
 
@@ -207,7 +209,7 @@ void judgeProbes(Breaker& breaker, bool failed, const Circumstances& by) {
         by.say(events.opened,
                "{breaker} reopens because a probe failed. It is set to reject "
                "all calls for another {wait}.",
-               by.who, by.rules.wait + breaker.waitShift);
+               by.who, by.guard, by.rules.wait + breaker.waitShift);
         return;
     }
     if (breaker.probes.calls < probesNeeded(by.rules)) return;
@@ -388,7 +390,7 @@ void reopen(Breaker& breaker, const Circumstances& by) {
     open(breaker, by);
     by.say(events.opened,
            "{breaker} reopens without waiting any longer for its probes.",
-           by.who);
+           by.who, by.guard);
 }
 // [reopen]
 

@@ -168,6 +168,7 @@ struct Circumstances {
     Field who = soleBreaker;   // as sentences call it
     // When it really opened, even if a flaw kept it from recording the time.
     Time openedAt = never;
+    Field guard = "";  // as facts call it
 
     bool has(Flaw flaw) const { return flaws.has(static_cast<int>(flaw)); }
     template <class... Fields>

@@ -214,7 +214,10 @@ void change(World& world, std::size_t guard, const Playing& playing,
     Circumstances by{world.rules,       world.flaws,
                      world.cluster.now, world.cluster.nextOrder,
                      playing,           &world.cluster.random};
-    if (playing.events) by.who = subjectFor(world, guard);
+    if (playing.events) {
+        by.who = subjectFor(world, guard);
+        by.guard = world.setup->symbols.intern(nameOf(world, guard));
+    }
     Ghosts& ghosts = world.guards[guard].ghosts;
     Breaker& breaker = world.guards[guard].breaker;
     const State before = breaker.state;

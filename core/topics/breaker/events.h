@@ -33,7 +33,7 @@ struct EventKinds {
     EventKind belowMinimum{"breaker.below_minimum",
                            {subject("breaker"), "calls", "needed"}};
     EventKind opened{"breaker.opened",
-                     {subject("breaker")},
+                     {subject("breaker"), internal("guard")},
                      Weight::milestone,
                      Glyph::cross};
     EventKind halfOpened{"breaker.half_opened",

@@ -33,6 +33,11 @@ void nobodyIdles(const World&, const World& world, Broken broken) {
     }
 }
 
+const char* whyWorkersMayIdle(const World&, const World& world) {
+    if (world.settings.queues == Queues::shared) return nullptr;
+    return "each worker has its own queue";
+}
+
 // What all waited together is what waited at each moment, added up: both sides
 // are the same area, once cut across and once along.
 void littlesLaw(const World&, const World& world, Broken broken) {
@@ -68,7 +73,7 @@ std::vector<DeclaredClaim<World>> claims() {
          "flow balance", endsOnce},
         {"nobody-idles", "Work conservation",
          "No worker is idle while a job is waiting.", "Kleinrock 1975",
-         nobodyIdles},
+         nobodyIdles, whyWorkersMayIdle},
         {"littles-law", "Little's law",
          "The mean queue length equals the arrival rate times the mean wait.",
          "Little 1961", littlesLaw},

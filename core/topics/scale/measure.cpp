@@ -104,7 +104,7 @@ std::optional<Duration> predictedWait(const World& world) {
 // [sweep-point]
 double measureThroughput(const World& like, std::uint32_t workers,
                          std::uint32_t jobs) {
-    if (like.settings.clients || like.has(Flaw::ownQueues))
+    if (like.settings.clients || like.hasOwnQueues())
         return runWorkers(like, workers, jobs);
     const Ticks took = runToEnd(scheduleFor(like.settings, workers));
     const double speedup = static_cast<double>(workers * ticksPerWorker) /

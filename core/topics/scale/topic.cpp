@@ -95,6 +95,9 @@ const std::vector<DeclaredDial<World>> dials{
          "and a few are very long) or constant."),
     Dial("queue", &Settings::queue, {0, 1'000'000},
          "The maximum number of waiting jobs. Further jobs are rejected."),
+    Dial("queues", &Settings::queues, "shared separate",
+         "Whether the workers share one queue, or each job joins the queue of "
+         "a random worker."),
 };
 
 }  // namespace
@@ -122,7 +125,7 @@ Declaration<World> Topic::declare() {
         "This is not a model of a lock, which blocks only the workers that "
         "need it.",
         "A sweep times a split job for each number of workers. If clients is "
-        "set or the own-queues flaw is on, it runs a closed-loop load test "
+        "set or the queues are separate, it runs a closed-loop load test "
         "instead.",
     };
     return {about, verbs(), dials, facts(), claims(), gauges()};

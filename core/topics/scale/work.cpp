@@ -94,14 +94,22 @@ WorkerNumber freeWorker(const World& world) {
     return number;
 }
 
+// A design with separate queues breaks no rule.
+Sentence ofOwnQueues(const World& world, Sentence sentence) {
+    if (world.settings.queues == Queues::separate) sentence.flaw.reset();
+    return sentence;
+}
+
 void sayWaits(const World& world, const Job& job, const Line& line,
               const Playing& playing) {
-    if (world.has(Flaw::ownQueues) && freeWorker(world) < usable(world)) {
+    if (world.hasOwnQueues() && freeWorker(world) < usable(world)) {
         say(playing, events.waits,
-            {Flaw::ownQueues,
-             "Job {job} joins a busy worker's queue at position {place}, "
-             "although W{idle} is idle. With a shared queue, W{idle} would be "
-             "put to work."},
+            ofOwnQueues(
+                world,
+                {Flaw::ownQueues,
+                 "Job {job} joins a busy worker's queue at position {place}, "
+                 "although W{idle} is idle. With a shared queue, W{idle} would "
+                 "be put to work."}),
             job.number, line.waiting, freeWorker(world) + 1);
     } else {
         say(playing, events.waits,
@@ -128,7 +136,7 @@ void sayFinished(WorkerNumber number, const Job& job, Duration inAll,
 
 // Where a job that has come goes.
 void place(World& world, Slot slot, const Playing& playing) {
-    const bool own = world.has(Flaw::ownQueues);
+    const bool own = world.hasOwnQueues();
     const WorkerNumber chosen =
         own ? static_cast<WorkerNumber>(
                   world.cluster.random.below(usable(world)))
@@ -149,11 +157,14 @@ void take(World& world, WorkerNumber number, const Playing& playing) {
     const Slot next = nextFor(world, world.workers[number]);
     if (next != noSlot) {
         begin(world, number, next, playing);
-    } else if (world.has(Flaw::ownQueues) && world.waiting > 0) {
+    } else if (world.hasOwnQueues() && world.waiting > 0) {
         say(playing, events.staysIdle,
-            {Flaw::ownQueues,
-             "W{worker} sits idle while work waits in another worker's queue. "
-             "With a shared queue, it would take the oldest waiting job."},
+            ofOwnQueues(
+                world,
+                {Flaw::ownQueues,
+                 "W{worker} sits idle while work waits in another worker's "
+                 "queue. With a shared queue, it would take the oldest waiting "
+                 "job."}),
             number + 1);
     }
 }
@@ -162,7 +173,7 @@ void take(World& world, WorkerNumber number, const Playing& playing) {
 void joinLines(World& world) {
     for (WorkerNumber number = 0; number < world.workers.size(); ++number) {
         Line& line = world.workers[number].line;
-        if (world.has(Flaw::ownQueues) && number < usable(world)) continue;
+        if (world.hasOwnQueues() && number < usable(world)) continue;
         while (line.waiting > 0)
             enqueue(world, world.line, dequeue(world, line));
     }

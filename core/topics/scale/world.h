@@ -26,6 +26,7 @@ using requests::Slot;
 inline constexpr std::uint32_t mostWorkers = 1000;
 
 enum class Distribution : std::uint8_t { exponential, constant };
+enum class Queues : std::uint8_t { shared, separate };
 
 struct Settings {
     std::uint32_t workers = 1;
@@ -40,6 +41,7 @@ struct Settings {
     Duration service{100'000};
     Distribution distribution = Distribution::exponential;
     std::optional<std::uint32_t> queue;
+    Queues queues = Queues::shared;
 
     bool operator==(const Settings&) const = default;
 };
@@ -162,6 +164,10 @@ struct World {
     requests::LatencyLog latencyLog;
 
     bool has(Flaw flaw) const { return flaws.has(flaw); }
+    // By design, or as a flaw of a system that should have a shared queue.
+    bool hasOwnQueues() const {
+        return settings.queues == Queues::separate || has(Flaw::ownQueues);
+    }
     // Null if there are no measurements, or no sensible fit.
     const Law* fittedLaw() const {
         return fitted.value && fitted->law ? &*fitted->law : nullptr;

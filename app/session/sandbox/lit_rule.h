@@ -4,10 +4,7 @@
 
 #include "session/sandbox/rule_finder.h"
 
-namespace lockstep::window {
-
-using session::Rule;
-using session::RuleLine;
+namespace lockstep::session {
 
 struct LitRule {
     Rule rule;
@@ -21,4 +18,4 @@ Rule ruleBehind(const std::string& link);
 // sentence names the rule, its head. Nothing if the program does not hold the source.
 LitRule ruleOfSentence(std::string_view file, int line);
 
-}  // namespace lockstep::window
+}  // namespace lockstep::session

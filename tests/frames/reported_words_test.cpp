@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// False statements that version 0.6.0 made in its labels, which have no declared conditions.
+#include <gmock/gmock.h>
+
+#include <algorithm>
+#include <set>
+
+#include "base/text.h"
+#include "frames/sources.h"
+#include "lesson/run.h"
+#include "lesson/sandbox.h"
+#include "support/paths.h"
+
+namespace lockstep::frames {
+namespace {
+
+using ::testing::AllOf;
+using ::testing::Contains;
+using ::testing::Each;
+using ::testing::HasSubstr;
+using ::testing::Not;
+using ::testing::SizeIs;
+
+std::string scenario(const std::string& topic, const std::string& id) {
+    for (const lesson::Sandbox::Example& example : lesson::builtInSandbox(topic).scenarios)
+        if (example.id == id) return example.script.text;
+    ADD_FAILURE() << topic << " has no scenario " << id;
+    return {};
+}
+
+// Everything that a frame says, with a bar around each label.
+std::string wordsOf(const Frame& frame) {
+    std::string words = '|' + frame.narration.what + '|' + frame.narration.why + '|';
+    for (const drawing::Mark& mark : frame.figure.marks)
+        for (const drawing::Part& part : mark.parts)
+            if (const auto* text = std::get_if<drawing::Text>(&part.shape))
+                words += text->words + '|';
+    words += frame.rule.title + '|';
+    for (const session::RuleView::Line& line : frame.rule.lines)
+        words += line.text + '|';
+    return words;
+}
+
+std::set<std::string> screensOf(const std::string& script, double seconds,
+                                std::vector<std::string> panels = {}) {
+    std::set<std::string> screens;
+    EXPECT_EQ(
+        scriptSource("words", script, seconds, std::move(panels)).watch([&](const Frame& frame) {
+            screens.insert(wordsOf(frame));
+        }),
+        "");
+    return screens;
+}
+
+// The screen at the end of a script.
+std::string lastScreenOf(const std::string& script, std::vector<std::string> panels = {}) {
+    std::vector<Fault> errors;
+    const auto run = lesson::playScript({script, {}}, topics(), errors);
+    if (!run) return errors.front().message;
+    std::string words;
+    Viewer viewer(run, [&](const Frame& frame) { words = wordsOf(frame); });
+    viewer.setPanels(std::move(panels));
+    viewer.look();
+    return words;
+}
+
+auto somewhere(const char* words) { return Contains(HasSubstr(words)); }
+auto nowhere(const char* words) { return Each(Not(HasSubstr(words))); }
+
+TEST(ReportedWords, SeparateQueuesAreADesignAndNoViolation) {
+    EXPECT_THAT(screensOf(scenario("scale", "separate-queues"), 40),
+                AllOf(somewhere("idle"), nowhere("violated"), nowhere("if a worker is idle")));
+}
+
+TEST(ReportedWords, DoneCountsEveryJobThatHasFinished) {
+    std::size_t finished = 0;
+    Step counted = 0;
+    scriptSource("done", scenario("scale", "shared-queue"), 30).watch([&](const Frame& frame) {
+        for (; counted < frame.run->step(); ++counted)
+            for (const Event& event : frame.run->eventsAt(counted + 1))
+                finished += std::string_view(event.kind->id) == "scale.finished" ? 1 : 0;
+        if (counted != frame.run->step()) return;
+        EXPECT_THAT(wordsOf(frame), HasSubstr('|' + text::count(finished, "job") + '|'));
+    });
+    EXPECT_GT(finished, 5U);
+}
+
+TEST(ReportedWords, AmdahlsLawHasNoRuleAboutMessages) {
+    EXPECT_THAT(screensOf(scenario("scale", "amdahls-law"), 15),
+                AllOf(somewhere("serial part"), nowhere("send")));
+}
+
+TEST(ReportedWords, OnlyBroadcastsIncrementTheVectorInCausalDelivery) {
+    EXPECT_THAT(screensOf(scenario("clocks", "causal-delivery"), 15),
+                somewhere("on a broadcast: vector[self] += 1"));
+}
+
+TEST(ReportedWords, TheExampleNodeRunsTheRuleOfItsWorkload) {
+    for (const char* id : {"broadcast", "partitioned-counter"})
+        EXPECT_THAT(screensOf(scenario("maelstrom", id), 5), nowhere("generates an id")) << id;
+}
+
+TEST(ReportedWords, ASkewedCriticalPathIsTheTracers) {
+    EXPECT_THAT(screensOf(scenario("observe", "clock-skew"), 25),
+                AllOf(somewhere("tracer's critical path"), nowhere("|critical path|")));
+}
+
+TEST(ReportedWords, AnAlertDoesNotFireBesideAWholeBudget) {
+    EXPECT_THAT(lastScreenOf(scenario("observe", "failing-payments") + "\nrun until page = firing"),
+                AllOf(HasSubstr("firing"), HasSubstr("% left"), Not(HasSubstr("100% left"))));
+}
+
+TEST(ReportedWords, AWriteHasNoReadQuorum) {
+    EXPECT_THAT(screensOf("topic cap\nclients 2\nwrite C1 x=1\nsettle", 20),
+                AllOf(somewhere("Write quorum"), nowhere("Read quorum"), nowhere("|0 ms|")));
+}
+
+TEST(ReportedWords, AClientDoesNotBackOffWhileALowerLayerDoes) {
+    EXPECT_THAT(lastScreenOf("topic retry\nlayers 3\nattempts 3\ndown\ncall\nstep"),
+                AllOf(HasSubstr("no response yet"), Not(HasSubstr("backing off"))));
+}
+
+TEST(ReportedWords, ABallotThatCannotWinNeedsNoMoreAcceptors) {
+    const std::string accepted = R"(topic paxos
+send accept 1.P1=x A1
+deliver accept P1->A1
+)";
+    const std::string overtaken = R"(send prepare 2.P2 A2
+deliver prepare P2->A2
+send prepare 2.P2 A3
+deliver prepare P2->A3
+)";
+    EXPECT_THAT(lastScreenOf(accepted), HasSubstr("1 of the 2"));
+    EXPECT_THAT(lastScreenOf(accepted + overtaken),
+                AllOf(HasSubstr("A3"), Not(HasSubstr("1 of the 2"))));
+}
+
+TEST(ReportedWords, ADependencyThatHasNeverRespondedIsNotCalledHealthy) {
+    EXPECT_THAT(lastScreenOf("topic breaker\nbreaker off\nthreads 3\ntimeout 500 ms"),
+                AllOf(HasSubstr("|up|"), Not(HasSubstr("healthy"))));
+}
+
+TEST(ReportedWords, TheRateThatTrippedABreakerStaysWhileItIsOpen) {
+    std::set<std::string> rates;
+    const std::string script = testing::readFile(testing::sourceFolder() /
+                                                 "tests/frames/runs/breaker-time-window.lockstep");
+    bool hasLeftOpen = false;
+    scriptSource("rate", script, 120).watch([&](const Frame& frame) {
+        const auto isOpen = [](const drawing::Claim& claim) {
+            return claim.name == "state" && claim.value == "open";
+        };
+        if (std::none_of(frame.figure.claims->begin(), frame.figure.claims->end(), isOpen))
+            hasLeftOpen = !rates.empty();
+        else if (const std::string words = wordsOf(frame); !hasLeftOpen)
+            for (std::size_t at = 0; (at = words.find(" failed (", at + 1)) != std::string::npos;)
+                rates.insert(words.substr(words.rfind('|', at), at - words.rfind('|', at)));
+    });
+    EXPECT_THAT(rates, SizeIs(1));
+}
+
+TEST(ReportedWords, AHealedNetworkPromisesNothingAboutAServerThatIsDown) {
+    EXPECT_THAT(lastScreenOf("topic raft\nservers 3\ncrash S3\npartition S1 | S2 S3\nheal"),
+                AllOf(HasSubstr("healed"), Not(HasSubstr("reach"))));
+}
+
+TEST(ReportedWords, TheSystemWarnsThatItIgnoresLatency) {
+    std::vector<Fault> errors;
+    const auto run = lesson::playScript({"topic system\nlatency 50 ms", {}}, topics(), errors);
+    ASSERT_TRUE(run);
+    EXPECT_THAT(run->topic().info().warnings(run->world()), somewhere("'latency' has no effect"));
+}
+
+}  // namespace
+}  // namespace lockstep::frames
