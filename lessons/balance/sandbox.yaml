@@ -295,7 +295,11 @@ rules:
       - text: "  least connections: fewest open"
         events: [balance.picked]
         values: ["{scores} → {server}", "request {request} → {server}"]
-        when: dial.policy = least-connections or dial.policy = weighted-least-connections
+        when: dial.policy = least-connections
+      - text: "  weighted: lowest open / weight"
+        events: [balance.picked]
+        values: "request {request} → {server}"
+        when: dial.policy = weighted-least-connections
       - text: "  two choices: less busy of 2 random"
         events: [balance.picked]
         values: ["{scores} → {server}", "request {request} → {server}"]

@@ -258,9 +258,18 @@ rules:
       - text: "on error or timeout: record a failure"
         events: [breaker.call_failed, breaker.call_timed_out, breaker.turned_away]
         values: "call {call}"
-      - text: "on HTTP 400: ignore it by default"
+      - text: "on HTTP 400: ignore it"
         events: [breaker.bad_request, breaker.error_ignored]
         values: "call {call}"
+        when: dial.client-errors = ignored
+      - text: "on HTTP 400: record a failure"
+        events: [breaker.bad_request]
+        values: "call {call}"
+        when: dial.client-errors = failure
+      - text: "on HTTP 400: record a success"
+        events: [breaker.bad_request]
+        values: "call {call}"
+        when: dial.client-errors = success
       - text: "if the state has changed: ignore it"
         events: [breaker.outcome_ignored]
   - title: Breaker checks its trip rule
@@ -281,7 +290,7 @@ rules:
     lines:
       - text: "until the wait is over: reject calls"
         events: [breaker.call_refused]
-        values: ["{rest} left", "call {call}"]
+        values: "call {call}"
         flaws: [forgets-opening]
       - text: "then become half-open"
         events: [breaker.half_opened]
@@ -296,7 +305,7 @@ rules:
         values: "probe {number} of {probes}"
       - text: "reject all other calls"
         flaws: [open-door]
-      - text: "if the probes succeed: close"
+      - text: "if the probes go well: close"
         events: [breaker.closed]
       - text: "otherwise open again"
         events: [breaker.opened]

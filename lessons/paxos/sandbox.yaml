@@ -205,7 +205,13 @@ rules:
         values: "{value}"
         flaws: [disjoint-quorums]
       - text: ignore late or repeated replies
-        events: [paxos.accept_ignored, paxos.vote_known, paxos.promise_ignored, paxos.nack_ignored]
+        events: [paxos.accept_ignored, paxos.vote_known]
+        values: "from {acceptor}"
+  - title: Proposer receives a late reply
+    reason: A reply about a finished phase or an abandoned ballot changes nothing.
+    lines:
+      - text: ignore it
+        events: [paxos.promise_ignored, paxos.nack_ignored]
         values: "from {acceptor}"
   - title: Multi-Paxos leader
     code: paxos/proposer#lead

@@ -221,7 +221,7 @@ rules:
         values: ["{server}", "{found} of {replicas}"]
   - title: A server joins
     code: ring/change#add-server
-    reason: On a ring, a new server takes over only the arcs that end at its points.
+    reason: On a plain ring, a new server takes over only the arcs that end at its points.
     lines:
       - text: "add it to the list of servers"
         events: [ring.server_added]
@@ -232,7 +232,7 @@ rules:
         values: "{server}"
   - title: A server leaves
     code: ring/change#remove-server
-    reason: On a ring, each of its arcs passes to the next server clockwise.
+    reason: On a plain ring, each of its arcs passes to the next server clockwise.
     lines:
       - text: "remove it from the list of servers"
         events: [ring.server_removed]

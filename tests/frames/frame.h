@@ -50,6 +50,7 @@ using Findings = std::vector<Finding>;
 // The narration, the rule and "Why?".
 void checkWords(const Frame& frame, Findings& findings);
 void checkRuleAgainstCode(const Frame& frame, Findings& findings);
+void checkRuleText(const Frame& frame, Findings& findings);
 // Totals, the places and names of objects, beats, the clock and answers.
 void checkPicture(const Frame& frame, Findings& findings);
 
@@ -57,6 +58,7 @@ inline Findings checkFrame(const Frame& frame) {
     Findings findings;
     checkWords(frame, findings);
     checkRuleAgainstCode(frame, findings);
+    checkRuleText(frame, findings);
     checkPicture(frame, findings);
     return findings;
 }

@@ -129,6 +129,29 @@ TEST(PlantedFaults, TheTripRuleIsShownForAFailedProbe) {
     EXPECT_THAT(findings.front().text, ::testing::HasSubstr("Breaker is half-open"));
 }
 
+// The findings about the Rules panel's words, once each highlighted rule is changed.
+Findings ruleTextFindings(const std::string& script,
+                          const std::function<void(session::RuleView&)>& change) {
+    Findings findings;
+    scriptSource("rule", script, 15).watch([&](Frame frame) {
+        change(frame.rule);
+        checkRuleText(frame, findings);
+    });
+    return findings;
+}
+
+TEST(PlantedFaults, TheRulesPanelNamesAnotherMessageOrWinnerOrTime) {
+    EXPECT_FALSE(ruleTextFindings(firstScenario("paxos"), [](session::RuleView& rule) {
+                     rule.title = "Any server receives Accepted(b, v)";
+                 }).empty());
+    EXPECT_FALSE(ruleTextFindings(firstScenario("balance"), [](session::RuleView& rule) {
+                     rule.lines = {{"fewest open", false, true, "a = 3, c = 2 → a"}};
+                 }).empty());
+    EXPECT_FALSE(ruleTextFindings(firstScenario("raft"), [](session::RuleView& rule) {
+                     rule.heading = "S1 is running this rule";
+                 }).empty());
+}
+
 TEST(PlantedFaults, WhyIsOfferedWithoutACause) {
     EXPECT_THAT(failuresWith(firstScenario("raft"), [](Frame& frame) { frame.offersWhy = true; }),
                 Contains(Check::cause));

@@ -158,6 +158,43 @@ TEST(ReportedWords, TheRateThatTrippedABreakerStaysWhileItIsOpen) {
     EXPECT_THAT(rates, SizeIs(1));
 }
 
+TEST(ReportedWords, ASettledTallyCountsLaterAcks) {
+    const std::string script = "topic raft\nservers 3\ntimeout S1\nsettle\nrequest S1 x=1\nsettle";
+    EXPECT_THAT(lastScreenOf(script), HasSubstr("3 of 3 acks: committed"));
+}
+
+TEST(ReportedWords, AJointCommitShowsBothMajorities) {
+    const std::string script = R"(topic raft
+servers 3
+membership joint
+given S1 role=leader term=2 log=1,2 commit=2
+given S2 term=2 log=1,2 commit=2
+given S3 term=2 log=1,2 commit=2
+add S4 without=S1
+run until S1.commit = 3)";
+    EXPECT_THAT(lastScreenOf(script), AllOf(HasSubstr("of 3 old"), HasSubstr("of 3 new")));
+}
+
+TEST(ReportedWords, ABrokenHealthCheckIsNotMarkedAsPassed) {
+    std::set<std::string> verdicts;
+    scriptSource("check", "topic balance\nservers a b\nhealth-check 1 s\ngiven b broken-check=yes",
+                 8)
+        .watch([&](const Frame& frame) {
+            for (const drawing::Mark& mark : frame.figure.marks)
+                if (mark.id.kind() == "check") verdicts.insert(mark.description.text);
+        });
+    EXPECT_THAT(verdicts,
+                ::testing::ElementsAre("a passed its health check.", "b failed its health check."));
+}
+
+TEST(ReportedWords, TheBreakersRulesFollowItsSettings) {
+    EXPECT_THAT(lastScreenOf("topic breaker\nclient-errors failure\nbad-request"),
+                AllOf(HasSubstr("HTTP 400: record a failure"), Not(HasSubstr("HTTP 400: ignore"))));
+    EXPECT_THAT(lastScreenOf("topic breaker\ntrip count-window 2\nminimum-calls 2\nprobes "
+                             "2\nfail\nfail\nhalf-open\nslow"),
+                HasSubstr("fail or are slow"));
+}
+
 TEST(ReportedWords, AHealedNetworkPromisesNothingAboutAServerThatIsDown) {
     EXPECT_THAT(lastScreenOf("topic raft\nservers 3\ncrash S3\npartition S1 | S2 S3\nheal"),
                 AllOf(HasSubstr("healed"), Not(HasSubstr("reach"))));

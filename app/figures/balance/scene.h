@@ -75,6 +75,7 @@ struct Scene : StepOf<core::World> {
     // At full speed, tokens pass beneath the clients and the load balancer.
     Layer hubLayer() const { return isFullSpeed() ? Layer::labels : Layer::nodes; }
     bool works(ServerId id) const { return after.up(id) && !after.server(id).hangs; }
+    bool passesCheck(ServerId id) const { return works(id) && !after.server(id).hasBrokenCheck; }
     Ink ink(ServerId id) const {
         return size() > maxServerRows ? Ink::request : Ink::series(id.index);
     }

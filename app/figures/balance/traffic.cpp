@@ -424,7 +424,7 @@ private:
         flow_.move(step, {look, {balancer_}, door, phase, way});
         std::reverse(way.begin(), way.end());
         const bool answers = scene_.works(id);
-        look.badge = answers ? TokenLook::Badge::check : TokenLook::Badge::cross;
+        look.badge = scene_.passesCheck(id) ? TokenLook::Badge::check : TokenLook::Badge::cross;
         look.reveals = "state.SERVER";
         if (!answers) way.clear();
         flow_.move(step, {look, door, answers ? TokenFlow::Spot{balancer_} : door,

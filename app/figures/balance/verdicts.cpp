@@ -18,8 +18,10 @@ void addVerdicts(Figure& figure, const Scene& scene, const Layout& layout) {
     for (std::size_t i = 0; probes.seconds > 0 && scene.age >= 2 * probes.end() && i < scene.size();
          ++i) {
         const ServerId id = serverAt(i);
-        add({"check", scene.name(id)}, id, scene.works(id),
-            scene.label(id) + (scene.works(id) ? " passed" : " failed") + " its health check.");
+        const ItemId check{"check", scene.name(id)};
+        const bool passes = scene.passesCheck(id);
+        add(check, id, passes,
+            scene.label(id) + (passes ? " passed" : " failed") + " its health check.");
     }
     const std::vector<Hop>& hops = scene.plan.hops;
     for (std::size_t i = 1; i < hops.size(); ++i) {

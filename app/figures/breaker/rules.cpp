@@ -33,13 +33,23 @@ std::string tripRule(const core::Rules& rules) {
                        tripLabel(rules), text::count(core::callsNeeded(rules), "call"));
 }
 
-std::string probeRule(const core::Rules& rules) {
+// A rule about rates also counts slow calls, which a script can make with any settings.
+bool countsSlowCalls(const Scene& scene) {
+    const core::Rules& rules = scene.world.rules;
+    if (scene.countsInARow()) return false;
+    for (std::size_t entry = scene.log.first(); entry < scene.log.end(); ++entry)
+        if (scene.log[entry].kind == Kind::slow) return true;
+    return rules.slowCall < core::Rules().slowCall || rules.slowRate < core::Rules().slowRate;
+}
+
+std::string probeRule(const Scene& scene) {
+    const core::Rules& rules = scene.world.rules;
     const std::uint32_t needed = core::probesNeeded(rules);
-    if (needed == 1) return "Closes if a probe succeeds.";
-    if (rules.trip == core::Trip::consecutive)
-        return fmt::format("Closes if {} probes succeed.", needed);
-    if (rules.slowCall < core::Rules().slowCall)
-        return fmt::format("Closes if few of {} probes fail or are slow.", needed);
+    const bool countsSlow = countsSlowCalls(scene);
+    if (needed == 1)
+        return countsSlow ? "Closes if a probe succeeds quickly." : "Closes if a probe succeeds.";
+    if (scene.countsInARow()) return fmt::format("Closes if {} probes succeed.", needed);
+    if (countsSlow) return fmt::format("Closes if few of {} probes fail or are slow.", needed);
     return fmt::format("Closes if under {} of {} probes fail.", percentText(rules.failureRate),
                        needed);
 }
@@ -229,7 +239,7 @@ Phrase nextRuleOf(const Scene& scene, std::size_t guard) {
     switch (reading.state) {
         case State::closed: return revealing("dial.trip", tripRule(scene.world.rules));
         case State::open: return revealing("until", waitRule(scene, scene.breakers[guard]));
-        case State::halfOpen: return revealing("dial.trip", probeRule(scene.world.rules));
+        case State::halfOpen: return revealing("dial.trip", probeRule(scene));
         case State::forcedOpen: return "Rejects all calls until it is reset.";
         case State::disabled: return "Lets all calls through.";
     }

@@ -25,6 +25,8 @@ struct Decision {
     Step step = 0;
     lockstep::Time time{};
     bool isFlawed = false;
+    // Committing a joint configuration replaces it in the same step.
+    std::optional<protocol::Configuration> joint = {};
 };
 
 // What a server's last steps tell that its state does not.
@@ -33,7 +35,8 @@ struct RecentCounting {
     std::optional<Decision> decision = {};
 };
 
-void noteEvent(const Event& event, Step step, lockstep::Time time, RecentCounting& recent) {
+void noteEvent(const Event& event, Step step, lockstep::Time time, const protocol::World& before,
+               RecentCounting& recent) {
     const auto& kinds = protocol::events;
     const bool isAck = event.kind == &kinds.replicated;
     if (isAck || event.kind == &kinds.voteCounted || event.kind == &kinds.preVoteCounted) {
@@ -50,6 +53,9 @@ void noteEvent(const Event& event, Step step, lockstep::Time time, RecentCountin
                        step,
                        time,
                        event.sentence.flaw.has_value()};
+    if (event.where.index >= before.servers.size()) return;
+    const protocol::Configuration& earlier = before.servers[event.where.index].configuration;
+    if (earlier.joint()) recent.decision->joint = earlier;
 }
 
 class QuorumReader {
@@ -61,10 +67,11 @@ public:
         if (!moment.history || moment.step == 0) return;
         moment.history->visitSteps(
             moment.step > maxRecentSteps ? moment.step - maxRecentSteps : 1, moment.step,
-            [&](Step step, const AnyWorld&, const AnyWorld& after, const Events& events) {
+            [&](Step step, const AnyWorld& before, const AnyWorld& after, const Events& events) {
                 for (const Event& event : events)
                     if (event.atServer)
-                        noteEvent(event, step, after.now(), recent_[event.where.index]);
+                        noteEvent(event, step, after.now(), before.as<protocol::World>(),
+                                  recent_[event.where.index]);
             });
     }
 
@@ -119,7 +126,12 @@ private:
         }
         const auto& decision = recent_[server.id.index].decision;
         if (!decision || moment_.time - decision->time > settledTime) return std::nullopt;
-        return decided(server, *decision);
+        Decision settled = *decision;
+        if (settled.counted == Counted::copies) {
+            for (const ServerId id : copiesKnownTo(server, settled.index))
+                settled.members.insert(id);
+        }
+        return decided(server, settled);
     }
 
     std::optional<Quorum> decided(const protocol::Server& server, const Decision& decision) const {
@@ -159,7 +171,8 @@ private:
     void describeCounts(Quorum& quorum, const protocol::Server& server, const Decision& decision,
                         const char* verdict) const {
         const bool isCopies = decision.counted == Counted::copies;
-        const bool isJoint = server.configuration.joint();
+        const protocol::Configuration configuration = decision.joint.value_or(server.configuration);
+        const bool isJoint = configuration.joint();
         const std::string name = world_.setup->label(server.id);
         const auto leads = [&](const protocol::Server& one) {
             return lookOf(world_, one.id) == Look::leader;
@@ -191,8 +204,8 @@ private:
             quorum.brief += revealing(votesFact, quorum.brief.empty() ? count : ", " + count);
             quorum.description += revealing(votesFact, ", " + count + (isJoint ? ' ' + which : ""));
         };
-        if (isJoint) addCount(server.configuration.old(), "old");
-        addCount(server.configuration.members(), isJoint ? "new" : noun);
+        if (isJoint) addCount(configuration.old(), "old");
+        addCount(configuration.members(), isJoint ? "new" : noun);
         quorum.description += '.';
     }
 

@@ -164,7 +164,9 @@ ValueTable lastChangeTable(const Scene& scene) {
         share += ", expected " + text::percent(static_cast<double>(change.expectedShare.part) /
                                                static_cast<double>(change.expectedShare.whole));
     std::string count = text::grouped(change.moved.size());
-    if (scene.summary->movedArcCount > 0 && !change.moved.empty() && !scene.view.isFrame)
+    if (scene.summary->movedArcCount > 0 && !change.moved.empty() && !scene.view.isFrame &&
+        scene.world.dials.scheme != Scheme::bounded &&
+        scene.summary->movedArcCount <= change.moved.size())
         count += ", on " + counted(scene.summary->movedArcCount, "arc");
     ValueTable table{{{"moved", "Keys moved", revealing("moved", count)},
                       {{"moved", "scheme"},

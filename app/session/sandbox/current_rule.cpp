@@ -33,12 +33,15 @@ RuleView viewOfRule(const Simulation& simulation, std::size_t index,
     return view;
 }
 
-std::vector<ActiveLine> linesOfHeadline(const Simulation& simulation) {
+Narration toldBy(const Playback& playback) {
+    const Narration told = playback.narration({}, false);
+    return told.later && playback.isStepping() ? *told.later : told;
+}
+
+std::vector<ActiveLine> linesOfHeadline(const Simulation& simulation, const Narration& told) {
     const Timeline& timeline = simulation.run.timeline();
     const lesson::Sandbox& content = simulation.sandbox.content();
     if (hidesActiveRule(simulation)) return {};
-    Narration told = simulation.playback.narration({}, false);
-    if (told.later && simulation.playback.isStepping()) told = Narration(*told.later);
     const Events& events = told.events ? *told.events : timeline.events();
     // The picture has not shown any event yet.
     if (!told.event) return {};
@@ -59,7 +62,9 @@ std::string reasonOfRule(const lesson::Sandbox::Rule& rule, const TopicInfo& top
 RuleView currentRule(const Simulation& simulation, std::size_t previous) {
     const Timeline& timeline = simulation.run.timeline();
     const auto& rules = simulation.sandbox.content().rules;
-    std::vector<ActiveLine> active = linesOfHeadline(simulation);
+    const Narration told = toldBy(simulation.playback);
+    const bool isCurrent = told.step == timeline.step();
+    std::vector<ActiveLine> active = linesOfHeadline(simulation, told);
     std::size_t index = previous;
     if (!active.empty()) {
         active.resize(1);
@@ -85,7 +90,9 @@ RuleView currentRule(const Simulation& simulation, std::size_t previous) {
     if (active.empty()) {
         view.heading = timeline.step() == 0 ? "No rule has run yet" : "Waiting for the next rule";
     } else if (active.front().isBroken) {
-        view.heading = "This step breaks the rule";
+        view.heading = isCurrent ? "This step breaks the rule" : "An earlier step broke this rule";
+    } else if (!isCurrent && !active.front().actor.empty()) {
+        view.heading = text::message("{node} ran this rule", {{"node", active.front().actor}});
     }
     return view;
 }

@@ -152,8 +152,8 @@ Pick pickWeightedLeastConnections(Pool& pool) {
     const std::uint16_t winner = many ? amongTied(pool, *best, least) : *best;
     return Choice{
         {winner},
-        "Request {request} goes to {server} because no server has fewer open "
-        "requests per unit of weight. Open requests before this "
+        "Request {request} goes to {server} because no available server has "
+        "fewer open requests per unit of weight. Open requests before this "
         "pick: {scores}."};
 }
 // [weighted-least-connections]

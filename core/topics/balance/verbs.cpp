@@ -258,8 +258,8 @@ const std::vector<DeclaredVerb<World>> verbsOfServers{
      [](World& world, const Action& action, const Playing& playing) {
          world.server(action.a).hangs = true;
          say(playing, events.hung,
-             world.up(action.a) ? "{server} hangs. It still accepts requests "
-                                  "but never responds."
+             world.up(action.a) ? "{server} hangs. It still accepts new "
+                                  "requests, but never responds to them."
                                 : "{server} is set to hang. It has crashed, so "
                                   "it accepts no requests for now.",
              action.a);

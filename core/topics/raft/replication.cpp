@@ -238,8 +238,8 @@ void heartbeat(Server& node, Outbox& out) {
         out.restart(node.electionTimer, out.electionTimeout());
     }
     out.say(events.heartbeatSent,
-            "{server} sends its followers a heartbeat, along with any log "
-            "entries that they are still missing [§5.2].",
+            "{server} sends its followers a heartbeat, which can also carry "
+            "log entries [§5.2].",
             node.id);
     for (ServerId other : followersOf(node))
         sendAppend(node, other, out);

@@ -91,8 +91,8 @@ void reportRead(const World& world, ServerIndex owner, const Playing& playing) {
             world.lookedUp, nameOf(world, owner));
     } else {
         say(playing, events.missed,
-            "Another client does not find {key} on {server}. It is stored on "
-            "{servers}.",
+            "Another client does not find {key} on its owner, {server}. It is "
+            "stored on {servers}.",
             world.lookedUp, nameOf(world, owner),
             phrase(world, writeHolders(world)));
     }
