@@ -84,6 +84,7 @@ constexpr Rewrite labelRewrites[] = {
     {"the ~ that ~s *", "which $1 will $2 $3"},
     {"the ~ that ~ ~s", "which $1 will $2 $3"},
     {"the ~ whose ~ * has *", "whose $2 will $3 have $4"},
+    {"the ~ whose ~ ~ ~s", "whose $2 will $3 $4"},
     {"the ~ whose ~ is *", "whose $2 will be $3"},
     {"the ~ that ~ knows *", "which $1 will $2 know $3"},
     {"the value that a read * returns", "which value will a read $1 return"},

@@ -201,6 +201,8 @@ rules:
       - text: "else: forward it to the next hop"
         events: [chord.forwarded]
         values: "to {next}"
+      - text: "a finger is looked up the same way"
+        events: [chord.finger_hop]
   - title: Closest preceding node
     code: chord/lookup#closest-preceding
     when: dial.routing = fingers
@@ -272,7 +274,7 @@ rules:
         events: [chord.fixing_finger]
         values: "{start}"
       - text: "look up start"
-        events: [chord.finger_hop, chord.all_fixing_fingers]
+        events: [chord.all_fixing_fingers]
       - text: "finger[i] = the result"
         events: [chord.finger_fixed, chord.finger_kept]
         values: "finger {finger} = {target}"

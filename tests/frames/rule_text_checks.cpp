@@ -7,12 +7,19 @@
 #include <cstdlib>
 
 #include "frames/frame.h"
+#include "lesson/sandbox.h"
 
 namespace lockstep::frames {
 namespace {
 
 bool mentions(const std::string& text, std::string_view words) {
     return text.find(words) != std::string::npos;
+}
+
+bool namesMessage(std::string title, const std::string& kind) {
+    for (char& letter : title)
+        letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+    return mentions(title, "receives " + kind + '(') || title.ends_with("receives a " + kind);
 }
 
 // "Any server receives Accepted(b, v)" must not be lit by the arrival of a Promise.
@@ -25,13 +32,13 @@ void checkReceivedMessage(const Frame& frame, Findings& findings) {
     frame.run->before().visitMessages([&](const MessageView& message) {
         if (message.id == event->cause) arrived = message.kind;
     });
-    std::string title = frame.rule.title;
-    for (char& letter : title)
-        letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+    const auto& rules = lesson::builtInSandbox(frame.run->topic().info().id).rules;
+    const auto isForIt = [&](const auto& rule) { return namesMessage(rule.title, arrived); };
+    if (namesMessage(frame.rule.title, arrived) ||
+        std::none_of(rules.begin(), rules.end(), isForIt))
+        return;
     for (const std::string& kind : frame.run->topic().info().messageKinds) {
-        const bool isNamed =
-            mentions(title, "receives " + kind + '(') || title.ends_with("receives a " + kind);
-        if (isNamed && !arrived.empty() && kind != arrived)
+        if (namesMessage(frame.rule.title, kind))
             findings.push_back({Check::rule, fmt::format("“{}” is lit by a message of kind {}",
                                                          frame.rule.title, arrived)});
     }

@@ -38,6 +38,7 @@ void sayBackoff(const World& world, const Call& call, Answer answer,
              "together do not retry together."},
             call.number, delay, call.attempts + 1);
     } else {
+        // rule: retry/policy#backoff
         say(playing, events.backsOff,
             "Call {call} backs off for {delay} before attempt {next}.",
             call.number, delay, call.attempts + 1);
