@@ -61,30 +61,6 @@ void growToFit(std::vector<figures::Placement>& shared, const figures::Panel& pa
     }
 }
 
-GridNeeds withSmallerMinimums(GridNeeds needs, Size share) {
-    for (std::vector<figures::Placement>& alternatives : needs.panels) {
-        for (figures::Placement& placement : alternatives) {
-            placement.minimum.width *= share.width;
-            placement.minimum.height *= share.height;
-        }
-    }
-    return needs;
-}
-
-// The legible ones come first, from the roomiest on, and then the others by the size of their text.
-std::vector<FrameGrid> tighterGrids(const GridNeeds& needs, const GridLimits& limits) {
-    constexpr Size shares[] = {{0.9, 1},    {1, 0.85},  {0.9, 0.85}, {0.8, 1},    {1, 0.7},
-                               {0.8, 0.85}, {0.7, 1},   {0.8, 0.7},  {0.7, 0.85}, {0.7, 0.7},
-                               {0.6, 0.85}, {0.6, 0.7}, {0.5, 0.85}, {0.5, 0.7},  {0.5, 0.55}};
-    std::vector<FrameGrid> grids;
-    for (const Size share : shares)
-        grids.push_back(chooseGrid(withSmallerMinimums(needs, share), limits));
-    std::stable_sort(grids.begin(), grids.end(), [&](const FrameGrid& one, const FrameGrid& other) {
-        return std::min(one.scale, limits.minScale) > std::min(other.scale, limits.minScale);
-    });
-    return grids;
-}
-
 std::vector<drawing::Part> gutterParts(const figures::Panel& panel) {
     Figure sample;
     if (panel.frame.drawGutter) {
@@ -155,7 +131,13 @@ public:
             grid_ = grid;
             calloutsFit_ = true;
             Composition tight = draw(false);
-            if (calloutsFit_ && !isCrowded(tight, roomy)) return tight;
+            // What reaches beyond the page would shrink the text again.
+            const Rect painted = paintedBy(tight.figure);
+            const double fit = std::min(limits_.space.width / painted.width,
+                                        limits_.space.height / painted.height);
+            const bool gains =
+                grid.scale >= limits_.minScale || fit >= roomyGrid.scale * worthwhileGain;
+            if (calloutsFit_ && gains && !isCrowded(tight, roomy)) return tight;
         }
         grid_ = roomyGrid;
         calloutsFit_ = fitted;

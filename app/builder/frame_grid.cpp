@@ -162,6 +162,16 @@ private:
     double bestScore_ = 0;
 };
 
+GridNeeds withSmallerMinimums(GridNeeds needs, Size share) {
+    for (std::vector<figures::Placement>& alternatives : needs.panels) {
+        for (figures::Placement& placement : alternatives) {
+            placement.minimum.width *= share.width;
+            placement.minimum.height *= share.height;
+        }
+    }
+    return needs;
+}
+
 }  // namespace
 
 Rect FrameGrid::areaOf(std::size_t frame) const {
@@ -187,6 +197,19 @@ FrameGrid chooseGrid(const GridNeeds& needs, const GridLimits& limits) {
         search.tryScale(scale);
     }
     return search.best();
+}
+
+std::vector<FrameGrid> tighterGrids(const GridNeeds& needs, const GridLimits& limits) {
+    constexpr Size shares[] = {{0.9, 1},    {1, 0.85},  {0.9, 0.85}, {0.8, 1},    {1, 0.7},
+                               {0.8, 0.85}, {0.7, 1},   {0.8, 0.7},  {0.7, 0.85}, {0.7, 0.7},
+                               {0.6, 0.85}, {0.6, 0.7}, {0.5, 0.85}, {0.5, 0.7},  {0.5, 0.55}};
+    std::vector<FrameGrid> grids;
+    for (const Size share : shares)
+        grids.push_back(chooseGrid(withSmallerMinimums(needs, share), limits));
+    std::stable_sort(grids.begin(), grids.end(), [&](const FrameGrid& one, const FrameGrid& other) {
+        return std::min(one.scale, limits.minScale) > std::min(other.scale, limits.minScale);
+    });
+    return grids;
 }
 
 }  // namespace lockstep::builder

@@ -42,4 +42,8 @@ struct FrameGrid {
 
 FrameGrid chooseGrid(const GridNeeds& needs, const GridLimits& limits);
 
+// Grids that give the panels less than their minimum sizes. The legible ones come first, from the
+// roomiest on, and then the others by the size of their text.
+std::vector<FrameGrid> tighterGrids(const GridNeeds& needs, const GridLimits& limits);
+
 }  // namespace lockstep::builder

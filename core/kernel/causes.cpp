@@ -59,11 +59,13 @@ bool isAmong(const Event& event, const std::vector<std::string>& ids) {
     return std::find(ids.begin(), ids.end(), event.kind->id) != ids.end();
 }
 
+// A duration identifies nothing, so two fields named "time" may differ.
 bool agreesOnDeclaredFields(const Event& one, const Event& other) {
     for (std::size_t i = 0; i < one.kind->fieldCount; ++i) {
         const std::string_view name = one.kind->fields[i].name;
         for (std::size_t j = 0; j < other.kind->fieldCount; ++j) {
             if (name == other.kind->fields[j].name &&
+                one.field(name).kind != Field::Kind::duration &&
                 one.field(name) != other.field(name))
                 return false;
         }

@@ -295,11 +295,11 @@ rules:
       - text: "  least connections: fewest open"
         events: [balance.picked]
         values: ["{scores} → {server}", "request {request} → {server}"]
-        when: dial.policy = least-connections
+        when: dial.policy = least-connections and dial.slow-start = none
       - text: "  weighted: lowest open / weight"
         events: [balance.picked]
         values: "request {request} → {server}"
-        when: dial.policy = weighted-least-connections
+        when: dial.policy = weighted-least-connections or (dial.policy = least-connections and dial.slow-start != none)
       - text: "  two choices: less busy of 2 random"
         events: [balance.picked]
         values: ["{scores} → {server}", "request {request} → {server}"]
@@ -419,8 +419,8 @@ sentences:
   - {events: balance.hung, if: "state.{server} != well"}
   - {events: balance.weight, if: "weight.{server} = {weight}"}
 causes:
-  - {events: balance.disabled, after: [balance.failed, balance.timed_out], count: fails}
-  - {events: balance.ejected, after: [balance.failed, balance.timed_out], count: failures}
+  - {events: balance.disabled, after: [balance.failed, balance.timed_out, balance.dropped], count: fails}
+  - {events: balance.ejected, after: [balance.failed, balance.timed_out, balance.dropped], count: failures}
   - {events: [balance.failed, balance.timed_out, balance.found_down, balance.failed_with_server], after: [server.crashed, balance.hung], since: server.restarted}
   - {events: balance.found_up, after: [server.restarted, balance.found_down]}
   - {events: balance.came_back, after: balance.ejected}

@@ -187,6 +187,9 @@ rules:
     code: paxos/proposer#abandon
     reason: A random delay gives the competing proposer time to finish.
     lines:
+      - text: "if ballot b is over: ignore it"
+        events: [paxos.nack_ignored]
+        values: "from {acceptor}"
       - text: abandon ballot b
         events: [paxos.abandoned]
         values: "{ballot} < {promised}"
@@ -207,11 +210,11 @@ rules:
       - text: ignore late or repeated replies
         events: [paxos.accept_ignored, paxos.vote_known]
         values: "from {acceptor}"
-  - title: Proposer receives a late reply
+  - title: Proposer receives a late Promise
     reason: A reply about a finished phase or an abandoned ballot changes nothing.
     lines:
       - text: ignore it
-        events: [paxos.promise_ignored, paxos.nack_ignored]
+        events: [paxos.promise_ignored]
         values: "from {acceptor}"
   - title: Multi-Paxos leader
     code: paxos/proposer#lead

@@ -37,11 +37,11 @@ bool isAt(const Figure& figure, const std::string& token, const std::string& sta
     return contains(boundsOf(markOf(figure, station)), markOf(figure, token).place);
 }
 
-TEST(Stations, AFinishedJobIsCountedWhenItLandsAndThenIsGone) {
+TEST(Stations, AFinishedJobIsCountedAtOnceAndIsGoneWhenItLands) {
     const std::string script = "topic scale\njob\nstep";
     const Figure halfway = during(script, 0.5);
     EXPECT_GT(markOf(halfway, "job/1").place.x, markOf(halfway, "worker/1").place.x);
-    EXPECT_THAT(markOf(halfway, "done").description.text, HasSubstr("0 jobs"));
+    EXPECT_THAT(markOf(halfway, "done").description.text, HasSubstr("1 job"));
     const Figure end = during(script, 1.01);
     EXPECT_FALSE(findMark(end, "job/1"));
     EXPECT_THAT(markOf(end, "done").description.text, HasSubstr("1 job"));

@@ -29,7 +29,8 @@ TEST_F(SidePanelModel, TheRuleFollowsTheHeadlineInPlaybackAndEachStepOtherwise) 
     while (run.timeline().find("raft.reply_heard", 1) == 0)
         simulation.playback.advance(0.1);
     simulation.playback.pause();
-    EXPECT_EQ(session::currentRule(simulation), elected);
+    EXPECT_EQ(session::currentRule(simulation).lines, elected.lines);
+    EXPECT_EQ(session::currentRule(simulation).heading, "S3 ran this rule");
     run.step();
     EXPECT_NE(session::currentRule(simulation).title, elected.title);
 }

@@ -141,7 +141,15 @@ TEST_F(Shell, NextMilestoneFastForwardsToWhereItWouldJump) {
     EXPECT_TRUE(hasPlayed);
 }
 
+TEST_F(Shell, WithReducedMotionTheCaptionTellsAPickAtOnceAsThePictureDoes) {
+    window->look().setReducedMotion(true);
+    window->startTopic(*catalog.find("balance"), false);
+    type(']');
+    EXPECT_TRUE(workspace().narration().what().startsWith(u"Request 1 goes"_s));
+}
+
 TEST_F(Shell, WithoutMilestonesTheButtonGoesFromPickToPick) {
+    window->look().setReducedMotion(false);
     window->startTopic(*catalog.find("balance"), false);
     for (int request = 1; request <= 8; ++request) {
         type(']');

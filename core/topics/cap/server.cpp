@@ -48,6 +48,7 @@ const Versions* versionsFor(World& world, ServerId self, const Read& read) {
 void sayStored(const World& world, const Write& write, ServerId client,
                bool changed, Outbox& out) {
     if (write.copy != out.self()) {
+        // rule: cap/server#hand-over
         out.say(world.isReplica(out.self()) ? events.stored : events.hintStored,
                 "{server} stores {row} as a hint for {other}. {client} cannot "
                 "reach {other}, so {server} will hand off the write later.",
