@@ -126,17 +126,19 @@ public:
         constexpr double worthwhileGain = 1.1;
         const FrameGrid roomyGrid = grid_;
         const bool fitted = calloutsFit_;
+        // Callouts shrink in a narrow frame, and so does everything if the page overflows.
+        const auto pointsOf = [&](const Composition& layout, const FrameGrid& grid) {
+            const Rect painted = paintedBy(layout.figure);
+            return smallestPointsIn(layout.figure, unscaledPoints) *
+                   std::min({grid.scale, limits_.space.width / painted.width,
+                             limits_.space.height / painted.height});
+        };
         for (const FrameGrid& grid : tighterGrids(needs_, limits_)) {
             if (grid.scale < std::min(limits_.minScale, roomyGrid.scale * worthwhileGain)) break;
             grid_ = grid;
             calloutsFit_ = true;
             Composition tight = draw(false);
-            // What reaches beyond the page would shrink the text again.
-            const Rect painted = paintedBy(tight.figure);
-            const double fit = std::min(limits_.space.width / painted.width,
-                                        limits_.space.height / painted.height);
-            const bool gains =
-                grid.scale >= limits_.minScale || fit >= roomyGrid.scale * worthwhileGain;
+            const bool gains = pointsOf(tight, grid) >= pointsOf(roomy, roomyGrid);
             if (calloutsFit_ && gains && !isCrowded(tight, roomy)) return tight;
         }
         grid_ = roomyGrid;
