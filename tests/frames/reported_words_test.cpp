@@ -135,6 +135,15 @@ deliver prepare P2->A3
                 AllOf(HasSubstr("A3"), Not(HasSubstr("1 of the 2"))));
 }
 
+TEST(ReportedWords, APhaseIsNotCalledSentBeforeItsMessagesLeave) {
+    std::set<std::string> held;
+    scriptSource("phases", "topic paxos\npropose P1 x", 3).watch([&](const Frame& frame) {
+        if (frame.run->step() == 1 && frame.view.state.instant.isBeforeSending)
+            held.insert(wordsOf(frame));
+    });
+    EXPECT_THAT(held, AllOf(somewhere("|Send 1.P1|"), nowhere("|Sent")));
+}
+
 TEST(ReportedWords, ADependencyThatHasNeverRespondedIsNotCalledHealthy) {
     EXPECT_THAT(lastScreenOf("topic breaker\nbreaker off\nthreads 3\ntimeout 500 ms"),
                 AllOf(HasSubstr("|up|"), Not(HasSubstr("healthy"))));

@@ -48,15 +48,17 @@ PhaseStep stepOf(const protocol::World& world, const Attempt& attempt, Rung rung
     const Progress sent =
         requestProgress(world, attempt, isPhaseOne ? Rung::promise : Rung::accepted);
     const std::string ballot = ballotLabel(world, attempt.ballot);
+    // The active step may be held before its messages leave.
+    const std::string verb = sent == Progress::active ? "Send" : "Sent";
     if (isPhaseOne)
         return {sent,
-                {world.dials.multi ? "Sent for all slots" : "Sent " + ballot, "Sent " + ballot,
-                 "Sent"}};
+                {world.dials.multi ? verb + " for all slots" : verb + ' ' + ballot,
+                 verb + ' ' + ballot, verb}};
     const std::string value = valueWords(world, attempt.value);
     return {sent,
-            {"Sent" + revealing(valueFact, attempt.slot == 0 ? " with value " + value
-                                                             : ' ' + value + " in " + ballot),
-             "Sent" + revealing(valueFact, ' ' + value), revealing(valueFact, value)}};
+            {verb + revealing(valueFact, attempt.slot == 0 ? " with value " + value
+                                                           : ' ' + value + " in " + ballot),
+             verb + revealing(valueFact, ' ' + value), revealing(valueFact, value)}};
 }
 
 Table emptyPhaseTable(const protocol::World& world) {
