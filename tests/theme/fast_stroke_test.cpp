@@ -15,10 +15,10 @@ std::vector<QPainterPath> samplePaths() {
     std::vector<QPainterPath> paths(5);
     paths[0].addEllipse({50, 50}, 33.3, 33.3);
     paths[1].addRoundedRect(10.5, 20, 70, 31.2, 8, 8);
-    paths[2].addPolygon(QPolygonF({{-40, -7}, {90, 61}, {12, 61}, {12, 4000}}));
+    paths[2].addPolygon(QList<QPointF>{{-40, -7}, {90, 61}, {12, 61}, {12, 4000}});
     paths[3].moveTo(5, 90);
     paths[3].cubicTo(150, -40, -50, -40, 95, 90);
-    paths[4].addPolygon(QPolygonF({{3, 40}, {97, 41}}));
+    paths[4].addPolygon(QList<QPointF>{{3, 40}, {97, 41}});
     return paths;
 }
 

@@ -105,6 +105,25 @@ test('a log is edited in place, and the draft survives a reload', async ({ page 
     await expect(page).not.toHaveURL(/setup$/);
 });
 
+test('two tabs keep each other’s drafts', async ({ page, context }) => {
+    const other = await context.newPage();
+    for (const tab of [page, other]) {
+        await tab.goto(cluster());
+        await button(tab, 'Set up').click();
+    }
+    await item(page, 'entry/S1/1').click();
+    await expect(cell(page, 'S1/1')).toHaveText('1');
+    await item(other, 'entry/S2/1').click();
+    await expect(cell(other, 'S2/1')).toHaveText('1');
+
+    const next = await context.newPage();
+    await next.goto(cluster());
+    await button(next, 'Set up').click();
+    await expect(cell(next, 'S2/1')).toHaveText('1');
+    await chooseFrom(next, 'Start from an example', 'Previous draft');
+    await expect(cell(next, 'S1/1')).toHaveText('1');
+});
+
 test('"Can this happen?" rules a state out, or shows a run to it', async ({ page }) => {
     await page.goto(cluster() + '?setup');
     await item(page, 'entry/S1/1').click();

@@ -240,6 +240,11 @@ test('only a completed export reveals the answers of a lesson', async ({ page })
     await open();
     await accept();
     await download(page, 'pptx');
+    // Closing the dialog goes back in the history, which would cancel a reload.
+    await expect(page.getByRole('dialog')).toBeHidden();
+    await expect
+        .poll(() => page.evaluate(() => history.state as unknown))
+        .toMatchObject({ depth: 0 });
     await page.reload();
     await open();
     await expect(page.getByRole('img', { name: 'Preview' })).toBeVisible();
