@@ -78,7 +78,8 @@ TEST_F(SavedDrafts, OfEarlierReleasesSurviveANewDraft) {
 }
 
 TEST_F(SavedDrafts, AreNotOfferedIfTheyAreDamaged) {
-    for (const char* saved : {"nonsense", "topic paxos", "topic raft\ngiven S77 log=x\n"}) {
+    for (const char* saved : {"nonsense", "topic paxos", "topic raft\ngiven S77 log=x",
+                              "topic raft\ngiven S77 log=x\n"}) {
         putOnDisk(saved);
         Driver user("topic raft");
         open(user);

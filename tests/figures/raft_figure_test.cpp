@@ -187,7 +187,7 @@ TEST(RaftFigure, ASentenceOfTheCaptionTakesTwoLinesWhereItHasTo) {
     testing::RaftRun run(5);
     run.play({"timeout S2", "settle", "heartbeat S2"});
     const Figure figure = run.figure({560, 400}, true);
-    EXPECT_TRUE(words(mark(figure, "caption"), "what-2").ends_with("(§5.2)."));
+    EXPECT_TRUE(words(mark(figure, "caption"), "what-2").ends_with("entries (§5.2)."));
 }
 
 TEST(RaftFigure, ShowsWhatIsCommittedAndWhatALeaderKnows) {

@@ -11,4 +11,4 @@ add_executable(audit_frames main.cpp)
 target_link_libraries(audit_frames PRIVATE lockstep_frame_audit)
 
 lockstep_test(test_frames audit_test.cpp beats_test.cpp planted_faults_test.cpp
-  reported_words_test.cpp  LIBS lockstep_frame_audit)
+  reported_words_test.cpp LIBS lockstep_frame_audit)

@@ -29,8 +29,9 @@ TEST_F(SidePanelModel, TheRuleFollowsTheHeadlineInPlaybackAndEachStepOtherwise) 
     while (run.timeline().find("raft.reply_heard", 1) == 0)
         simulation.playback.advance(0.1);
     simulation.playback.pause();
-    EXPECT_EQ(session::currentRule(simulation).lines, elected.lines);
-    EXPECT_EQ(session::currentRule(simulation).heading, "S3 ran this rule");
+    session::RuleView afterward = elected;
+    afterward.heading = "S3 ran this rule";
+    EXPECT_EQ(session::currentRule(simulation), afterward);
     run.step();
     EXPECT_NE(session::currentRule(simulation).title, elected.title);
 }
