@@ -133,12 +133,13 @@ public:
                    std::min({grid.scale, limits_.space.width / painted.width,
                              limits_.space.height / painted.height});
         };
+        const double roomyPoints = pointsOf(roomy, roomyGrid);
         for (const FrameGrid& grid : tighterGrids(needs_, limits_)) {
             if (grid.scale < std::min(limits_.minScale, roomyGrid.scale * worthwhileGain)) break;
             grid_ = grid;
             calloutsFit_ = true;
             Composition tight = draw(false);
-            const bool gains = pointsOf(tight, grid) >= pointsOf(roomy, roomyGrid);
+            const bool gains = pointsOf(tight, grid) >= roomyPoints;
             if (calloutsFit_ && gains && !isCrowded(tight, roomy)) return tight;
         }
         grid_ = roomyGrid;

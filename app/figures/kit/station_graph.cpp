@@ -28,6 +28,7 @@ public:
 
     void draw(const Events& events) {
         if (!view_.isBlank) addStationTokens(flow_, graph_, layout_, view_);
+        counts_ = flow_.counts();
         if (!view_.isFrame && !view_.animation.isFullSpeed) findUsedWires(events);
         for (const StationGraph::Group& group : graph_.groups)
             addGroup(group);
@@ -110,7 +111,7 @@ private:
         const Station& station = *layout_.boxes[index].station;
         if (view_.isBlank && !station.isDown) return {"", Ink::follower};
         Note state = station.state;
-        if (station.count) state.text = station.count(flow_.counts()[index]);
+        if (station.count) state.text = station.count(counts_[index]);
         return state;
     }
 
@@ -292,6 +293,7 @@ private:
     Rect area_;
     StationLayout layout_;
     TokenFlow flow_;
+    std::vector<std::size_t> counts_;  // of the tokens at each station
     std::set<const StationLayout::Wire*> used_;
 };
 
