@@ -72,7 +72,7 @@ private:
     std::map<std::string, Sprite> sprites_;
     double spriteScale_ = 0;
     theme::GlyphCache glyphs_;
-    StillPicture still_;
+    StillPicture still_{glyphs_};
     bool tweening_ = false;
     bool isLong_ = false;  // the tween
     QElapsedTimer tweenClock_;

@@ -15,6 +15,9 @@ namespace lockstep::stage {
 
 class StillPicture {
 public:
+    // The cache must outlive this object.
+    explicit StillPicture(theme::GlyphCache& glyphs) : glyphs_(glyphs) {}
+
     void invalidate();
     // `area` is in the figure's coordinates.
     void invalidate(const drawing::Rect& area);
@@ -27,7 +30,7 @@ private:
     void paintArea(QPainter& painter, const QRect& area, const std::vector<Shown>& shown,
                    const theme::Theme& theme);
 
-    theme::GlyphCache glyphs_;
+    theme::GlyphCache& glyphs_;
     QPixmap picture_;
     QTransform place_;
     QRect viewport_;

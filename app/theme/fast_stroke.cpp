@@ -3,15 +3,15 @@
 
 #include <QImage>
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <vector>
+
+#include "theme/coverage.h"
 
 namespace lockstep::theme {
 namespace {
 
 constexpr int stripRows = 16;
-constexpr int coverageLevels = 64;
 
 // In device pixels, with y1() <= y2().
 std::vector<QLineF> segmentsOf(const QPainterPath& path, const QTransform& toPixels) {
@@ -30,30 +30,10 @@ std::vector<QLineF> segmentsOf(const QPainterPath& path, const QTransform& toPix
 
 double slopeOf(const QLineF& segment) { return segment.dy() > 0 ? segment.dx() / segment.dy() : 0; }
 
-struct PixelRange {
-    int begin = 0;
-    int end = 0;
-};
-
-PixelRange pixelsBetween(double from, double to, PixelRange limits) {
-    const auto limited = [&](double value) {
-        if (!(value > limits.begin)) return limits.begin;
-        return value < limits.end ? static_cast<int>(value) : limits.end;
-    };
-    return {limited(from), limited(to + 1)};
-}
-
 class StrokePainter {
 public:
-    StrokePainter(const QColor& color, double width) : reach_(std::max(width, 1.0) / 2 + 0.5) {
-        // A line that is thinner than a pixel is lighter instead.
-        const double alpha = color.alpha() * std::min(width, 1.0);
-        for (int level = 0; level <= coverageLevels; ++level) {
-            shades_.at(level) =
-                qPremultiply(qRgba(color.red(), color.green(), color.blue(),
-                                   static_cast<int>(std::lround(alpha * level / coverageLevels))));
-        }
-    }
+    StrokePainter(const QColor& color, double width)
+        : reach_(strokeReach(width)), shades_(color, width) {}
 
     // The painter has no transform, and `ratio` pixels to a unit.
     void paintStrip(QPainter& painter, double ratio, const std::vector<QLineF>& segments,
@@ -119,17 +99,15 @@ private:
                     distance <= inner
                         ? 1
                         : static_cast<float>(reach_) - std::sqrt(static_cast<float>(distance));
-                const int level =
-                    std::clamp(static_cast<int>(coverage * coverageLevels), 0, coverageLevels);
                 // Alpha is the highest byte, so the larger pixel is the one that is covered more.
                 QRgb& pixel = pixels[column - columns.begin];
-                pixel = std::max(pixel, shades_[level]);
+                pixel = std::max(pixel, shades_.at(coverage));
             }
         }
     }
 
-    double reach_;  // a pixel whose center is farther from the path stays blank
-    std::array<QRgb, coverageLevels + 1> shades_{};
+    double reach_;
+    Shades shades_;
 };
 
 }  // namespace
@@ -140,9 +118,7 @@ void strokeFast(QPainter& painter, const QPainterPath& path, const QColor& color
     const QTransform toPixels = world * QTransform::fromScale(ratio, ratio);
     const double pixels = width * std::abs(toPixels.m11());
     painter.setWorldTransform({});
-    QRectF visible(0, 0, painter.device()->width(), painter.device()->height());
-    if (painter.hasClipping()) visible &= painter.clipBoundingRect();
-    const QRect area = QTransform::fromScale(ratio, ratio).mapRect(visible).toAlignedRect();
+    const QRect area = visiblePixels(painter);
     const QRectF bounds = toPixels.mapRect(path.controlPointRect());
     const PixelRange rows = pixelsBetween(bounds.top() - pixels - 1, bounds.bottom() + pixels + 1,
                                           {area.top(), area.top() + area.height()});

@@ -10,6 +10,7 @@
 #include "drawing/shapes.h"
 #include "drawing/text_direction.h"
 #include "theme/bitmaps.h"
+#include "theme/fast_circle.h"
 #include "theme/fast_stroke.h"
 #include "theme/glyph_cache.h"
 
@@ -53,6 +54,16 @@ std::vector<Run> runsOf(const Text& text, const QFont& font) {
     for (Run& run : runs)
         run.x -= share * width;
     return runs;
+}
+
+// A larger circle is mostly empty pixels, which the fast painters would copy too.
+constexpr double maxFastRadius = 64;
+
+std::optional<Arc> arcOf(const Shape& shape) {
+    if (const Circle* circle = std::get_if<Circle>(&shape))
+        return Arc{circle->center, circle->radius};
+    const Arc* arc = std::get_if<Arc>(&shape);
+    return arc ? std::optional(*arc) : std::nullopt;
 }
 
 QPainterPath arcPath(const Arc& arc) {
@@ -175,18 +186,25 @@ void FigurePainter::paintShape(const Part& part) {
     const Box* box = std::get_if<Box>(&part.shape);
     const bool isRectangle = box && box->corner == 0;
     const bool strokesFast = glyphs_ && pen.style() == Qt::SolidLine && !isRectangle;
-    if (style.fill || !strokesFast) {
-        painter_.setPen(strokesFast ? QPen(Qt::NoPen) : pen);
-        painter_.setBrush(style.fill ? QBrush(theme_.color(style.fill)) : QBrush(Qt::NoBrush));
-        if (const Circle* circle = std::get_if<Circle>(&part.shape))
-            painter_.drawEllipse(toQt(circle->center), circle->radius, circle->radius);
+    const Circle* circle = std::get_if<Circle>(&part.shape);
+    const bool fillsFast = glyphs_ && circle && style.fill && circle->radius <= maxFastRadius;
+    if (fillsFast) fillCircleFast(painter_, *circle, theme_.color(style.fill));
+    const bool qtFills = style.fill && !fillsFast;
+    const bool qtStrokes = pen.style() != Qt::NoPen && !strokesFast;
+    if (qtFills || qtStrokes) {
+        painter_.setPen(qtStrokes ? pen : QPen(Qt::NoPen));
+        painter_.setBrush(qtFills ? QBrush(theme_.color(style.fill)) : QBrush(Qt::NoBrush));
+        if (circle) painter_.drawEllipse(toQt(circle->center), circle->radius, circle->radius);
         // A rectangle is painted several times as fast as a path that is one.
         else if (isRectangle)
             painter_.drawRect(toQt(box->rect));
         else
             painter_.drawPath(pathOf(part.shape));
     }
-    if (strokesFast) strokeFast(painter_, pathOf(part.shape), pen.color(), style.width);
+    if (!strokesFast) return;
+    if (const std::optional<Arc> arc = arcOf(part.shape); arc && arc->radius <= maxFastRadius)
+        return strokeArcFast(painter_, *arc, pen.color(), style.width);
+    strokeFast(painter_, pathOf(part.shape), pen.color(), style.width);
 }
 
 void FigurePainter::paintText(const Text& text, const Style& style) {

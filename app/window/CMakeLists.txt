@@ -38,7 +38,8 @@ add_library(lockstep_window STATIC
     sections/own_lectures.cpp sections/sections.cpp tour_panel.cpp
     widgets/announce.cpp widgets/banner.cpp widgets/message_label.cpp widgets/button_frame.cpp widgets/choice_box.cpp
     widgets/dial_editor.cpp widgets/entry_button.cpp widgets/icons.cpp widgets/plain_text.cpp
-    widgets/grouped_grid.cpp widgets/menu_button.cpp widgets/picture_menu.cpp widgets/still_figure.cpp
+    widgets/grouped_grid.cpp widgets/menu_button.cpp widgets/paragraph.cpp
+    widgets/picture_menu.cpp widgets/still_figure.cpp
     widgets/roles.cpp widgets/sheet.cpp widgets/toggle_switch.cpp widgets/section_page.cpp
     presenting/menu_margin.cpp presenting/presentation_bars.cpp
     widgets/save_warning.cpp widgets/double_click_guard.cpp widgets/focus_return.cpp runs/deck_dialog.cpp)

@@ -6,7 +6,11 @@
 #include <QImage>
 #include <algorithm>
 #include <cstdlib>
+#include <functional>
 #include <vector>
+
+#include "theme/fast_circle.h"
+#include "theme/figure_painter.h"
 
 namespace lockstep::theme {
 namespace {
@@ -22,7 +26,9 @@ std::vector<QPainterPath> samplePaths() {
     return paths;
 }
 
-QImage stroked(const QPainterPath& path, double width, double ratio, bool isFast) {
+using Paint = std::function<void(QPainter&)>;
+
+QImage painted(const Paint& paint, double ratio) {
     QImage image(200, 200, QImage::Format_RGB32);
     image.setDevicePixelRatio(ratio);
     image.fill(Qt::white);
@@ -32,39 +38,92 @@ QImage stroked(const QPainterPath& path, double width, double ratio, bool isFast
     painter.translate(3.3, 1.7);
     painter.scale(1.1, 1.1);
     painter.setOpacity(0.8);
-    if (isFast) {
-        strokeFast(painter, path, Qt::black, width);
-    } else {
-        painter.strokePath(path,
-                           QPen(Qt::black, width, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
-    }
+    paint(painter);
     return image;
 }
 
-TEST(FastStroke, LooksLikeQtsStroke) {
+void expectAlike(const Paint& paintFast, const Paint& paintExactly) {
     constexpr int maxDifference = 255 / 3;  // Qt's curves are up to a quarter of a pixel off
+    for (const double ratio : {1.0, 1.25, 2.0}) {
+        const QImage fast = painted(paintFast, ratio);
+        const QImage exact = painted(paintExactly, ratio);
+        int worst = 0;
+        double fastInk = 0;
+        double exactInk = 0;
+        for (int y = 0; y < fast.height(); ++y) {
+            for (int x = 0; x < fast.width(); ++x) {
+                const int one = 255 - qRed(fast.pixel(x, y));
+                const int other = 255 - qRed(exact.pixel(x, y));
+                worst = std::max(worst, std::abs(one - other));
+                fastInk += one;
+                exactInk += other;
+            }
+        }
+        EXPECT_LE(worst, maxDifference) << "at ratio " << ratio;
+        EXPECT_NEAR(fastInk / exactInk, 1, 0.04) << "at ratio " << ratio;
+    }
+}
+
+Paint qtStroke(const QPainterPath& path, double width) {
+    return [=](QPainter& painter) {
+        painter.strokePath(path,
+                           QPen(Qt::black, width, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    };
+}
+
+// Qt's wide curves are too inexact to compare with, unless it outlines them at a larger size.
+Paint fineStroke(const QPainterPath& path, double width) {
+    constexpr double zoom = 16;
+    QPainterPathStroker stroker(
+        QPen(Qt::black, width * zoom, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    stroker.setCurveThreshold(0.001);
+    const QTransform enlarged = QTransform::fromScale(zoom, zoom);
+    QPainterPath outline;
+    outline.setFillRule(Qt::WindingFill);
+    for (const QPolygonF& polygon : stroker.createStroke(enlarged.map(path)).toSubpathPolygons())
+        outline.addPolygon(enlarged.inverted().map(polygon));
+    return [outline](QPainter& painter) { painter.fillPath(outline, Qt::black); };
+}
+
+TEST(FastStroke, LooksLikeQtsStroke) {
     for (const QPainterPath& path : samplePaths()) {
         for (const double width : {1.0, 2.6, 14.0}) {
-            for (const double ratio : {1.0, 1.25, 2.0}) {
-                const QImage fast = stroked(path, width, ratio, true);
-                const QImage exact = stroked(path, width, ratio, false);
-                int worst = 0;
-                double fastInk = 0;
-                double exactInk = 0;
-                for (int y = 0; y < fast.height(); ++y) {
-                    for (int x = 0; x < fast.width(); ++x) {
-                        const int one = 255 - qRed(fast.pixel(x, y));
-                        const int other = 255 - qRed(exact.pixel(x, y));
-                        worst = std::max(worst, std::abs(one - other));
-                        fastInk += one;
-                        exactInk += other;
-                    }
-                }
-                EXPECT_LE(worst, maxDifference) << width << " wide at " << ratio;
-                EXPECT_NEAR(fastInk / exactInk, 1, 0.04) << width << " wide at " << ratio;
+            SCOPED_TRACE(width);
+            expectAlike([&](QPainter& painter) { strokeFast(painter, path, Qt::black, width); },
+                        qtStroke(path, width));
+        }
+    }
+}
+
+TEST(FastCircle, AnArcLooksLikeQtsStroke) {
+    for (const double start : {0.0, 100.0, -45.0}) {
+        for (const double sweep : {20.0, 180.0, 181.0, 350.0, 360.0, -70.0, -260.0}) {
+            for (const double width : {1.0, 2.6, 14.0}) {
+                SCOPED_TRACE(::testing::Message() << start << '+' << sweep << ", " << width);
+                const drawing::Arc arc{{52.2, 45}, 33.3, start, sweep};
+                expectAlike(
+                    [&](QPainter& painter) { strokeArcFast(painter, arc, Qt::black, width); },
+                    fineStroke(pathOf(arc), width));
             }
         }
     }
+}
+
+TEST(FastCircle, ADiscLooksLikeQtsEllipse) {
+    for (const double radius : {3.0, 11.5, 60.0}) {
+        SCOPED_TRACE(radius);
+        const drawing::Circle circle{{52.2, 45}, radius};
+        expectAlike([&](QPainter& painter) { fillCircleFast(painter, circle, Qt::black); },
+                    [&](QPainter& painter) { painter.fillPath(pathOf(circle), Qt::black); });
+    }
+}
+
+TEST(FastCircle, PaintsNothingOutsideTheDevice) {
+    const auto paintFarAway = [](QPainter& painter) {
+        fillCircleFast(painter, {{-500, 1e12}, 20}, Qt::black);
+        strokeArcFast(painter, {{900, 40}, 20}, Qt::black, 2);
+    };
+    EXPECT_EQ(painted(paintFarAway, 1), painted([](QPainter&) {}, 1));
 }
 
 }  // namespace

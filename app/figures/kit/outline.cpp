@@ -12,16 +12,17 @@ namespace lockstep::figures {
 namespace {
 
 constexpr double outlineCell = 4;
+// The neighbors of a sample this far from the outline do not touch it.
+constexpr double farDistance = 2.2 * outlineCell;
 constexpr double outlineClearance = 3;  // to a node outside
 constexpr double outlineFillet = 14;
 
 // Negative inside.
 double signedDistance(Point point, const Footprint& shape) {
     const Point offset = point - shape.rect.center();
-    const Point beyond{std::abs(offset.x) - shape.rect.width / 2 + shape.corner,
-                       std::abs(offset.y) - shape.rect.height / 2 + shape.corner};
-    return length({std::max(beyond.x, 0.0), std::max(beyond.y, 0.0)}) +
-           std::min(std::max(beyond.x, beyond.y), 0.0) - shape.corner;
+    const double x = std::abs(offset.x) - shape.rect.width / 2 + shape.corner;
+    const double y = std::abs(offset.y) - shape.rect.height / 2 + shape.corner;
+    return (x > 0 && y > 0 ? std::sqrt(x * x + y * y) : std::max(x, y)) - shape.corner;
 }
 
 // The smaller distance, with the corner between the two shapes rounded.
@@ -64,9 +65,10 @@ public:
         for (const Footprint& shape : nodes.inside)
             area_ = united(area_, grown(shape.rect, nodes.padding));
         for (const auto& [from, to] : nodes.bands) {
-            routes_.push_back(
-                routeBand(nodes, nodes.inside[from].rect.center(), nodes.inside[to].rect.center()));
-            for (const Point point : routes_.back())
+            const BandRoute route =
+                routeBand(nodes, nodes.inside[from].rect.center(), nodes.inside[to].rect.center());
+            addBand(route);
+            for (const Point point : route)
                 area_ = united(area_, around(point, {nodes.bandWidth, nodes.bandWidth}));
         }
         area_ = grown(area_, outlineFillet / 2 + outlineCell);
@@ -74,12 +76,17 @@ public:
         values_.resize(columns_ * (static_cast<std::size_t>(area_.height / outlineCell) + 2));
         // Far from the outline only the sign matters, and it cannot change within that distance.
         for (std::size_t i = 0; i < values_.size();) {
-            const double value = distanceAt(pointOf(i));
-            const auto same =
-                static_cast<std::size_t>(std::max(1.0, std::abs(value) / outlineCell - 1));
-            for (const std::size_t end = std::min(i + same, (i / columns_ + 1) * columns_); i < end;
-                 ++i)
-                values_[i] = value;
+            const double above = i < columns_ ? 0 : values_[i - columns_];
+            if (std::abs(above) >= farDistance) {
+                values_[i++] = above - std::copysign(outlineCell, above);
+                continue;
+            }
+            double value = distanceAt(pointOf(i));
+            values_[i++] = value;
+            while (std::abs(value) >= farDistance && i % columns_ != 0) {
+                value -= std::copysign(outlineCell, value);
+                values_[i++] = value;
+            }
         }
     }
 
@@ -87,7 +94,7 @@ public:
     std::vector<std::vector<Point>> loops() const {
         std::map<Edge, Edge> next;
         for (std::size_t i = 0; i + columns_ + 1 < values_.size(); ++i) {
-            if (i % columns_ + 1 < columns_)
+            if (std::abs(values_[i]) < farDistance && i % columns_ + 1 < columns_ && isCrossed(i))
                 linkEdges({i, i + 1, i + columns_ + 1, i + columns_}, next);
         }
         std::vector<std::vector<Point>> all;
@@ -111,14 +118,32 @@ private:
                Point{static_cast<double>(index % columns_), static_cast<double>(row)} * outlineCell;
     }
 
+    // Whether the outline crosses the square that has this sample at its top left.
+    bool isCrossed(std::size_t i) const {
+        const bool isInside = values_[i] < 0;
+        return (values_[i + 1] < 0) != isInside || (values_[i + columns_] < 0) != isInside ||
+               (values_[i + columns_ + 1] < 0) != isInside;
+    }
+
+    void addBand(const BandRoute& route) {
+        const auto isOnTheWay = [&](Point point) {
+            return distanceToSegment(point, route.front(), route.back()) < 0.01;
+        };
+        if (std::all_of(route.begin(), route.end(), isOnTheWay)) {
+            segments_.emplace_back(route.front(), route.back());
+            return;
+        }
+        for (std::size_t i = 1; i < route.size(); ++i)
+            segments_.emplace_back(route[i - 1], route[i]);
+    }
+
     double distanceAt(Point point) const {
         double toNodes = area_.width + area_.height;
         double toBands = toNodes;
         for (const Footprint& shape : nodes_.inside)
             toNodes = std::min(toNodes, signedDistance(point, shape) - nodes_.padding);
-        for (const BandRoute& route : routes_)
-            for (std::size_t i = 1; i < route.size(); ++i)
-                toBands = std::min(toBands, distanceToSegment(point, route[i - 1], route[i]));
+        for (const auto& [from, to] : segments_)
+            toBands = std::min(toBands, distanceToSegment(point, from, to));
         double value = smoothMin(toNodes, toBands - nodes_.bandWidth / 2);
         for (const Footprint& other : nodes_.outside)
             value = std::max(value, outlineClearance - signedDistance(point, other));
@@ -139,7 +164,7 @@ private:
     }
 
     const NodeSet& nodes_;
-    std::vector<BandRoute> routes_;
+    std::vector<std::pair<Point, Point>> segments_;  // of the bands
     Rect area_;
     std::size_t columns_ = 0;
     std::vector<double> values_;

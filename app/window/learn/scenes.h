@@ -75,7 +75,8 @@ private:
     std::shared_ptr<const drawing::Figure> figure_;
     drawing::Rect seen_;  // of the figure
     std::vector<stage::Shown> marks_;
-    stage::StillPicture picture_;
+    theme::GlyphCache glyphs_;
+    stage::StillPicture picture_{glyphs_};
     bool isOutlined_ = true;
 };
 

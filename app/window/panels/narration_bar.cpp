@@ -7,6 +7,7 @@
 
 #include "window/widgets/announce.h"
 #include "window/widgets/command_button.h"
+#include "window/widgets/paragraph.h"
 
 namespace lockstep::window {
 
@@ -113,9 +114,6 @@ QFont NarrationBar::largeFont() const {
 QFont NarrationBar::smallFont() const { return look_.words(12.5 * enlargement_); }
 
 NarrationBar::Lines NarrationBar::linesFor(int width) const {
-    const auto wrapped = [](const QFont& font, const QRect& room, const QString& words) {
-        return QFontMetrics(font).boundingRect(room, Qt::TextWordWrap | Qt::AlignLeft, words);
-    };
     constexpr int high = 10'000;
     const int indent =
         isCompact() ? look_.pixels(28) : look_.pixels(24) + look_.pixels(18 * enlargement_);
@@ -124,39 +122,37 @@ NarrationBar::Lines NarrationBar::linesFor(int width) const {
     if (isCompact()) words.setWidth(std::max(40, words.width() - why_->width()));
     Lines lines;
     lines.what = words;
-    lines.what.setHeight(wrapped(largeFont(), words, what()).height());
+    lines.what.setHeight(Paragraph::of(what(), largeFont(), words.width())->height());
     const int last = isFixed() ? height() - look_.pixels(4) : high;
     lines.what.setBottom(std::min(lines.what.bottom(), last));
     lines.why = words;
     lines.why.setTop(lines.what.bottom() + 1 + look_.pixels(2 * enlargement_));
     if (isCompact() && !isFixed()) startWhyOnFirstLine(lines);
-    lines.why.setHeight(wrapped(smallFont(), lines.why, why().mid(lines.startLength)).height());
+    lines.why.setHeight(
+        Paragraph::of(why().mid(lines.startLength), smallFont(), words.width())->height());
     lines.why.setBottom(std::min(lines.why.bottom(), last));
     return lines;
 }
 
 // Keeps the sandbox's caption at two lines, so that the diagram keeps its size.
 void NarrationBar::startWhyOnFirstLine(Lines& lines) const {
-    const QFontMetrics large(largeFont());
-    const QFontMetrics small(smallFont());
-    const QString explanation = why();
-    if (small.horizontalAdvance(explanation) <= lines.why.width()) return;
-    lines.whyStart = lines.what.adjusted(large.horizontalAdvance(what()) + look_.pixels(8),
-                                         large.ascent() - small.ascent(), 0, 0);
-    for (qsizetype space = explanation.indexOf(u' '); space >= 0;
-         space = explanation.indexOf(u' ', space + 1)) {
-        if (small.horizontalAdvance(explanation.left(space)) > lines.whyStart.width()) break;
-        lines.startLength = space + 1;
-    }
+    if (Paragraph::of(why(), smallFont(), lines.why.width())->lineCount() == 1) return;
+    const auto headline = Paragraph::of(what(), largeFont(), lines.what.width());
+    if (headline->lineCount() > 1) return;
+    lines.whyStart = lines.what.adjusted(
+        qRound(headline->firstLine().naturalTextWidth()) + look_.pixels(8),
+        QFontMetrics(largeFont()).ascent() - QFontMetrics(smallFont()).ascent(), 0, 0);
+    const auto beside = Paragraph::of(why(), smallFont(), lines.whyStart.width());
+    const qsizetype length = beside->firstLine().textLength();
+    const bool fits = beside->firstLine().naturalTextWidth() <= lines.whyStart.width();
+    if (fits) lines.startLength = why().left(length).lastIndexOf(u' ') + 1;
 }
 
 // As many whole words as there is room for.
 QString NarrationBar::cutTo(const QRect& room, const QFont& font, const QString& words) const {
     if (!isFixed()) return words;
     const auto fits = [&](const QString& text) {
-        return QFontMetrics(font)
-                   .boundingRect(QRect(0, 0, room.width(), 10'000), Qt::TextWordWrap, text)
-                   .height() <= room.height() + 1;
+        return Paragraph::of(text, font, room.width())->height() <= room.height() + 1;
     };
     if (fits(words)) return words;
     QString cut = words;
@@ -180,16 +176,15 @@ void NarrationBar::paintEvent(QPaintEvent*) {
             : QRect(look_.pixels(24), look_.pixels(13), look_.pixels(5), barHeight);
     painter.drawRoundedRect(bar, 2.5, 2.5);
 
-    constexpr auto flags = Qt::TextWordWrap | Qt::AlignLeft | Qt::AlignTop;
-    painter.setFont(largeFont());
+    const auto write = [&](const QRect& area, const QFont& font, const QString& text) {
+        Paragraph::of(cutTo(area, font, text), font, area.width())->paint(painter, area);
+    };
     painter.setPen(look_.color(Ink::text));
-    painter.drawText(lines_.what, flags, cutTo(lines_.what, largeFont(), what()));
-    painter.setFont(smallFont());
+    write(lines_.what, largeFont(), what());
     painter.setPen(look_.color(Ink::muted));
     if (lines_.why.height() >= QFontMetrics(smallFont()).height())
-        painter.drawText(lines_.why, flags,
-                         cutTo(lines_.why, smallFont(), why().mid(lines_.startLength)));
-    painter.drawText(lines_.whyStart, Qt::AlignLeft | Qt::AlignTop, why().left(lines_.startLength));
+        write(lines_.why, smallFont(), why().mid(lines_.startLength));
+    if (lines_.startLength > 0) write(lines_.whyStart, smallFont(), why().left(lines_.startLength));
 }
 
 }  // namespace lockstep::window

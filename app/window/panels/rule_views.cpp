@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "window/widgets/paragraph.h"
+
 namespace lockstep::window {
 
 using drawing::Ink;
@@ -39,8 +41,7 @@ QFont pseudocodeFont(const Look& look, int width) {
 
 QRect ruleParagraph(const Look& look, const QFont& font, const QString& words, int top, int width) {
     QRect room(look.pixels(rule_layout::left), top, ruleTextWidth(look, width), 0);
-    if (!words.isEmpty())
-        room.setHeight(QFontMetrics(font).boundingRect(room, Qt::TextWordWrap, words).height());
+    if (!words.isEmpty()) room.setHeight(Paragraph::of(words, font, room.width())->height());
     return room;
 }
 
@@ -118,9 +119,8 @@ void RuleCard::paintEvent(QPaintEvent*) {
     const auto write = [&](const std::string& source, const QFont& font, Ink ink) {
         const QString words = QString::fromStdString(source);
         const QRect area = ruleParagraph(look_, font, words, top, width());
-        painter.setFont(font);
         painter.setPen(look_.color(ink));
-        painter.drawText(area, Qt::TextWordWrap, words);
+        Paragraph::of(words, font, area.width())->paint(painter, area);
         top += area.height() + gap / 2;
     };
     // Not in capitals, because the names of nodes are case-sensitive.

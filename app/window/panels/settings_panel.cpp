@@ -167,7 +167,10 @@ void SettingsPanel::refresh() {
     const session::CompactSettings compact = session::compactSettings(list_, timeline);
     const Scenario& scenario = timeline.setup().scenario;
     const QSignalBlocker quiet(servers_);
-    servers_->setRange(session_.topic().fewestServers, session_.topic().mostServers);
+    // Setting even the same range would lay out the whole side panel again.
+    const TopicInfo& topic = session_.topic();
+    if (servers_->minimum() != topic.fewestServers || servers_->maximum() != topic.mostServers)
+        servers_->setRange(topic.fewestServers, topic.mostServers);
     const auto serverCount = session_.sandbox().serverCount();
     if (servers_->value() != serverCount) servers_->setValue(serverCount);
     serversRow_->setVisible(list_.serverCount != SettingGroup::hidden &&

@@ -41,6 +41,8 @@ QFont stripFont(const Look& look, int size, int weight) {
     QFont font = look.words(size, weight);
     font.setPixelSize(size);
     font.setHintingPreference(QFont::PreferVerticalHinting);
+    // Kerning makes no visible difference in such small labels, and they are painted at every step.
+    font.setStyleStrategy(QFont::PreferNoShaping);
     return font;
 }
 
