@@ -10,6 +10,7 @@
 #include "lesson/run.h"
 #include "released/diagram_samples.h"
 #include "session/lesson/page_screens.h"
+#include "session/task/question_hints.h"
 #include "support/paths.h"
 
 namespace lockstep::released {
@@ -108,6 +109,26 @@ TEST(AskedFacts, AreHiddenOnTheStudentsScreenUntilTheAnswer) {
     screens.start(1);
     ASSERT_EQ(screens.screen(), session::PageScreens::Screen::question);
     EXPECT_THAT(screens.view().askedFacts, ::testing::ElementsAre("S1.votes"));
+}
+
+TEST(AskedFacts, AreTheLastHintOfAQuestionThatIsReadOffTheDiagram) {
+    const auto hintsOf = [](const std::string& keys) {
+        const lesson::Lesson lesson = lessonAsking(election, electS1, asking("S1.votes") + keys);
+        std::vector<Fault> errors;
+        lesson::Progress progress;
+        progress.answers[{0, 0}] = {};
+        session::PageScreens screens(lesson, 0, lesson::openPage(lesson, 0, topics(), errors),
+                                     progress, [](const auto& work) { work(); });
+        screens.start(1);
+        std::string kinds;
+        for (const auto* hint = nextQuestionHint(screens, nullptr); hint;
+             hint = nextQuestionHint(screens, hint))
+            kinds += hint == &session::diagramHint() ? "diagram " : "text ";
+        return kinds;
+    };
+    EXPECT_EQ(hintsOf("role: observe\n"), "diagram ");
+    EXPECT_EQ(hintsOf("role: observe\nhint: Count.\n"), "text diagram ");
+    EXPECT_EQ(hintsOf("role: apply\nhint: Count.\n"), "text ");
 }
 
 TEST(AskedFacts, StayVisibleIfTheLessonShowsThem) {

@@ -12,6 +12,7 @@
 #include "lesson/stopwatch.h"
 #include "session/run/timed_replay.h"
 #include "session/task/goal_controls.h"
+#include "session/task/question_hints.h"
 #include "session/trial/answer_comparison.h"
 
 namespace lockstep::session {
@@ -146,6 +147,10 @@ void PageController::saveDraft() {
 void PageController::updateDiagram() {
     lesson::View view = screens_->view();
     if (showsSheet()) view.work = task_->work();
+    if (task_->hint() == &diagramHint()) {
+        for (std::string& fact : std::exchange(view.askedFacts, {}))
+            view.shownFacts.push_back({std::move(fact), {}});
+    }
     simulation_.flow.setView(view);
 }
 
@@ -304,6 +309,7 @@ void PageController::finishQuestion(const lesson::GivenAnswer& given, bool isNew
 void PageController::showHint() {
     if (!task_ || defersFeedback()) return;
     task_->showNextHint();
+    if (task_->hint() == &diagramHint()) updateDiagram();
     changed.notify(Change::task);
 }
 

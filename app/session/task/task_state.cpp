@@ -5,6 +5,7 @@
 
 #include "figures/aliases.h"
 #include "session/task/goal_controls.h"
+#include "session/task/question_hints.h"
 #include "session/task/task_text.h"
 
 namespace lockstep::session {
@@ -127,7 +128,8 @@ void TaskState::checkGoal() {
 void TaskState::showNextHint() {
     const lesson::Goal* goal = screens_.goal();
     if (goal && !goal->hints.empty()) hint_ = &goal->hints[hintsShown_++ % goal->hints.size()];
-    if (screens_.ask()) hint_ = &screens_.ask()->hint;
+    if (!screens_.ask()) return;
+    if (const PageScreens::Text* next = nextQuestionHint(screens_, hint_)) hint_ = next;
 }
 
 }  // namespace lockstep::session

@@ -3,6 +3,7 @@
 
 #include "lesson/results.h"
 #include "session/task/goal_controls.h"
+#include "session/task/question_hints.h"
 #include "session/task/sheet_text.h"
 #include "web/engine/rich_text.h"
 #include "web/engine/settings.h"
@@ -64,14 +65,16 @@ msg::AnswerText answerMessage(const session::AnswerText& answer, lesson::AnswerS
 
 msg::Question questionCard(const session::PageScreens& screens, const session::TaskState& task) {
     const lesson::Ask& ask = *screens.ask();
-    msg::Question card{.kind = ask.kind,
-                       .text = richText(ask.text),
-                       .instruction = session::describeInput(ask, task),
-                       .choices = choicesOf(ask, screens.run(), task),
-                       .typed = task.answer().typed,
-                       .hasHint = !ask.hint.empty(),
-                       .hint = task.hint() ? richText(ask.hint) : std::vector<msg::TextNode>(),
-                       .isLocked = screens.isAnswered()};
+    msg::Question card{
+        .kind = ask.kind,
+        .text = richText(ask.text),
+        .instruction = session::describeInput(ask, task),
+        .choices = choicesOf(ask, screens.run(), task),
+        .typed = task.answer().typed,
+        .hasHint = session::nextQuestionHint(screens, nullptr) != nullptr,
+        .hasNextHint = task.hint() && session::nextQuestionHint(screens, task.hint()),
+        .hint = task.hint() ? richText(*task.hint()) : std::vector<msg::TextNode>(),
+        .isLocked = screens.isAnswered()};
     if (task.isNodeDecision()) {
         card.groups = decisionsOf(*task.work());
     } else if (task.lastCheck() && !task.lastCheck()->isCorrect()) {

@@ -60,6 +60,7 @@ struct Question {
     std::vector<QuestionChoice> choices;
     std::string typed;  // the number that has been typed so far
     bool hasHint;
+    bool hasNextHint;  // after the one that is shown
     std::vector<TextNode> hint;
     bool isLocked;
     bool offersHelp = true;                                 // a hint and "show me"

@@ -3,6 +3,7 @@
 
 #include <QButtonGroup>
 
+#include "session/task/question_hints.h"
 #include "session/task/sheet_text.h"
 #include "stage/stage.h"
 #include "window/lesson/flow_layout.h"
@@ -186,16 +187,23 @@ void LessonAskCard::addLinks(const FollowLink& follow) {
     connect(reveal_, &QPushButton::clicked, this, &LessonAskCard::skipped);
     column_->addWidget(links_);
     if (page_.defersFeedback()) reveal_->hide();
-    if (!ask_.hint.empty() && !page_.defersFeedback()) {
-        QLabel* hint = lessonLabel(ask_.hint, look_, follow, this);
+    const auto hasNextHint = [this] {
+        return session::nextQuestionHint(*page_.screens(), page_.task().hint()) != nullptr;
+    };
+    const auto addHint = [this, follow] {
+        QLabel* hint = lessonLabel(*page_.task().hint(), look_, follow, this);
         setRole(hint, "notice");
-        column_->addWidget(hint);
-        hint->hide();
+        addShown(*column_, hint);
+        return hint;
+    };
+    if (page_.task().hint()) addHint();
+    if (hasNextHint() && !page_.defersFeedback()) {
         QPushButton* link = addLink(*row, options_.empty() ? tr("Hint") : tr("Show the rules"));
-        connect(link, &QPushButton::clicked, this, [this, hint, link] {
-            hint->show();
-            hint->setFocus();
-            link->hide();
+        connect(link, &QPushButton::clicked, this, [this, link, hasNextHint, addHint] {
+            page_.showHint();
+            addHint()->setFocus();
+            link->setText(tr("Next hint"));
+            link->setVisible(hasNextHint());
             Q_EMIT resized();
         });
     }

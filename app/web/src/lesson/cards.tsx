@@ -58,6 +58,7 @@ function ShowAnswer({ forfeit }: { forfeit: Question['forfeit'] }) {
 export function QuestionCard({ question }: { question: Question }) {
     const { send } = useStore();
     const { kind, choices, groups, check, isLocked } = question;
+    const firstHintLabel = groups ? 'Show the rules' : 'Hint';
     const result = useReveal<HTMLDivElement>(JSON.stringify(check));
     // The field keeps the text as it is typed, so the engine supplies only its first value.
     const [restoredNumber] = useState(question.typed);
@@ -139,7 +140,7 @@ export function QuestionCard({ question }: { question: Question }) {
                                 send({ call: 'hint' });
                             }}
                         >
-                            {groups ? 'Show the rules' : 'Hint'}
+                            {question.hasNextHint ? 'Next hint' : firstHintLabel}
                         </button>
                     )}
                 </div>
