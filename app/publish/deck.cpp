@@ -102,19 +102,9 @@ bool addWay(const Deck::Sink& add, const Slide& from, const Slide& to, const ses
     // A web page stores every sample, so it gets fewer than a video.
     for (const slides::Passage& passage :
          wayBetween(from, to, pace, format == Format::html ? 20 : 30)) {
-        const bool isAtSlide = passage.keepsCaption && passage.detail.empty();
-        const bool keepsTitle = passage.keepsCaption && to.isNarration;
-        Slide slide =
-            isAtSlide && (to.isNarration || passage.at == from.at) && from.hasDiagram()
-                ? from
-                : slideOnTheWay(to, keepsTitle ? from.title : passage.headline, passage.detail);
-        slide.at = passage.at;
-        slide.state.animation = passage.animation;
-        slide.state.instant = passage.instant;
-        if (passage.isSpotlit) slide = withSpotlight(std::move(slide));
-        const std::string& title = passage.keepsCaption ? from.title : passage.headline;
+        const Slide slide = slideOf(passage, from, to);
         if (!add({renderer.draw(slide).front(),
-                  title,
+                  slide.title,
                   {},
                   false,
                   passage.until.count(),

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "figures/spotlight.h"
 #include "lesson/stopwatch.h"
 #include "session/playback/animation_clock.h"
 #include "session/playback/caption_lines.h"
@@ -71,11 +72,13 @@ private:
         session::StepProgress progress = progressOf(clock_);
         progress.isBeforeSending = passage.instant.isBeforeSending;
         progress.isFirstHold = isFirstHold_;
-        const session::Narration caption =
-            lines_.narrate(*to_.run, to_.view, Citations::omit, true, progress);
-        passage.keepsCaption = caption.step == from_.at.step && !caption.what.empty();
-        if (!passage.keepsCaption) passage.headline = caption.what;
-        if (lines_.detail() > from_.at.step) passage.detail = caption.why;
+        session::Narration& caption = passage.caption;
+        caption = lines_.narrate(*to_.run, to_.view, Citations::omit, true, progress);
+        passage.keepsTitle = caption.step == from_.at.step && !caption.what.empty();
+        if (!passage.keepsTitle || from_.isNarration) return;
+        caption.what.clear();
+        caption.event = nullptr;
+        if (lines_.detail() <= from_.at.step) caption.why.clear();
     }
 
     // Cuts the passage into samples for as long as tokens move, or text follows the clock.
@@ -140,6 +143,26 @@ std::vector<Passage> wayBetween(const Slide& from, const Slide& to, const sessio
     std::vector<Passage> way = builder.finish();
     lesson::moveTo(run, to.at);
     return way;
+}
+
+Slide slideOf(const Passage& passage, const Slide& from, const Slide& to) {
+    const session::Narration& caption = passage.caption;
+    const bool isUnchanged = from.isNarration
+                                 ? passage.at.step == from.at.step && caption.what == from.title
+                                 : caption.why.empty();
+    const bool showsFrom = passage.keepsTitle && isUnchanged && from.hasDiagram() &&
+                           (to.isNarration || passage.at == from.at);
+    const std::string& headline =
+        passage.keepsTitle && !from.isNarration ? from.title : caption.what;
+    const bool hasHeadline = !passage.keepsTitle || to.isNarration;
+    Slide slide = showsFrom ? from : slideOnTheWay(to, hasHeadline ? headline : "", caption.why);
+    slide.title = headline;
+    slide.at = passage.at;
+    slide.state.animation = passage.animation;
+    slide.state.instant = passage.instant;
+    lesson::moveTo(*slide.run, slide.at);
+    if (passage.isSpotlit) slide.state.spotlight = figures::spotlightOn(slide.run->moment());
+    return slide;
 }
 
 }  // namespace lockstep::slides

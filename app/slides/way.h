@@ -4,6 +4,7 @@
 
 #include <vector>
 
+#include "session/playback/narration.h"
 #include "session/playback/pacing.h"
 #include "slides/slide.h"
 
@@ -15,12 +16,11 @@ struct Passage {
     Time until{};
     double seconds = 0;
     bool isSpotlit = false;
-    // Its caption. The headline is empty while the first slide's stays, or nothing is told.
-    std::string headline = {};
-    std::string detail = {};
     figures::Animation animation = {};
     figures::Instant instant = {};
-    bool keepsCaption = false;  // the first slide's headline is still true
+    // It has no headline if nothing is told, or if an author's text on the first slide stays.
+    session::Narration caption = {};
+    bool keepsTitle = false;  // the headline is still about the first slide's step
 };
 
 // From one slide to the next, starting at the first slide's position. The way is empty if the next
@@ -28,5 +28,7 @@ struct Passage {
 // second.
 std::vector<Passage> wayBetween(const Slide& from, const Slide& to, const session::Pace& pace,
                                 int samplesPerSecond = 30);
+// What a passage of that way shows. Moves the run to it.
+Slide slideOf(const Passage& passage, const Slide& from, const Slide& to);
 
 }  // namespace lockstep::slides

@@ -26,6 +26,7 @@ struct Frame {
     bool isAsking = false;
     // Empty unless the headline is a milestone, and the timeline has just been laid out.
     std::optional<std::string> timelineLabel = {};
+    std::optional<std::string> slideText = {};  // in a video, what is written beside the diagram
 };
 
 enum class Check : std::uint8_t {

@@ -86,6 +86,21 @@ TEST(PlantedFaults, TheBreakerOpensBeforeThePictureShowsIt) {
     EXPECT_THAT(failuresWith(reportedRun("breaker-outage"), tellsEarly), Contains(Check::sentence));
 }
 
+TEST(PlantedFaults, AVideoKeepsTheTextOfItsLastSlide) {
+    std::set<Check> failed;
+    std::optional<std::string> first;
+    const Source video = videosOf("breaker").front();
+    EXPECT_EQ(video.watch([&](Frame frame) {
+        if (!first && frame.run->step() > 0 && !frame.slideText.value_or("").empty())
+            first = frame.slideText;
+        frame.slideText = first;
+        for (const Finding& finding : checkFrame(frame))
+            failed.insert(finding.check);
+    }),
+              "");
+    EXPECT_THAT(failed, Contains(Check::sentence));
+}
+
 TEST(PlantedFaults, AnotherAcceptorIsLit) {
     EXPECT_THAT(failuresWith(firstScenario("paxos"), keepingLine("paxos.prepared")),
                 Contains(Check::subject));

@@ -115,6 +115,37 @@ TEST(ReportedWords, AWriteHasNoReadQuorum) {
                 AllOf(somewhere("Write quorum"), nowhere("Read quorum"), nowhere("|0 ms|")));
 }
 
+TEST(ReportedWords, AShardThatStoresMovedRowsHasReceivedNoClientRequests) {
+    EXPECT_THAT(lastScreenOf(scenario("shard", "adding-a-shard") + "\nsettle"),
+                AllOf(HasSubstr(" 0 client requests|"), Not(HasSubstr(" 0 requests|"))));
+}
+
+TEST(ReportedWords, TheLatencyPlotStartsOverWithANewAlgorithm) {
+    const std::string before =
+        "topic balance\nservice 100 ms\nrequest\nrequest\nrequest\nrun 1 s\n";
+    EXPECT_THAT(lastScreenOf(before), HasSubstr("|3 replies|"));
+    EXPECT_THAT(lastScreenOf(before + "policy least-connections\nrequest\nrun 1 s"),
+                HasSubstr("|1 reply|"));
+}
+
+TEST(ReportedWords, TheHerdOfTwoChoicesIsShownWithItsCount) {
+    const std::string herd = R"(topic balance
+servers 200
+policy round-robin
+flaw stale-counts on
+seed 4
+burst 400
+finish 1
+finish 201
+refresh
+policy two-choices
+choices 100
+burst 100)";
+    EXPECT_THAT(
+        lastScreenOf(herd, {"servers"}),
+        AllOf(HasSubstr("goes to S1,"), HasSubstr("|S1: 45 open|"), Not(HasSubstr("S105:"))));
+}
+
 TEST(ReportedWords, AClientDoesNotBackOffWhileALowerLayerDoes) {
     EXPECT_THAT(lastScreenOf("topic retry\nlayers 3\nattempts 3\ndown\ncall\nstep"),
                 AllOf(HasSubstr("no response yet"), Not(HasSubstr("backing off"))));
@@ -147,6 +178,20 @@ TEST(ReportedWords, APhaseIsNotCalledSentBeforeItsMessagesLeave) {
 TEST(ReportedWords, ADependencyThatHasNeverRespondedIsNotCalledHealthy) {
     EXPECT_THAT(lastScreenOf("topic breaker\nbreaker off\nthreads 3\ntimeout 500 ms"),
                 AllOf(HasSubstr("|up|"), Not(HasSubstr("healthy"))));
+}
+
+TEST(ReportedWords, ADependencyThatAnswersNewCallsIsNotStalled) {
+    const std::string stuck =
+        "topic breaker\nbreaker off\nslow-call 1 s\ntimeout 60 s\n"
+        "service 30 s\narrivals 2\nrun 3 s\n";
+    EXPECT_THAT(lastScreenOf(stuck), HasSubstr("|stalled|"));
+    EXPECT_THAT(lastScreenOf(stuck + "service 50 ms\nrun 5 s"),
+                AllOf(HasSubstr("|healthy|"), Not(HasSubstr("stalled"))));
+}
+
+TEST(ReportedWords, AProposerDoesNotSayThatItHeardFewerRepliesThanArrived) {
+    EXPECT_THAT(lastScreenOf("topic paxos\npropose P1 x\nsettle"),
+                AllOf(HasSubstr("counted 2 of 3"), Not(HasSubstr("heard 2 of 3"))));
 }
 
 TEST(ReportedWords, TheRateThatTrippedABreakerStaysWhileItIsOpen) {

@@ -9,6 +9,7 @@
 #include "kernel/causes.h"
 #include "kernel/step_trace.h"
 #include "lesson/sandbox.h"
+#include "script/text.h"
 #include "session/playback/milestone_text.h"
 #include "session/playback/sentence_truth.h"
 
@@ -205,11 +206,22 @@ void checkTimelineLabel(const Frame& frame, Findings& findings) {
     }
 }
 
+// The other checks read the narration, so a video must not say anything else.
+void checkSlideText(const Frame& frame, Findings& findings) {
+    if (!frame.slideText || frame.run->step() == 0) return;
+    const std::string narration = frame.narration.what + ' ' + frame.narration.why;
+    for (const std::string_view line : script::linesOf(*frame.slideText)) {
+        if (narration.find(line) == std::string::npos)
+            findings.push_back({Check::sentence, fmt::format("“{}” stays in the video", line)});
+    }
+}
+
 }  // namespace
 
 void checkWords(const Frame& frame, Findings& findings) {
     checkSentence(frame.narration, frame, findings);
     if (frame.narration.later) checkSentence(*frame.narration.later, frame, findings);
+    checkSlideText(frame, findings);
     checkSubject(frame, findings);
     checkNamedServer(frame, findings);
     checkTimelineLabel(frame, findings);

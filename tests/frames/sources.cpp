@@ -20,6 +20,7 @@
 #include "lesson/sandbox.h"
 #include "script/text.h"
 #include "session/study/skill_book.h"
+#include "slides/way.h"
 
 namespace lockstep::frames {
 namespace {
@@ -27,6 +28,8 @@ namespace {
 constexpr double scenarioSeconds = 25;
 constexpr double fileSeconds = 180;
 constexpr int steppedSteps = 6;
+constexpr Step scenarioVideoSteps = 40;
+constexpr Step fileVideoSteps = 150;
 
 std::string firstError(const std::vector<Fault>& errors) {
     if (errors.empty()) return "it cannot be played";
@@ -76,6 +79,41 @@ std::string watchFigure(const std::string& text, const FrameSink& sink) {
         if (!shown.caption) frame.narration = session::narrate(run, Citations::omit);
         frame.narration.step = run.step();
         sink(frame);
+    }
+    return {};
+}
+
+// Videos and exported pages have a slide for each milestone, and play the steps between them.
+std::string watchVideo(const std::string& script, Step steps, const FrameSink& sink) {
+    constexpr int samplesPerSecond = 10;
+    std::vector<Fault> errors;
+    const auto run = lesson::playScript({script, {}}, topics(), errors);
+    if (!run) return firstError(errors);
+    run->seek(0);
+    const lesson::RunPosition start = lesson::positionOf(*run);
+    while (run->step() < steps && (run->forward() || run->stepClock())) {
+    }
+    const lesson::RunPosition end = lesson::positionOf(*run);
+    const std::vector<slides::Slide> all =
+        slides::slidesOf(run, slides::stepsOf(*run, slides::Each::milestone, start, end), end);
+    Frame frame{.run = run.get(), .topic = &diagramsOf(*run)};
+    const session::Pace pace{.speed = frame.topic->pace,
+                             .timeStep = frame.topic->timeStep,
+                             .followsClock = frame.topic->followsClock};
+    for (std::size_t next = 1; next < all.size(); ++next) {
+        for (const slides::Passage& passage :
+             wayBetween(all[next - 1], all[next], pace, samplesPerSecond)) {
+            const slides::Slide slide = slideOf(passage, all[next - 1], all[next]);
+            frame.time = passage.at.time;
+            frame.view.caption = false;
+            frame.view.collectsClaims = true;
+            frame.view.state = slide.state;
+            frame.figure = buildFigure(*frame.topic, run->moment(), frame.view);
+            frame.narration = passage.caption;
+            frame.slideText = slides::plainText(slide.blocks);
+            sink(frame);
+            frame.seconds += passage.seconds;
+        }
     }
     return {};
 }
@@ -163,6 +201,17 @@ Sources scenariosOf(const std::string& topic, double seconds) {
     return sources;
 }
 
+Sources videosOf(const std::string& topic) {
+    Sources sources;
+    for (const lesson::Sandbox::Example& scenario : lesson::builtInSandbox(topic).scenarios) {
+        sources.push_back(
+            {"video/" + topic + '/' + scenario.id, [&scenario](const FrameSink& sink) {
+                 return watchVideo(scenario.script.text, scenarioVideoSteps, sink);
+             }});
+    }
+    return sources;
+}
+
 Sources randomRunsOf(const std::string& topic, std::uint64_t firstSeed, std::size_t count) {
     Sources sources;
     for (std::uint64_t seed = firstSeed; seed < firstSeed + count; ++seed) {
@@ -220,8 +269,8 @@ Sources problemsOf(const std::string& topic) {
 Sources everythingOf(const std::string& topic) {
     constexpr std::size_t randomRuns = 6;
     Sources all = scenariosOf(topic, scenarioSeconds);
-    for (const Sources& more : {randomRunsOf(topic, 1, randomRuns), lessonsOf(topic),
-                                figuresOf(topic), problemsOf(topic)})
+    for (const Sources& more : {randomRunsOf(topic, 1, randomRuns), videosOf(topic),
+                                lessonsOf(topic), figuresOf(topic), problemsOf(topic)})
         all.insert(all.end(), more.begin(), more.end());
     return all;
 }
@@ -231,8 +280,11 @@ Source fileSource(const std::string& path) {
                 const io::ReadResult file = io::readFile(path, script::longestText);
                 if (!file.error.empty()) return file.error;
                 if (path.ends_with(builder::figureExtension)) return watchFigure(file.bytes, sink);
-                if (!lesson::hasLessonEnding(path))
-                    return scriptSource(path, file.bytes, fileSeconds).watch(sink);
+                if (!lesson::hasLessonEnding(path)) {
+                    const std::string error =
+                        scriptSource(path, file.bytes, fileSeconds).watch(sink);
+                    return error.empty() ? watchVideo(file.bytes, fileVideoSteps, sink) : error;
+                }
                 const lesson::Reading reading = lesson::readLesson(path, file.bytes);
                 return reading.faults.empty() ? watchLesson(reading.lesson, sink)
                                               : firstError(reading.faults);

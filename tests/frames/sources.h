@@ -19,6 +19,8 @@ struct Source {
 using Sources = std::vector<Source>;
 
 Sources scenariosOf(const std::string& topic, double seconds);
+// The scenarios again, as a video or an exported page plays them.
+Sources videosOf(const std::string& topic);
 // Each of these starts from a scenario with another seed and size, and takes random actions.
 Sources randomRunsOf(const std::string& topic, std::uint64_t firstSeed, std::size_t count);
 // The pages and slides of its lessons and lectures.

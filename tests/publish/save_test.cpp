@@ -175,7 +175,7 @@ TEST_F(Save, TheWayBetweenTwoStopsHasItsStepsAndTakesTheirTime) {
     EXPECT_LE(seconds, 10);
     const auto held = std::find_if(way.begin(), way.end(), [](auto& one) { return one.isSpotlit; });
     ASSERT_NE(held, way.end());
-    EXPECT_EQ(held->headline, "S1 becomes the leader of term 1.");
+    EXPECT_EQ(held->caption.what, "S1 becomes the leader of term 1.");
     EXPECT_EQ(held->seconds, 2);
     EXPECT_TRUE(wayBetween(stops_[2], stops_[1], {}).empty()) << "no way leads back";
 }

@@ -26,13 +26,25 @@ bool isFlaky(const Scene& scene, ServerId host) {
     return switches > 2;
 }
 
+// The call that the host has responded to most recently, or 0.
+core::CallNumber latestAnswered(const Scene& scene, ServerId host) {
+    for (std::size_t i = scene.log.end(); i-- > scene.log.first();) {
+        const Entry& entry = scene.log[i];
+        if (entry.host != host || entry.call == 0) continue;
+        if (entry.ends() && entry.kind != Kind::timedOut && entry.kind != Kind::overloaded)
+            return entry.call;
+    }
+    return 0;
+}
+
 }  // namespace
 
 bool isStalled(const Scene& scene, ServerId host) {
     const core::World& world = scene.world;
     const Duration least = world.around.service.value_or(DurationRange{}).low;
+    const core::CallNumber answered = latestAnswered(scene, host);
     return std::any_of(world.calls.begin(), world.calls.end(), [&](const core::Call& call) {
-        return call.host == host &&
+        return call.host == host && call.number > answered &&
                std::max(least, scene.now - call.started) > world.rules.slowCall;
     });
 }

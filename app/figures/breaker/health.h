@@ -9,7 +9,8 @@
 
 namespace lockstep::figures::breaker {
 
-// Whether the host holds a call that is already slow, or is certain to be.
+// Whether the host holds a call that is already slow, or is certain to be, and has not responded
+// to a later one.
 bool isStalled(const Scene& scene, ServerId host);
 
 // "failing" if the last three calls failed, since a single failure among successes says little.

@@ -60,6 +60,8 @@ Panel observerPanel(const Moment& moment, const Extent& extent, const ViewState&
     Table table = world.dials.multi ? slotTable(moment, extent) : chosenTable(world, extent);
     table.rows = {{"observer", "Chosen", table.rows[0].cells}};
     table.legend.clear();
+    // This row has no ballots.
+    if (table.log) table.log->stillTextWidth = extent.cellWidth - 12;
     return tablePanel("observer", std::move(table), view);
 }
 

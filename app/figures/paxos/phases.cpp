@@ -25,13 +25,14 @@ PhaseStep replyStep(const protocol::World& world, const Attempt& attempt, Rung r
     const int count = rung == Rung::promise ? attempt.promises : attempt.accepts;
     const std::vector tally{
         heardText(world, roleLabel(world, world.proposerOf(attempt.ballot)), reply, count),
-        heardText(world, {}, reply, count)};
+        heardText(world, {}, reply, count), shareText(world, reply, count)};
     if (count >= quorumSize(world, reply)) return {Progress::done, tally};
     if (attempt.abandoned) {
         const std::vector<Leg>& legs = attempt.of(rung);
         const bool isRejected =
             std::any_of(legs.begin(), legs.end(), [](const Leg& leg) { return leg.refused; });
-        return {Progress::failed, {isRejected ? "Rejected" : "Abandoned"}};
+        if (isRejected) return {Progress::failed, {"Rejected"}};
+        return {Progress::failed, {"Abandoned", "Gave up"}};
     }
     if (requestProgress(world, attempt, rung) == Progress::active)
         return {Progress::pending, tally};
@@ -40,9 +41,9 @@ PhaseStep replyStep(const protocol::World& world, const Attempt& attempt, Rung r
 
 PhaseStep stepOf(const protocol::World& world, const Attempt& attempt, Rung rung) {
     const bool isPhaseOne = rung == Rung::prepare || rung == Rung::promise;
-    if (isPhaseOne && attempt.slot != 0) return {Progress::pending, {"Not repeated"}};
+    if (isPhaseOne && attempt.slot != 0) return {Progress::pending, {"Not repeated", "Skipped"}};
     if (!isPhaseOne && world.dials.multi && attempt.slot == 0)
-        return {Progress::pending, {"Once per slot"}};
+        return {Progress::pending, {"Once per slot", "Per slot"}};
     if (!attempt.has(isPhaseOne ? Rung::prepare : Rung::accept)) return {};
     if (rung == Rung::promise || rung == Rung::accepted) return replyStep(world, attempt, rung);
     const Progress sent =
@@ -65,10 +66,10 @@ Table emptyPhaseTable(const protocol::World& world) {
     const std::string_view facts[] = {ballotFact, countFact(Reply::promise), valueFact,
                                       countFact(Reply::acceptance)};
     Table table{.isCard = true,
-                .minCellWidth = 76,
-                .minWidth = 382,
+                .minCellWidth = 62,
+                .minWidth = 314,
                 .maxWidth = 10'000,
-                .nameWidth = 46 + std::min(extraBallotWidth(world), 120.0)};
+                .nameWidth = 42 + std::min(extraBallotWidth(world), 120.0)};
     for (const Rung rung : allRungs) {
         table.columns.push_back({std::string(phaseName(rung)) + ' ' + messageName(rung), 0,
                                  facts[static_cast<std::size_t>(rung)]});

@@ -124,10 +124,17 @@ std::string_view quorumFact(Reply reply) {
     return reply == Reply::promise ? "dial.quorum1" : "dial.quorum2";
 }
 
-Phrase heardText(const World& world, const std::string& who, Reply reply, int count) {
-    return (who.empty() ? "heard " : who + " heard ") +
-           revealing(countFact(reply), std::to_string(count), "?") +
+Phrase shareText(const World& world, Reply reply, int count) {
+    return revealing(countFact(reply), std::to_string(count), "?") +
            revealing(quorumFact(reply), fmt::format(" of {}", world.memberCount()));
+}
+
+Phrase heardText(const World& world, const std::string& who, Reply reply, int count) {
+    // Once a node has a quorum, it stops counting the replies that it hears.
+    const Phrase verb = count >= quorumSize(world, reply)
+                            ? revealing(countFact(reply), "counted ", "heard ")
+                            : Phrase("heard ");
+    return (who.empty() ? verb : who + ' ' + verb) + shareText(world, reply, count);
 }
 
 Phrase repliesText(const World& world, Reply reply, int count) {

@@ -23,9 +23,8 @@ void addLoad(Figure& figure, const core::World& world, const Rect& area) {
     const double width = pitch - gap;
     for (std::size_t i = 0; i < counts.size(); ++i) {
         const ServerId id = world.shards[i * world.dials.replicas].id;
-        const std::string count = text::count(counts[i], "request");
-        const std::string full =
-            world.setup->label(id) + " received " + text::count(counts[i], "client request");
+        const std::string count = text::count(counts[i], "client request");
+        const std::string full = world.setup->label(id) + " received " + count;
         Mark& mark = addMark(figure, {"load", world.setup->name(id)}, Role::note,
                              {area.x + gap + pitch * static_cast<double>(i), area.y},
                              revealing("requests.SERVER", full + '.'));
@@ -33,9 +32,9 @@ void addLoad(Figure& figure, const core::World& world, const Rect& area) {
         addMeter(mark, {share, inkOf(world, id)}, {0, 0, width, barHeight}, "requests.SERVER");
         // A partition can move the cards, so the text names its shard.
         const std::string name = world.setup->label(id) + ": ";
+        const std::string number = std::to_string(counts[i]);
         const std::string shown = fittedText(
-            {full, name + count, name + std::to_string(counts[i]), std::to_string(counts[i])},
-            width);
+            {full, name + count, name + number + " from clients", name + number, number}, width);
         mark.label("count", revealing("requests.SERVER", shown, "? requests"),
                    {width / 2, barHeight + 11}, size::small, Weight::medium, Ink::text);
     }
