@@ -27,7 +27,8 @@ std::vector<PlacedPart> solidPartsOf(const drawing::Figure& figure) {
     std::vector<PlacedPart> parts;
     for (const drawing::Mark& mark : figure.marks) {
         for (const drawing::Part& part : mark.parts) {
-            if (std::holds_alternative<drawing::Path>(part.shape) ||
+            const bool isCell = mark.layer == drawing::Layer::table && part.style.fill;
+            if ((std::holds_alternative<drawing::Path>(part.shape) && !isCell) ||
                 std::holds_alternative<drawing::Arc>(part.shape))
                 continue;
             parts.push_back({mark.id.key() + ' ' + part.key,

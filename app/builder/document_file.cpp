@@ -389,7 +389,10 @@ std::function<std::string()> snapshotDocument(const Document& document) {
 std::string writeDocument(const Document& document) { return snapshotDocument(document)(); }
 
 std::string checkFrontMatter(const Document& document) {
-    return checkSavedDocument(document, figureFrontMatter(document));
+    // A chart's results are most of the text, and are not the author's.
+    Document edited = document;
+    edited.findings = nullptr;
+    return checkSavedDocument(edited, figureFrontMatter(edited));
 }
 
 std::string checkSavedDocument(const Document& document, const std::string& text) {

@@ -78,6 +78,8 @@ constexpr ItemAlias mergers[] = {
     {"rate", {"reason"}},
     {"window/*", {"reason"}},
     {"reason/tether", {"reason"}},
+    {"reason/rule", {"reason"}},
+    {"gate/*/reason", {"gate/$1"}},
     {"thread/*", {"threads"}},
     {"threads/bar", {"threads"}},
     {"asked", {"waiting/*/more", "request/*", "caller"}},

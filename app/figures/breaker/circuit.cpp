@@ -37,7 +37,9 @@ std::size_t hostRows(const Scene& scene) {
 
 bool isLowCircuit(const Scene& scene) { return scene.view.isFrame || scene.view.isLane; }
 
-bool hasFlatHosts(const Scene& scene) { return hostRows(scene) > (scene.view.isLane ? 1U : 3U); }
+bool hasFlatHosts(const Scene& scene) {
+    return hostRows(scene) > (scene.view.isLane || scene.needsLowRows ? 1U : 3U);
+}
 
 bool hasGatePerHost(const Scene& scene) {
     return scene.many() && scene.world.around.callers == 1 &&
@@ -441,14 +443,18 @@ private:
 Panel graphPanel(const Scene& scene) {
     const Size minimum = rowSize(scene);
     const Size preferred{scene.view.isFrame ? minimum.width : 620, minimum.height};
-    const auto draw = [scene](Figure& figure, const Rect& area) {
-        Circuit(figure, scene, area).draw();
+    Scene low = scene;
+    low.needsLowRows = scene.view.isFrame && minimum.height > maxFrameHeight;
+    const auto draw = [scene, low, minimum](Figure& figure, const Rect& area) {
+        Circuit(figure, area.height < minimum.height - 1 ? low : scene, area).draw();
         if (scene.view.controls) addRunControls(figure, scene, *scene.view.controls);
     };
     Panel panel{"graph", {{Dock::center, minimum, preferred}}, draw};
-    // A row reads better, so the stack asks for more height than it needs and wins only if it must.
+    // The others ask for more height than they need, so that they win only if they must.
     if (const Size stack = stackSize(scene); canStack(scene))
         panel.placements.push_back({Dock::center, stack, {stack.width, 1.4 * stack.height}});
+    if (const Size rows = rowSize(low); rows.height < minimum.height)
+        panel.placements.push_back({Dock::center, rows, {rows.width, maxFrameHeight}});
     return scene.view.isFrame ? stillPanel(panel) : panel;
 }
 

@@ -67,6 +67,7 @@ struct Scene {
     bool hasStarted;
     std::vector<Motion> motions;  // of the log's last entries
     std::vector<Shown> breakers;
+    bool needsLowRows = false;  // several hosts do not fit a frame otherwise
 };
 
 StepTiming timeStep(const Events& events, const AnyWorld& after);

@@ -351,9 +351,7 @@ Panel clusterPanel(const Moment& moment, const ViewState& view) {
     if (world.isLease())
         place = {Dock::center, {410, view.isProjected ? 344.0 : 350.0}, {440, 400}};
     if (world.isSwim()) place = {Dock::center, {400, count <= 4 ? 300.0 : 330.0}, {560, 350}};
-    // A slide has this much height for a frame with legible text.
-    constexpr double frameHeight = 288;
-    if (view.isFrame && !world.isHeartbeat()) place.minimum.height = frameHeight;
+    if (view.isFrame && !world.isHeartbeat()) place.minimum.height = maxFrameHeight;
     if (world.isSwim() && count > maxRoomyMembers) place.minimum = {680, 400};
     place = grownToFit(place, view, [&](const Rect& area) { return arranged(world, area).scale; });
     return {"cluster", {place}, [moment, view](Figure& figure, const Rect& area) {

@@ -5,11 +5,15 @@
 #include "figures/detector/scene.h"
 #include "figures/kit/hiding.h"
 #include "figures/kit/sequence.h"
+#include "figures/kit/still_panel.h"
 
 namespace lockstep::figures::detector {
 namespace {
 
+constexpr Size ladderSize{410, 196};  // at least
 constexpr double outcomeHeight = 30;
+constexpr double minCardWidth = 200;
+constexpr double cardGap = 10;
 
 // Its number, if the packet belongs to the current attempt.
 std::optional<std::uint32_t> numberOf(const World& world, const Packet<core::Message>& packet) {
@@ -141,27 +145,39 @@ Panel generalsPanel(const Moment& moment, const ViewState& view) {
     // The rule, the plan, and a line for each message that the first general sends.
     const std::uint32_t lines = 2 + (core::plannedMessages(step.after) + 1) / 2;
     const double cardHeight = cardTitleHeight + lines * notePitch + 4;
-    const double height = 196 + cardHeight + outcomeHeight;
+    const double height = ladderSize.height + cardHeight + outcomeHeight;
+    // If a frame would be too high for a slide, the cards can be in a column beside the messages.
+    const Size wide{ladderSize.width + cardGap + minCardWidth,
+                    std::max(ladderSize.height + outcomeHeight, 2 * cardHeight + cardGap)};
+    const bool canBeWide = view.isFrame && height > maxFrameHeight;
     const auto draw = [=, isBlank = view.isBlank, edits = view.edits](Figure& figure,
                                                                       const Rect& room) {
-        const Rect area = around(room.center(),
-                                 {std::min(room.width, 600.0), std::min(room.height, height + 90)});
+        const bool isWide = canBeWide && room.width >= wide.width - 1;
+        Rect area = around(
+            room.center(),
+            isWide ? wide : Size{std::min(room.width, 600.0), std::min(room.height, height + 90)});
+        if (isWide) area.width = ladderSize.width;
         const bool isDecided = step.after.campaign.isDecided();
         const double outcomeY = area.bottom() - 11;
-        Rect card{area.x, area.bottom() - outcomeHeight - cardHeight, area.width / 2 - 5,
-                  cardHeight};
+        const double ladderHeight = area.height - outcomeHeight - (isWide ? 0 : cardHeight);
+        Rect half{area.x, area.y + ladderHeight, (area.width - cardGap) / 2, cardHeight};
+        Rect beside{area.right() + cardGap, area.y, minCardWidth, cardHeight};
         for (const ServerId id : ServerSet::firstOf(core::generalCount)) {
-            addServerNotes(figure, notesOn(step, id), step.name(id), card, isBlank);
-            if (isDecided) addDecision(figure, step, id, {card.center().x, outcomeY});
-            card.x = area.right() - card.width;
+            addServerNotes(figure, notesOn(step, id), step.name(id), isWide ? beside : half,
+                           isBlank);
+            if (isDecided) addDecision(figure, step, id, {half.center().x, outcomeY});
+            half.x = area.right() - half.width;
+            beside.y = beside.bottom() + cardGap;
         }
         Sequence ladder = ladderOf(step);
         editSequence(ladder, edits.get());
-        drawSequence(figure, ladder, {area.x, area.y, area.width, card.y - area.y});
+        drawSequence(figure, ladder, {area.x, area.y, area.width, ladderHeight});
         addLink(figure, step, area.x);
         if (!isDecided) addDawn(figure, step.after, {area.center().x, outcomeY});
     };
-    return {"cluster", {{Dock::center, {410, height}, {440, height + 30}}}, draw};
+    Panel panel{"cluster", {{Dock::center, {ladderSize.width, height}, {440, height + 30}}}, draw};
+    if (canBeWide) panel.placements.push_back({Dock::center, wide, wide});
+    return panel;
 }
 
 }  // namespace lockstep::figures::detector

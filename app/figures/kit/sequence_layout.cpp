@@ -434,6 +434,8 @@ SequenceLayout shrinkToFit(const Sequence& sequence, std::span<const SequenceEve
 }  // namespace
 
 SequenceLayout layOutSequence(const Sequence& sequence, Size size) {
+    // A figure's search for a tight layout may leave no room at all.
+    size = {std::max(size.width, 1.0), std::max(size.height, 1.0)};
     const std::span<const SequenceEvent> all = sequence.events;
     if (sequence.isPinned) {
         const SequenceLayout lanes = layOutLanes(sequence, size, scaleForLanes(sequence, size));

@@ -7,6 +7,10 @@
 
 namespace lockstep::figures {
 
+// The largest frames whose text is legible: the height on a slide, and the width on half a slide.
+inline constexpr double maxFrameHeight = 288;
+inline constexpr double halfSlideFrameWidth = 386;
+
 // The panel without its timer rings and the last step's glow.
 Panel stillPanel(Panel panel);
 

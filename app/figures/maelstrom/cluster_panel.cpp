@@ -266,7 +266,8 @@ Panel clusterPanel(const Moment& moment, const ViewState& view) {
                 addService(figure, scene, names[i], layout.graph.nodes[layout.serviceIndex(i)]);
         });
     };
-    const Size minimum{410, scene.after.nodes.size() <= 3 ? 240.0 : 340.0};
+    const Size minimum{view.isFrame ? halfSlideFrameWidth : 410,
+                       scene.after.nodes.size() <= 3 ? 240.0 : 340.0};
     const auto scaleIn = [&](const Rect& area) {
         return layOutCluster(scene, area, services).graph.scale;
     };

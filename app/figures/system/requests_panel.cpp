@@ -263,7 +263,7 @@ Panel requestsPanel(const Moment& moment, const ViewState& view) {
                  stages[i].id,
                  isCut && stages[i - 1].id == "breaker" ? LinkState::unused : LinkState::open});
         }
-        graph.columns.push_back({{stages[i]}, 6, 58});
+        graph.columns.push_back({{stages[i]}, 6, view.isFrame ? 52.0 : 58.0});
     }
     const std::size_t count = world.pool.servers.size();
     StationGraph::Column servers{.captionLines = count > 5 ? 0U : 1U,
