@@ -139,6 +139,19 @@ protected:
     PageController page{simulation, [] { return true; }};
 };
 
+TEST_F(SheetDiagram, TheLastHintOfAnObserveQuestionShowsItsAnswer) {
+    open(lesson::readLesson("observe.md",
+                            "---\ntitle: Observe\n---\n## Page\n```lockstep\ntopic raft\n"
+                            "given S1 term=7\n```\n```ask\nkind: number\nrole: observe\n"
+                            "text: Term?\nanswer: S1.term\nhint: Look.\notherwise: No.\n```\n")
+             .lesson);
+    page.showHint();
+    EXPECT_THAT(nameOf("server/S1"), ::testing::Not(HasSubstr("term 7")));
+    page.showHint();
+    EXPECT_THAT(nameOf("server/S1"), HasSubstr("term 7"));
+    EXPECT_EQ(page.screen(), Screen::question);
+}
+
 TEST_F(SheetDiagram, AMistakeKeepsTheValuesAndCountsAsTheFirstAttempt) {
     ask(fillFields);
     EXPECT_FALSE(page.footer().isEnabled);

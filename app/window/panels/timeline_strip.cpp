@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "builder/positions.h"
+#include "theme/fonts.h"
 #include "window/widgets/plain_text.h"
 
 namespace lockstep::window {
@@ -30,6 +31,7 @@ constexpr double firstLane = 7;
 constexpr double lanePitch = 3.5;
 constexpr double diamondRadius = 6;
 constexpr double handleRadius = 10;
+constexpr int idleMilliseconds = 700;
 constexpr int delayMilliseconds = 50;
 }  // namespace strip_layout
 
@@ -71,6 +73,15 @@ TimelineStrip::TimelineStrip(Session& session, const Look& look,
     layoutTimer_.setSingleShot(true);
     layoutTimer_.setInterval(strip_layout::delayMilliseconds);
     connect(&layoutTimer_, &QTimer::timeout, this, &TimelineStrip::layOut);
+    // Like Look::warmFonts(), for the labels that the first step adds.
+    QTimer::singleShot(strip_layout::idleMilliseconds, this, [this] {
+        QPixmap page(1, 1);
+        QPainter painter(&page);
+        for (const int size : {11, 12}) {
+            painter.setFont(stripFont(look_, size, QFont::DemiBold));
+            theme::warmLetters(painter);
+        }
+    });
     // A question must not wait for the timer to hide its answer.
     const auto hideAnswers = [this] {
         if (isVisible() && model_.isLaidOut()) layOut();
