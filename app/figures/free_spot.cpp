@@ -14,6 +14,14 @@ namespace {
 
 constexpr double spotMargin = 3;
 
+struct Clearance {
+    double margin;
+    double penalty;
+};
+// With less than the first, an outline that appears around a node would push the button away. With
+// less than the second, it would look cramped. The last keeps small changes from moving it.
+constexpr Clearance clearances[] = {{22, 0}, {9, 150}, {2, 1150}};
+
 bool pathTouches(const Path& path, bool isFilled, const Rect& spot) {
     Rect bounds;
     Point from;
@@ -112,15 +120,13 @@ Rect findFreeSpot(const Figure& figure, Size size, const Rect& nodes) {
     double bestCost = std::numeric_limits<double>::infinity();
     const auto consider = [&](Point center) {
         const Rect spot = around(center, size);
-        double cost = distance(center, ideal) + (overlap(spot, nodes) ? 40 : 0);
-        // The extra margin keeps small changes from pushing the button away.
-        if (cost >= bestCost || !obstacles.isFree(grown(spot, 2))) return;
-        if (!obstacles.isFree(grown(spot, 9))) cost += 1000;  // it would look cramped
-        // An outline that appears around a node would push it away.
-        if (cost < bestCost && !obstacles.isFree(grown(spot, 22))) cost += 150;
-        if (cost >= bestCost) return;
-        best = spot;
-        bestCost = cost;
+        const double cost = distance(center, ideal) + (overlap(spot, nodes) ? 40 : 0);
+        for (const auto& [margin, penalty] : clearances) {
+            if (cost + penalty >= bestCost) return;
+            if (!obstacles.isFree(grown(spot, margin))) continue;
+            best = spot;
+            bestCost = cost + penalty;
+        }
     };
     consider(ideal);
     for (const double inset : {3.0, 10.0, 22.0}) {

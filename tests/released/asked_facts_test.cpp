@@ -128,6 +128,7 @@ TEST(AskedFacts, AreTheLastHintOfAQuestionThatIsReadOffTheDiagram) {
     };
     EXPECT_EQ(hintsOf("role: observe\n"), "diagram ");
     EXPECT_EQ(hintsOf("role: observe\nhint: Count.\n"), "text diagram ");
+    EXPECT_EQ(hintsOf("role: observe\nhide: S1.votes\n"), "");
     EXPECT_EQ(hintsOf("role: apply\nhint: Count.\n"), "text ");
 }
 

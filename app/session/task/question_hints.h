@@ -10,7 +10,7 @@ namespace lockstep::session {
 inline const PageScreens::Text& diagramHint() {
     static const PageScreens::Text hint = [] {
         lesson::Node sentence;
-        sentence.text = "The diagram now shows the values that this question is about.";
+        sentence.text = "The diagram no longer hides what this question asks about.";
         lesson::Node paragraph;
         paragraph.kind = lesson::NodeKind::paragraph;
         paragraph.children = {sentence};
@@ -24,9 +24,12 @@ inline const PageScreens::Text* nextQuestionHint(const PageScreens& screens,
                                                  const PageScreens::Text* shown) {
     const lesson::Ask& ask = *screens.ask();
     if (!shown && !ask.hint.empty()) return &ask.hint;
-    const bool hidesObservation = ask.role == lesson::AskRole::observe && screens.question() &&
-                                  !screens.question()->view.askedFacts.empty();
-    return hidesObservation && shown != &diagramHint() ? &diagramHint() : nullptr;
+    if (ask.role != lesson::AskRole::observe || !screens.question() || shown == &diagramHint())
+        return nullptr;
+    // An author who lists facts has decided what the student should see.
+    const lesson::View& view = screens.question()->view;
+    const bool isDecided = !ask.hiddenFacts.empty() || !ask.shownFacts.empty();
+    return isDecided || view.hidesInvariants || view.askedFacts.empty() ? nullptr : &diagramHint();
 }
 
 }  // namespace lockstep::session
