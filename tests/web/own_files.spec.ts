@@ -3,6 +3,7 @@
 import { readFileSync, truncateSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
+import { diagram } from './support/diagram';
 import { expect, expectAccessible, reducedMotion, test } from './support/fixtures';
 import {
     choose,
@@ -54,6 +55,20 @@ test('a dropped folder becomes a course that can be handed in', async ({ page })
         .map((line) => line.split(','));
     expect(row[header.indexOf('Score')]).toBe('1');
     expect([...methods]).toEqual(['GET']);
+});
+
+test('the last hint shows what an old lesson asks to read off the diagram', async ({ page }) => {
+    const lesson = [
+        '---\ntitle: Terms\n---\n## Terms\n```lockstep\ntopic raft\ngiven S1 term=7\n```',
+        '```ask\nkind: number\nrole: observe\ntext: Term?\nanswer: S1.term',
+        'hint: Look.\notherwise: No.\n```\n',
+    ].join('\n');
+    await page.goto('#/glossary');
+    await drop(page, write('terms.md', lesson));
+    await press(page, 'Hint');
+    await expect(diagram(page)).toContainText('term ?');
+    await press(page, 'Next hint');
+    await expect(diagram(page)).toContainText('term 7');
 });
 
 test('the single file keeps, replaces and removes a lesson', async ({ page }) => {
