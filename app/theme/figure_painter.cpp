@@ -56,16 +56,6 @@ std::vector<Run> runsOf(const Text& text, const QFont& font) {
     return runs;
 }
 
-// A larger circle is mostly empty pixels, which the fast painters would copy too.
-constexpr double maxFastRadius = 64;
-
-std::optional<Arc> arcOf(const Shape& shape) {
-    if (const Circle* circle = std::get_if<Circle>(&shape))
-        return Arc{circle->center, circle->radius};
-    const Arc* arc = std::get_if<Arc>(&shape);
-    return arc ? std::optional(*arc) : std::nullopt;
-}
-
 QPainterPath arcPath(const Arc& arc) {
     QPainterPath path;
     const QRectF rect(arc.center.x - arc.radius, arc.center.y - arc.radius, 2 * arc.radius,
@@ -187,9 +177,11 @@ void FigurePainter::paintShape(const Part& part) {
     const bool isRectangle = box && box->corner == 0;
     const bool strokesFast = glyphs_ && pen.style() == Qt::SolidLine && !isRectangle;
     const Circle* circle = std::get_if<Circle>(&part.shape);
-    const bool fillsFast = glyphs_ && circle && style.fill && circle->radius <= maxFastRadius;
-    if (fillsFast) fillCircleFast(painter_, *circle, theme_.color(style.fill));
-    const bool qtFills = style.fill && !fillsFast;
+    const std::optional<Box> fastBox =
+        glyphs_ ? fastBoxOf(part.shape, style.width, painter_.worldTransform().m11())
+                : std::nullopt;
+    if (fastBox && style.fill) fillBoxFast(painter_, *fastBox, theme_.color(style.fill));
+    const bool qtFills = style.fill && !fastBox;
     const bool qtStrokes = pen.style() != Qt::NoPen && !strokesFast;
     if (qtFills || qtStrokes) {
         painter_.setPen(qtStrokes ? pen : QPen(Qt::NoPen));
@@ -202,7 +194,8 @@ void FigurePainter::paintShape(const Part& part) {
             painter_.drawPath(pathOf(part.shape));
     }
     if (!strokesFast) return;
-    if (const std::optional<Arc> arc = arcOf(part.shape); arc && arc->radius <= maxFastRadius)
+    if (fastBox) return strokeBoxFast(painter_, *fastBox, pen.color(), style.width);
+    if (const Arc* arc = std::get_if<Arc>(&part.shape); arc && arc->radius <= maxFastRadius)
         return strokeArcFast(painter_, *arc, pen.color(), style.width);
     strokeFast(painter_, pathOf(part.shape), pen.color(), style.width);
 }

@@ -34,7 +34,18 @@ TEST_P(FrameAudit, FindsNothingInASample) {
     expectNoFaults(randomRunsOf(GetParam(), 100, 1));
 }
 
-TEST_P(FrameAudit, FindsNothingInAnythingBuiltIn) { expectNoFaults(everythingOf(GetParam())); }
+// A topic is split among three tests, to keep each far from the time limit.
+Sources thirdOf(const std::string& topic, std::size_t first) {
+    const Sources all = everythingOf(topic);
+    Sources third;
+    for (std::size_t i = first; i < all.size(); i += 3)
+        third.push_back(all[i]);
+    return third;
+}
+
+TEST_P(FrameAudit, FindsNothingInAnythingBuiltIn1) { expectNoFaults(thirdOf(GetParam(), 0)); }
+TEST_P(FrameAudit, FindsNothingInAnythingBuiltIn2) { expectNoFaults(thirdOf(GetParam(), 1)); }
+TEST_P(FrameAudit, FindsNothingInAnythingBuiltIn3) { expectNoFaults(thirdOf(GetParam(), 2)); }
 
 INSTANTIATE_TEST_SUITE_P(Topics, FrameAudit, ::testing::ValuesIn(topicIds()),
                          [](const auto& topic) { return topic.param; });

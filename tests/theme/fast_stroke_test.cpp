@@ -109,18 +109,31 @@ TEST(FastCircle, AnArcLooksLikeQtsStroke) {
     }
 }
 
-TEST(FastCircle, ADiscLooksLikeQtsEllipse) {
-    for (const double radius : {3.0, 11.5, 60.0}) {
-        SCOPED_TRACE(radius);
-        const drawing::Circle circle{{52.2, 45}, radius};
-        expectAlike([&](QPainter& painter) { fillCircleFast(painter, circle, Qt::black); },
-                    [&](QPainter& painter) { painter.fillPath(pathOf(circle), Qt::black); });
+TEST(FastCircle, CirclesAndRoundedBoxesLookLikeQts) {
+    using drawing::Box;
+    using drawing::Circle;
+    const drawing::Shape shapes[] = {Circle{{52.2, 45}, 3}, Circle{{52.2, 45}, 11.5},
+                                     Circle{{52.2, 45}, 60}, Box{{10.5, 20, 70, 31.2}, 6},
+                                     Box{{-8, 33.3, 60, 18}, 9}};
+    constexpr double width = 1.6;
+    for (const drawing::Shape& shape : shapes) {
+        SCOPED_TRACE(&shape - shapes);
+        const Box box = fastBoxOf(shape, width, 1).value();
+        expectAlike([&](QPainter& painter) { fillBoxFast(painter, box, Qt::black); },
+                    [&](QPainter& painter) { painter.fillPath(pathOf(shape), Qt::black); });
+        expectAlike([&](QPainter& painter) { strokeBoxFast(painter, box, Qt::black, width); },
+                    fineStroke(pathOf(shape), width));
     }
+}
+
+TEST(FastCircle, LeavesCornersThatAreSharpOnTheInsideToQt) {
+    EXPECT_FALSE(fastBoxOf(drawing::Box{{0, 0, 40, 20}, 0}, 0, 1));
+    EXPECT_FALSE(fastBoxOf(drawing::Box{{0, 0, 40, 20}, 2}, 6, 1));
 }
 
 TEST(FastCircle, PaintsNothingOutsideTheDevice) {
     const auto paintFarAway = [](QPainter& painter) {
-        fillCircleFast(painter, {{-500, 1e12}, 20}, Qt::black);
+        fillBoxFast(painter, {{-500, 1e12, 40, 40}, 20}, Qt::black);
         strokeArcFast(painter, {{900, 40}, 20}, Qt::black, 2);
     };
     EXPECT_EQ(painted(paintFarAway, 1), painted([](QPainter&) {}, 1));
