@@ -443,17 +443,18 @@ private:
 Panel graphPanel(const Scene& scene) {
     const Size minimum = rowSize(scene);
     const Size preferred{scene.view.isFrame ? minimum.width : 620, minimum.height};
-    Scene low = scene;
-    low.needsLowRows = scene.view.isFrame && minimum.height > maxFrameHeight;
+    std::optional<Scene> low;
+    if (scene.view.isFrame && minimum.height > maxFrameHeight)
+        low.emplace(scene).needsLowRows = true;
     const auto draw = [scene, low, minimum](Figure& figure, const Rect& area) {
-        Circuit(figure, area.height < minimum.height - 1 ? low : scene, area).draw();
+        Circuit(figure, low && area.height < minimum.height - 1 ? *low : scene, area).draw();
         if (scene.view.controls) addRunControls(figure, scene, *scene.view.controls);
     };
     Panel panel{"graph", {{Dock::center, minimum, preferred}}, draw};
     // The others ask for more height than they need, so that they win only if they must.
     if (const Size stack = stackSize(scene); canStack(scene))
         panel.placements.push_back({Dock::center, stack, {stack.width, 1.4 * stack.height}});
-    if (const Size rows = rowSize(low); rows.height < minimum.height)
+    if (const Size rows = low ? rowSize(*low) : minimum; rows.height < minimum.height)
         panel.placements.push_back({Dock::center, rows, {rows.width, maxFrameHeight}});
     return scene.view.isFrame ? stillPanel(panel) : panel;
 }
