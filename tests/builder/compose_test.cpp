@@ -101,6 +101,22 @@ TEST(Compose, ManyCalloutsAreListedLegiblyWithoutOverlapping) {
     }
 }
 
+// These were legible in 0.5.0, and "use fewer frames" would be no remedy.
+TEST(Compose, ASingleFrameOfALargeDiagramIsLegible) {
+    const std::pair<std::string, std::string> figures[] = {
+        {"size: slide", "topic detector\nservers A B\nprotocol generals\nmessengers 4\npropose"},
+        {"size: slide", "topic breaker\nservers a b c\nscope host\ntrip consecutive 3"},
+        {"size: half-slide",
+         "topic maelstrom\nservers 3\nworkload g-counter\nrun 1 ms\npartition n0 n1 | n2"},
+        {"size: column", "topic system\narrivals 6\nservice 200 ms\ntimeout 1 s\nrun 300 ms"},
+        {"size: column\npanels: [phases]", "topic paxos\nmulti on\npropose P1 x\nsettle"}};
+    for (const auto& [options, script] : figures) {
+        std::string text = "---\n" + options;
+        text += "\nframes:\n  - {at: end, caption: A caption.}\n---\n" + script;
+        EXPECT_EQ(draw(parse(text), {}).warning, "") << script;
+    }
+}
+
 TEST(Compose, EveryGalleryFigureIsLegibleAtItsSizeAndHasAltText) {
     EXPECT_GE(gallery().size(), 30U);
     for (const GalleryEntry& entry : gallery()) {
