@@ -6,7 +6,6 @@
 #include "builder/strip.h"
 #include "drawing/transform.h"
 #include "figures/picture.h"
-#include "figures/spotlight.h"
 #include "lesson/link.h"
 #include "session/playback/caption_lines.h"
 #include "slides/way.h"
@@ -75,12 +74,6 @@ session::Pace paceOf(const Plan& plan, const Slide& slide, const figures::Figure
                                  .timeStep = topic->timeStep,
                                  .followsClock = topic->followsClock}
                  : session::Pace();
-}
-
-Slide withSpotlight(Slide slide) {
-    lesson::moveTo(*slide.run, slide.at);
-    slide.state.spotlight = figures::spotlightOn(slide.run->moment());
-    return slide;
 }
 
 // In a video, a routine step keeps the headline of the last milestone.

@@ -161,7 +161,12 @@ Slide slideOf(const Passage& passage, const Slide& from, const Slide& to) {
     slide.state.animation = passage.animation;
     slide.state.instant = passage.instant;
     lesson::moveTo(*slide.run, slide.at);
-    if (passage.isSpotlit) slide.state.spotlight = figures::spotlightOn(slide.run->moment());
+    return passage.isSpotlit ? withSpotlight(std::move(slide)) : slide;
+}
+
+Slide withSpotlight(Slide slide) {
+    lesson::moveTo(*slide.run, slide.at);
+    slide.state.spotlight = figures::spotlightOn(slide.run->moment());
     return slide;
 }
 

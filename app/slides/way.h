@@ -30,5 +30,7 @@ std::vector<Passage> wayBetween(const Slide& from, const Slide& to, const sessio
                                 int samplesPerSecond = 30);
 // What a passage of that way shows. Moves the run to it.
 Slide slideOf(const Passage& passage, const Slide& from, const Slide& to);
+// The slide with a spotlight on what its step changed. Moves the run to it.
+Slide withSpotlight(Slide slide);
 
 }  // namespace lockstep::slides
