@@ -34,6 +34,8 @@ constexpr double figureMargin = 6;  // after scaling
 constexpr double unscaledPoints = drawing::size::small * drawing::pointsPerPixel;
 constexpr double unlimitedWidth = 1e5;
 
+enum class Detail : std::uint8_t { full, brief };
+
 struct FrameText {
     std::string heading;
     std::string origin;  // "after (c)", for an alternative that gets no arrow
@@ -76,13 +78,14 @@ std::vector<drawing::Part> gutterParts(const figures::Panel& panel) {
 class Composer {
 public:
     Composer(const Document& document, const figures::TopicFigures& topic,
-             const ComposeOptions& options, GridLimits limits)
+             const ComposeOptions& options, GridLimits limits, Detail detail)
         : document_(document),
           topic_(topic),
           options_(options),
           limits_(limits),
           panels_(document, topic),
           missing_(document, topic) {
+        if (detail == Detail::brief) panels_.abbreviate();
         needs_.frames = document.frames.size();
         hasLabels_ = document.showsLabels && (needs_.frames > 1 || options.isNumbered);
         hasHeadings_ = hasLabels_ || (document.showsLabels &&
@@ -409,27 +412,16 @@ private:
     FrameGrid grid_;
 };
 
-}  // namespace
-
-SizePreset presetFor(slides::Use use) {
-    switch (use) {
-        case slides::Use::slide: return {{1181, 538}, 14, 20};
-        case slides::Use::halfSlide: return {{576, 538}, 12, 18};
-        case slides::Use::column: return {{328, 864}, 7, 9};
-        case slides::Use::poster: return {{2268, 1701}, 24, 44};
-    }
-    return {};
-}
-
-Composition compose(const Document& document, const figures::TopicFigures& topic,
-                    const ComposeOptions& options) {
+Composition composeIn(Detail detail, const Document& document, const figures::TopicFigures& topic,
+                      const ComposeOptions& options) {
     const SizePreset preset = presetFor(document.size);
     const Size page = options.size.value_or(preset.size);
     const double zoom = page.width / preset.size.width;
     const Size space{page.width - 2 * figureMargin, page.height - 2 * figureMargin};
     Composer composer(document, topic, options,
                       {space, preset.minPoints / unscaledPoints * std::min(1.0, zoom),
-                       preset.bestPoints / unscaledPoints * std::max(1.0, zoom)});
+                       preset.bestPoints / unscaledPoints * std::max(1.0, zoom)},
+                      detail);
     Composition result = composer.draw(false);
     if (!composer.calloutsFit()) {
         composer.reserveSpaceForCallouts();
@@ -459,6 +451,29 @@ Composition compose(const Document& document, const figures::TopicFigures& topic
             result.smallestPoints);
     }
     return result;
+}
+
+}  // namespace
+
+SizePreset presetFor(slides::Use use) {
+    switch (use) {
+        case slides::Use::slide: return {{1181, 538}, 14, 20};
+        case slides::Use::halfSlide: return {{576, 538}, 12, 18};
+        case slides::Use::column: return {{328, 864}, 7, 9};
+        case slides::Use::poster: return {{2268, 1701}, 24, 44};
+    }
+    return {};
+}
+
+Composition compose(const Document& document, const figures::TopicFigures& topic,
+                    const ComposeOptions& options) {
+    Composition full = composeIn(Detail::full, document, topic, options);
+    const bool asksForDetails =
+        std::count(document.panels.begin(), document.panels.end(), "details") > 0;
+    if (full.warning.empty() || options.diagramOf || asksForDetails) return full;
+    // Detail is given up only if that solves the problem, and loses nothing that the author names.
+    Composition brief = composeIn(Detail::brief, document, topic, options);
+    return brief.warning.empty() && brief.missing.size() <= full.missing.size() ? brief : full;
 }
 
 }  // namespace lockstep::builder

@@ -10,6 +10,7 @@
 #include "drawing/shapes.h"
 #include "figures/aliases.h"
 #include "figures/edits.h"
+#include "figures/kit/brief_frame.h"
 #include "figures/kit/chart_panel.h"
 #include "figures/kit/marks.h"
 #include "figures/kit/sequence_answers.h"
@@ -161,6 +162,8 @@ FramePanels::FramePanels(const Document& document, const figures::TopicFigures& 
     for (std::size_t i = 0; i < specs.size(); ++i)
         if (options_[firstChart + i].isShown) readCharts(specs[i], chartPanelName(specs[i]));
 }
+
+void FramePanels::abbreviate() { state_.framePanels.emplace_back(figures::briefPanelName); }
 
 Moment FramePanels::momentOf(std::size_t frame) const {
     lesson::moveTo(*document_.run, document_.frames[frame].at);

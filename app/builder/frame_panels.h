@@ -19,6 +19,9 @@ class FramePanels {
 public:
     FramePanels(const Document& document, const figures::TopicFigures& topic);
 
+    // Asks the topic for brief renderings (figures/kit/brief_frame.h).
+    void abbreviate();
+
     const std::vector<PanelOption>& options() const { return options_; }
     // Has one panel for each option that is shown; those that this frame lacks have no placements.
     // Moves the run to the frame, and is valid until the run moves again.

@@ -39,7 +39,7 @@ add_library(lockstep_session STATIC
     playback/playback.cpp playback/playback_instant.cpp
     playback/resting_instant.cpp
     playback/sentence_truth.cpp
-    playback/timeline_layout.cpp
+    playback/timeline_layout.cpp playback/reached_milestones.cpp
     playback/timeline_model.cpp
     presentation/live_headline.cpp
     presentation/presentation.cpp

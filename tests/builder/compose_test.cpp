@@ -117,6 +117,56 @@ TEST(Compose, ASingleFrameOfALargeDiagramIsLegible) {
     }
 }
 
+Document withFrames(const std::string& options, int count, const std::string& script,
+                    const std::string& extra = {}) {
+    std::string frames;
+    std::string steps;
+    for (int i = 0; i < count; ++i) {
+        const std::string name = "frame" + std::to_string(i);
+        frames += "  - {at: " + name + ", caption: This is the caption of a frame." + extra + "}\n";
+        steps += "\nrun 300 ms\nnote \"" + name + '"';
+    }
+    return parse("---\n" + options + "\nframes:\n" + frames + "---\n" + script + steps);
+}
+
+const std::string leaseScript =
+    "topic detector\nservers Lock Storage C1 C2\nprotocol lease\nacquire C1";
+
+// These were legible in 0.5.0, whose frames had less detail.
+TEST(Compose, FramesGiveUpDetailToStayLegible) {
+    const std::tuple<std::string, int, std::string> figures[] = {
+        {"size: slide", 4, "topic detector\nprotocol swim\nservers 5\nrun 1 s\ncrash S3"},
+        {"size: slide", 3, "topic detector\nservers A B\nprotocol generals\npropose"},
+        {"size: half-slide", 2, leaseScript},
+        {"size: slide\npanels: [cluster]", 4, "topic detector\nservers 3\nrun 2 s\ncrash S2"},
+        {"size: slide", 3, "topic system\narrivals 6\nservice 200 ms\ntimeout 1 s"},
+        {"size: slide", 2,
+         "topic maelstrom\nservers 3\nworkload g-counter\nrun 1 ms\npartition n0 n1 | n2"},
+        {"size: half-slide", 2, "topic cap\nmode local\npartition S1 C1 | S2 S3 C2"},
+        {"size: slide", 3, "topic breaker\nservers a b c\nscope host\ntrip consecutive 3"},
+        {"size: slide", 4, "topic ring\nservers a b c\nvnodes 1\nkeys 100\nadd e"},
+        {"size: slide\npanels: [owners]", 4, "topic ring\nservers a b c d e\nkeys 20"}};
+    for (const auto& [options, count, script] : figures) {
+        const Document document = withFrames(options, count, script);
+        const Composition result = draw(document, {});
+        EXPECT_EQ(result.warning, "") << script;
+        const double minPoints = presetFor(document.size).minPoints - 0.5;
+        EXPECT_THAT(legibilityProblems(result.figure, minPoints / drawing::pointsPerPixel),
+                    IsEmpty())
+            << script;
+    }
+}
+
+TEST(Compose, FramesKeepTheDetailThatTheAuthorAsksForOrPointsAt) {
+    const Composition asked =
+        draw(withFrames("size: slide\npanels: [details]", 3, leaseScript), {});
+    EXPECT_THAT(asked.warning, testing::HasSubstr("The smallest text"));
+    const Composition pointed =
+        draw(withFrames("size: slide", 3, leaseScript, ", highlight: [file]"), {});
+    EXPECT_THAT(pointed.warning, testing::HasSubstr("The smallest text"));
+    EXPECT_THAT(pointed.missing, IsEmpty());
+}
+
 TEST(Compose, EveryGalleryFigureIsLegibleAtItsSizeAndHasAltText) {
     EXPECT_GE(gallery().size(), 30U);
     for (const GalleryEntry& entry : gallery()) {

@@ -26,6 +26,7 @@ struct Frame {
     bool isAsking = false;
     // Empty unless the headline is a milestone, and the timeline has just been laid out.
     std::optional<std::string> timelineLabel = {};
+    bool marksMilestone = false;  // the timeline shows this step's milestone as reached
     std::optional<std::string> slideText = {};  // in a video, what is written beside the diagram
 };
 

@@ -141,6 +141,44 @@ void checkHold(const Frame& frame, Findings& findings) {
     }
 }
 
+std::set<std::string> nodeTextsIn(const drawing::Figure& figure) {
+    std::set<std::string> texts;
+    for (const Mark& mark : figure.marks) {
+        const std::string* state =
+            mark.role == drawing::Role::node ? textOf(mark, "state") : nullptr;
+        if (state) texts.insert(fmt::format("{} says “{}”", mark.id.key(), *state));
+    }
+    return texts;
+}
+
+// Until the motion has shown a step's first event, nothing may show what comes of it.
+void checkArrival(const Frame& frame, Findings& findings) {
+    const figures::Animation& animation = frame.view.state.animation;
+    const figures::MovingStep* step = animation.find(frame.run->step());
+    // A still panel has no motion, so it and its narration show the end of the step at once.
+    const bool isStill =
+        !frame.view.panels.empty() && frame.view.panels.front().ends_with(figures::stillSuffix);
+    if (!step || !step->isSlow || animation.steps.size() > 1 || isStill) return;
+    const auto timing = frame.topic->timeStep(frame.run->events(), frame.run->world());
+    if (timing.cues.empty() ||
+        step->age >= *std::min_element(timing.cues.begin(), timing.cues.end()))
+        return;
+    if (frame.marksMilestone)
+        findings.push_back(
+            {Check::beat, "the timeline has reached a milestone before the picture"});
+    const Events none;
+    Moment earlier = frame.run->moment();
+    earlier.after = earlier.before;
+    earlier.events = &none;
+    figures::View view = frame.view;
+    view.state.animation = {};
+    const auto before = nodeTextsIn(buildFigure(*frame.topic, earlier, view));
+    const auto after = nodeTextsIn(buildFigure(*frame.topic, frame.run->moment(), view));
+    for (const std::string& text : nodeTextsIn(frame.figure))
+        if (after.contains(text) && !before.contains(text))
+            findings.push_back({Check::beat, text + " before the cause has arrived"});
+}
+
 std::multiset<std::string> textsIn(const drawing::Figure& figure) {
     std::multiset<std::string> texts;
     for (const Mark& mark : figure.marks) {
@@ -200,6 +238,7 @@ void checkPicture(const Frame& frame, Findings& findings) {
     if (frame.figure.claims && frame.view.hiddenFacts.empty()) checkTotals(frame, findings);
     checkIdentities(frame, findings);
     checkHold(frame, findings);
+    checkArrival(frame, findings);
     checkClock(frame, findings);
     checkAnswers(frame, findings);
 }

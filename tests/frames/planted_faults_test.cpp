@@ -113,6 +113,20 @@ TEST(PlantedFaults, TheTimelineNamesAnotherServer) {
     EXPECT_THAT(failuresWith(firstScenario("raft"), mislabel), Contains(Check::subject));
 }
 
+TEST(PlantedFaults, TheTimelineIsAheadOfThePicture) {
+    const auto hurry = [](Frame& frame) { frame.marksMilestone = true; };
+    EXPECT_THAT(failuresWith(firstScenario("breaker"), hurry), Contains(Check::beat));
+}
+
+TEST(PlantedFaults, ANodeShowsAResultThatIsStillOnItsWay) {
+    const auto hurry = [](Frame& frame) {
+        figures::View still = frame.view;
+        still.state.animation = {};
+        frame.figure = buildFigure(*frame.topic, frame.run->moment(), still);
+    };
+    EXPECT_THAT(failuresWith(firstScenario("breaker"), hurry), Contains(Check::beat));
+}
+
 TEST(PlantedFaults, TheRuleForAHigherTermIsShownForAnEqualOne) {
     const auto showHigherTerm = [](Frame& frame) {
         if (!tells(frame, "raft.stepped_down") || !frame.narration.event->find("leader")) return;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "lesson/stopwatch.h"
+#include "session/playback/reached_milestones.h"
 #include "slides/lesson_view.h"
 
 namespace lockstep::frames {
@@ -98,6 +99,16 @@ std::optional<std::string> Viewer::timelineLabel() {
     return "";
 }
 
+bool Viewer::marksMilestone() {
+    const Timeline& run = *frame_.run;
+    const figures::MovingStep* moving = frame_.view.state.animation.find(run.step());
+    if (!moving || !moving->isSlow) return false;
+    if (std::exchange(laidOutStep_, run.step()) != run.step()) timeline_.update(timelineWidth);
+    const session::TimelineView& view = timeline_.view();
+    const std::size_t reached = session::reachedMilestones(view, simulation_.playback, run);
+    return reached > 0 && view.milestones[reached - 1].step == run.step();
+}
+
 void Viewer::look() {
     const session::Playback& playback = simulation_.playback;
     const lesson::View page = lessonView_.value_or(lesson::View());
@@ -111,6 +122,7 @@ void Viewer::look() {
     frame_.isAsking = page.isAsking || page.work;
     frame_.isHeld = playback.isPlaying() && !frame_.view.state.spotlight.servers.empty();
     frame_.timelineLabel = timelineLabel();
+    frame_.marksMilestone = !lessonView_ && marksMilestone();
     sink_(frame_);
 }
 

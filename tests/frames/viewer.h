@@ -41,6 +41,7 @@ private:
     void watchWhile(double seconds, const std::function<bool()>& continues);
     void rebuild();
     std::optional<std::string> timelineLabel();
+    bool marksMilestone();
 
     session::Simulation simulation_{topics()};
     session::TimelineModel timeline_{simulation_};
@@ -51,6 +52,7 @@ private:
     Frame frame_;
     bool isStale_ = true;
     const EventKind* labeledKind_ = nullptr;
+    Step laidOutStep_ = 0;
     Step labeledStep_ = 0;
 };
 

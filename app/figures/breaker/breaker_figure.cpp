@@ -5,6 +5,8 @@
 
 #include "figures/breaker/editing.h"
 #include "figures/breaker/scene.h"
+#include "figures/kit/brief_frame.h"
+#include "kernel/label.h"
 
 namespace lockstep::figures::breaker {
 namespace {
@@ -25,6 +27,31 @@ Phrase describe(const core::World& world) {
            revealing("state.BREAKER", ", " + std::to_string(open) + " of them open") + calls;
 }
 
+// A card for each host and its breaker, above the caller.
+Panel briefPanel(const Scene& scene, const Moment& moment) {
+    CardGraph cluster = briefCluster({}, "Cards show the state of each host's breaker.");
+    std::vector<NodeGraph::Node>& nodes = cluster.graph.nodes;
+    for (std::size_t i = 0; i < scene.breakers.size(); ++i) {
+        const ServerId host = serverAt(i);
+        nodes.push_back({scene.world.setup->name(host), scene.hostLabel(host), host});
+        nodes.back().machine.up = core::isUp(scene.world, host);
+        const State state = scene.breakers[i].reading.state;
+        NodeCard card = briefCard(nodes.back(), {core::stateText(state)});
+        card.ink = scene.view.isBlank ? Ink::follower : inkOf(state);
+        card.bodyId = {"gate", core::nameOf(scene.world, i)};
+        cluster.cards.push_back(std::move(card));
+    }
+    nodes.push_back({"caller", labelOr(*scene.world.setup, "caller", "Caller"), outsideNetwork});
+    nodes.back().tier = 1;
+    cluster.cards.push_back(
+        briefCard(nodes.back(), {text::count(scene.world.passed + scene.world.rejected, "call"),
+                                 std::to_string(scene.world.rejected) + " rejected"}));
+    cluster.cards.back().bodyId = "caller";
+    Panel panel = cardGraphPanel(std::move(cluster), moment, scene.view);
+    panel.name = "graph";
+    return panel;
+}
+
 Diagram diagram(const Moment& moment, const ViewState& view) {
     const Scene scene(moment, view);
     const core::World& world = scene.world;
@@ -40,6 +67,8 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
     if (scene.many() && world.around.callers == 1 && !scene.throttles() && !view.isFrame)
         std::swap(diagram.panels[1], diagram.panels[2]);
     if (!view.isFrame) return diagram;
+    if (isBrief(view) && hasGatePerHost(scene) && !scene.throttles())
+        diagram.panels.front() = briefPanel(scene, moment);
     diagram.panels.push_back(tracePanel(scene));
     diagram.heading = moment.time.count() > 0 ? "at " + shortTime(moment.time)
                                               : text::count(world.passed + world.rejected, "call");

@@ -41,11 +41,6 @@ bool hasFlatHosts(const Scene& scene) {
     return hostRows(scene) > (scene.view.isLane || scene.needsLowRows ? 1U : 3U);
 }
 
-bool hasGatePerHost(const Scene& scene) {
-    return scene.many() && scene.world.around.callers == 1 &&
-           scene.breakers.size() == hostRows(scene);
-}
-
 // A single host is a circle, except in a frame or lane. Several are a column of boxes.
 double hostWidth(const Scene& scene) {
     double name = 0;
@@ -439,6 +434,11 @@ private:
 };
 
 }  // namespace
+
+bool hasGatePerHost(const Scene& scene) {
+    return scene.many() && scene.world.around.callers == 1 &&
+           scene.breakers.size() == hostRows(scene);
+}
 
 Panel graphPanel(const Scene& scene) {
     const Size minimum = rowSize(scene);

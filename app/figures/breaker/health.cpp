@@ -16,8 +16,8 @@ bool isFlaky(const Scene& scene, ServerId host) {
         const Entry& entry = scene.log[i];
         if (entry.host != host) continue;
         if (entry.kind == Kind::hostChanged) break;
-        if (entry.call == 0 || (entry.kind != Kind::failed && entry.kind != Kind::succeeded))
-            continue;
+        if (entry.call == 0 || scene.isPending(i)) continue;
+        if (entry.kind != Kind::failed && entry.kind != Kind::succeeded) continue;
         const bool failed = entry.kind == Kind::failed;
         if (results > 0 && failed != laterFailed) ++switches;
         laterFailed = failed;
@@ -37,15 +37,45 @@ core::CallNumber latestAnswered(const Scene& scene, ServerId host) {
     return 0;
 }
 
+bool hasReachedHost(const Scene& scene, const core::Call& call) {
+    for (std::size_t i = scene.log.end() - scene.motions.size(); i < scene.log.end(); ++i)
+        if (scene.log[i].call == call.number && scene.log[i].kind == Kind::passed)
+            return !scene.isPending(i) && scene.progress(i, &Motion::onward) >= 1;
+    return true;
+}
+
+std::size_t callsThatReached(const Scene& scene, ServerId host) {
+    const auto hasReached = [&](const core::Call& call) {
+        return call.host == host && hasReachedHost(scene, call);
+    };
+    return static_cast<std::size_t>(
+        std::count_if(scene.world.calls.begin(), scene.world.calls.end(), hasReached));
+}
+
+// A call that the host has held for too long counts until its result reaches the breaker.
+bool isReleasingStalledCall(const Scene& scene, ServerId host) {
+    const core::CallLog& log = scene.log;
+    for (std::size_t i = log.end() - scene.motions.size(); i < log.end(); ++i) {
+        const bool beganEarlier = i == log.first() || log[i - 1].action != log[i].action;
+        const bool wasSlow = log[i].kind == Kind::timedOut || log[i].kind == Kind::slow;
+        if (wasSlow && beganEarlier && log[i].host == host && scene.isPending(i) &&
+            scene.view.animation.steps[scene.motionOf(i)->step].isSlow)
+            return true;
+    }
+    return false;
+}
+
 }  // namespace
 
 bool isStalled(const Scene& scene, ServerId host) {
     const core::World& world = scene.world;
     const Duration least = world.around.service.value_or(DurationRange{}).low;
+    if (least > world.rules.slowCall && isReleasingStalledCall(scene, host)) return true;
     const core::CallNumber answered = latestAnswered(scene, host);
     return std::any_of(world.calls.begin(), world.calls.end(), [&](const core::Call& call) {
         return call.host == host && call.number > answered &&
-               std::max(least, scene.now - call.started) > world.rules.slowCall;
+               std::max(least, scene.now - call.started) > world.rules.slowCall &&
+               hasReachedHost(scene, call);
     });
 }
 
@@ -56,7 +86,7 @@ std::pair<const char*, NodeLook> healthOf(const Scene& scene, ServerId host) {
     // A host that takes minutes to respond is stalled between calls too.
     const bool hangs = settings.service && settings.service->low > std::chrono::minutes(1);
     if (hangs || isStalled(scene, host)) return {"stalled", {Ink::candidate}};
-    if (settings.capacity && core::callsAt(world, host) >= *settings.capacity)
+    if (settings.capacity && callsThatReached(scene, host) >= *settings.capacity)
         return {"at limit", {Ink::candidate}};
     int failures = 0;
     bool hasRecentSuccess = false;
@@ -65,7 +95,7 @@ std::pair<const char*, NodeLook> healthOf(const Scene& scene, ServerId host) {
         const Entry& entry = scene.log[i];
         if (entry.host != host) continue;
         if (entry.kind == Kind::hostChanged) break;
-        if (!entry.ends() || entry.call == 0) continue;
+        if (!entry.ends() || entry.call == 0 || scene.isPending(i)) continue;
         hasRecentSuccess = outcomeOf(entry.kind).ink != Ink::no;
         if (hasRecentSuccess) break;
         hasOnlyErrors = hasOnlyErrors && entry.kind == Kind::failed;

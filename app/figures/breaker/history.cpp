@@ -8,6 +8,7 @@
 #include "figures/breaker/scene.h"
 #include "figures/chart.h"
 #include "figures/kit/axis.h"
+#include "figures/kit/brief_frame.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/table.h"
 #include "figures/kit/value_table.h"
@@ -406,6 +407,10 @@ Panel tracePanel(const Scene& scene) {
     table.columns = {{"decision", width, "last"},
                      {"failure count", width, "failures"},
                      {"state after", width, "state"}};
+    if (isBrief(scene.view)) {
+        table.columns[0].textWidth = cellTextWidth("no thread");
+        table.columns[1] = {"failures", cellTextWidth("failures"), "failures"};
+    }
     static const std::map<Kind, std::string> responses{{Kind::passed, ""},
                                                        {Kind::succeeded, " (OK)"},
                                                        {Kind::slow, " (slow)"},

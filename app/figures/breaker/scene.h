@@ -72,6 +72,7 @@ struct Scene {
 
 StepTiming timeStep(const Events& events, const AnyWorld& after);
 
+bool hasGatePerHost(const Scene& scene);
 Panel graphPanel(const Scene& scene);
 // The state machine or, with adaptive throttling, its formula.
 Panel rulesPanel(const Scene& scene);

@@ -4,6 +4,7 @@
 
 #include "cap/stand_in.h"
 #include "figures/cap/scene.h"
+#include "figures/kit/brief_frame.h"
 #include "figures/kit/card.h"
 #include "figures/kit/sequence.h"
 #include "figures/kit/still_panel.h"
@@ -82,7 +83,7 @@ NodeCard serverCard(const Step& step, ServerId id, const ServerNotes& notes) {
     for (const core::Row& row : rows)
         card.entries.push_back(
             {{rowText(world, row, " = "), rowText(world, row, "="), symbolText(world, row.key)}});
-    if (rows.empty()) card.entries.push_back({{isStandIn(world, id) ? "no hints" : "empty"}});
+    if (rows.empty()) card.entries.push_back({{isStandIn(world, id) ? "no hints" : "empty", "–"}});
     card.entries.front().isLit = shownRows(step.before, id) != rows ||
                                  core::hintCount(step.before.at(id)) != core::hintCount(server);
     if (hasHints) {
@@ -275,6 +276,13 @@ void addLastExchange(Figure& figure, const NodeGraph& graph, const core::World& 
                 node.label + ": " + text + '.', Layer::labels);
 }
 
+// Keeps the second wording, which is the usual short one.
+void abbreviate(NodeCard& card) {
+    for (std::vector<CardItem>* items : {&card.entries, &card.notes})
+        for (CardItem& item : *items)
+            if (item.wordings.size() > 1) item.wordings.erase(item.wordings.begin());
+}
+
 }  // namespace
 
 CardGraph clusterOf(const Moment& moment, const ViewState& view) {
@@ -298,6 +306,7 @@ CardGraph clusterOf(const Moment& moment, const ViewState& view) {
         if (auto quorum = quorumOf(step, client)) cluster.quorums.push_back(std::move(*quorum));
         if (!earlier && !isLocal) earlier = lastWriteQuorum(step, client);
     }
+    if (isBrief(view)) std::for_each(cluster.cards.begin(), cluster.cards.end(), abbreviate);
     if (earlier) cluster.quorums.push_back(std::move(*earlier));
     cluster.tallySlots = isLocal ? 0 : world.replicaCount();
 
@@ -331,7 +340,10 @@ CardGraph clusterOf(const Moment& moment, const ViewState& view) {
         for (const core::Client& client : world.clients)
             addLastExchange(figure, graph, world, client);
     };
-    cluster.legend = {{"Cards show each replica's data and each client's last operation."}};
+    cluster.legend = {
+        {notes.clocks && isBrief(view)
+             ? "Cards show each replica's data and clock, and each client's last operation."
+             : "Cards show each replica's data and each client's last operation."}};
     return cluster;
 }
 

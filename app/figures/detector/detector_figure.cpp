@@ -2,6 +2,7 @@
 #include "detector/phi.h"
 #include "detector/score.h"
 #include "figures/detector/scene.h"
+#include "figures/kit/brief_frame.h"
 #include "figures/kit/legend.h"
 #include "figures/kit/still_panel.h"
 #include "figures/kit/table.h"
@@ -73,6 +74,33 @@ Panel scorePanel(const World& world, const ViewState& view) {
     return panel;
 }
 
+std::vector<std::string> briefLines(const World& world, ServerId id) {
+    std::vector<std::string> lines = beliefLines(world, id);
+    if (world.isGenerals() && id.index < core::generalCount) {
+        const core::General& general = world.campaign.at(id);
+        if (general.sent > 0) lines.push_back(fmt::format("sent message {}", general.sent));
+        if (general.received > 0) lines.push_back(fmt::format("got message {}", general.received));
+        if (world.campaign.isDecided())
+            lines.emplace_back(general.decision == core::Decision::attack ? "attacks"
+                                                                          : "holds position");
+    }
+    if (world.paused(id)) lines.emplace_back("paused");
+    return lines;
+}
+
+Panel briefPanel(const Moment& moment, const ViewState& view) {
+    const auto& world = moment.after->as<World>();
+    CardGraph cluster =
+        briefCluster(graphOf(world, {}, 0), "Cards show what each node knows or has decided.");
+    for (NodeGraph::Node& node : cluster.graph.nodes) {
+        if (world.isHeartbeat()) node.tier = node.server == core::watcher ? 1 : 0;
+        if (world.isLease()) node.tier = core::isClient(node.server) ? 1 : 0;
+        cluster.cards.push_back(briefCard(node, briefLines(world, node.server)));
+    }
+    cluster.style = styleMessage;
+    return cardGraphPanel(std::move(cluster), moment, view);
+}
+
 Diagram detectorDiagram(const Moment& moment, const ViewState& view) {
     const auto& world = moment.after->as<World>();
     Diagram diagram{world.isGenerals() ? "The generals win only if they both attack."
@@ -86,6 +114,7 @@ Diagram detectorDiagram(const Moment& moment, const ViewState& view) {
         if (world.isHeartbeat()) diagram.panels.push_back(monitorPanel(moment, detector, view));
     if (world.isHeartbeat() || world.isSwim()) diagram.panels.push_back(scorePanel(world, view));
     adaptToView(diagram, view);
+    if (isBrief(view)) diagram.panels.front() = briefPanel(moment, view);
     return diagram;
 }
 

@@ -38,6 +38,8 @@ void addServerNotes(Figure& figure, const ServerNotes& notes, const std::string&
                     const Rect& area, bool isBlank);
 inline constexpr double notePitch = 19;
 
+// What a server knows about the others or about the lease, in a few words on each line.
+std::vector<std::string> beliefLines(const World& world, ServerId id);
 // A server's label, shortened to fit in a note.
 std::string shortLabel(const Step& step, ServerId id);
 // A node that shows whether the server is running, paused or crashed.

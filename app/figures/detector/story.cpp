@@ -7,30 +7,6 @@
 namespace lockstep::figures::detector {
 namespace {
 
-// What a server knows or has decided.
-std::vector<std::string> beliefLines(const World& world, ServerId id) {
-    const Setup& setup = *world.setup;
-    std::vector<std::string> lines;
-    if (world.isLease()) {
-        const bool isStorage = id == core::storageServer;
-        if (id == core::lockServer && world.lock.holder)
-            lines.push_back("lease: " + setup.label(*world.lock.holder));
-        if (isStorage && world.storage.writer)
-            lines.push_back("data of " + setup.label(*world.storage.writer));
-        const auto token = isStorage ? world.storage.highestToken : world.at(id).client.token;
-        if (token > 0) lines.push_back(fmt::format("token {}", token));
-    }
-    for (const ServerId other : world.cluster.servers()) {
-        if (other == id) continue;
-        if (world.isSwim() && world.seen(id, other).state != core::State::alive)
-            lines.push_back(setup.label(other) + ": " + core::wordOf(world.seen(id, other).state));
-        if (world.isHeartbeat() && id == core::watcher &&
-            world.watch(other).by(core::Detector::timeout).suspects)
-            lines.push_back("suspects " + setup.label(other));
-    }
-    return lines;
-}
-
 void styleStoryMessage(SequenceMessage& message, const MessageView& view, const AnyWorld& any) {
     GraphMessage styled;
     styleMessage(any, view, styled);

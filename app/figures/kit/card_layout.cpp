@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "figures/kit/brief_frame.h"
+
 namespace lockstep::figures {
 namespace {
 
@@ -11,6 +13,8 @@ constexpr double cardGap = 8;
 constexpr double narrowCard = 92;  // its role goes below its name
 constexpr double stillRowGap = 58;
 constexpr double liveRowGap = 76;
+constexpr double briefRowGap = 36;
+constexpr double briefCardWidth = 36;
 
 // Positions from 0 to 1, clockwise. They use the corners, so that the channels are long.
 std::vector<Point> cardPositions(std::size_t count) {
@@ -51,7 +55,10 @@ public:
         for (const auto& group : divideArea(graph_, [](const auto&) { return 1.0; }))
             width += groupWidth(group) + partitionGap;
         const Size least{std::max(width, 110.0), rowsHeight() + 4 * cardsMargin + stillRowGap};
-        return {Dock::center, least, {std::max(1.15 * least.width, 170.0), least.height + 16}};
+        const double saved = isBrief(view_) ? stillRowGap - briefRowGap : 0;
+        return {Dock::center,
+                {least.width, least.height - saved},
+                {std::max(1.15 * least.width, 170.0), least.height + 16}};
     }
 
     Placement ringPlacement() const {
@@ -118,6 +125,7 @@ private:
         Size body{limits.minWidth, limits.minBody};
         if (view_.isFrame)
             body = {view_.isBlank ? 64 : std::min(limits.minWidth, 84.0), cardBodyHeight(1)};
+        if (isBrief(view_) && !view_.isBlank) body = {briefCardWidth, cardBodyHeight(0, 1)};
         for (std::size_t i = 0; view_.isFrame && i < graph_.nodes.size(); ++i) {
             if (static_cast<std::size_t>(graph_.nodes[i].tier) != tier) continue;
             const double name = textWidth(graph_.nodes[i].label, size::label, Weight::bold);
@@ -234,7 +242,7 @@ private:
     double groupWidth(const NodeGraph::Group& group) const {
         double width = 0;
         for (const std::size_t tier : {0U, 1U}) {
-            const double gap = view_.isFrame ? cardGap : cardGap / 2;
+            const double gap = view_.isFrame && !isBrief(view_) ? cardGap : cardGap / 2;
             width = std::max(width,
                              columnsIn(group, tier) * (layout_.metrics.at(tier).size.width + gap) +
                                  (hasInset(group, tier) ? cluster_.inset.minimum.width : 0));
@@ -278,7 +286,7 @@ private:
             double cell = graph_.area.width;
             for (const NodeGraph::Group& group : groups)
                 if (!rowOf(group, tier).empty()) cell = std::min(cell, cellWidth(group, tier));
-            cell -= cell > 70 || view_.isFrame ? cardGap : cardGap / 2;
+            cell -= (cell > 70 || view_.isFrame) && !isBrief(view_) ? cardGap : cardGap / 2;
             const bool hasQuorums = cluster_.tallySlots > 0 && !view_.isFrame;
             // Outlines need room to pass between the cards.
             if (tier == 0 && hasQuorums) cell -= std::clamp(cell - narrowCard, 0.0, 28.0);

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <utility>
 
+#include "figures/kit/brief_frame.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/still_panel.h"
 #include "figures/maelstrom/scene.h"
@@ -247,9 +248,29 @@ void addService(Figure& figure, const Scene& scene, const std::string& name,
     addMuted(mark, "keys", count, {0, 8});
 }
 
+// Only the nodes, and the messages between them.
+Panel briefPanel(const Moment& moment, const ViewState& view) {
+    constexpr std::size_t maxLines = 4;
+    constexpr std::size_t maxLineLength = 40;
+    const auto& world = moment.after->as<protocol::World>();
+    CardGraph cluster = briefCluster(graphOf(world, {}, 0), "Cards show each node's state.");
+    for (const NodeGraph::Node& node : cluster.graph.nodes) {
+        std::vector<std::string> lines;
+        for (const auto& [name, value] : stateOf(world, node.server))
+            lines.push_back(name + ": " + protocol::shortened(value, maxLineLength));
+        if (const std::size_t count = lines.size(); count > maxLines) {
+            lines.resize(maxLines);
+            lines.back() = std::to_string(count - maxLines + 1) + " more";
+        }
+        cluster.cards.push_back(briefCard(node, lines));
+    }
+    return cardGraphPanel(std::move(cluster), moment, view);
+}
+
 }  // namespace
 
 Panel clusterPanel(const Moment& moment, const ViewState& view) {
+    if (isBrief(view)) return briefPanel(moment, view);
     const Scene scene(moment);
     const std::vector<std::string> names = servicesUsed(scene.after);
     const auto services =

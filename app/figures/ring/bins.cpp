@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "figures/kit/brief_frame.h"
 #include "figures/kit/card.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/token_flow.h"
@@ -434,7 +435,8 @@ Panel binsPanel(const Scene& scene, const char* name, BinsKind kind) {
             {Dock::center, least,
              scene.view.isFrame ? Size{least.width + 60, least.height + 20} : Size{460, 320}}};
     } else if (scene.view.isFrame) {
-        panel.placements = {{Dock::center, {width, 110}, {width + 90, 130}}};
+        panel.placements = {
+            {Dock::center, {width, isBrief(scene.view) ? 86.0 : 110}, {width + 90, 130}}};
     }
     if (!scene.summary->moves.empty() && kind != BinsKind::bars)
         panel.frame.legend = {

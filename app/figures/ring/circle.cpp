@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "drawing/bounds.h"
+#include "figures/kit/brief_frame.h"
 #include "figures/kit/graph.h"
 #include "figures/ring/scene.h"
 #include "ring/positions.h"
@@ -18,6 +19,8 @@ constexpr double lineHeight = 14;
 constexpr double ownerArrow = 17;
 constexpr std::size_t maxNamedPoints = 32;
 constexpr std::size_t maxKeysOnBand = 24;
+
+constexpr double minRadius = 40;
 
 Paint tint(Ink ink, double share) { return {Ink::ground, ink, share}; }
 double ownerWidth(const Sizes& sizes) { return std::max(sizes.serverName, 16.0) + 3; }
@@ -48,8 +51,8 @@ public:
           ownerFact_(scene.hidesOwners() ? ownerFact : "") {
         const double above =
             isFrame_ ? frameMargin(scene) : std::clamp(area.height / 8, 28.0, 40.0);
-        radius = std::max(40.0, std::min(area.width / 2 - sideWidth(scene, hasOwners_),
-                                         area.height / 2 - above - (scene.isSetUp ? 8 : 0)));
+        radius = std::max(minRadius, std::min(area.width / 2 - sideWidth(scene, hasOwners_),
+                                              area.height / 2 - above - (scene.isSetUp ? 8 : 0)));
         const auto points = static_cast<double>(summary_.points.size());
         const double name = scene.sizes.serverName;
         disc_ = std::clamp(radius / 11, 10.0, points > 8 ? 11.5 : 14);
@@ -458,7 +461,8 @@ Panel circlePanel(const Scene& scene) {
     Panel panel{
         "ring",
         {scene.view.isFrame
-             ? Placement{Dock::center, sizeFor(50, false), sizeFor(80, true)}
+             ? Placement{Dock::center, sizeFor(isBrief(scene.view) ? minRadius : 50, false),
+                         sizeFor(80, true)}
              : Placement{Dock::center, sizeFor(scene.view.isLane ? 72 : 80, false), {410, 400}}},
         [scene](Figure& figure, const Rect& area) { CirclePainter(figure, scene, area).draw(); }};
     const auto addItem = [&](const char* text, const Shape& shape, const Style& style) {

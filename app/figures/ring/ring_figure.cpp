@@ -3,6 +3,8 @@
 
 #include <cmath>
 
+#include "figures/kit/brief_frame.h"
+#include "figures/kit/graph.h"
 #include "figures/kit/legend.h"
 #include "figures/kit/token_flow.h"
 #include "figures/ring/scene.h"
@@ -21,6 +23,43 @@ bool hasCircle(const Scene& scene) {
            scene.keys().size() > maxKeysWithoutCircle;
 }
 
+// A row of keys for each server, for a frame that is too low for bins.
+Panel ownerRowsPanel(const Scene& scene) {
+    constexpr double pitch = 20;
+    const Size chip{scene.sizes.keyName + 10, pitch - 3};
+    const double gutter = scene.sizes.serverName + 8;
+    std::size_t fullest = 1;
+    for (const Summary::Bin& bin : scene.summary->bins)
+        fullest = std::max(fullest, bin.keys);
+    const Size least{gutter + static_cast<double>(fullest) * (chip.width + 3),
+                     pitch * scene.sizes.servers};
+    const auto draw = [=](Figure& figure, const Rect& area) {
+        std::vector<Point> ends;
+        for (protocol::ServerIndex server = 0; server < scene.size(); ++server) {
+            const Point start = area.corner() + Point{0, pitch * (server + 0.5)};
+            addMark(figure, unusedId(figure, {"bin", scene.name(scene.symbol(server))}, "share"),
+                    Role::note, start, describeServer(scene.world, server))
+                .label("name", scene.label(server), {}, size::small, Weight::bold, Ink::text,
+                       Anchor::start);
+            ends.push_back(start + Point{gutter + chip.width / 2, 0});
+        }
+        for (protocol::KeyIndex key = 0; !ends.empty() && key < scene.keys().size(); ++key) {
+            const protocol::ServerIndex owner = scene.placement().owners[key];
+            const std::string name = scene.keys().names.name(key);
+            const bool hasMoved = scene.summary->moves.contains(key);
+            addTokenParts(addMark(figure, {"stored", name}, Role::entry, ends.at(owner),
+                                  describeKey(scene, name, owner)),
+                          {{},
+                           scene.label(name),
+                           scene.ink(owner),
+                           hasMoved ? TokenLook::Fill::solid : TokenLook::Fill::soft,
+                           chip});
+            ends[owner].x += chip.width + 3;
+        }
+    };
+    return {"owners", {{Dock::center, least}}, draw};
+}
+
 Diagram diagram(const Moment& moment, const ViewState& view) {
     const Scene scene = sceneOf(moment, view);
     const bool hasChips = hasCircle(scene) && !view.isFrame;
@@ -35,6 +74,12 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
         return result;
     }
     Panel owners = binsPanel(scene, "owners", BinsKind::alone);
+    if (isBrief(view) && !view.isBlank && scene.keys().size() <= 4 * maxNamedKeys &&
+        replicasShown(scene.world) == 1) {
+        Panel rows = ownerRowsPanel(scene);
+        owners.placements = rows.placements;
+        owners.draw = std::move(rows.draw);
+    }
     owners.kind = PanelKind::extra;
     if (!hasCircle(scene) || scene.keys().size() <= maxNamedKeys) shares.kind = PanelKind::optional;
     result.panels.insert(result.panels.end(), {owners, shares, detailsPanel(scene, Dock::center)});

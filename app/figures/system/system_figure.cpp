@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "figures/breaker/scene.h"
+#include "figures/kit/brief_frame.h"
 #include "figures/kit/legend.h"
 #include "figures/kit/still_panel.h"
 #include "figures/retry/call_tokens.h"
@@ -27,11 +28,41 @@ Phrase descriptionOf(const core::World& world) {
     return text;
 }
 
+// The servers above their clients, with totals instead of tokens.
+Panel briefPanel(const Moment& moment, const ViewState& view) {
+    const auto& world = moment.after->as<core::World>();
+    CardGraph cluster = briefCluster(graphOf(world, {}, 0),
+                                     "Cards count each server's requests and the clients' calls.");
+    std::vector<NodeGraph::Node>& nodes = cluster.graph.nodes;
+    nodes.resize(world.pool.servers.size());
+    for (NodeGraph::Node& node : nodes) {
+        const balance::Server& server = world.pool.server(node.server);
+        node.tier = 0;
+        cluster.cards.push_back(briefCard(
+            node, {fmt::format("{} sent", server.picks), fmt::format("{} open", server.conns)}));
+    }
+    std::vector<std::string> totals{text::count(world.calls(), "call"),
+                                    fmt::format("{} succeeded", world.answered())};
+    if (world.errors() > 0) totals.push_back(fmt::format("{} failed", world.errors()));
+    if (world.settings.guarded)
+        totals.push_back(fmt::format("breaker {}",
+                                     breaker::stateText(breaker::shownBreaker(world.guard).state)));
+    nodes.push_back({"clients", world.setup->label("Clients"), outsideNetwork});
+    nodes.back().tier = 1;
+    cluster.cards.push_back(briefCard(nodes.back(), totals));
+    cluster.graph.linkKind = [clients = nodes.size() - 1](std::size_t, std::size_t higher) {
+        return higher == clients ? LinkKind::plain : LinkKind::none;
+    };
+    Panel panel = cardGraphPanel(std::move(cluster), moment, view);
+    panel.name = "requests";
+    return panel;
+}
+
 Diagram diagram(const Moment& moment, const ViewState& view) {
     const auto& world = moment.after->as<core::World>();
     Diagram diagram{"No calls have been made yet.",
                     descriptionOf(world),
-                    {requestsPanel(moment, view)},
+                    {(isBrief(view) ? briefPanel : requestsPanel)(moment, view)},
                     shortTime(moment.time)};
     if (world.hasShards()) {
         diagram.panels.push_back(ordersPanel(moment, view));

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "web/engine/timeline_track.h"
 
+#include "session/playback/reached_milestones.h"
+
 namespace lockstep::web {
 
-TimelineTrack::TimelineTrack(Stage& stage, Screen& screen) : model_(stage) {
+TimelineTrack::TimelineTrack(Stage& stage, Screen& screen) : stage_(stage), model_(stage) {
     screen.commands.on<request::ResizeTrack>(
         [this](const auto& request) { width_ = request.width; });
     screen.commands.on<request::SeekTrack>(
@@ -17,7 +19,13 @@ TimelineTrack::TimelineTrack(Stage& stage, Screen& screen) : model_(stage) {
 std::optional<msg::Track> TimelineTrack::update() {
     if (width_ <= 0) return std::nullopt;
     const session::TimelineView& view = model_.update(width_);
-    msg::Track track{{}, {}, {}, view.flaws, view.previousPage, view.nextPage};
+    msg::Track track{{},
+                     {},
+                     {},
+                     view.flaws,
+                     view.previousPage,
+                     view.nextPage,
+                     session::reachedMilestones(view, stage_.playback, stage_.timeline())};
     for (const session::TimelineMilestone& milestone : view.milestones) {
         track.milestones.push_back({.step = milestone.step,
                                     .x = milestone.x,

@@ -17,6 +17,7 @@ public:
     std::optional<double> handle() const;
 
 private:
+    Stage& stage_;
     session::TimelineModel model_;
     double width_ = 0;
 };

@@ -34,6 +34,7 @@ struct Track {
     std::vector<double> flaws;
     std::optional<std::size_t> previousPage;  // the nearest step on that page
     std::optional<std::size_t> nextPage;
+    std::size_t reached;  // the milestones that the picture has shown, from the left
 };
 
 struct TrackPoint {

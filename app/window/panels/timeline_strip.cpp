@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "builder/positions.h"
+#include "session/playback/reached_milestones.h"
 #include "theme/fonts.h"
 #include "window/widgets/plain_text.h"
 
@@ -91,6 +92,7 @@ TimelineStrip::TimelineStrip(Session& session, const Look& look,
     connect(&session_, &Session::lessonChanged, this, &TimelineStrip::follow);
     connect(&session_, &Session::historyChanged, this, &TimelineStrip::follow);
     connect(&session_, &Session::moved, this, &TimelineStrip::follow);
+    connect(&session_, &Session::spotlightChanged, this, [this] { update(); });
     connect(&session_, &Session::timeShown, this, [this] {
         // The page can end between two steps.
         model_.handle() < trackWidth() ? update() : follow();
@@ -261,11 +263,12 @@ void TimelineStrip::paintTicks(QPainter& painter) const {
 void TimelineStrip::paintMilestones(QPainter& painter) const {
     constexpr double radius = strip_layout::diamondRadius;
     const auto& milestones = model_.view().milestones;
-    const Step now = session_.timeline().step();
+    const std::size_t reached =
+        session::reachedMilestones(model_.view(), session_.playback(), session_.timeline());
     for (std::size_t i = 0; i < milestones.size(); ++i) {
         const session::TimelineMilestone& milestone = milestones[i];
         const double x = milestone.x;
-        const bool isReached = milestone.step <= now;
+        const bool isReached = i < reached;
         painter.setPen(
             QPen(look_.color(milestone.ink), 1.6, Qt::SolidLine, Qt::FlatCap, Qt::MiterJoin));
         if (milestone.isViolation)
@@ -275,8 +278,7 @@ void TimelineStrip::paintMilestones(QPainter& painter) const {
         painter.drawPolygon(corners, 4);
         // The editor's flags take the place of the labels.
         if (flags_ || !hasRoomForText() || milestone.label.empty()) continue;
-        const bool isLatest =
-            isReached && (i + 1 == milestones.size() || milestones[i + 1].step > now);
+        const bool isLatest = i + 1 == reached;
         painter.setFont(stripFont(look_, 12, isLatest ? QFont::DemiBold : QFont::Medium));
         painter.setPen(QPen(look_.color(isLatest ? milestone.ink : Ink::muted), 0.7));
         painter.drawText(QPointF(milestone.labelLeft, strip_layout::labelBaseline),

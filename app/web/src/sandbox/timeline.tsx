@@ -106,7 +106,7 @@ export function Timeline({ stage, track }: { stage: Stage; track?: Track }) {
             )}
         </span>
     );
-    const reached = track?.milestones.filter(({ step }) => step <= stage.step).length ?? 0;
+    const reached = track?.reached ?? 0;
     return (
         <Contained class="run-timeline">
             {pageButton('back', 'Earlier steps', track?.previousPage)}

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Brief renderings, which the figure builder asks for if a figure's text would be too small.
+#pragma once
+
+#include <algorithm>
+
+#include "figures/kit/card_graph.h"
+
+namespace lockstep::figures {
+
+// Listed in ViewState::framePanels, but not a panel of its own.
+inline constexpr const char* briefPanelName = "brief";
+
+inline bool isBrief(const ViewState& view) {
+    return std::count(view.framePanels.begin(), view.framePanels.end(), briefPanelName) > 0;
+}
+
+// Two rows of narrow cards, which are empty. Half of each partition group is in the bottom row.
+CardGraph briefCluster(NodeGraph graph, const char* legend);
+// A card with a few words on each line, whose body is the item "store/NODE".
+NodeCard briefCard(const NodeGraph::Node& node, const std::vector<std::string>& lines);
+
+}  // namespace lockstep::figures
