@@ -14,8 +14,8 @@ add_library(lockstep_figures_catalog STATIC aliases.cpp caption.cpp catalog.cpp 
 target_sources(lockstep_figures_catalog PRIVATE kit/graph_arrows.cpp kit/graph_layout.cpp
   kit/graph_traffic.cpp kit/node_graph.cpp kit/sequence_answers.cpp)
 target_sources(lockstep_figures_catalog PRIVATE kit/card_graph.cpp kit/card_layout.cpp
-  kit/channel_traffic.cpp kit/frozen_panel.cpp kit/node_card.cpp kit/outline.cpp kit/state_value.cpp
-  kit/tally.cpp kit/hiding.cpp kit/brief_frame.cpp)
+  kit/channel_traffic.cpp kit/frozen_panel.cpp kit/node_card.cpp kit/state_value.cpp
+  kit/tally.cpp kit/hiding.cpp kit/brief_frame.cpp kit/message_spacing.cpp kit/tally_dots.cpp)
 target_link_libraries(lockstep_figures_catalog PUBLIC lockstep_drawing lockstep_kernel
   PRIVATE lockstep_table)
 
@@ -40,8 +40,9 @@ add_library(lockstep_figures_tables STATIC kit/axis.cpp kit/card.cpp kit/count.c
   kit/table_edits.cpp kit/table_metrics.cpp kit/value_table.cpp)
 target_sources(lockstep_figures_tables PRIVATE kit/chart_panel.cpp kit/state_machine.cpp kit/still_panel.cpp)
 target_sources(lockstep_figures_tables PRIVATE kit/server_graph.cpp
-  kit/server_graph_editor.cpp kit/server_graph_still.cpp kit/tier_graph.cpp
-  kit/tier_graph_editor.cpp kit/tier_graph_layout.cpp kit/tier_graph_nodes.cpp kit/tier_graph_still.cpp)
+  kit/server_graph_editor.cpp kit/server_graph_captions.cpp kit/server_graph_still.cpp kit/tier_graph.cpp
+  kit/tier_graph_editor.cpp kit/tier_graph_layout.cpp kit/tier_graph_nodes.cpp kit/tier_graph_still.cpp
+  kit/tier_graph_traffic.cpp)
 target_sources(lockstep_figures_tables PRIVATE kit/token_flow.cpp kit/token_look.cpp)
 target_sources(lockstep_figures_tables PRIVATE kit/station_graph.cpp kit/station_layout.cpp
     kit/station_tokens.cpp)

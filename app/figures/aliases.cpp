@@ -51,6 +51,8 @@ constexpr ItemAlias mergers[] = {
     {"packet/*/label", {"packet/$1"}},
     {"packet/*", {"omitted/messages/*"}},
     {"stem/*", {"server/$1"}},
+    {"votes/*", {"votes/$1", "server/$1"}},
+    {"quorum/*", {"quorum/$1"}},
     {"total/*", {"total/more"}},
     {"call/*", {"omitted/earlier call/*", "waiting/more", "requests/*/more"}},
 
@@ -97,6 +99,10 @@ constexpr ItemAlias mergers[] = {
     {"link/*", {"server/$1"}},
 
     // paxos
+    {"observer", {"chosen/first", "roles"}},
+    {"chosen/*", {"chosen/$1", "roles"}},
+    {"promises/*", {"promises/$1", "quorum/$1"}},
+    {"proposal/*", {"proposal/$1"}},
     {"lost/*/*", {"link/$1-$2", "link/$2-$1", "server/$2"}},
     {"registers/names", {"registers/*"}},
     {"machine/*", {"server/$1"}},

@@ -233,6 +233,9 @@ void addHighlight(Figure& figure, const std::string& item) {
     if (!target || findMark(figure, target->id.child("highlight").key())) return;
     const auto position = figure.marks.begin() + (target - figure.marks.data());
     if (target->id.kind() == "cell") return highlightCell(figure, *position);
+    // An idle link, and a marker that is shown only on request, appear once they are highlighted.
+    if (target->role != Role::decoration && target->parts.size() == 1)
+        position->parts.front().style.opacity = 1;
     Mark halo =
         markAt(target->id.child("highlight"), Role::decoration, target->layer, target->place);
     halo.flight = target->flight;

@@ -20,13 +20,18 @@ scenarios:
       propose P2 y
   - name: A late proposer
     id: a-late-proposer
-    description: P2 wants y, but x is already chosen, so the value selection rule makes it propose x.
+    description: P2 wants y, but x is already chosen. Its quorum shares only A5 with the one that chose x, and that is enough.
     script: |
       topic paxos
+      acceptors 5
+      learners 0
       given A1 accepted=1.P1=x
-      given A2 accepted=1.P1=x
+      given A3 accepted=1.P1=x
+      given A5 accepted=1.P1=x
       seed 1
       propose P2 y
+      drop prepare P2->A1
+      drop prepare P2->A3
   - name: Two acceptors crash
     id: two-acceptors-crash
     description: Three of five acceptors are still a quorum, so a value is chosen.
@@ -252,8 +257,10 @@ milestones:
       - "{proposer} adopts {value}"
       - Value adopted
     headline:
+      - "Quorums overlap at {overlap}: {proposer} must propose {value}, not {own}."
       - "The quorums overlap at {overlap}, so {proposer} must propose {value}."
       - "Quorums overlap at {overlap}, so {proposer} adopts {value}."
+      - "{proposer} must propose {value}, not {own}."
       - "{value} may already be chosen, so {proposer} must propose {value}."
       - "{proposer} must propose {value}."
   - {event: paxos.issued, with: slot, label: ["{proposer} proposes {value}", Proposal], headline: "{proposer} proposes {value} for slot {slot}."}
@@ -277,7 +284,7 @@ sentences:
   - {events: paxos.promised, if: "{acceptor}.promised = {ballot}"}
   - {events: paxos.promise_counted, if: "{proposer}.ballot = {ballot}"}
   - {events: paxos.issued, sends: yes, while: "{proposer}.phase = accepting and {proposer}.ballot = {ballot}"}
-  - {events: paxos.value_adopted, while: "{proposer}.phase = accepting and {proposer}.value = {value}"}
+  - {events: paxos.value_adopted, say: ["{proposer} must propose {value}, not {own}."], while: "{proposer}.phase = accepting and {proposer}.value = {value}"}
   - {events: paxos.leading, while: "{proposer}.phase != idle and {proposer}.ballot = {ballot}"}
   - {events: paxos.chosen, with: slot, while: "chosen.{slot} contains {value}"}
   - {events: paxos.chosen, while: "chosen contains {value}"}

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "diagrams/sandbox_walk.h"
+#include "drawing/bounds.h"
 #include "drawing/shapes.h"
 #include "drawing/spoilers.h"
 #include "drawing/tween.h"
@@ -26,38 +27,59 @@ Figure openEndedFigure(const Timeline& timeline, std::vector<std::string> hidden
     return buildFigure(*topics.find(timeline.topic().info().id), timeline.moment(), view);
 }
 
-bool encloses(const drawing::Mark& outline, drawing::Point point) {
-    bool isInside = false;
-    for (const drawing::Outline& loop : outlinesOf(outline.parts.back().shape)) {
-        drawing::Point from = loop.points.back() + outline.place;
-        for (const drawing::Point corner : loop.points) {
-            const drawing::Point to = corner + outline.place;
-            if ((from.y > point.y) != (to.y > point.y) &&
-                point.x < from.x + (to.x - from.x) * (point.y - from.y) / (to.y - from.y))
-                isInside = !isInside;
-            from = to;
-        }
+const drawing::Mark* nearestNode(const Figure& figure, drawing::Point point) {
+    const drawing::Mark* nearest = nullptr;
+    for (const drawing::Mark& node : figure.marks) {
+        if (node.role == drawing::Role::node &&
+            (!nearest || distanceTo(node, point) < distanceTo(*nearest, point)))
+            nearest = &node;
     }
-    return isInside;
+    return nearest;
 }
 
-// The servers inside each outline.
-std::vector<ServerSet> outlinedServers(const Figure& figure, const Setup& setup) {
+// Paxos fills a cell of each member, in the quorum's color.
+ServerSet filledServers(const Figure& figure, const drawing::Mark& title, const Setup& setup) {
+    ServerSet members;
+    for (const drawing::Mark& row : figure.marks) {
+        const auto isFilled = [&](const drawing::Part& part) {
+            return part.key.ends_with("-fill") && part.style.fill == title.parts.front().style.fill;
+        };
+        if (std::any_of(row.parts.begin(), row.parts.end(), isFilled))
+            members.insert(setup.find(row.of.name()).value_or(ServerId()));
+    }
+    return members;
+}
+
+// The servers that each quorum's links end at, or that have its badge or its fill.
+std::vector<ServerSet> markedServers(const Figure& figure, const Setup& setup) {
     std::vector<ServerSet> sets;
-    for (const drawing::Mark& outline : figure.marks) {
-        if (!outline.id.key().ends_with("/outline") || outline.parts.empty()) continue;
-        ServerSet& inside = sets.emplace_back();
-        for (const drawing::Mark& node : figure.marks) {
-            const auto server = setup.find(node.id.name());
-            if (node.role == drawing::Role::node && server && encloses(outline, node.place))
-                inside.insert(*server);
+    for (const drawing::Mark& mark : figure.marks) {
+        if (mark.id.kind() == "chosen" || mark.id.kind() == "promises")
+            sets.push_back(filledServers(figure, mark, setup));
+        if (!mark.id.key().ends_with("/outline") || mark.parts.empty()) continue;
+        ServerSet& members = sets.emplace_back();
+        for (const drawing::Part& part : mark.parts) {
+            const drawing::Point start = outlinesOf(part.shape).front().points.front();
+            if (const auto server = setup.find(nearestNode(figure, start)->id.name()))
+                members.insert(*server);
         }
+        // A node that counts itself has a dot in its tally, but no link.
+        const drawing::Mark* tally = findMark(
+            figure,
+            drawing::ItemId(mark.id.kind() == "votes" ? "votes" : "quorum", mark.id.name()).key());
+        const auto isDot = [](const drawing::Part& part) {
+            return part.key.find("dot") != std::string::npos;
+        };
+        const bool countsItself = mark.id.kind() == "votes" ||
+                                  (tally && std::count_if(tally->parts.begin(), tally->parts.end(),
+                                                          isDot) > members.size());
+        if (countsItself) members.insert(setup.find(mark.id.name()).value_or(ServerId()));
     }
     return sets;
 }
 
-// The events whose quorum must be outlined in their step.
-bool isOutlined(const Event& event) {
+// The events whose quorum must be marked in their step.
+bool isMarked(const Event& event) {
     static const std::set<std::string_view> ids{
         "raft.leader_elected", "raft.committed",    "raft.pre_vote_counted", "paxos.chosen",
         "paxos.issued",        "paxos.leading",     "cap.counted",           "byzantine.prepared",
@@ -101,7 +123,7 @@ void expectNoQuorumSize(const Figure& figure) {
 
 class BetweenSteps : public ::testing::TestWithParam<const char*> {};
 
-TEST_P(BetweenSteps, ObjectsAreDrawnOnceNodesHoldStillAndOutlinesAreExact) {
+TEST_P(BetweenSteps, ObjectsAreDrawnOnceNodesHoldStillAndQuorumsAreExact) {
     constexpr Step maxSteps = 70;
     int quorums = 0;
     for (std::uint64_t seed = 0; seed < 15 && !HasFailure(); ++seed) {
@@ -125,10 +147,10 @@ TEST_P(BetweenSteps, ObjectsAreDrawnOnceNodesHoldStillAndOutlinesAreExact) {
                 expectNoQuorumSize(tween(hiddenBefore, hidden, share));
             }
             const Events& events = timeline.events();
-            const auto last = std::find_if(events.rbegin(), events.rend(), isOutlined);
+            const auto last = std::find_if(events.rbegin(), events.rend(), isMarked);
             if (last != events.rend()) {
                 ++quorums;
-                EXPECT_THAT(outlinedServers(after, timeline.setup()),
+                EXPECT_THAT(markedServers(after, timeline.setup()),
                             ::testing::Contains(last->deciders));
             }
             before = after;
@@ -156,7 +178,7 @@ ServerSet serversNamed(const Timeline& timeline, std::initializer_list<const cha
     return servers;
 }
 
-TEST(QuorumOutlines, ASloppyQuorumEnclosesTheStandInRatherThanItsReplica) {
+TEST(QuorumMarks, ASloppyQuorumMarksTheStandInRatherThanItsReplica) {
     const Lab lab(
         "topic cap\nservers 4\nreplicas 3\nmode quorum\nhandoff on\ncrash S3\nwrite C1 x=1\n"
         "deliver write C1->S4\ndeliver write C1->S1\n"
@@ -164,24 +186,24 @@ TEST(QuorumOutlines, ASloppyQuorumEnclosesTheStandInRatherThanItsReplica) {
     const Timeline& timeline = lab.timeline();
     const ServerSet expected = serversNamed(timeline, {"S1", "S4"});
     EXPECT_EQ(decidersOf(timeline.events()), expected);
-    EXPECT_THAT(outlinedServers(openEndedFigure(timeline), timeline.setup()),
+    EXPECT_THAT(markedServers(openEndedFigure(timeline), timeline.setup()),
                 ::testing::ElementsAre(expected));
 }
 
-TEST(QuorumOutlines, AReadQuorumIsShownWithTheLastWriteQuorum) {
+TEST(QuorumMarks, AReadQuorumIsShownWithTheLastWriteQuorum) {
     const Lab lab(
         "topic cap\nmode quorum\nwrite C1 x=1\ndrop write C1->S3\nsettle\n"
         "read C2 x\ndrop read C2->S2\nsettle");
     const Timeline& timeline = lab.timeline();
-    EXPECT_THAT(outlinedServers(openEndedFigure(timeline), timeline.setup()),
+    EXPECT_THAT(markedServers(openEndedFigure(timeline), timeline.setup()),
                 ::testing::UnorderedElementsAre(serversNamed(timeline, {"S1", "S2"}),
                                                 serversNamed(timeline, {"S1", "S3"})));
     EXPECT_THAT(quorumMarks(openEndedFigure(timeline)),
-                ::testing::IsSupersetOf({"quorum/C2", "quorum/C2/S1", "quorum/C2/S3"}));
+                ::testing::IsSupersetOf({"quorum/C2", "quorum/C2/outline"}));
     EXPECT_THAT(quorumMarks(openEndedFigure(timeline, {drawing::everyFact})), ::testing::IsEmpty());
 }
 
-TEST(QuorumOutlines, PbftOutlinesEachCertificateAndHidesItWithThePhase) {
+TEST(QuorumMarks, PbftMarksEachCertificateAndHidesItWithThePhase) {
     const Lab lab("topic byzantine\nprotocol pbft\ncrash R3\nrequest x\nsettle");
     Timeline& timeline = lab.timeline();
     const ServerSet living = serversNamed(timeline, {"R0", "R1", "R2"});
@@ -193,8 +215,8 @@ TEST(QuorumOutlines, PbftOutlinesEachCertificateAndHidesItWithThePhase) {
         if (decidersOf(timeline.events()) != living) continue;
         ++certificates;
         const Figure figure = openEndedFigure(timeline);
-        EXPECT_THAT(outlinedServers(figure, timeline.setup()), ::testing::ElementsAre(living));
-        EXPECT_EQ(quorumMarks(figure).size(), 5U) << "an outline, a tally and three votes";
+        EXPECT_THAT(markedServers(figure, timeline.setup()), ::testing::ElementsAre(living));
+        EXPECT_EQ(quorumMarks(figure).size(), 2U) << "the links and a tally";
     }
     EXPECT_EQ(certificates, 6) << "three replicas prepare and commit";
 }

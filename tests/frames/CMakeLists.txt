@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The frame audit, which checks that the picture and the narration of every frame are true.
 add_library(lockstep_frame_audit STATIC
-  code_checks.cpp picture_checks.cpp rule_text_checks.cpp sentence_checks.cpp
+  code_checks.cpp geometry.cpp picture_checks.cpp rule_text_checks.cpp sentence_checks.cpp
   sources.cpp viewer.cpp)
 target_include_directories(lockstep_frame_audit PUBLIC ..)
 target_link_libraries(lockstep_frame_audit PUBLIC
@@ -10,5 +10,5 @@ target_link_libraries(lockstep_frame_audit PUBLIC
 add_executable(audit_frames main.cpp)
 target_link_libraries(audit_frames PRIVATE lockstep_frame_audit)
 
-lockstep_test(test_frames audit_test.cpp beats_test.cpp planted_faults_test.cpp
+lockstep_test(test_frames audit_test.cpp beats_test.cpp geometry_test.cpp planted_faults_test.cpp
   reported_words_test.cpp LIBS lockstep_frame_audit)

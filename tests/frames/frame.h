@@ -22,7 +22,8 @@ struct Frame {
     session::Narration narration = {};
     session::RuleView rule = {};
     bool offersWhy = false;
-    bool isHeld = false;  // playback has stopped the clock for a decision
+    bool isHeld = false;    // playback has stopped the clock for a decision
+    bool isAtRest = false;  // nothing is playing or moving
     bool isAsking = false;
     // Empty unless the headline is a milestone, and the timeline has just been laid out.
     std::optional<std::string> timelineLabel = {};
@@ -39,7 +40,8 @@ enum class Check : std::uint8_t {
     identity,
     beat,
     clock,
-    answer
+    answer,
+    geometry
 };
 const char* nameOf(Check check);
 

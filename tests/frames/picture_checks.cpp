@@ -229,8 +229,8 @@ void checkAnswers(const Frame& frame, Findings& findings) {
 }  // namespace
 
 const char* nameOf(Check check) {
-    constexpr const char* names[] = {"sentence", "subject", "rule",  "cause", "number",
-                                     "identity", "beat",    "clock", "answer"};
+    constexpr const char* names[] = {"sentence", "subject", "rule",  "cause",  "number",
+                                     "identity", "beat",    "clock", "answer", "geometry"};
     return names[static_cast<std::size_t>(check)];
 }
 

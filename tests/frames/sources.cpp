@@ -11,6 +11,7 @@
 
 #include "builder/document_file.h"
 #include "builder/gallery.h"
+#include "frames/geometry.h"
 #include "io/read_file.h"
 #include "kernel/offers.h"
 #include "kernel/random.h"
@@ -175,22 +176,23 @@ std::string withoutDigits(std::string text) {
 }  // namespace
 
 Source scriptSource(std::string name, std::string script, double seconds,
-                    std::vector<std::string> panels) {
-    return {
-        std::move(name),
-        [script = std::move(script), seconds, panels = std::move(panels)](const FrameSink& sink) {
-            std::vector<Fault> errors;
-            const auto run = lesson::playScript({script, {}}, topics(), errors);
-            if (!run) return firstError(errors);
-            run->seek(0);
-            Viewer viewer(run, sink);
-            viewer.setPanels(panels);
-            viewer.play(seconds);
-            viewer.simulation().run.goToStart();
-            for (int count = 0; count < steppedSteps && viewer.simulation().run.canStep(); ++count)
-                viewer.step();
-            return std::string();
-        }};
+                    std::vector<std::string> panels, drawing::Size size) {
+    return {std::move(name), [script = std::move(script), seconds, size,
+                              panels = std::move(panels)](const FrameSink& sink) {
+                std::vector<Fault> errors;
+                const auto run = lesson::playScript({script, {}}, topics(), errors);
+                if (!run) return firstError(errors);
+                run->seek(0);
+                Viewer viewer(run, sink);
+                viewer.setPanels(panels);
+                viewer.setSize(size);
+                viewer.play(seconds);
+                viewer.simulation().run.goToStart();
+                for (int count = 0; count < steppedSteps && viewer.simulation().run.canStep();
+                     ++count)
+                    viewer.step();
+                return std::string();
+            }};
 }
 
 Sources scenariosOf(const std::string& topic, double seconds) {
@@ -198,6 +200,20 @@ Sources scenariosOf(const std::string& topic, double seconds) {
     for (const lesson::Sandbox::Example& scenario : lesson::builtInSandbox(topic).scenarios)
         sources.push_back(
             scriptSource("scenario/" + topic + '/' + scenario.id, scenario.script.text, seconds));
+    return sources;
+}
+
+Sources sizedScenariosOf(const std::string& topic, double seconds) {
+    const std::pair<const char*, drawing::Size> sizes[] = {{"laptop", laptopSize},
+                                                           {"small", {610, 440}},
+                                                           {"phone", {350, 400}},
+                                                           {"slide", {433, 371}}};
+    Sources sources;
+    for (const lesson::Sandbox::Example& scenario : lesson::builtInSandbox(topic).scenarios)
+        for (const auto& [name, size] : sizes)
+            sources.push_back(
+                scriptSource(fmt::format("scenario/{}/{}/{}", topic, scenario.id, name),
+                             scenario.script.text, seconds, {}, size));
     return sources;
 }
 
@@ -291,17 +307,37 @@ Source fileSource(const std::string& path) {
             }};
 }
 
-std::size_t audit(const Source& source,
-                  const std::function<void(const Frame*, const Finding&)>& report) {
+namespace {
+
+std::size_t auditWith(const std::function<Findings(const Frame&)>& check, const Source& source,
+                      const std::function<void(const Frame*, const Finding&)>& report) {
     std::set<std::string> reported;
     std::size_t frames = 0;
     const std::string error = source.watch([&](const Frame& frame) {
         ++frames;
-        for (const Finding& finding : checkFrame(frame))
+        for (const Finding& finding : check(frame))
             if (reported.insert(withoutDigits(finding.text)).second) report(&frame, finding);
     });
     if (!error.empty()) report(nullptr, {Check::sentence, error});
     return frames;
+}
+
+}  // namespace
+
+std::size_t audit(const Source& source,
+                  const std::function<void(const Frame*, const Finding&)>& report) {
+    return auditWith(checkFrame, source, report);
+}
+
+std::size_t auditGeometry(const Source& source,
+                          const std::function<void(const Frame*, const Finding&)>& report) {
+    GeometryWatch watch;
+    const auto check = [&](const Frame& frame) {
+        Findings findings;
+        watch.check(frame, findings);
+        return findings;
+    };
+    return auditWith(check, source, report);
 }
 
 std::string describe(const Source& source, const Frame* frame, const Finding& finding) {

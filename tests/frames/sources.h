@@ -19,6 +19,8 @@ struct Source {
 using Sources = std::vector<Source>;
 
 Sources scenariosOf(const std::string& topic, double seconds);
+// The same in a small and a large window, on a phone, and at the size of a slide.
+Sources sizedScenariosOf(const std::string& topic, double seconds);
 // The scenarios again, as a video or an exported page plays them.
 Sources videosOf(const std::string& topic);
 // Each of these starts from a scenario with another seed and size, and takes random actions.
@@ -34,11 +36,14 @@ Sources everythingOf(const std::string& topic);
 Source fileSource(const std::string& path);
 // A run that is played, and then stepped through, from its start. `panels` may be empty.
 Source scriptSource(std::string name, std::string script, double seconds,
-                    std::vector<std::string> panels = {});
+                    std::vector<std::string> panels = {}, drawing::Size size = laptopSize);
 
 // Calls `report` for the first frame of each distinct fault. Returns the number of frames.
 std::size_t audit(const Source& source,
                   const std::function<void(const Frame*, const Finding&)>& report);
+// The same for collisions (geometry.h).
+std::size_t auditGeometry(const Source& source,
+                          const std::function<void(const Frame*, const Finding&)>& report);
 // "scenario/raft/split-vote, 3.2 s, step 14: sentence: …"
 std::string describe(const Source& source, const Frame* frame, const Finding& finding);
 

@@ -121,6 +121,7 @@ void Viewer::look() {
     frame_.offersWhy = !lessonView_ && playback.canExplain(page);
     frame_.isAsking = page.isAsking || page.work;
     frame_.isHeld = playback.isPlaying() && !frame_.view.state.spotlight.servers.empty();
+    frame_.isAtRest = !playback.isAnimating();
     frame_.timelineLabel = timelineLabel();
     frame_.marksMilestone = !lessonView_ && marksMilestone();
     sink_(frame_);

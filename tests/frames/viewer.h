@@ -16,6 +16,9 @@ namespace lockstep::frames {
 const Catalog& topics();
 const figures::TopicFigures& diagramsOf(const Timeline& run);
 
+// The sandbox's diagram in a window of 1366 by 768.
+inline constexpr drawing::Size laptopSize{900, 440};
+
 using FrameSink = std::function<void(const Frame&)>;
 
 class Viewer {
@@ -47,7 +50,7 @@ private:
     session::TimelineModel timeline_{simulation_};
     FrameSink sink_;
     std::optional<lesson::View> lessonView_;
-    drawing::Size size_{900, 440};  // the sandbox's diagram in a window of 1366 by 768
+    drawing::Size size_ = laptopSize;
     std::vector<std::string> panels_;
     Frame frame_;
     bool isStale_ = true;

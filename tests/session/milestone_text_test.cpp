@@ -99,7 +99,7 @@ TEST_F(MilestoneTexts, AnAdoptedValueNamesTheOverlapOfTheQuorums) {
     for (const char* line : {"restart A3", "crash A1", "propose P2 y"})
         ASSERT_EQ(run.act(line), "");
     stepTo("paxos.value_adopted");
-    EXPECT_EQ(current().headline, "The quorums overlap at A2, so P2 must propose x.");
+    EXPECT_EQ(current().headline, "Quorums overlap at A2: P2 must propose x, not y.");
 }
 
 }  // namespace

@@ -233,7 +233,6 @@ std::optional<Quorum> lastWriteQuorum(const Step& step, const core::Client& read
                   .members = nodesOf(latest->writeQuorum),
                   .title = "last write quorum",
                   .legend = "last write quorum",
-                  .isDashed = true,
                   .description = "These replicas acknowledged the last write.",
                   .reveals = sizeFact};
 }

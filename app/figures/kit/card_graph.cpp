@@ -132,11 +132,11 @@ public:
         const bool hasChannels = cluster_.tiers.empty();
         GraphTraffic traffic = view_.isBlank ? GraphTraffic() : cardTraffic();
         hasChannels ? hideLinks(graph) : describeLinks(graph, traffic);
-        Figure outlines;
-        addOutlines(outlines, graph, traffic.labels);
+        Figure members;
+        traffic.labels = addQuorumMembers(members, graph, cluster_.quorums);
         const Names names(moment_.after->setup());
         drawGraph(figure, graph, hasChannels ? GraphTraffic() : traffic, [&] {
-            figure.marks.insert(figure.marks.end(), outlines.marks.begin(), outlines.marks.end());
+            figure.marks.insert(figure.marks.end(), members.marks.begin(), members.marks.end());
             for (const CardGraph::Channel& channel : cluster_.channels) {
                 addChannel(figure, graph, channel);
                 addChannelNote(figure, graph, channel);
@@ -194,6 +194,8 @@ private:
     void describeLinks(NodeGraph& graph, const GraphTraffic& traffic) const {
         const bool hasRows = graph.shape == GraphShape::rows;
         graph.hasCornerBadges = true;
+        graph.hidesIdleLinks = cluster_.tallySlots > 0;
+        graph.pointed = pointedItems(view_);
         graph.linkEnds = [&graph, hasRows](std::size_t a, std::size_t b) {
             return hasRows ? rowLink(graph, a, b) : cardRoute(graph, a, b, 0);
         };
@@ -223,42 +225,19 @@ private:
                 mark.add("stems", stems, stroked(Ink::line, 1.4));
                 const bool isFaint = !graph.isFrame && !graph.isCut(a, b) && !graph.isCut(b, a);
                 for (Part& part : mark.parts)
-                    part.style.opacity = isFaint ? 0.5 : 1;
+                    part.style.opacity =
+                        std::min(mark.parts.front().style.opacity, isFaint ? 0.5 : 1);
             }
             if (own) own(a, b, mark);
         };
     }
 
-    void addOutlines(Figure& figure, const NodeGraph& graph, std::vector<Label>& titles) const {
-        for (const Quorum& quorum : cluster_.quorums) {
-            // Outlines that are shown together have different edges.
-            const bool isOuter = !view_.isFrame && quorum.counter.value_or(0) % 2 == 0;
-            const double padding = quorum.state == Quorum::State::lasting ? 3.5 : isOuter ? 9.5 : 7;
-            std::vector<Footprint> cards;
-            cards.reserve(graph.nodes.size());
-            for (const NodeGraph::Node& node : graph.nodes) {
-                // A band stays well clear of the other cards, so that they do not seem to be
-                // inside.
-                const bool isMember =
-                    std::count(quorum.members.begin(), quorum.members.end(), cards.size()) > 0;
-                const double margin = isMember || view_.isFrame ? 0 : 2 * padding;
-                cards.push_back(
-                    {around(node.center, {node.plate.width, node.plate.height + margin}), 9});
-            }
-            const Rect bounds =
-                addQuorumOutline(figure, quorum, cards, padding, grown(graph.area, 3.5));
-            if (!bounds.isEmpty() && !quorum.title.empty() && !view_.isFrame)
-                titles.push_back(titleOf(quorum, bounds));
-        }
-    }
-
     void addTallies(Figure& figure, const CardLayout& layout) const {
-        // drawGraph() scales the tallies along with the cards.
-        NodeGraph unscaled = layout.graph;
-        unscaled.scale = 1;
         for (const Quorum& quorum : cluster_.quorums) {
-            if (quorum.counter && !layout.tallies[*quorum.counter].isEmpty())
-                addTally(figure, quorum, unscaled, layout.tallies[*quorum.counter]);
+            if (!quorum.counter || layout.tallies[*quorum.counter].isEmpty()) continue;
+            const Rect& area = layout.tallies[*quorum.counter];
+            const bool fits = tallySize(quorum, TallyForm::full).width <= area.width;
+            addTally(figure, quorum, layout.graph, area, fits ? TallyForm::full : TallyForm::brief);
         }
         // Keeps buttons, which look for a free spot, out of the tallies' places.
         for (std::size_t i = 0; view_.isOpenEnded && i < layout.tallies.size(); ++i) {

@@ -288,8 +288,6 @@ private:
                 if (!rowOf(group, tier).empty()) cell = std::min(cell, cellWidth(group, tier));
             cell -= (cell > 70 || view_.isFrame) && !isBrief(view_) ? cardGap : cardGap / 2;
             const bool hasQuorums = cluster_.tallySlots > 0 && !view_.isFrame;
-            // Outlines need room to pass between the cards.
-            if (tier == 0 && hasQuorums) cell -= std::clamp(cell - narrowCard, 0.0, 28.0);
             if (tier == 1 && hasQuorums)
                 tally =
                     std::min(tallySize(cluster_.tallySlots).width, cell - counterWidth - cardGap);

@@ -8,6 +8,7 @@
 
 #include "drawing/motion.h"
 #include "figures/kit/graph.h"
+#include "figures/kit/message_spacing.h"
 
 namespace lockstep::figures {
 namespace {
@@ -17,8 +18,8 @@ using MessageState = GraphMessage::State;
 constexpr double messageRadius = 9;
 constexpr std::size_t maxMessageLabels = 16;  // more would hide the graph
 constexpr std::size_t maxTrails = 60;
-constexpr double trailLength = 28;
-constexpr double maxChipWidth = 56;
+constexpr double trailLength = 20;
+constexpr std::size_t maxSpacedMessages = 48;
 constexpr std::size_t closeSpots = 12;
 
 // Three rounds of positions around an item. Those behind a moving item come first.
@@ -50,36 +51,6 @@ Point offPlate(const NodeGraph::Node& node, Point end, Point other) {
     return end;
 }
 
-// A chip follows the head of its message. The box is relative to the head.
-Rect chipBox(const ValueChip& chip, Point along) {
-    const Size size = chip.size();
-    const double reach = std::abs(along.x) * size.width + std::abs(along.y) * size.height;
-    return around(along * -(messageRadius - 2 + reach / 2), size);
-}
-
-// Moves the start of a route until the chip is off its sender and off every plate, but at most
-// halfway. If the text does not fit, a blank chip may.
-Point startWithChip(const NodeGraph& graph, const GraphMessage& message, Point start, Point end) {
-    const NodeGraph::Node& sender = graph.nodes[message.from];
-    if (!message.chip.ink || sender.plate.isEmpty()) return start;
-    const auto isFree = [&](const Rect& chip) {
-        const auto isCovered = [&](const NodeGraph::Node& node) {
-            return overlap(chip, grown(moved(node.plate, node.center), 3));
-        };
-        return distanceToRect(sender.center, chip) >= sender.radius - 3 &&
-               std::none_of(graph.nodes.begin(), graph.nodes.end(), isCovered);
-    };
-    constexpr int maxPercent = 50;
-    for (const ValueChip& chip : {message.chip, ValueChip{}}) {
-        const Rect box = chipBox(chip, unit(end - start));
-        for (int percent = 0; percent <= maxPercent && box.width <= maxChipWidth; percent += 2) {
-            const Point point = between(start, end, percent / 100.0);
-            if (isFree(moved(box, point))) return point;
-        }
-    }
-    return between(start, end, maxPercent / 100.0);
-}
-
 // The part of a link up to the partition. It swerves if it would run through another node.
 Flight linkToPartition(const NodeGraph& graph, std::size_t from, const Flight& link) {
     const Rect side = grown(graph.boxOf(from), partitionGap / 2);
@@ -104,7 +75,7 @@ Flight linkToPartition(const NodeGraph& graph, std::size_t from, const Flight& l
 // A message keeps to the right, so that requests and replies pass each other. It starts where its
 // sender's links have fanned out.
 Flight routeOf(const NodeGraph& graph, const GraphMessage& message) {
-    constexpr double laneOffset = 5;
+    constexpr double laneOffset = messageRadius;
     const Flight link = openPartOfLink(graph, message);
     const Point along = unit(link.to - link.from);
     const auto shortOf = [&](Point end, double gap) {
@@ -123,7 +94,7 @@ Flight routeOf(const NodeGraph& graph, const GraphMessage& message) {
     const double headStart = std::min(graph.maxHeadStart, 0.28 * distance(link.from + lane, end));
     const Point start =
         offPlate(graph.nodes[message.from], link.from + lane + along * headStart, end);
-    return {startWithChip(graph, message, start, end), end, message.sent, message.due};
+    return {start, end, message.sent, message.due};
 }
 
 void customizeShape(Mark& mark, const GraphMessage& message) {
@@ -133,8 +104,6 @@ void customizeShape(Mark& mark, const GraphMessage& message) {
         one.reveals = message.reveals;
         // An outline keeps overlapping messages from merging into one shape.
         if (one.key == "head" && !one.style.stroke) one.style.stroke = Ink::ground;
-        if (message.isHollow && one.key == "head")
-            one.style = outlined(Ink::panel, one.style.fill, 1.8);
         if (message.head && one.key == "head") one.shape = *message.head;
     }
     if (message.reveals.empty()) return;
@@ -154,30 +123,30 @@ public:
         omitExcess();
         for (GraphMessage& message : traffic_.messages) {
             if (traffic_.messages.size() > maxTrails) message.hasTrail = false;
-            ++queues_[queueKey(message)].length;
             // The label goes with the message that travels longest.
             const GraphMessage*& carrier = labelCarriers_[labelKey(message)];
             if (!carrier || (message.due > carrier->due && !message.sharesLabelAtReceiver))
                 carrier = &message;
         }
-        for (const GraphMessage& message : traffic_.messages)
-            message.state == MessageState::lost ? addLoss(message) : addMessage(message);
+        const std::vector<Traveler> travelers = spacedRoutes();
+        auto traveler = travelers.begin();
+        for (const GraphMessage& message : traffic_.messages) {
+            if (message.state == MessageState::lost) {
+                addLoss(message);
+            } else {
+                addMessage(message, message.state == MessageState::inFlight
+                                        ? (traveler++)->route
+                                        : routeOf(graph_, message));
+            }
+        }
         clear_.anchorRadius = messageRadius + 1;
         addLabels(figure_, std::move(traffic_.labels), clear_,
                   {traffic_.until, maxMessageLabels, messageRadius});
     }
 
 private:
-    struct Queue {
-        double length = 0;
-        double drawn = 0;
-    };
-    using QueueKey = std::tuple<std::size_t, std::size_t, drawing::Time>;
     using LabelKey = std::tuple<std::size_t, drawing::Time, MessageState, std::string_view>;
 
-    static QueueKey queueKey(const GraphMessage& message) {
-        return {message.from, message.to, message.sent};
-    }
     static LabelKey labelKey(const GraphMessage& message) {
         if (message.sharesLabelAtReceiver)
             return {message.to, -1, message.state, message.label.text};
@@ -206,18 +175,23 @@ private:
         if (omitted > 0) addOmittedMessages(figure_, graph_, omitted, clear_);
     }
 
-    void addMessage(const GraphMessage& message) {
-        constexpr double queuePitch = 22;
-        Flight route = routeOf(graph_, message);
+    // Of the messages in flight, in their order.
+    std::vector<Traveler> spacedRoutes() const {
+        std::vector<Traveler> travelers;
+        for (const GraphMessage& message : traffic_.messages) {
+            const double width = message.look == PacketLook::row ? 22 : 2 * messageRadius - 3;
+            if (message.state == MessageState::inFlight)
+                travelers.push_back(
+                    {routeOf(graph_, message), around({}, {width, 2 * messageRadius - 3})});
+        }
+        if (travelers.size() <= maxSpacedMessages)
+            keepApart(travelers, figure_.time, traffic_.until);
+        return travelers;
+    }
+
+    void addMessage(const GraphMessage& message, const Flight& route) {
         const Point along = unit(route.to - route.from);
         const Point origin = graph_.link(message.from, message.to).from;
-        // Messages that left together line up over the first half of the route.
-        Queue& queue = queues_[queueKey(message)];
-        const double pitch = std::min(
-            queuePitch, distance(route.from, route.to) / 2 / std::max(1.0, queue.length - 1));
-        queue.drawn += 1;
-        route.from = route.from + along * (pitch * (queue.length - queue.drawn));
-
         const Ink ink = message.ink ? message.ink : inkOfPacket(message.look);
         Mark mark = markAt(message.id, Role::decoration, Layer::packets, route.to);
         PacketSize size;
@@ -232,7 +206,7 @@ private:
             mark.description = message.description;
             mark.tip = message.tip;
             tintRoute(message, ink);
-            addCargo(message, mark, along);
+            keepTrailFree(mark, along);
             addLabel(message, mark, message.label, along);
         } else {
             std::erase_if(mark.parts, [](const Part& one) { return one.key == "trail"; });
@@ -243,21 +217,9 @@ private:
         figure_.marks.push_back(std::move(mark));
     }
 
-    // The chip follows the head, and labels keep off both it and the trail.
-    void addCargo(const GraphMessage& message, Mark& mark, Point along) {
+    void keepTrailFree(const Mark& mark, Point along) {
         if (traffic_.messages.size() > maxMessageLabels) return;
-        Point behind = along * (-0.6 * trailLength);
-        if (ValueChip chip = message.chip; chip.ink) {
-            const Rect now = moved(chipBox(chip, along), placeAt(mark, figure_.time));
-            const auto isCovered = [&](const Rect& other) { return overlap(now, other); };
-            // In a crowd, only its color says what it is.
-            if (now.width > maxChipWidth || !contains(clear_.bounds, now) ||
-                std::any_of(clear_.rects.begin(), clear_.rects.end(), isCovered))
-                chip.text.clear();
-            if (!chip.text.empty()) clear_.rects.push_back(now);
-            behind = chipBox(chip, along).center();
-            addValueChip(mark, "value", chip, behind);
-        }
+        const Point behind = along * (-0.6 * trailLength);
         std::vector<Point>& anchors = traffic_.labels.emplace_back().wish.anchors;
         for (const Point place : placesBetween(mark, figure_.time, traffic_.until, labelSamples()))
             anchors.push_back(place + behind);
@@ -270,7 +232,8 @@ private:
         if (traffic_.messages.size() > maxMessageLabels || message.from == message.to) return;
         const auto [a, b] = std::minmax(message.from, message.to);
         const bool hasLink = !graph_.linkKind || graph_.linkKind(a, b) != LinkKind::none;
-        if (hasLink && !graph_.decorateLink && !graph_.isSeparated(a, b)) return;
+        if (hasLink && (!graph_.decorateLink || graph_.hidesIdleLinks) && !graph_.isSeparated(a, b))
+            return;
         if (!tinted_.emplace(message.from, message.to).second) return;
         Style style = stroked(ink, 1.5);
         style.opacity = 0.3;
@@ -318,7 +281,6 @@ private:
     const NodeGraph& graph_;
     GraphTraffic traffic_;
     KeepClear clear_;
-    std::map<QueueKey, Queue> queues_;
     std::map<LabelKey, const GraphMessage*> labelCarriers_;
     std::set<std::pair<std::size_t, std::size_t>> tinted_;
 };

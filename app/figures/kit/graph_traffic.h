@@ -10,6 +10,7 @@ void addGraphTraffic(Figure& figure, const NodeGraph& graph, GraphTraffic traffi
 // The same for a frame.
 void addGraphArrows(Figure& figure, const NodeGraph& graph, GraphTraffic traffic, KeepClear clear);
 
+std::string describeLink(const NodeGraph& graph, std::size_t a, std::size_t b);
 // From the sender to the receiver, or to whatever blocks the message.
 Flight openPartOfLink(const NodeGraph& graph, const GraphMessage& message);
 void addOmittedMessages(Figure& figure, const NodeGraph& graph, std::size_t omitted,

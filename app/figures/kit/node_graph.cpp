@@ -11,6 +11,7 @@
 #include "drawing/transform.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/graph_traffic.h"
+#include "figures/panel.h"
 
 namespace lockstep::figures {
 namespace {
@@ -23,23 +24,22 @@ void addCutCross(Mark& mark, Point at) {
     mark.add("cross", crossGlyph(at, cutRadius), stroked(Ink::no, 1.8));
 }
 
-std::string describeLink(const NodeGraph& graph, std::size_t a, std::size_t b) {
-    if (graph.isCut(a, b) == graph.isCut(b, a)) {
-        return fmt::format("The link between {} and {}{}.", graph.nodes[a].label,
-                           graph.nodes[b].label, graph.isCut(a, b) ? " is cut" : "");
-    }
-    if (graph.isCut(b, a)) std::swap(a, b);
-    return fmt::format("Messages from {} to {} are blocked. The other direction still works.",
-                       graph.nodes[a].label, graph.nodes[b].label);
-}
-
 class GraphPainter {
 public:
     GraphPainter(Figure& figure, const NodeGraph& graph) : figure_(figure), graph_(graph) {
         clear_.bounds = grown(graph.area, 4);
+        constexpr std::size_t maxRouted = 12;
+        const std::size_t count =
+            graph.groups.empty() || graph.isFrame ? 0 : std::min(graph.nodes.size(), maxRouted);
+        for (std::size_t from = 0; from < count; ++from)
+            for (std::size_t to = 0; to < count; ++to)
+                if (graph.isSeparated(from, to))
+                    blockedRoutes_.push_back(openPartOfLink(graph, {{}, from, to}));
     }
 
     void draw(GraphTraffic traffic, FunctionRef<void()> drawNodes) {
+        for (const GraphMessage& message : traffic.messages)
+            if (graph_.hidesIdleLinks) usedLinks_.insert(std::minmax(message.from, message.to));
         const std::size_t firstBox = figure_.marks.size();
         for (std::size_t i = 0; i < graph_.groups.size(); ++i)
             addGroupBox(i);
@@ -91,6 +91,21 @@ private:
 
     // Takes the first of the spots that is free.
     std::optional<Point> reserve(Size size, std::vector<Point> spots) {
+        // Spots off the routes to a partition come first.
+        const auto isOffRoutes = [&](Point spot) {
+            constexpr double messageReach = 18;
+            const Rect rect = around(spot, size);
+            return std::none_of(
+                blockedRoutes_.begin(), blockedRoutes_.end(), [&](const Flight& route) {
+                    const auto isNear = [&](double x) {
+                        return distanceToSegment({x, spot.y}, route.from, route.to) <
+                               messageReach + size.height / 2;
+                    };
+                    return isNear(rect.x + size.height / 2) || isNear(spot.x) ||
+                           isNear(rect.right() - size.height / 2);
+                });
+        };
+        std::stable_partition(spots.begin(), spots.end(), isOffRoutes);
         const auto spot = placeLabels({{size, {Point()}, std::move(spots)}}, clear_).front();
         if (!spot) return std::nullopt;
         clear_.rects.push_back(around(spot->first, size));
@@ -182,7 +197,7 @@ private:
         if (const auto spot = reserve(pill, std::move(spots))) {
             addPill(addMark(figure_, "partition", Role::note, Layer::labels, *spot,
                             "No messages cross the network partition."),
-                    "name", "partition", {}, Ink::no);
+                    "name", "partition", {});
         }
     }
 
@@ -203,6 +218,14 @@ private:
                              describeLink(graph_, a, b));
         if (!isFirst && !isLocal) mark.of = id;
         addLinkLine(mark, a, b, kind);
+        const auto isAtLink = [&](const ItemId& item) {
+            return item == id || item == ItemId("server", one.name) ||
+                   item == ItemId("server", other.name);
+        };
+        // It is still there to be pointed at.
+        if (graph_.hidesIdleLinks && !graph_.isFrame && !isCut && !usedLinks_.contains({a, b}) &&
+            std::none_of(graph_.pointed.begin(), graph_.pointed.end(), isAtLink))
+            mark.parts.front().style.opacity = 0;
         if (graph_.decorateLink) graph_.decorateLink(a, b, mark);
     }
 
@@ -226,10 +249,26 @@ private:
     Figure& figure_;
     const NodeGraph& graph_;
     KeepClear clear_;
+    std::vector<Flight> blockedRoutes_;
     std::set<std::string> linkIds_;
+    std::set<std::pair<std::size_t, std::size_t>> usedLinks_;
 };
 
 }  // namespace
+
+std::string describeLink(const NodeGraph& graph, std::size_t a, std::size_t b) {
+    if (graph.isCut(a, b) == graph.isCut(b, a)) {
+        return fmt::format("The link between {} and {}{}.", graph.nodes[a].label,
+                           graph.nodes[b].label, graph.isCut(a, b) ? " is cut" : "");
+    }
+    if (graph.isCut(b, a)) std::swap(a, b);
+    return fmt::format("Messages from {} to {} are blocked. The other direction still works.",
+                       graph.nodes[a].label, graph.nodes[b].label);
+}
+
+std::vector<ItemId> pointedItems(const ViewState& view) {
+    return {view.hovered, {"server", view.selectedServer}};
+}
 
 Size ValueChip::size() const {
     return {std::max(15.0, textWidth(text, size::small, Weight::bold) + 8), 15};
@@ -296,6 +335,12 @@ void drawGraph(Figure& figure, const NodeGraph& graph, GraphTraffic traffic,
         figure.marks.push_back(moved(mark, graph.area.corner() * (1 - graph.scale)));
 }
 
+void addTimerBadge(Mark& mark, double radius, const Countdown& countdown, Ink ink) {
+    const Point center = onCircle({}, radius + 1, 300);
+    mark.add("timer-face", Circle{center, 5}, outlined(Ink::panel, Ink::line, 2.4));
+    mark.add("timer", Arc{center, 5}, stroked(ink, 2.4)).countdown = countdown;
+}
+
 void addSideBox(Figure& figure, std::size_t index, const Rect& box,
                 const std::vector<std::string>& members) {
     const std::string letter =
@@ -316,7 +361,7 @@ void addZigzag(Mark& mark, Point from, Point to) {
         path.lineTo(between(from, to, static_cast<double>(i) / count) +
                     Point{along.y, -along.x} * (i % 2 == 0 ? 4 : -4));
     }
-    mark.add("line", path.lineTo(to), stroked(Ink::no, 2));
+    mark.add("line", path.lineTo(to), stroked(Ink::muted, 1.6));
 }
 
 void addCutIcon(Mark& mark) {

@@ -52,6 +52,9 @@ struct NodeGraph {
     std::function<void(std::size_t, std::size_t, Mark&)> decorateLink = {};
     double maxHeadStart = 60;      // how far along its link a message may first appear
     bool hasCornerBadges = false;  // labels avoid the bounding box of each node
+    // Then only the links that are in use or cut are drawn, and those of what the user points at.
+    bool hidesIdleLinks = false;
+    std::vector<ItemId> pointed = {};
     // See ViewState. A frame has an arrow for each message, and only the links that are cut or that
     // `linkKind` asks for. A blank frame has no messages or labels.
     bool isFrame = false;
@@ -71,6 +74,10 @@ struct NodeGraph {
     // Where a cut link has its cross.
     Point cutPoint(std::size_t a, std::size_t b) const;
 };
+
+struct ViewState;
+// The items under the pointer or selected, for NodeGraph::pointed.
+std::vector<ItemId> pointedItems(const ViewState& view);
 
 // The server of a node that is not part of the simulated network, so that no link to it is cut.
 inline constexpr ServerId outsideNetwork{0xffff};
@@ -138,8 +145,7 @@ struct GraphMessage {
     std::string_view reveals = {};  // while this fact is hidden, it is a dot without a label
     std::optional<drawing::Shape> head = {};  // replaces the shape of its look
     bool hasTrail = true;
-    bool isHollow = false;   // its head
-    ValueChip chip = {};     // what it carries
+    ValueChip chip = {};     // what it carries; only a TierGraph draws it
     Phrase briefLabel = {};  // for frames, which draw no chips
     // Replies that converge on one node have one label, like a broadcast.
     bool sharesLabelAtReceiver = false;
@@ -166,6 +172,9 @@ GraphTraffic trafficOf(const Moment& moment, const MessageStyle& style = {});
 // `drawNodes` adds the nodes' marks at their centers. Labels keep clear of whatever it draws.
 void drawGraph(Figure& figure, const NodeGraph& graph, GraphTraffic traffic,
                FunctionRef<void()> drawNodes);
+
+// A small timer on the rim of a node whose own outline cannot show the time left.
+void addTimerBadge(Mark& mark, double radius, const Countdown& countdown, Ink ink);
 
 // A label for GraphTraffic::labels.
 Label labelBeside(const NodeGraph::Node& node, const std::string& text);

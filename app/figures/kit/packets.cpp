@@ -89,6 +89,10 @@ void placeFurtherOff(std::vector<Label>& labels, std::vector<LabelWish> wishes,
 
 }  // namespace
 
+Path slashGlyph(Point center, double radius) {
+    return segment(onCircle(center, radius, 225), onCircle(center, radius, 45));
+}
+
 Ink inkOfPacket(PacketLook look) {
     switch (look) {
         case PacketLook::request: return Ink::request;
@@ -106,18 +110,19 @@ void addPacketShape(Mark& mark, PacketLook look, Ink ink, Point direction,
     Part& trail = mark.add("trail", segment({}, {}), stroked(ink, 3));
     trail.style.opacity = 0.35;
     trail.trail = packet.trail;
-    constexpr double radius = 8.5;
+    constexpr double radius = 8;
     switch (look) {
         case PacketLook::request:
             mark.add("head", arrowHead({}, direction, packet.arrow.width, packet.arrow.height),
                      filled(ink));
             break;
         case PacketLook::yes:
-        case PacketLook::no:
             mark.add("head", Circle{{}, radius}, filled(ink));
-            mark.add("sign",
-                     look == PacketLook::yes ? checkGlyph({}, radius) : crossGlyph({}, radius),
-                     stroked(ink.on(), 2));
+            mark.add("sign", checkGlyph({}, radius), stroked(ink.on(), 2));
+            break;
+        case PacketLook::no:
+            mark.add("head", Circle{{}, radius - 1}, outlined(Ink::panel, ink, 2));
+            mark.add("sign", slashGlyph({}, radius - 1), stroked(ink, 2));
             break;
         case PacketLook::redirect:
             mark.add("head", polygon({{0, -9}, {9, 0}, {0, 9}, {-9, 0}}), filled(ink));
@@ -157,9 +162,8 @@ Mark lostMark(MessageId id, const Flight& way, Point place) {
     Mark mark = markAt({"lost", id}, Role::note, Layer::packets, place,
                        "Message " + std::to_string(id) + " was lost.");
     mark.lit = true;
-    mark.add("way", segment(way.from - place, {}), stroked(Ink::no, 1.6, Dash::dashed));
-    mark.add("disc", Circle{{}, 9}, outlined(Ink::ground, Ink::no, 1.8));
-    mark.add("cross", crossGlyph({}, 10), stroked(Ink::no, 2.2));
+    mark.add("way", segment(way.from - place, {}), stroked(Ink::muted, 1, Dash::dashed));
+    mark.add("cross", crossGlyph({}, 13), stroked(Ink::no, 2.2));
     return mark;
 }
 

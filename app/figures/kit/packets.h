@@ -20,6 +20,9 @@ struct PacketSize {
     Size arrow{17, 14};
 };
 
+// Across a circle of this radius, it means "denied".
+Path slashGlyph(Point center, double radius);
+
 Ink inkOfPacket(PacketLook look);
 void addPacketShape(Mark& mark, PacketLook look, Ink ink, Point direction,
                     const PacketSize& packet = {});

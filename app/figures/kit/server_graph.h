@@ -13,7 +13,7 @@ namespace lockstep::figures {
 
 struct RoleLook {
     const char* name = "";    // in legends
-    const char* word = name;  // inside the node
+    const char* word = name;  // beside the node
     Ink ink = Ink::follower;
     Dash dash = Dash::solid;
     bool isHexagon = false;
@@ -24,12 +24,15 @@ struct RoleLook {
 struct ServerGraph {
     struct Server {
         RoleLook role;
-        Phrase value = {};  // "term 2"
-        Ink valueInk = Ink::text;
-        bool isValueNew = false;
-        Phrase remarks = {};  // follow the value where there is space: " · joining"
-        Phrase badge = {};    // above the node: "voted S3"
-        // Replaces the badge in a still figure, which has no role words, remarks or tallies.
+        Phrase value = {};                 // "term 2"
+        std::vector<Phrase> remarks = {};  // below the caption: "joining"
+        Phrase caption = {};               // replaces the role's word: "voted for S3"
+        // The color of whoever has its support, unless that fact is hidden.
+        Ink tint = {};
+        std::string_view tintFact = {};
+        // A leader that can no longer get a majority looks powerless, unless this fact is hidden.
+        std::string_view staleFact = {};
+        // Replaces the caption in a still figure, which has no role words, remarks or tallies.
         Phrase summary = {};
         Ink summaryInk = Ink::muted;
         std::optional<Countdown> timer = {};
@@ -78,8 +81,13 @@ void addServerGraphEditor(Figure& figure, Controls& controls, const ServerGraph&
 // The role's shape, which is neutral while the fact is hidden.
 void addRoleShape(Mark& mark, const RoleLook& role, double radius, std::string_view fact = {});
 void addLeaderStar(Mark& mark, Point center, double radius, std::string_view fact = {});
-// Outlines the quorums around a graph's round nodes. Returns their titles.
-std::vector<Label> addQuorumOutlines(Figure& figure, const NodeGraph& graph,
-                                     const std::vector<Quorum>& quorums, double padding);
+// The same with the server's tint, or as a stale leader.
+void addServerShape(Mark& mark, const ServerGraph::Server& server, double radius,
+                    std::string_view roleFact);
+
+// Adds each server's caption and tally beside it, where no message passes. A label that is in
+// `longLabels` does not fit in its node.
+void addServerCaptions(Figure& figure, const ServerGraph& servers, const NodeGraph& graph,
+                       const std::vector<Quorum>& quorums, const std::vector<bool>& longLabels);
 
 }  // namespace lockstep::figures

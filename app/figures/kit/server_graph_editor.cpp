@@ -42,7 +42,6 @@ void addServerGraphEditor(Figure& figure, Controls& controls, const ServerGraph&
         edit.value.rect =
             around(places[i] + Point{0, radius},
                    {Widgets::stepperWidth(server.value.text) + 6, Widgets::stepperHeight});
-        edit.value.ink = server.valueInk;
         widgets.stepper(edit.value, server.value.text, std::move(edit.setValue));
     }
 }

@@ -70,7 +70,9 @@ public:
         if (graph_.isBlank) return {{servers_->blankLegend}};
         std::vector<LegendItem> items;
         for (std::size_t i = 0; i < servers_->servers.size(); ++i) {
-            const RoleLook role = servers_->servers[i].role;
+            RoleLook role = servers_->servers[i].role;
+            // Each rival has a color of its own, so the legend shows only the shape.
+            if (role.isHexagon) role.ink = Ink::follower;
             const auto isListed = [&](const LegendItem& item) { return item.text == role.name; };
             if (!graph_.nodes[i].machine.up || std::any_of(items.begin(), items.end(), isListed))
                 continue;
@@ -84,7 +86,6 @@ public:
     }
 
     void operator()(Figure& figure, const Rect& area) const {
-        constexpr double outlinePadding = 3;
         NodeGraph graph = graph_;
         graph.area = around(area.center(), {area.width, area.height - margins()});
         layOutVisibleNodes(graph, edits_.get());
@@ -95,7 +96,7 @@ public:
         for (std::size_t i = 0; i < graph.nodes.size(); ++i)
             addNote(traffic.labels, graph, i);
         drawGraph(figure, graph, std::move(traffic), [&] {
-            if (!graph.isBlank) addQuorumOutlines(figure, graph, quorums(), outlinePadding);
+            if (!graph.isBlank) addQuorumMembers(figure, graph, quorums());
             for (std::size_t i = 0; i < graph.nodes.size(); ++i)
                 addServer(figure, graph, i);
         });
@@ -121,7 +122,7 @@ private:
     void addNote(std::vector<Label>& labels, const NodeGraph& graph, std::size_t index) const {
         const NodeGraph::Node& node = graph.nodes[index];
         const ServerGraph::Server& server = servers_->servers[index];
-        const Phrase& note = server.summary.empty() ? server.badge : server.summary;
+        const Phrase& note = server.summary;
         if (note.empty()) return;
         Label& label = labels.emplace_back(labelBeside(node, note.text));
         label.wish.size = {textWidth(note.text, size::small, Weight::medium), 12};
@@ -152,8 +153,11 @@ private:
             if (!node.machine.up) addMuted(mark, "role", "crashed", noteOffset(graph, index));
         } else {
             // A tint, because a printed figure has dark text on every node.
-            addRoleShape(mark, server.role, radius_, servers_->roleFact);
-            if (server.role.isLeader) mark.parts.front().style.fill = server.role.ink.soft();
+            addServerShape(mark, server, radius_, servers_->roleFact);
+            for (Part& one : mark.parts)
+                if (std::holds_alternative<Circle>(one.shape) &&
+                    one.style.fill == Paint(Ink::leader))
+                    one.style.fill = Ink::leader.soft();
             addMuted(mark, "term", server.value, {0, 6.5});
         }
         const double space = 2 * radius_ - 9;

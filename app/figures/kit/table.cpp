@@ -75,6 +75,8 @@ public:
             if (table_.hasBadges && !isCard_ && !isLiveLog_) addBadge(i);
         }
         if (isLiveLog_) addLogMarkers(figure_, *table_.log, placed_.logView());
+        if (isLiveLog_ && table_.log->groupOf)
+            addLogGroups(figure_, id_.child("groups"), *table_.log, placed_.logView());
         addDetails();
         addSummary();
         if (!isCard_) addFooter();
@@ -163,21 +165,10 @@ private:
                  "box", layout_.cell(row, column));
     }
 
-    void addLoggedEntries(std::size_t row) {
-        const auto earlier = std::ssize(figure_.marks);
-        addLogRow(figure_, *table_.log, placed_.logView(), row, placed_.textSize, isLiveLog_,
-                  table_.rows[row].isDown);
-        // Discarded entries drop below the last row, so they say whose they were.
-        const auto first =
-            std::find_if(figure_.marks.begin() + earlier, figure_.marks.end(),
-                         [](const Mark& one) { return one.id.kind() == "discarded"; });
-        if (first == figure_.marks.end()) return;
-        first->label("owner", table_.rows[row].name, {-4, 8}, size::small, Weight::semibold,
-                     Ink::no, Anchor::end);
-    }
-
     void addEntries(std::size_t row) {
-        if (!isBlank_) return addLoggedEntries(row);
+        if (!isBlank_)
+            return addLogRow(figure_, *table_.log, placed_.logView(), row, placed_.textSize,
+                             isLiveLog_, table_.rows[row].isDown);
         for (std::size_t i = 0; i < placed_.logColumns; ++i)
             if (layout_.shows(i)) addBlankCell(row, i);
     }
@@ -332,16 +323,26 @@ private:
             write("text", table_.footer);
             mark.description += (omitted.empty() ? "" : ". ") + table_.footer;
         }
-        const auto names = isLiveLog_ ? table_.log->markerNames : std::array<std::string, 2>();
-        if (!names[0].empty() && fits(names[0] + names[1] + "MMMM")) {
-            for (const auto kind : {LogMarker::Kind::dot, LogMarker::Kind::arrow}) {
-                const bool isDot = kind == LogMarker::Kind::dot;
-                addMarkerShape(mark, isDot ? "dot" : "tip", kind, at + Point{4, 0});
-                at.x += 13;
-                write(isDot ? "dots" : "arrows", names[isDot ? 0 : 1]);
+        // Two symbols, each with its name.
+        const auto explain = [&](const std::array<std::string, 2>& names, const auto& addSymbol) {
+            if (names[0].empty() || !fits(names[0] + names[1] + "MMMM")) return false;
+            for (const std::string& name : names) {
+                addSymbol("symbol-" + name, &name == names.data(), at + Point{5, 0});
+                at.x += 15;
+                write(name.c_str(), name);
             }
+            return true;
+        };
+        const auto addMarker = [&](const std::string& key, bool isFirst, Point center) {
+            addMarkerShape(mark, key, isFirst ? LogMarker::Kind::dot : LogMarker::Kind::arrow,
+                           center);
+        };
+        const auto addSwatch = [&](const std::string& key, bool isFirst, Point center) {
+            mark.add(key, Box{around(center, {12, 10}), 2}, plainEntryStyle(!isFirst));
+        };
+        if (isLiveLog_ && explain(table_.log->markerNames, addMarker))
             mark.description += (omitted.empty() ? "" : ". ") + table_.log->markerDescription;
-        }
+        if (isLiveLog_) explain(table_.log->plainNames, addSwatch);
         if (!mark.parts.empty()) figure_.marks.push_back(std::move(mark));
     }
 

@@ -44,6 +44,29 @@ void addEntryText(Mark& mark, const LogEntry& entry, const Rect& rect, double te
     if (!detail.empty()) write("detail", detail, used / 2, Weight::regular, Ink::text);
 }
 
+void addPlainText(Mark& mark, const LogEntry& entry, const Rect& rect, double textSize) {
+    constexpr double twoLines = 25;
+    const auto write = [&](const char* key, const std::string& words, double y, Weight weight,
+                           Ink ink) {
+        mark.label(key,
+                   revealing(entry.reveals[1], elided(words, rect.width - 3, textSize, weight)),
+                   rect.center() + Point{0, y}, textSize, weight, ink)
+            .reveals = entry.reveals[0];
+    };
+    const Ink ink = entry.kind == EntryKind::discarded ? Ink::no : Ink::text;
+    if (entry.detail.empty()) return write("text", entry.text, 0, Weight::semibold, ink);
+    if (rect.height >= twoLines && textWidth(entry.detail, textSize) <= rect.width - 3) {
+        write("text", entry.text, -6, Weight::semibold, ink);
+        return write("detail", entry.detail, 6, Weight::regular, Ink::muted);
+    }
+    // On one line, the detail's number comes first.
+    LogEntry brief = entry;
+    brief.text = entry.detail.substr(entry.detail.rfind(' ') + 1);
+    brief.detail = entry.text;
+    brief.ink = ink;
+    addEntryText(mark, brief, rect, textSize);
+}
+
 void addSnapshotShape(Mark& mark, const LogEntry& entry, Rect rect) {
     // The sheets behind the first one say that it holds more than it shows.
     const double step = std::clamp((rect.height - 14) / 4, 0.0, 2.5);
@@ -72,8 +95,7 @@ void addOriginArrow(Mark& band, double x, double gap) {
     band.add("tip", arrowHead({inset, 2}, {0, 1}, 2 + gap / 2, 8), filled(Ink::text));
 }
 
-void addMarkerLine(Figure& figure, const ReplicatedLog& log, const LogView& view,
-                   const std::vector<LogMarker>& pieces) {
+void addMarkerLine(Figure& figure, const LogView& view, const std::vector<LogMarker>& pieces) {
     const TableLayout& layout = view.layout;
     const std::string_view fact = pieces[0].reveals;
     Path path;
@@ -91,14 +113,7 @@ void addMarkerLine(Figure& figure, const ReplicatedLog& log, const LogView& view
                          revealing(fact, pieces[0].description.text));
     mark.lit = pieces[0].isLit;
     mark.add("line", path, stroked(Ink::text, 2)).reveals = fact;
-    const auto isDiscarded = [](const Mark& one) { return one.id.kind() == "discarded"; };
-    if (log.lineLabel.empty() || std::any_of(figure.marks.begin(), figure.marks.end(), isDiscarded))
-        return;
-    const double width = textWidth(log.lineLabel, size::small, Weight::semibold);
-    mark.write("word", log.lineLabel,
-               {std::max(layout.bounds.x, x - width), layout.bounds.bottom() + 12}, size::small,
-               Weight::semibold, Ink::text)
-        .reveals = fact;
+    mark.parts.back().style.opacity = pieces[0].isOnRequest ? 0 : 1;
 }
 
 }  // namespace
@@ -131,6 +146,15 @@ void addEntryShape(Mark& mark, const LogEntry& entry, const Rect& rect, double t
     if (entry.text.empty()) {
         // An outline would make an empty place look like an entry.
         mark.add("cell", Box{rect, 5}, filled(Ink::line)).style.opacity = 0.22;
+    } else if (entry.isPlain) {
+        const bool isDiscarded = entry.kind == EntryKind::discarded;
+        mark.add("cell", Box{rect, 5},
+                 isDiscarded ? outlined(Ink::panel, Ink::no, 1.3, Dash::dashed)
+                             : plainEntryStyle(entry.isPending))
+            .reveals = fact;
+        if (!entry.pendingReveals.empty())
+            mark.add("blank", Box{rect, 5}, filled(Ink::follower.soft())).standsInFor = fact;
+        addPlainText(mark, entry, rect, textSize);
     } else {
         const Dash dash = entry.isPending ? Dash::dashed : Dash::solid;
         mark.add("cell", Box{rect, 5}, outlined(entry.ink.soft(), entry.ink, 1.5, dash)).reveals =
@@ -140,7 +164,7 @@ void addEntryShape(Mark& mark, const LogEntry& entry, const Rect& rect, double t
         addEntryText(mark, entry, rect, textSize);
     }
     const Path strike = segment({rect.x, rect.bottom()}, {rect.right(), rect.y});
-    if (entry.kind == EntryKind::discarded) mark.add("strike", strike, stroked(Ink::no, 2));
+    if (entry.kind == EntryKind::discarded) mark.add("strike", strike, stroked(Ink::no, 1));
     if (!entry.crossedOutBy.empty())
         mark.add("excluded", strike, stroked(Ink::line, 1.2)).reveals = entry.crossedOutBy;
     if (entry.kind == EntryKind::entry) addEntryCovers(mark, entry, rect);
@@ -150,30 +174,20 @@ void addLogRow(Figure& figure, const ReplicatedLog& log, const LogView& view, st
                double textSize, bool isLive, bool isDown) {
     for (LogEntry& entry : log.entries(row, view.first, view.last)) {
         const bool isDiscarded = entry.kind == EntryKind::discarded;
-        if (isDiscarded && !isLive) continue;
+        if (isDiscarded && (!isLive || !view.shows(entry.index))) continue;
         entry.isLit = entry.isLit && isLive && !isDiscarded;
-        const Rect cell = view.cell(row, entry.index, entry.span);
-        const Rect rect =
-            isDiscarded ? Rect{cell.x, view.layout.bounds.bottom() + 1, cell.width, 16} : cell;
+        const Rect rect = view.cell(row, entry.index, entry.span);
         const bool isEmpty = entry.text.empty() && isLive;
         Mark mark =
             markAt(unusedId(figure, entry.id, "still"), isEmpty ? Role::decoration : Role::entry,
-                   isDiscarded ? Layer::packets : Layer::table, rect.corner(), entry.description);
+                   Layer::table, rect.corner(), entry.description);
         mark.lit = entry.isLit || isDiscarded;
         if (entry.kind != EntryKind::entry) mark.reveals = entry.reveals[0];
         addEntryShape(mark, entry, {0, 0, rect.width, rect.height}, textSize);
-        const auto jumpFrom = [&](Point from) {
-            mark.flight = Flight{from, rect.corner(), figure.time, figure.time};
-        };
-        if (isDiscarded) {
-            jumpFrom(cell.corner());
-        } else if (view.shows(entry.origin)) {
+        if (view.shows(entry.origin)) {
             addOriginArrow(mark, view.cell(row, entry.origin).center().x - rect.x,
                            view.layout.rowPitch - rect.height);
         }
-        if (const Mark* node =
-                isLive && !entry.source.empty() ? findMark(figure, entry.source.key()) : nullptr)
-            jumpFrom(node->place - Point{rect.width, rect.height} * 0.5);
         for (Part& part : mark.parts)
             if (isLive && isDown && part.standsInFor.empty()) part.style.opacity *= 0.45;
         figure.marks.push_back(std::move(mark));
@@ -181,7 +195,7 @@ void addLogRow(Figure& figure, const ReplicatedLog& log, const LogView& view, st
 }
 
 void addMarkerShape(Mark& mark, const std::string& key, LogMarker::Kind kind, Point at) {
-    const Style style = outlined(Ink::leader, Ink::ground, 1.2);
+    const Style style = outlined(Ink::text, Ink::ground, 1.2);
     if (kind == LogMarker::Kind::dot) {
         mark.add(key, Circle{at, 3.6}, style);
     } else {
@@ -189,12 +203,38 @@ void addMarkerShape(Mark& mark, const std::string& key, LogMarker::Kind kind, Po
     }
 }
 
+Style plainEntryStyle(bool isPending) {
+    const Paint tint{Ink::panel, Ink::leader, 0.24};
+    return isPending ? outlined(Ink::panel, Ink::muted, 1.1) : outlined(tint, tint, 1.1);
+}
+
+void addLogGroups(Figure& figure, const ItemId& id, const ReplicatedLog& log, const LogView& view) {
+    const double y = view.layout.bounds.y + 7;
+    Mark mark = markAt(id, Role::decoration, Layer::table);
+    mark.reveals = log.groupReveals[0];
+    for (std::uint32_t first = view.first, end = first; first <= view.last; first = end) {
+        const std::string group = log.groupOf(first);
+        while (end <= view.last && log.groupOf(end) == group)
+            ++end;
+        if (group.empty()) continue;
+        const Rect cells = view.cell(0, first, end - first);
+        const std::string key = std::to_string(first);
+        mark.label("title" + key, group, {cells.center().x, y}, size::small, Weight::semibold,
+                   Ink::text)
+            .reveals = log.groupReveals[1];
+        mark.add("rule" + key, segment({cells.x, y + 7}, {cells.right(), y + 7}),
+                 stroked(Ink::muted, 1))
+            .reveals = log.groupReveals[1];
+    }
+    if (!mark.parts.empty()) figure.marks.push_back(std::move(mark));
+}
+
 void addLogMarkers(Figure& figure, const ReplicatedLog& log, const LogView& view) {
     std::vector<LogMarker> line;
     for (const LogMarker& marker : log.markers) {
         if (marker.kind == LogMarker::Kind::line) {
             if (!line.empty() && line[0].id != marker.id)
-                addMarkerLine(figure, log, view, std::exchange(line, {}));
+                addMarkerLine(figure, view, std::exchange(line, {}));
             line.push_back(marker);
         } else if (view.shows(marker.index)) {
             const Rect cell = view.cell(marker.row, marker.index);
@@ -202,9 +242,10 @@ void addLogMarkers(Figure& figure, const ReplicatedLog& log, const LogView& view
                                  {cell.center().x, cell.bottom() + 0.5}, marker.description);
             mark.reveals = marker.reveals;
             addMarkerShape(mark, "marker", marker.kind, {});
+            mark.parts.back().style.opacity = marker.isOnRequest ? 0 : 1;
         }
     }
-    if (!line.empty()) addMarkerLine(figure, log, view, line);
+    if (!line.empty()) addMarkerLine(figure, view, line);
 }
 
 }  // namespace lockstep::figures

@@ -19,7 +19,7 @@ struct LogEntry {
         snapshot,   // a stack that stands for several entries; `detail` is its short text
         band,       // something that holds for several entries, such as a configuration
         note,       // text in place of entries
-        discarded,  // by this step; it drops below the table, and is only drawn live
+        discarded,  // by this step; it follows its row's last entry, and is only drawn live
     };
 
     ItemId id;
@@ -27,7 +27,7 @@ struct LogEntry {
     std::string text = {};
     Ink ink = {};
     std::string detail = {};  // follows the text
-    bool isPending = false;   // dashed
+    bool isPending = false;   // dashed, or hollow if it `isPlain`
     bool isLit = false;
     Phrase description = {};
     Kind kind = Kind::entry;
@@ -37,8 +37,9 @@ struct LogEntry {
     std::array<std::string_view, 2> reveals = {};
     std::string_view pendingReveals = {};
     std::string_view crossedOutBy = {};  // the fact that rules out an empty place
-    ItemId source = {};                  // the node from which this step brought it
     std::uint32_t origin = 0;            // for a band, the entry in the row above that caused it
+    // Its color says only whether it is pending. Its detail is on a second line, if that fits.
+    bool isPlain = false;
 };
 
 // A position in one row.
@@ -56,6 +57,7 @@ struct LogMarker {
     std::string_view reveals = {};
     Phrase description = {};
     bool isLit = false;
+    bool isOnRequest = false;  // it is invisible until it is highlighted
 };
 
 struct ReplicatedLog {
@@ -80,7 +82,11 @@ struct ReplicatedLog {
 
     // Markers are only drawn live.
     std::vector<LogMarker> markers = {};
-    std::string lineLabel = {};                   // below the lines: "committed"
+    // What is written once above the adjacent columns that share it, live: "term 2".
+    std::function<std::string(std::uint32_t index)> groupOf = {};
+    std::array<std::string_view, 2> groupReveals = {};
+    std::array<std::string, 2> plainNames =
+        {};  // of solid and hollow plain entries, for the footer
     std::array<std::string, 2> markerNames = {};  // of dots and arrows, for the footer
     Phrase markerDescription = {};
     ItemId footerId = {};
@@ -107,6 +113,8 @@ void addEntryShape(Mark& mark, const LogEntry& entry, const Rect& rect,
 // A live row also has this step's glow and moves, and is faint if its server is down.
 void addLogRow(Figure& figure, const ReplicatedLog& log, const LogView& view, std::size_t row,
                double textSize, bool isLive, bool isDown);
+void addLogGroups(Figure& figure, const ItemId& id, const ReplicatedLog& log, const LogView& view);
+Style plainEntryStyle(bool isPending);
 void addLogMarkers(Figure& figure, const ReplicatedLog& log, const LogView& view);
 void addMarkerShape(Mark& mark, const std::string& key, LogMarker::Kind kind, Point at);
 

@@ -14,7 +14,7 @@ constexpr double largeTextScale = size::label / size::small;
 
 RowMetrics rowMetricsOf(const Table& table, TableStyle style) {
     if (style == TableStyle::liveLog)
-        return table.log->lineLabel.empty() ? RowMetrics{19, 18, 32} : RowMetrics{24, 22, 34};
+        return table.log->groupOf ? RowMetrics{37, 22, 38} : RowMetrics{19, 18, 32};
     if (style == TableStyle::plain) {
         const auto isTitled = [](const Table::Column& column) { return !column.title.empty(); };
         const bool hasHeadings =
@@ -121,7 +121,7 @@ void TableMetrics::chooseSizes(const Table& table) {
     } else if (style_ == TableStyle::plain) {
         margins_ = {table.hasBadges ? badgeWidth + 4 : 4, hasFooter ? footerLine : 0};
     } else {
-        margins_ = {1, table.log->lineLabel.empty() ? footerLine - 1 : 2 * footerLine + 2};
+        margins_ = {1, table.log->groupOf ? footerLine + 4 : footerLine - 1};
     }
     const Size least = layout_.minimumSize();
     const auto columns = static_cast<double>(layout_.columns.size());

@@ -3,228 +3,165 @@
 
 #include <algorithm>
 
-#include "drawing/bounds.h"
 #include "figures/kit/claims.h"
 #include "figures/kit/graph.h"
+#include "figures/kit/tally_dots.h"
 
 namespace lockstep::figures {
 namespace {
 
-constexpr double slotPitch = 25;
-constexpr double tallyPadding = 8;
-constexpr double thresholdGap = 7;
-constexpr double tallyTextHeight = 19;
+constexpr double tallyLine = 15;
+constexpr double countedLinkWidth = 3.4;
+constexpr double maxBriefDots = 64;
+constexpr double maxFullDots = 100;
 
-bool includesNode(const std::vector<std::size_t>& nodes, std::size_t node) {
-    return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
+int countAmong(const std::vector<std::size_t>& nodes, const std::vector<std::size_t>& voters) {
+    return static_cast<int>(std::count_if(nodes.begin(), nodes.end(), [&](std::size_t node) {
+        return std::find(voters.begin(), voters.end(), node) != voters.end();
+    }));
 }
 
-class TallyPainter {
-public:
-    TallyPainter(Figure& figure, const Quorum& quorum, const NodeGraph& graph)
-        : figure_(figure),
-          quorum_(quorum),
-          graph_(graph),
-          isCallout_(quorum.state == Quorum::State::decisive),
-          ink_(isCallout_ ? quorum.ink.on() : quorum.ink) {}
-
-    void draw(const Rect& card) {
-        Mark mark = markAt(quorum_.id, Role::note, Layer::table, {}, quorum_.description);
-        mark.reveals = quorum_.reveals;
-        if (quorum_.counter) mark.of = {"server", graph_.nodes[*quorum_.counter].name};
-        mark.add("card", Box{card, 9},
-                 isCallout_ ? outlined(quorum_.ink, quorum_.ink, 1.2)
-                            : outlined(Ink::panel, Ink::line, 1.2));
-        Rect column = card;
-        column.width /= static_cast<double>(quorum_.counts.size());
-        for (std::size_t i = 0; i < quorum_.counts.size(); ++i, column.x += column.width)
-            addCount(mark, i, column);
-        figure_.marks.push_back(std::move(mark));
-    }
-
-private:
-    void addCount(Mark& mark, std::size_t index, const Rect& area) {
-        const Quorum::Count& count = quorum_.counts[index];
-        const std::string key = index == 0 ? "" : "second-";
-        const bool fits =
-            textWidth(count.text.text, size::small, Weight::semibold) < area.width - 6;
-        const Phrase& brief = count.brief.empty() ? quorum_.brief : count.brief;
-        mark.label(key + "count", fits ? count.text : brief,
-                   {area.center().x, area.bottom() - tallyTextHeight / 2 - 2}, size::small,
-                   Weight::semibold, isCallout_ ? ink_ : Ink::text);
-        claimTotal(figure_, quorum_.id, quorum_.id.child(key + "count"), key + "count");
-        const auto slots = static_cast<double>(count.voters.size());
-        const double pitch =
-            std::min(slotPitch, (area.width - 2 * tallyPadding - thresholdGap) / slots);
-        const Point first{area.center().x - (pitch * (slots - 1) + thresholdGap) / 2,
-                          area.y + (area.height - tallyTextHeight) / 2 + 2};
-        // Every slot has the same spacing, or the gap would give away the threshold.
-        const auto placeOf = [&](double slot) {
-            return first + Point{slot * (pitch + thresholdGap / std::max(1.0, slots - 1)), 0};
-        };
-        const double radius = pitch / 2 - 1.5;
-        for (std::size_t slot = 0; slot < count.voters.size(); ++slot) {
-            mark.add(key + "slot" + std::to_string(slot),
-                     Circle{placeOf(static_cast<double>(slot)), radius - 0.5},
-                     stroked(isCallout_ ? ink_ : Ink::muted, 1, Dash::dashed))
-                .style.opacity = 0.7;
-        }
-        const Point line = placeOf(count.needed - 0.5);
-        mark.add(key + "threshold", segment(line - Point{0, 13}, line + Point{0, 13}),
-                 stroked(isCallout_ ? ink_ : Ink::text, 1.8))
-            .reveals = quorum_.neededFact;
-        double slot = 0;
-        for (const std::size_t member : quorum_.members)
-            if (includesNode(count.voters, member)) addMember(member, key, placeOf(slot++), radius);
-        slot = slots;
-        for (const std::size_t refuser : quorum_.refusers) {
-            if (!includesNode(count.voters, refuser)) continue;
-            mark.add(key + graph_.nodes[refuser].name + "-no", crossGlyph(placeOf(--slot), radius),
-                     stroked(Ink::no, 2))
-                .reveals = quorum_.membersFact;
-        }
-    }
-
-    // A reply is in its slot as soon as the text counts it.
-    void addMember(std::size_t member, const std::string& key, Point place, double radius) {
-        const NodeGraph::Node& node = graph_.nodes[member];
-        Mark& mark = addMark(figure_, quorum_.id.child(key + node.name), Role::decoration,
-                             Layer::packets, place);
-        mark.reveals = quorum_.reveals;
-        if (quorum_.counter) mark.of = {"server", graph_.nodes[*quorum_.counter].name};
-        claimMember(figure_, mark.id, quorum_.id.child(key + "count"));
-        mark.add("token", Circle{{}, radius}, outlined(ink_, quorum_.ink, 1)).reveals =
-            quorum_.membersFact;
-        if (textWidth(node.label, size::small, Weight::bold) > 2 * radius - 3) return;
-        mark.label("name", node.label, {}, size::small, Weight::bold,
-                   isCallout_ ? quorum_.ink : ink_.on())
-            .reveals = quorum_.membersFact;
-    }
-
-    Figure& figure_;
-    const Quorum& quorum_;
-    const NodeGraph& graph_;
-    bool isCallout_;
-    Ink ink_;
-};
-
-// Neighbors with nothing between them share one box.
-void mergeNeighbors(NodeSet& set) {
-    std::vector<Footprint> boxes;
-    for (const Footprint& shape : set.inside) {
-        const Rect both = boxes.empty() ? Rect() : united(boxes.back().rect, shape.rect);
-        const auto isCovered = [&](const Footprint& other) { return overlap(both, other.rect); };
-        if (boxes.empty() || std::any_of(set.outside.begin(), set.outside.end(), isCovered)) {
-            boxes.push_back(shape);
-        } else {
-            boxes.back().rect = both;
-        }
-    }
-    set.inside = std::move(boxes);
-    for (std::size_t i = 1; i < set.inside.size(); ++i)
-        set.bands.emplace_back(i - 1, i);
-    set.bandWidth = 6;
+const Phrase& tallyText(const Quorum& quorum, const Quorum::Count& count, TallyForm form) {
+    if (form == TallyForm::full) return count.text;
+    return count.brief.empty() ? quorum.brief : count.brief;
 }
 
-NodeSet nodeSetOf(const Quorum& quorum, const std::vector<Footprint>& nodes) {
-    NodeSet set{{}};
-    std::optional<std::size_t> hub;
-    for (std::size_t i = 0; i < nodes.size(); ++i) {
-        const bool isMember = includesNode(quorum.members, i);
-        if (isMember && i == quorum.counter) hub = set.inside.size();
-        (isMember ? set.inside : set.outside).push_back(nodes[i]);
-    }
-    const Footprint& first = set.inside.front();
-    const bool areBoxes = 2 * first.corner < first.rect.width;
-    if (areBoxes && !hub) {
-        mergeNeighbors(set);
-        return set;
-    }
-    set.bandWidth =
-        (nodes.size() > 6 ? 0.45 : 0.8) * (areBoxes ? first.rect.height / 2 : first.corner);
-    for (std::size_t i = 0; i < set.inside.size(); ++i)
-        if (i != hub.value_or(0)) set.bands.emplace_back(hub.value_or(i - 1), i);
-    return set;
+Part& addMemberBadge(Mark& mark, const std::string& key, Point at, Ink ink) {
+    constexpr double reach = 7;
+    return mark.add(key,
+                    polygon({at + Point{0, -reach}, at + Point{reach, 0}, at + Point{0, reach},
+                             at + Point{-reach, 0}}),
+                    outlined(ink, Ink::ground, 1.2));
+}
+
+Point badgePlace(const NodeGraph& graph, const NodeGraph::Node& node) {
+    return graph.hasCornerBadges ? node.center + node.plate.corner() + Point{1, 1}
+                                 : onCircle(node.center, node.radius, 240);
+}
+
+Label quorumTitle(const Quorum& quorum, const NodeGraph& graph) {
+    constexpr double badgeRoom = 16;
+    Label label;
+    label.rank = -1;
+    label.wish.size = {textWidth(quorum.title.text, size::small, Weight::semibold) + badgeRoom,
+                       tallyLine};
+    const Size free{graph.area.width - label.wish.size.width, graph.area.height - tallyLine};
+    label.wish.anchors = {graph.area.center()};
+    for (const double y : {-0.5, 0.5, -0.25, 0.25, 0.0})
+        for (const double x : {-0.5, 0.5, 0.0})
+            label.wish.spots.push_back({x * free.width, y * free.height});
+    label.mark =
+        markAt(quorum.id.child("title"), Role::note, Layer::labels, {}, quorum.description);
+    label.mark.reveals = quorum.reveals;
+    const Point left{-label.wish.size.width / 2, 0};
+    addMemberBadge(label.mark, "badge", left + Point{7, 0}, quorum.ink).reveals =
+        quorum.membersFact;
+    label.mark
+        .label("title", quorum.title, left + Point{badgeRoom, 0}, size::small, Weight::semibold,
+               quorum.ink, Anchor::start)
+        .reveals = quorum.membersFact;
+    return label;
 }
 
 }  // namespace
 
-Rect addQuorumOutline(Figure& figure, const Quorum& quorum, const std::vector<Footprint>& nodes,
-                      double padding, const Rect& bounds) {
-    if (quorum.members.empty() || quorum.state == Quorum::State::settled) return {};
-    NodeSet set = nodeSetOf(quorum, nodes);
-    set.padding = padding;
-    set.bounds = bounds;
-    Mark& mark = addMark(figure, quorum.id.child("outline"), Role::decoration, Layer::links);
-    mark.reveals = quorum.reveals;
-    // Another set of members is another part, so that the old outline fades instead of warping.
-    std::string key;
-    for (const std::size_t member : quorum.members)
-        key += std::to_string(member) + '-';
-    const Path path = outlineOf(set);
-    const bool isCounting = quorum.state == Quorum::State::counting;
-    Part& tint = mark.add(key + "tint", path, filled(quorum.ink));
-    tint.style.opacity = quorum.isDashed ? 0.08 : 0.15;
-    tint.reveals = quorum.membersFact;
-    Part& edge = mark.add(key + "edge", path,
-                          stroked(quorum.ink,
-                                  isCounting                                ? 1.1
-                                  : quorum.state == Quorum::State::decisive ? 2.4
-                                                                            : 1.5,
-                                  quorum.isDashed ? Dash::dashed : Dash::solid));
-    edge.style.opacity = isCounting && !quorum.isDashed ? 0.5 : 1;
-    edge.reveals = quorum.membersFact;
-    return boundsOf(mark);
+std::vector<Label> addQuorumMembers(Figure& figure, const NodeGraph& graph,
+                                    const std::vector<Quorum>& quorums) {
+    std::vector<Label> titles;
+    for (const Quorum& quorum : quorums) {
+        if (quorum.members.empty() || quorum.state == Quorum::State::settled) continue;
+        const bool hasLinks = quorum.counter && quorum.state != Quorum::State::lasting;
+        Mark mark = markAt(quorum.id.child("outline"), Role::decoration,
+                           hasLinks ? Layer::links : Layer::table);
+        mark.reveals = quorum.reveals;
+        for (const std::size_t member : quorum.members) {
+            const NodeGraph::Node& node = graph.nodes[member];
+            if (!hasLinks) {
+                addMemberBadge(mark, node.name, badgePlace(graph, node), quorum.ink);
+            } else if (member != *quorum.counter) {
+                const Flight link = graph.link(member, *quorum.counter);
+                // In a frame, it lies under the arrows of the messages.
+                Style style = stroked(quorum.ink, graph.isFrame ? 5 : countedLinkWidth);
+                style.opacity = graph.isFrame ? 0.35 : 1;
+                if (graph.isSeparated(member, *quorum.counter)) style.dash = Dash::dotted;
+                mark.add(node.name, segment(link.from, link.to), style);
+            }
+        }
+        for (Part& one : mark.parts)
+            one.reveals = quorum.membersFact;
+        if (!mark.parts.empty()) figure.marks.push_back(std::move(mark));
+        if (!quorum.title.empty() && !graph.isFrame) titles.push_back(quorumTitle(quorum, graph));
+    }
+    return titles;
 }
 
 void addQuorumLegend(std::vector<LegendItem>& legend, const std::vector<Quorum>& quorums) {
     for (const Quorum& quorum : quorums) {
         const auto isSame = [&](const LegendItem& item) { return item.text == quorum.legend; };
-        if (quorum.state == Quorum::State::settled || quorum.members.empty() ||
+        const auto isOther = [&](std::size_t member) { return member != quorum.counter; };
+        if (quorum.state == Quorum::State::settled ||
+            std::none_of(quorum.members.begin(), quorum.members.end(), isOther) ||
             std::any_of(legend.begin(), legend.end(), isSame))
             continue;
-        const Style style = outlined(quorum.ink.soft(), quorum.ink, 1.2,
-                                     quorum.isDashed ? Dash::dashed : Dash::solid);
-        legend.push_back({quorum.legend, [style](Mark& mark) {
-                              mark.add("outline", Box{around({}, {18, 12}), 6}, style);
-                          }});
+        const bool isLasting = quorum.state == Quorum::State::lasting;
+        legend.push_back(
+            {quorum.legend, [isLasting, ink = quorum.ink](Mark& mark) {
+                 if (isLasting) return void(addMemberBadge(mark, "badge", {}, ink));
+                 mark.add("link", segment({-7, 0}, {7, 0}), stroked(ink, 5)).style.opacity = 0.35;
+             }});
     }
 }
 
-Label titleOf(const Quorum& quorum, const Rect& outline) {
-    Label label;
-    label.rank = -1;
-    label.wish.size = pillSize(quorum.title.text);
-    label.wish.anchors = {outline.center()};
-    // A dashed outline prefers its lower edge, so that two titles do not compete.
-    for (const double away : {0, 6, 14}) {
-        const double y = (outline.height / 2 + away) * (quorum.isDashed ? 1 : -1);
-        label.wish.spots.insert(label.wish.spots.end(), {{0, y}, {0, -y}});
+Size tallySize(const Quorum& quorum, TallyForm form) {
+    Size size;
+    for (const Quorum::Count& count : quorum.counts) {
+        size.width = std::max(size.width, textWidth(tallyText(quorum, count, form).text,
+                                                    size::small, Weight::semibold));
+        size.height += tallyLine;
+        if (form == TallyForm::withoutDots) continue;
+        size.width = std::max(size.width,
+                              tallyDotsWidth(static_cast<int>(count.voters.size()),
+                                             form == TallyForm::full ? maxFullDots : maxBriefDots));
+        size.height += tallyLine;
     }
-    const double x = (outline.width + label.wish.size.width) / 2;
-    for (const double y : {-1, 1}) {
-        const double edge = y * (outline.height / 2 - label.wish.size.height / 2);
-        label.wish.spots.insert(label.wish.spots.end(), {{x, edge}, {-x, edge}});
-    }
-    label.mark =
-        markAt(quorum.id.child("title"), Role::note, Layer::labels, {}, quorum.description);
-    label.mark.reveals = quorum.reveals;
-    addPill(label.mark, "title", quorum.title, {}, quorum.ink, quorum.membersFact);
-    if (quorum.state == Quorum::State::decisive) {
-        label.mark.parts.front().style.fill = quorum.ink;
-        label.mark.parts.back().style.fill = quorum.ink.on();
-    }
-    return label;
+    return size;
 }
 
 Size tallySize(std::size_t servers) {
-    constexpr double textRoom = 178;
-    const double slots = slotPitch * static_cast<double>(servers) + thresholdGap + 2 * tallyPadding;
-    return {std::max(textRoom, slots), slotPitch + tallyTextHeight + 8};
+    constexpr double textRoom = 150;
+    return {std::max(textRoom, tallyDotsWidth(static_cast<int>(servers), maxFullDots)),
+            2 * tallyLine};
 }
 
-void addTally(Figure& figure, const Quorum& quorum, const NodeGraph& graph, const Rect& card) {
-    TallyPainter(figure, quorum, graph).draw(card);
+void addTally(Figure& figure, const Quorum& quorum, const NodeGraph& graph, const Rect& area,
+              TallyForm form) {
+    Mark mark = markAt(quorum.id, Role::note, Layer::table, area.center(), quorum.description);
+    mark.reveals = quorum.reveals;
+    if (quorum.counter) mark.of = {"server", graph.nodes[*quorum.counter].name};
+    const bool isDecisive = quorum.state == Quorum::State::decisive;
+    double y = (tallyLine - tallySize(quorum, form).height) / 2;
+    for (const Quorum::Count& count : quorum.counts) {
+        const std::string key = &count == quorum.counts.data() ? "" : "second-";
+        const ItemId group = quorum.id.child(key + "count");
+        if (form != TallyForm::withoutDots) {
+            claimTotal(figure, quorum.id, group, key + "count");
+            addTallyDots(figure, mark, key,
+                         {.total = static_cast<int>(count.voters.size()),
+                          .counted = countAmong(quorum.members, count.voters),
+                          .needed = count.needed,
+                          .ink = quorum.ink,
+                          .refused = countAmong(quorum.refusers, count.voters),
+                          .countedFact = quorum.membersFact,
+                          .neededFact = quorum.neededFact},
+                         around({0, y}, {area.width, tallyDotsHeight}), group);
+            y += tallyLine;
+        }
+        mark.label(key + "count", tallyText(quorum, count, form), {0, y}, size::small,
+                   isDecisive ? Weight::bold : Weight::semibold,
+                   isDecisive ? quorum.ink : Ink::text);
+        y += tallyLine;
+    }
+    figure.marks.push_back(std::move(mark));
 }
 
 }  // namespace lockstep::figures

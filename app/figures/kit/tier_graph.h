@@ -8,7 +8,7 @@
 #include <memory>
 
 #include "figures/controls.h"
-#include "figures/kit/tally.h"
+#include "figures/kit/node_graph.h"
 #include "figures/panel.h"
 
 namespace lockstep::figures {
@@ -24,7 +24,7 @@ struct TierGraph {
     // A value that a voter stores.
     struct Register {
         const char* key = "";  // also its caption in a still figure
-        Wording caption = {};
+        const char* heading = "";
         std::string text = {};
         Ink ink = Ink::muted;
         ValueChip chip = {};  // precedes the text
@@ -33,10 +33,25 @@ struct TierGraph {
         bool isUnused = false;     // only a still figure shows it
         bool isLit = false;
     };
-    // The replies that a node has heard from the voters.
+    // A quorum fills one register of each of its members, so an overlap is a voter with two.
+    struct Fill {
+        ItemId id;
+        std::size_t column = 0;  // the index of the register
+        Ink ink;
+        std::vector<std::size_t> voters = {};
+        std::string title = {};    // below the column, above the names of the members
+        std::string members = {};  // of which some may have overwritten the register since
+        const char* legend = "";
+        std::string_view reveals = {};
+        std::string_view membersFact = {};
+        bool isNew = false;
+    };
+    // The replies that a node has counted.
     struct Count {
-        int heard = 0;
+        std::vector<std::size_t> voters = {};
+        int heard = 0;  // more than `voters`, if the node no longer knows who replied
         int needed = 0;
+        bool isOngoing = false;  // the links to the voters are thick
         Wording text = {};
         Phrase description = {};
         std::string_view reveals = {};
@@ -53,13 +68,15 @@ struct TierGraph {
 
         std::vector<Register> registers = {};  // of a voter
 
-        bool isIdle = false;  // its links are faint
+        Wording remark = {};  // about a voter, beside its row while no message is there
+        std::string_view remarkFact = {};
+
+        Phrase state = {};  // inside the node
         std::optional<Countdown> timer = {};
-        Wording status = {};  // in a pill
-        Ink statusInk = Ink::muted;
+        Phrase status = {};  // below the node
         std::string_view statusReveals = {};
-        ValueChip chip = {};                         // at the end of the pill
-        ValueChip replaced = {};                     // crossed out before it
+        ValueChip chip = {};                         // follows the status
+        ValueChip replaced = {};                     // by the chip, in this step
         std::optional<std::size_t> chipSource = {};  // the voter that this step took it from
         Wording note = {};
         std::optional<Count> count = {};
@@ -67,8 +84,7 @@ struct TierGraph {
     };
     struct Tier {
         const char* role = "";        // "proposer"
-        const char* heading = "";     // "PROPOSER"
-        const char* statusKind = "";  // of the pills' ids
+        const char* statusKind = "";  // of the ids of the statuses
         std::vector<Node> nodes = {};
     };
 
@@ -77,22 +93,24 @@ struct TierGraph {
     bool sharesServers = false;  // nodes with the same number do
     bool isPartitioned = false;
     int voterCount = 0;  // of those whose replies count
-    // Messages refer to the nodes of all tiers in order, and quorums to the voters.
+    // Messages refer to the nodes of all tiers in order.
     MessageStyle style = {};
     // Lost messages that still explain something. Live, they replace those of this step.
     std::vector<GraphMessage> losses = {};
-    std::vector<Quorum> quorums = {};
+    std::vector<Fill> fills = {};  // a later one covers an earlier one
 
     // Space for other steps and frames, so that nothing moves.
-    double statusWidth = 0;    // of a pill's variable text, at size::label
-    double registerWidth = 0;  // of a register's chip and text, at size::label
-    double summaryWidth = 0;   // at size::small
+    double chipWidth = 0;
+    std::array<double, 2> cellWidths = {};  // of each register's chip and text, at size::label
+    double registerWidth = 0;               // of a register's summary, at size::label
+    double summaryWidth = 0;                // at size::small
     double preferredWidth = 680;
-    bool isLow = false;  // text goes beside the nodes, not above and below them
     std::vector<LegendItem> legend = {};
     std::string blankLegend = {};
 
     const std::vector<Node>& voters() const { return tiers[1].nodes; }
+    // The one that is on top, or null.
+    const Fill* fillOf(std::size_t voter, std::size_t column) const;
     bool isUp(const Node& node) const { return servers.nodes[node.server.index].machine.up; }
 };
 using SharedTierGraph = std::shared_ptr<const TierGraph>;

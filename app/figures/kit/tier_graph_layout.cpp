@@ -7,224 +7,249 @@
 namespace lockstep::figures {
 namespace {
 
-constexpr double minTierRadius = 22;
-constexpr double roleNodeRadius = 30;  // fits "proposer" below the name
-constexpr double maxTierRadius = 35;
-constexpr std::size_t maxStackedRows = 3;
-constexpr double tallCardHeight = 58;
-constexpr double minLanesWidth = 66;    // both lanes, between the three columns
-constexpr double wideLanesWidth = 120;  // enough for full wording
-constexpr double maxLaneWidth = 340;
-constexpr double lastColumnMargin = 14;  // for quorum outlines, if there are no listeners
-constexpr double leftLaneShare = 0.8;    // with one listener, most messages travel here
-constexpr double minCountGap = 12;
-constexpr double maxCountGap = 20;  // clears a highlight around the node
+constexpr double minOuterRadius = 23;
+constexpr double maxOuterRadius = 32;
+constexpr double minVoterRadius = 14;
+constexpr double sharedVoterRadius = 22;  // fits "on S1" below the name
+constexpr double maxLaneOffset = 12;
+constexpr double tokenReach = 8;
+constexpr double maxRowPitch = 68;
+constexpr std::size_t maxRoomyRows = 7;  // with more, requests and replies overlap a little
+constexpr double cellPadding = 12;
+constexpr double minLaneWidth = 52;  // including the part where the links converge
+constexpr double wideLaneWidth = 96;
+constexpr double maxLaneWidth = 260;
+constexpr double emptySideWidth = 30;  // for the quorum's name below the last column
 
-// Where an edge leaves a node. It stays near the node's side, away from the text above and below.
-Point edgeEnd(Point center, double radius, Point toward) {
-    constexpr double flatten = 0.25;
-    return center + unit({toward.x - center.x, (toward.y - center.y) * flatten}) * radius;
-}
+// What a partition group has.
+struct TierBand {
+    std::vector<std::size_t> voters;
+    std::array<std::vector<std::size_t>, 2> outer;  // by side
+};
 
 // Sizes that depend on the graph and its text, but not on the panel's rectangle.
 class TierMetrics {
 public:
     explicit TierMetrics(const TierGraph& graph) : graph_(graph) {
-        for (const TierGraph::Tier& tier : graph.tiers) {
-            for (const TierGraph::Node& node : tier.nodes)
-                nameWidth_ = std::max(nameWidth_, textWidth(node.label, size::small, Weight::bold));
-        }
-    }
-
-    // Roles that share a server share a row.
-    std::size_t rows(std::size_t count) const {
-        if (!graph_.sharesServers) return count;
-        return std::max(
-            {graph_.tiers[0].nodes.size(), graph_.voters().size(), graph_.tiers[2].nodes.size()});
-    }
-    std::size_t sideRows() const {
-        return rows(std::max(graph_.tiers[0].nodes.size(), graph_.tiers[2].nodes.size()));
-    }
-    // Many voters shrink, so that they leave room for other panels.
-    double minRadius() const {
-        const bool areMany = graph_.voters().size() > 6 && !graph_.sharesServers && nameWidth_ < 20;
-        return areMany ? 15 : minTierRadius;
-    }
-
-    bool isStacked() const { return sideRows() <= (graph_.isLow ? 1 : maxStackedRows); }
-    double nameHeight() const { return nameWidth_ > 2 * minTierRadius - 7 ? 16 : 0; }
-
-    // What a row needs in addition to its node.
-    double voterMargin() const { return nameHeight() + 4; }
-    double sideMargin() const {
-        return nameHeight() + (isStacked() ? spaceAboveNode + spaceBelowNode : 2 * timerGap + 2);
-    }
-
-    // The groups of a partition are stacked, and each is as high as its tallest column.
-    double partitionedHeight() const {
-        constexpr double groupMargin = 10;
-        std::map<int, double> groups;
-        const auto include = [&](const auto& roles, double margin) {
-            std::map<int, double> columns;
-            for (const auto& role : roles) {
-                const int group = graph_.servers.nodes[role.server.index].machine.group;
-                columns[group] += 2 * minRadius() + margin + 2;
-                groups[group] = std::max(groups[group], columns[group]);
-            }
+        const auto groupOf = [&](const TierGraph::Node& node) {
+            return graph.servers.nodes[node.server.index].machine.group;
         };
-        include(graph_.tiers[0].nodes, sideMargin());
-        include(graph_.voters(), graph_.sharesServers ? sideMargin() : voterMargin());
-        include(graph_.tiers[2].nodes, sideMargin());
-        double height = -partitionGap;
-        for (const auto& group : groups)
-            height += group.second + groupMargin + partitionGap;
-        return height;
-    }
-    double minHeight() const {
-        if (graph_.isPartitioned) return roleHeadingHeight + partitionedHeight();
-        const auto voters = static_cast<double>(rows(graph_.voters().size()));
-        return roleHeadingHeight +
-               std::max(voters * (2 * minRadius() + voterMargin()),
-                        static_cast<double>(sideRows()) * (2 * minTierRadius + sideMargin()));
+        const auto widthOf = [](const TierGraph::Node& node) {
+            return textWidth(node.label, size::small, Weight::bold);
+        };
+        std::map<int, TierBand> groups;
+        for (std::size_t i = 0; i < graph.voters().size(); ++i) {
+            groups[groupOf(graph.voters()[i])].voters.push_back(i);
+            voterName_ = std::max(voterName_, widthOf(graph.voters()[i]));
+        }
+        // Rivals face each other, and listeners take the emptier side.
+        for (const std::size_t tier : {0U, 2U}) {
+            for (const TierGraph::Node& node : graph.tiers[tier].nodes) {
+                const std::size_t side = perSide_[0] > perSide_[1] - (tier == 2 ? 1 : 0) ? 1 : 0;
+                groups[groupOf(node)].outer.at(side).push_back(outer_.size());
+                outer_.push_back({.node = &node, .tier = tier, .side = side});
+                ++perSide_.at(side);
+                outerName_ = std::max(outerName_, widthOf(node));
+            }
+        }
+        for (auto& group : groups)
+            bands_.push_back(std::move(group.second));
     }
 
-    // Fits a count, a pill and a note.
+    const std::vector<TierLayout::Outer>& outer() const { return outer_; }
+    const std::vector<TierBand>& bands() const { return bands_; }
+    int sideCount() const { return perSide_[1] > 0 ? 2 : 1; }
+    bool isCrowded() const { return perSide_[0] > 2 || perSide_[1] > 2 || bands_.size() > 1; }
+
+    double nameHeight() const { return outerName_ > 2 * minOuterRadius - 7 ? 16 : 0; }
+    double spaceAbove(bool isLow) const { return nameHeight() + (isLow ? 19 : 32); }
+    static double spaceBelow(bool isLow) { return isLow ? 24 : 38; }
+    double outerHeight(double radius, bool isLow) const {
+        return spaceAbove(isLow) + 2 * radius + spaceBelow(isLow);
+    }
+    double minPitch() const {
+        if (graph_.sharesServers) return 2 * sharedVoterRadius + 2;
+        return graph_.voters().size() > maxRoomyRows ? 2 * minVoterRadius + 2
+                                                     : 2 * (maxLaneOffset + tokenReach);
+    }
+
+    // Without the margins and what lies along a partition.
+    static double bandHeight(const TierBand& band, double pitch, double outerHeight) {
+        const auto nodes =
+            static_cast<double>(std::max(band.outer[0].size(), band.outer[1].size()));
+        return std::max(pitch * static_cast<double>(band.voters.size()), nodes * outerHeight);
+    }
+    double height(double pitch, double outerHeight) const {
+        constexpr double divider = partitionGap + 2 * blockedLaneHeight;
+        double all = 2 * tierMarginHeight - divider;
+        for (const TierBand& band : bands_)
+            all += bandHeight(band, pitch, outerHeight) + divider;
+        return all;
+    }
+
+    // Fits a count, and a status with its chip.
     double sideWidth(bool isWide) const {
-        return isWide ? std::max(132 + nameWidth_, 96 + graph_.statusWidth)
-                      : std::max(74 + nameWidth_, 46 + graph_.statusWidth);
+        return std::max({isWide ? 104.0 : 68.0, 52 + graph_.chipWidth, outerName_ + 4});
     }
-    double columnWidth(bool isWide, double radius) const {
-        return sideWidth(isWide) + (isStacked() ? 0 : 2 * (radius + timerGap) + 4);
+    double voterWidth(double radius) const { return std::max(2 * radius, voterName_ + 10); }
+    double cellWidth(std::size_t column, bool isWide) const {
+        constexpr double headingWidth = 44;
+        return std::max(headingWidth,
+                        graph_.cellWidths.at(column) + (isWide ? 2 : 1) * cellPadding);
     }
-
-    double cardWidth(bool isWide, bool isTall) const {
-        const double caption =
-            textWidth(graph_.voters()[0].registers.back().caption.in(isWide).text,
-                      isWide ? size::label : size::small);
-        const double value = graph_.registerWidth;
-        return 2 * registerPadding + (isTall ? std::max(caption, value) : caption + 10 + value);
+    // Everything but the lanes.
+    double fixedWidth(bool isWide, double voterRadius) const {
+        return sideWidth(isWide) + (sideCount() == 2 ? sideWidth(isWide) : emptySideWidth) +
+               cellWidth(0, isWide) + cellWidth(1, isWide) + voterWidth(voterRadius);
     }
-
-    // Everything but the lanes in which the messages travel.
-    double fixedWidth(bool isWide, bool isTall, double radius) const {
-        const double columns = graph_.tiers[2].nodes.empty() ? 1 : 2;
-        return columns * columnWidth(isWide, radius) + 2 * radius + cardWidth(isWide, isTall);
-    }
+    double minRadius() const { return graph_.sharesServers ? sharedVoterRadius : minVoterRadius; }
 
 private:
     const TierGraph& graph_;
-    double nameWidth_ = 0;
+    std::vector<TierLayout::Outer> outer_;
+    std::vector<TierBand> bands_;
+    std::array<int, 2> perSide_ = {};
+    double outerName_ = 0;
+    double voterName_ = 0;
 };
 
-void chooseTierSizes(TierLayout& layout, const TierGraph& graph, const TierMetrics& metrics) {
-    const auto voterRows = static_cast<double>(metrics.rows(graph.voters().size()));
-    // Between one node's note and the next node's dots.
-    const double rowGap = metrics.isStacked() && metrics.sideRows() > 1 ? 7 : 0;
-    const auto radiusFor = [&](double height) {
-        if (graph.isPartitioned) return metrics.minRadius();
-        const double side = height / static_cast<double>(metrics.sideRows()) - metrics.sideMargin();
-        const double voter = height / voterRows - metrics.voterMargin() - 6;
-        return std::clamp(
-            std::min(side - rowGap, voter) / 2, metrics.minRadius(),
-            layout.isWide ? maxTierRadius : minTierRadius + (graph.tiers[2].nodes.empty() ? 6 : 2));
+// Returns the pitch of the rows.
+double chooseTierSizes(TierLayout& layout, const TierMetrics& metrics) {
+    constexpr double maxVoterRadius = 22;
+    constexpr double narrowVoterRadius = 16;
+    const double width = layout.area.width;
+    const auto fits = [&](double pitch, double radius, bool isLow) {
+        return metrics.height(pitch, metrics.outerHeight(radius, isLow)) <=
+               layout.area.height + 0.01;
     };
     layout.isWide =
-        layout.area.width >= metrics.fixedWidth(true, false, roleNodeRadius) + wideLanesWidth;
-    layout.isStacked = metrics.isStacked();
+        width >= metrics.fixedWidth(true, maxVoterRadius) + metrics.sideCount() * wideLaneWidth;
+    // Dots and notes are given up only if that saves height.
+    const auto leastHeight = [&](bool isLow) {
+        return metrics.height(metrics.minPitch(), metrics.outerHeight(minOuterRadius, isLow));
+    };
+    layout.isLow = leastHeight(false) > std::max(layout.area.height, leastHeight(true)) + 0.01;
+    layout.radius = layout.isWide ? maxOuterRadius : minOuterRadius + 2;
+    while (layout.radius > minOuterRadius && !fits(metrics.minPitch(), layout.radius, layout.isLow))
+        layout.radius -= 1;
+    // The rows may use whatever height the outer nodes need anyway.
+    const double outer = metrics.outerHeight(layout.radius, layout.isLow);
+    const double available = std::max(layout.area.height + 0.01, metrics.height(0, outer));
+    double pitch = maxRowPitch;
+    while (pitch > 2 * minVoterRadius && metrics.height(pitch, outer) > available)
+        pitch -= 1;
+    const double radius =
+        std::max(metrics.minRadius(),
+                 std::min(pitch / 2 - 3, layout.isWide ? maxVoterRadius : narrowVoterRadius));
+    layout.voterSize = {metrics.voterWidth(radius), 2 * radius};
+    layout.cellHeight = std::min(2 * radius - 4, 36.0);
+    layout.laneOffset = std::min(maxLaneOffset, pitch / 2 - tokenReach);
     layout.nameHeight = metrics.nameHeight();
     layout.sideWidth = metrics.sideWidth(layout.isWide);
-    layout.hasHeadings = graph.sharesServers || radiusFor(layout.area.height) < roleNodeRadius;
-    const double height = layout.area.height - (layout.hasHeadings ? roleHeadingHeight : 0);
-    layout.radius = radiusFor(height);
-    const double spare =
-        height / static_cast<double>(metrics.sideRows()) - metrics.sideMargin() - 2 * layout.radius;
-    layout.hasSmallDots = rowGap > 0 && (spare < rowGap - 1 || graph.isPartitioned);
-    layout.countGap = std::clamp(minCountGap + spare - rowGap, minCountGap, maxCountGap);
-    layout.rowPitch = height / voterRows;
-    if (graph.isPartitioned) {
-        layout.countGap = minCountGap;
-        layout.rowPitch = 2 * layout.radius +
-                          (graph.sharesServers ? metrics.sideMargin() : metrics.voterMargin());
+    return pitch;
+}
+
+void placeTierSides(TierLayout& layout, const TierMetrics& metrics) {
+    constexpr double convergingShare = 0.24;
+    const double fixed = metrics.fixedWidth(layout.isWide, layout.voterSize.height / 2);
+    const double lane =
+        std::clamp((layout.area.width - fixed) / metrics.sideCount(), 0.0, maxLaneWidth);
+    const double left = layout.area.center().x - (fixed + metrics.sideCount() * lane) / 2;
+    layout.middle = left + layout.sideWidth + lane + metrics.cellWidth(1, layout.isWide) +
+                    layout.voterSize.width / 2;
+    for (const std::size_t column : {0U, 1U}) {
+        TierLayout::Side& side = layout.sides.at(TierLayout::sideOfColumn(column));
+        side.direction = column == 1 ? -1 : 1;
+        side.laneStart =
+            layout.middle + side.direction * (layout.voterSize.width / 2 +
+                                              metrics.cellWidth(column, layout.isWide));
+        side.columnEdge = side.laneStart + side.direction * lane;
+        side.laneEnd = side.columnEdge - side.direction * convergingShare * lane;
+        side.center = side.columnEdge + side.direction * layout.sideWidth / 2;
     }
-    const bool isCramped =
-        layout.area.width < metrics.fixedWidth(false, false, layout.radius) + wideLanesWidth;
-    layout.hasTallCards = !layout.isWide && isCramped && layout.rowPitch >= tallCardHeight + 4;
-    layout.card = {metrics.cardWidth(layout.isWide, layout.hasTallCards),
-                   layout.hasTallCards ? tallCardHeight : std::max(30.0, 1.6 * layout.radius + 2)};
+}
+
+void placeTierBands(TierLayout& layout, const TierMetrics& metrics, double pitch) {
+    constexpr double linkPitch = 3.5;
+    const double outerHeight = metrics.outerHeight(layout.radius, layout.isLow);
+    const double needed = metrics.height(pitch, outerHeight);
+    layout.area = around(layout.area.center(), {layout.area.width, needed});
+    double top = layout.area.y + tierMarginHeight;
+    for (const TierBand& band : metrics.bands()) {
+        const double height = TierMetrics::bandHeight(band, pitch, outerHeight);
+        // The nth of `count` things that share the band's height.
+        const auto yOf = [&](std::size_t index, std::size_t count, double most) {
+            const double spacing = std::min(most, height / static_cast<double>(count));
+            return top + height / 2 +
+                   spacing * (static_cast<double>(index) - static_cast<double>(count - 1) / 2);
+        };
+        for (std::size_t i = 0; i < band.voters.size(); ++i)
+            layout.rows[band.voters[i]] = {layout.bands.size(),
+                                           yOf(i, band.voters.size(), maxRowPitch)};
+        for (const std::vector<std::size_t>& column : band.outer) {
+            for (std::size_t i = 0; i < column.size(); ++i) {
+                TierLayout::Outer& node = layout.outer[column[i]];
+                const double shift =
+                    metrics.spaceAbove(layout.isLow) - TierMetrics::spaceBelow(layout.isLow);
+                node.band = layout.bands.size();
+                node.center = {
+                    layout.sides.at(node.side).center,
+                    yOf(i, column.size(), height) +
+                        (height > outerHeight + 8 && column.size() == 1 ? 0 : shift / 2)};
+                node.linkOffset = linkPitch * (static_cast<double>(i) -
+                                               static_cast<double>(column.size() - 1) / 2);
+            }
+        }
+        const double above = layout.bands.empty() ? tierMarginHeight : blockedLaneHeight;
+        const double below =
+            &band == &metrics.bands().back() ? tierMarginHeight : blockedLaneHeight;
+        layout.bands.push_back(
+            {layout.area.x - 3, top - above, layout.area.width + 6, above + height + below});
+        top += height + partitionGap + 2 * blockedLaneHeight;
+    }
 }
 
 }  // namespace
 
-Rect TierLayout::cardOf(std::size_t voter) const {
-    const Point node = centers[1][voter];
-    return {node.x + radius, node.y - card.height / 2, card.width, card.height};
+Rect TierLayout::cell(std::size_t voter, std::size_t column) const {
+    const Side& side = sides.at(sideOfColumn(column));
+    const double inner = middle + side.direction * voterSize.width / 2;
+    return {std::min(inner, side.laneStart), rows[voter].y - cellHeight / 2,
+            std::abs(side.laneStart - inner), cellHeight};
 }
 
-Flight TierLayout::leftEdge(std::size_t node, std::size_t voter) const {
-    // Edges meet a voter on its left, so that steep ones do not cross its neighbors.
-    const Point end = centers[1][voter] - Point{radius, 0};
-    return {edgeEnd(centers[0][node], radius + timerGap, end), end};
-}
-
-Flight TierLayout::rightEdge(std::size_t voter, std::size_t node) const {
-    const Point start{cardOf(voter).right(), centers[1][voter].y};
-    return {start, edgeEnd(centers[2][node], radius, start)};
+Path TierLayout::linkPath(const Outer& node, std::size_t voter) const {
+    const Side& side = sides.at(node.side);
+    const double y = rows[voter].y + node.linkOffset;
+    const double bend = (side.columnEdge + side.laneEnd) / 2;
+    Path path;
+    path.moveTo({middle + side.direction * voterSize.width / 2, y}).lineTo({side.laneEnd, y});
+    if (node.band != rows[voter].band) return path;
+    return path.curveTo({bend, y}, {bend, node.center.y}, {side.columnEdge, node.center.y})
+        .lineTo(node.center - Point{side.direction * (radius - 3), 0});
 }
 
 Placement tierPlacement(const TierGraph& graph) {
     // The least is all that a slide has, so that the lanes are as wide as they can be there.
     constexpr double slideWidth = 420;
-    const Size preferred{graph.preferredWidth, 300};
     const TierMetrics metrics(graph);
-    const double height = metrics.minHeight();
-    // A narrow panel has tall cards only if it also has the height for them.
-    const double width =
-        std::max({slideWidth, metrics.fixedWidth(false, true, minTierRadius) + minLanesWidth,
-                  metrics.fixedWidth(false, false, minTierRadius) + registerPadding +
-                      (graph.isPartitioned ? minLanesWidth : 0)});
+    const double height = metrics.height(metrics.minPitch(),
+                                         metrics.outerHeight(minOuterRadius, metrics.isCrowded()));
+    const double width = std::max(slideWidth, metrics.fixedWidth(false, metrics.minRadius()) +
+                                                  metrics.sideCount() * minLaneWidth);
     return {Dock::center,
             {width, height},
-            {std::max(preferred.width, width + 60), std::max(preferred.height, height + 50)}};
+            {std::max(graph.preferredWidth, width + 60), std::max(300.0, height + 60)}};
 }
 
-TierLayout layOutTiers(const TierGraph& graph, Rect area) {
+TierLayout layOutTiers(const TierGraph& graph, const Rect& area) {
     const TierMetrics metrics(graph);
-    if (graph.isPartitioned)
-        area = around(area.center(), {area.width - 2 * groupInset, area.height});
-    TierLayout layout;
-    layout.area = area;
-    chooseTierSizes(layout, graph, metrics);
-
-    const double radius = layout.radius;
-    const double column = metrics.columnWidth(layout.isWide, radius);
-    const double inset = layout.isStacked ? column / 2 : column - radius - timerGap;
-    const double lanes =
-        area.width - metrics.fixedWidth(layout.isWide, layout.hasTallCards, radius);
-    const bool hasListeners = !graph.tiers[2].nodes.empty();
-    const double share = graph.tiers[2].nodes.size() > 1 ? 0.5 : leftLaneShare;
-    const double margin = std::clamp(lanes - wideLanesWidth, 0.0, lastColumnMargin);
-    const double lane = hasListeners ? lanes * share : std::min(lanes - margin, maxLaneWidth);
-    const double left =
-        area.x + (hasListeners ? 0 : std::min((lanes - lane) / 2, lanes - lane - margin));
-    const double top = area.y + (layout.hasHeadings ? roleHeadingHeight : 0);
-    const auto place = [&](std::vector<Point>& centers, std::size_t count, double x) {
-        for (std::size_t i = 0; i < count; ++i) {
-            const double pitch = (area.bottom() - top) / static_cast<double>(metrics.rows(count));
-            const double y = top + pitch * (static_cast<double>(i) + 0.5);
-            centers.push_back({x, y + (layout.nameHeight + layout.countGap - minCountGap) / 2 - 1});
-        }
-    };
-    place(layout.centers[0], graph.tiers[0].nodes.size(), left + inset);
-    place(layout.centers[1], graph.voters().size(), left + column + lane + radius);
-    place(layout.centers[2], graph.tiers[2].nodes.size(), area.right() - inset);
-    if (!graph.sharesServers) return layout;
-    std::vector<Point> rows;
-    place(rows, graph.servers.nodes.size(), area.center().x);
-    for (const Point& row : rows) {
-        const double shift = (layout.nameHeight + layout.countGap - minCountGap) / 2;
-        layout.bands.push_back(
-            around(row - Point{0, shift}, {area.width + 6, layout.rowPitch - 2}));
-    }
+    TierLayout layout{area};
+    layout.outer = metrics.outer();
+    layout.rows.resize(graph.voters().size());
+    const double pitch = chooseTierSizes(layout, metrics);
+    placeTierSides(layout, metrics);
+    placeTierBands(layout, metrics, pitch);
     return layout;
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where the live rendering puts the three tiers, from left to right.
+// The live rendering has a row for each voter, between its two registers. The other nodes stand on
+// either side, and each row has a level lane to each side, so that messages never converge.
 #pragma once
 
 #include <vector>
@@ -9,39 +10,63 @@
 
 namespace lockstep::figures {
 
-// Above a node of the outer tiers are its quorum dots and count, and below it a pill and a note.
-inline constexpr double spaceAboveNode = 30;
-inline constexpr double spaceBelowNode = 32;
-inline constexpr double roleHeadingHeight = 14;
-inline constexpr double groupInset = 8;  // inside the box of a partition group
-inline constexpr double registerPadding = 8;
-inline constexpr double timerGap = 4;  // between an asking node and the ring around it
+inline constexpr double tierLineHeight = 14;
+// Above the rows are the headings and the names of messages, and below them the quorums.
+inline constexpr double tierMarginHeight = 2 * tierLineHeight + 2;
+// Along a partition, for the messages that it will stop.
+inline constexpr double blockedLaneHeight = 20;
 
 struct TierLayout {
-    Rect area;
-    double radius = 0;
-    double nameHeight = 0;      // for labels that go above their nodes
-    double sideWidth = 0;       // of the text that belongs to a node of the outer tiers
-    double countGap = 0;        // from the top of a node to the middle of its count
-    double rowPitch = 0;        // from one voter to the next
-    Size card;                  // without the part that lies under the voter
-    bool isWide = false;        // there is room for full wording
-    bool isStacked = false;     // text goes above and below the nodes, not beside them
-    bool hasTallCards = false;  // each value is below its caption, not beside it
-    bool hasSmallDots = false;  // larger ones would touch the text of the node above
-    bool hasHeadings = false;   // the roles are named above the columns, not in the nodes
-    std::array<std::vector<Point>, 3> centers;
-    std::vector<Rect> bands;  // one for each server, if roles share servers
+    // Horizontal positions, from the middle outward.
+    struct Side {
+        double direction = 0;  // -1 on the left
+        double laneStart = 0;  // at the registers
+        double laneEnd = 0;
+        double columnEdge = 0;  // the links converge between the end of the lanes and here
+        double center = 0;      // of its nodes
+    };
+    // A node of the first or the last tier.
+    struct Outer {
+        const TierGraph::Node* node = nullptr;
+        std::size_t tier = 0;
+        std::size_t side = 0;
+        std::size_t band = 0;
+        Point center = {};
+        double linkOffset = 0;  // keeps its links off those of the other nodes on its side
+    };
+    struct Row {
+        std::size_t band = 0;
+        double y = 0;
+    };
 
-    Rect cardOf(std::size_t voter) const;
-    // From the asking node to the voter, and from the voter's card to the listening node.
-    Flight leftEdge(std::size_t node, std::size_t voter) const;
-    Flight rightEdge(std::size_t voter, std::size_t node) const;
+    Rect area;
+    bool isWide = false;    // there is room for full wording
+    bool isLow = false;     // the outer nodes have no dots or notes
+    double radius = 0;      // of the outer nodes
+    double nameHeight = 0;  // for labels that go above those
+    double sideWidth = 0;
+    double middle = 0;
+    Size voterSize = {};
+    double cellHeight = 0;
+    double laneOffset = 0;  // requests travel this far above a link, and replies below it
+    std::array<Side, 2> sides = {};
+    std::vector<Outer> outer = {};  // in the order of their tiers
+    std::vector<Row> rows = {};
+    std::vector<Rect> bands = {};  // one for each partition group, from the top
+
+    // The last register is on the left.
+    static std::size_t sideOfColumn(std::size_t column) { return 1 - column; }
+    // Without the part that lies under the voter.
+    Rect cell(std::size_t voter, std::size_t column) const;
+    Path linkPath(const Outer& node, std::size_t voter) const;
 };
 
 Placement tierPlacement(const TierGraph& graph);
-TierLayout layOutTiers(const TierGraph& graph, Rect area);
+TierLayout layOutTiers(const TierGraph& graph, const Rect& area);
 
 void addTierNodes(Figure& figure, const TierGraph& graph, const TierLayout& layout);
+// Adds the messages, their names, and the links that are in use.
+void addTierTraffic(Figure& figure, const TierGraph& graph, const TierLayout& layout,
+                    const GraphTraffic& traffic, const ViewState& view);
 
 }  // namespace lockstep::figures

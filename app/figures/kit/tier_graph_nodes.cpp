@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The live rendering's nodes, with their cards, pills and counts.
+// The live rendering's nodes, with their registers, statuses and counts.
 #include <algorithm>
 
-#include "figures/kit/tier_graph_layout.h"
-
 #include "figures/kit/claims.h"
+#include "figures/kit/tally_dots.h"
+#include "figures/kit/tier_graph_layout.h"
 
 namespace lockstep::figures {
 namespace {
@@ -15,232 +15,234 @@ public:
         : figure_(figure), graph_(graph), layout_(layout) {}
 
     void add() {
-        if (graph_.sharesServers) addServerBands();
-        if (layout_.hasHeadings) addHeadings();
+        addHeadings();
+        for (const TierLayout::Outer& node : layout_.outer)
+            if (node.tier == 0) addOuterNode(node);
         for (std::size_t i = 0; i < graph_.voters().size(); ++i)
             addVoter(i);
-        for (const std::size_t tier : {0, 2}) {
-            for (std::size_t i = 0; i < graph_.tiers[tier].nodes.size(); ++i)
-                addOuterNode(tier, i);
-        }
+        for (const TierLayout::Outer& node : layout_.outer)
+            if (node.tier != 0) addOuterNode(node);
+        for (const std::size_t column : {0U, 1U})
+            addQuorumNames(column);
     }
 
 private:
     using Node = TierGraph::Node;
 
-    ItemId serverOf(const Node& node) const {
-        return {"server", graph_.servers.nodes[node.server.index].name};
+    const NodeGraph::Node& serverOf(const Node& node) const {
+        return graph_.servers.nodes[node.server.index];
+    }
+    ItemId serverId(const Node& node) const { return {"server", serverOf(node).name}; }
+    // Of the nodes that share a server, the first has the server's id.
+    ItemId nodeId(const Node& node) const {
+        return findMark(figure_, serverId(node).key()) ? ItemId("role", node.name) : serverId(node);
     }
 
-    void addServerBands() {
-        for (const NodeGraph::Node& server : graph_.servers.nodes) {
-            addMark(figure_, {"machine", server.name}, Role::decoration, Layer::backdrop)
-                .add("band", Box{layout_.bands[server.server.index], 10},
-                     outlined(Ink::panel, Ink::line, 1,
-                              server.machine.up ? Dash::solid : Dash::dashed));
-        }
+    // Text that is wider than its column grows outward, away from the other column.
+    double centerOf(std::size_t column, const std::string& text, Weight weight) const {
+        const double direction = layout_.sides.at(TierLayout::sideOfColumn(column)).direction;
+        const double usual = std::abs(layout_.cell(0, column).center().x - layout_.middle);
+        return layout_.middle +
+               direction * std::max(usual, textWidth(text, size::small, weight) / 2 + 5);
     }
 
     void addHeadings() {
         Mark& mark = addMark(figure_, "roles", Role::decoration, Layer::nodes);
-        for (std::size_t tier = 0; tier < 3; ++tier) {
-            const std::vector<Point>& centers = layout_.centers[tier];
-            if (centers.empty()) continue;
-            const std::string title = graph_.tiers[tier].heading;
-            const Point at{centers[0].x + (tier == 1 ? layout_.card.width / 2 : 0),
-                           layout_.area.y + 9};
-            mark.add(heading(title, centers.size() > 1 ? title + 'S' : title, at, Anchor::middle));
+        const double top = std::min_element(layout_.rows.begin(), layout_.rows.end(),
+                                            [](const auto& a, const auto& b) { return a.y < b.y; })
+                               ->y;
+        const auto& registers = graph_.voters().front().registers;
+        for (std::size_t column = 0; column < registers.size(); ++column) {
+            const TierGraph::Register& one = registers[column];
+            if (one.isUnused) continue;
+            // The last letter may reach over the voter, but not over the lane.
+            const TierLayout::Side& side = layout_.sides.at(TierLayout::sideOfColumn(column));
+            const double half = textWidth(one.heading, size::small, Weight::semibold) / 2;
+            const double inset = std::max(half, layout_.cell(0, column).width / 2);
+            mark.label(
+                one.key, one.heading,
+                {side.laneStart - side.direction * inset, top - layout_.voterSize.height / 2 - 10},
+                size::small, Weight::semibold, Ink::muted);
         }
-    }
-
-    Mark& addBody(std::size_t tier, std::size_t index) {
-        const Node& node = graph_.tiers[tier].nodes[index];
-        const NodeGraph::Node& server = graph_.servers.nodes[node.server.index];
-        GraphNode shape{layout_.centers[tier][index], layout_.radius, node.label, {}, node.ink,
-                        !server.machine.up,           tier == 0};
-        if (graph_.sharesServers) {
-            shape.state = "on " + server.label;
-            if (layout_.nameHeight == 0 &&
-                textWidth(shape.state.text, size::small) > 2 * layout_.radius - 12)
-                shape.state = "on " + server.name;
-        } else if ((shape.isDown && layout_.radius >= 22) || !layout_.hasHeadings) {
-            shape.state = shape.isDown ? "down" : graph_.tiers[tier].role;
-        }
-        // Of the nodes that share a server, the first has the server's id.
-        const ItemId id = serverOf(node);
-        const bool isFirst = findMark(figure_, id.key()) == nullptr;
-        Mark& mark =
-            addNode(figure_, isFirst ? id : ItemId("role", node.name), shape, node.description);
-        if (!isFirst) mark.of = id;
-        mark.lit = node.isLit;
-        return mark;
     }
 
     void addVoter(std::size_t index) {
         const Node& node = graph_.voters()[index];
-        const Rect rect = layout_.cardOf(index);
-        Mark& card = addMark(figure_, {"registers", node.name}, Role::note, Layer::nodes,
-                             rect.corner(), node.description);
-        card.of = serverOf(node);
-        card.lit = node.isLit;
-        // The card starts under the node, unless the node is too small to cover its corners.
-        const double tuck = layout_.hasTallCards ? 3 : layout_.radius * 0.6;
-        const auto& registers = node.registers;
-        const auto isLit = [](const TierGraph::Register& one) { return one.isLit; };
-        addCard(card, {-tuck, 0, rect.width + tuck, rect.height}, {},
-                node.isLit && std::none_of(registers.begin(), registers.end(), isLit));
-        const bool isAlone = registers.front().isUnused;
-        for (std::size_t i = isAlone ? 1 : 0; i < registers.size(); ++i)
-            addRegister(card, registers[i], isAlone ? 0.5 : static_cast<double>(i));
-        addBody(1, index);
+        const Point center{layout_.middle, layout_.rows[index].y};
+        Mark& cells = addMark(figure_, {"registers", node.name}, Role::note, Layer::nodes, center,
+                              node.description);
+        cells.of = serverId(node);
+        cells.lit = node.isLit;
+        const Rect row = moved(united(layout_.cell(index, 0), layout_.cell(index, 1)), center * -1);
+        if (node.isLit || !node.remark.full.empty()) {
+            cells.add("lit", Box{grown(row, 4), 11}, filled(Ink::lit)).reveals =
+                node.isLit ? "" : node.remarkFact;
+        }
+        for (std::size_t column = 0; column < node.registers.size(); ++column)
+            if (!node.registers[column].isUnused) addRegister(cells, index, column);
+
+        const ItemId id = nodeId(node);
+        Mark& mark = addMark(figure_, id, Role::node, Layer::nodes, center, node.description);
+        if (id != serverId(node)) mark.of = serverId(node);
+        mark.lit = node.isLit;
+        const Size size = layout_.voterSize;
+        addNodeBody(mark, size, {.isDown = !graph_.isUp(node), .width = 1.5});
+        const double fitting = (size.width - 8) / textWidth(node.label, 1, Weight::bold);
+        mark.label("name", node.label, {0, graph_.sharesServers ? -6.0 : 0.0},
+                   std::clamp(std::min(fitting, size.height / 2.5), size::small, size::heading),
+                   Weight::bold, Ink::text);
+        if (graph_.sharesServers) addMuted(mark, "server", "on " + serverOf(node).name, {0, 9});
+        if (!graph_.isUp(node)) addCrashBadge(mark, {0.4 * size.width, -0.4 * size.height}, 6);
     }
 
-    void addRegister(Mark& card, const TierGraph::Register& value, double row) const {
+    // The color would give the value away, so everything has a neutral stand-in.
+    void addRegister(Mark& mark, std::size_t voter, std::size_t column) {
+        const TierGraph::Register& value = graph_.voters()[voter].registers[column];
+        const TierGraph::Fill* fill = graph_.fillOf(voter, column);
         const std::string key = value.key;
-        const bool isTall = layout_.hasTallCards;
-        const Size size = layout_.card;
-        const double y = size.height * (isTall ? 0.27 + 0.46 * row : 0.29 + 0.42 * row);
-        if (value.isLit) {
-            const Size glow{size.width - 6, std::min(0.44 * size.height, isTall ? 28.0 : 21.0)};
-            card.add(key + "-lit", Box{around({size.width / 2, y}, glow), 5}, filled(Ink::lit));
+        const Rect cell = moved(layout_.cell(voter, column), mark.place * -1);
+        const Box box{united(cell, around({}, {1, cell.height})), 7};
+        mark.add(key + "-cell", box, outlined(Ink::panel, Ink::line, 1.2));
+        const double chip =
+            value.chip.ink ? value.chip.size().width + (value.text.empty() ? 0 : 4) : 0;
+        const double width = textWidth(value.text, size::label, Weight::semibold);
+        const Point start = cell.center() - Point{(chip + width) / 2, 0};
+        const auto write = [&](const std::string& partKey, Ink ink) -> Part& {
+            return mark.label(
+                partKey, revealing(value.reveals, value.text), start + Point{chip, 0}, size::label,
+                value.ink == Ink::muted ? Weight::regular : Weight::semibold, ink, Anchor::start);
+        };
+        Part& plain = write(key, value.ink);
+        plain.reveals = value.reveals;
+        if (fill) {
+            plain.standsInFor = fill->reveals;
+            // While the value is hidden, so is the fill, which is covered by an empty cell.
+            mark.add(key + "-fill", box, outlined(fill->ink, fill->ink, 1.2)).reveals =
+                fill->reveals;
+            write(key + "-filled", fill->ink.on()).reveals = fill->reveals;
+            mark.add(key + "-cover", box, outlined(Ink::panel, Ink::line, 1.4)).standsInFor =
+                value.reveals;
+            claimMember(figure_, mark.id, fill->id);
         }
-        card.label(key + "-caption", value.caption.in(layout_.isWide),
-                   {registerPadding, isTall ? y - 6.5 : y},
-                   layout_.isWide ? size::label : size::small, Weight::regular, Ink::muted,
-                   Anchor::start);
-        const Point at =
-            isTall ? Point{registerPadding, y + 6.5} : Point{size.width - registerPadding, y};
-        const Anchor anchor = isTall ? Anchor::start : Anchor::end;
-        const double chipWidth = value.chip.ink ? value.chip.size().width + 4 : 0;
-        const double left =
-            isTall ? at.x : at.x - textWidth(value.text, size::label, Weight::semibold) - chipWidth;
-        if (value.chip.ink)
-            addValueChip(card, "value", value.chip, {left + chipWidth / 2 - 2, at.y});
-        if (!value.chip.ink && value.ink != Ink::muted) {
-            const double width = textWidth(value.text, size::label, Weight::semibold);
-            card.add(key + "-tint", Box{around({left + width / 2, at.y}, {width + 7, 14}), 4},
-                     outlined(value.ink.soft(), value.ink, 0.8))
-                .reveals = value.reveals;
+        if (value.chip.ink) {
+            addValueChip(mark, "value", value.chip, start + Point{value.chip.size().width / 2, 0});
+            if (fill) mark.parts[mark.parts.size() - 2].style.stroke = Ink::panel;
         }
-        card.label(key, value.text, at + Point{isTall ? chipWidth : 0, 0}, size::label,
-                   value.ink == Ink::muted ? Weight::regular : Weight::semibold, value.ink, anchor)
-            .reveals = value.reveals;
-        // A separate part, because the color would give the value away.
-        card.label(key + "-hidden", "?", at, size::label, Weight::semibold, Ink::muted, anchor)
+        mark.label(key + "-hidden", "?", cell.center(), size::label, Weight::semibold, Ink::muted)
             .standsInFor = value.reveals;
     }
 
-    void addOuterNode(std::size_t tier, std::size_t index) {
-        const Node& node = graph_.tiers[tier].nodes[index];
-        Mark& mark = addBody(tier, index);
-        const Circle ring{{}, layout_.radius + timerGap};
-        if (tier == 0)
-            mark.parts.insert(mark.parts.begin(), part("ring", ring, stroked(Ink::line, 1.6)));
-        if (node.timer) addTimerRing(mark, "retry", {}, ring.radius, *node.timer, node.ink);
+    // One quorum has its members below its title. Several have only their titles.
+    void addQuorumNames(std::size_t column) {
+        std::vector<const TierGraph::Fill*> fills;
+        for (const TierGraph::Fill& fill : graph_.fills)
+            if (fill.column == column) fills.push_back(&fill);
+        if (fills.size() > 2) fills.erase(fills.begin(), fills.end() - 2);
+        const double bottom =
+            std::max_element(layout_.rows.begin(), layout_.rows.end(),
+                             [](const auto& a, const auto& b) { return a.y < b.y; })
+                ->y;
+        double y = bottom + std::max(layout_.voterSize.height / 2, layout_.laneOffset + 8) + 9;
+        for (const TierGraph::Fill* fill : fills) {
+            Mark& mark =
+                addMark(figure_, fill->id, Role::note, Layer::table, {0, y},
+                        fill->title + revealing(fill->membersFact, ": " + fill->members) + '.');
+            mark.reveals = fill->reveals;
+            mark.lit = fill->isNew;
+            mark.label("title", fill->title, {centerOf(column, fill->title, Weight::bold), 0},
+                       size::small, Weight::bold, fill->ink);
+            y += tierLineHeight;
+            const double width = textWidth(fill->members, size::small, Weight::medium);
+            if (fills.size() > 1 || width > layout_.cell(0, column).width + 60) continue;
+            mark.label("members", fill->members,
+                       {centerOf(column, fill->members, Weight::medium), tierLineHeight},
+                       size::small, Weight::medium, fill->ink)
+                .reveals = fill->membersFact;
+        }
+    }
+
+    void addOuterNode(const TierLayout::Outer& outer) {
+        const Node& node = *outer.node;
+        GraphNode shape{outer.center, layout_.radius,     node.label,     node.state,
+                        node.ink,     !graph_.isUp(node), outer.tier == 0};
+        if (graph_.sharesServers) shape.state = "on " + serverOf(node).name;
+        const bool fits = textWidth(shape.state.text, size::small) <= 2 * layout_.radius - 12;
+        if (!fits) shape.state = {};
+        const ItemId id = nodeId(node);
+        Mark& mark = addNode(figure_, id, shape, node.description);
+        if (id != serverId(node)) mark.of = serverId(node);
+        mark.lit = node.isLit;
+        if (node.timer) addTimerBadge(mark, layout_.radius, *node.timer, node.ink);
         if (node.isLit)
             mark.parts.insert(mark.parts.begin(),
-                              part("halo", Circle{{}, layout_.radius + 7}, filled(Ink::lit)));
-        // The node itself says that it is down, unless it names its server instead.
-        if (graph_.isUp(node) || graph_.sharesServers) addStatus(tier, index);
-        if (node.count) addCount(node, layout_.centers[tier][index]);
+                              part("halo", Circle{{}, layout_.radius + 5}, filled(Ink::lit)));
+        const bool showsState = fits && !graph_.sharesServers;
+        addStatus(outer, showsState || outer.tier != 0 || node.state.empty()
+                             ? node.note.in(layout_.isWide)
+                             : node.state);
+        if (node.count) addCount(outer);
     }
 
-    // The plate hides any edge that passes behind the text.
-    void addPlatedText(Mark& mark, const std::string& key, const Phrase& text, Point at,
-                       Ink ink) const {
-        const Size plate{textWidth(text.text, size::small, Weight::medium) + 2, 13};
-        mark.add(key + "-plate", Box{around(at, plate), 4},
-                 filled(graph_.sharesServers ? Ink::panel : Ink::ground));
-        mark.label(key, text, at, size::small, Weight::medium, ink);
-    }
-
-    // Where the text of a node is centered if it goes beside the node.
-    Point besideNode(Point center) const {
-        const double offset = layout_.radius + timerGap + 4 + layout_.sideWidth / 2;
-        return center + Point{center.x < layout_.centers[1][0].x ? -offset : offset, 0};
-    }
-
-    void addStatus(std::size_t tier, std::size_t index) {
-        const Node& node = graph_.tiers[tier].nodes[index];
-        const Point center = layout_.centers[tier][index];
-        const Point place = layout_.isStacked ? center + Point{0, layout_.radius + 10}
-                                              : besideNode(center) + Point{0, 1};
-        const ItemId id{graph_.tiers[tier].statusKind, node.name};
+    void addStatus(const TierLayout::Outer& outer, const Phrase& note) {
+        constexpr double gap = 4;
+        constexpr double arrowWidth = 20;
+        const Node& node = *outer.node;
+        const Point place = outer.center + Point{0, layout_.radius + 14};
+        const ItemId id{graph_.tiers.at(outer.tier).statusKind, node.name};
         Mark& mark = addMark(figure_, id, Role::note, Layer::table, place, node.description);
-        mark.of = serverOf(node);
-        const Phrase& text = node.status.in(layout_.isWide);
-        addPill(mark, "pill", text, {}, node.statusInk, node.statusReveals);
+        mark.of = serverId(node);
         const double chip = node.chip.ink ? node.chip.size().width : 0;
-        double replaced = node.replaced.ink ? node.replaced.size().width + 3 : 0;
-        if (pillSize(text.text).width + chip + replaced > layout_.sideWidth) replaced = 0;
-        Rect& box = std::get<Box>(mark.parts.front().shape).rect;
-        box = around({}, {box.width + chip + replaced, box.height});
-        const Point end{box.right() - chip / 2 - 4, 0};
-        std::get<Text>(mark.parts.back().shape).at.x -= (chip + replaced) / 2;
-        const Point old = end - Point{(chip + replaced + 3) / 2, 0};
-        if (replaced > 0) {
-            const ValueChip& own = node.replaced;
-            mark.label("replaced", own.text, old, size::small, Weight::bold, own.ink).reveals =
-                own.reveals;
-            const Point half{replaced / 2 - 2, 0};
-            mark.add("strike", segment(old - half, old + half), stroked(own.ink, 1.2)).reveals =
-                own.reveals;
+        const Size old = node.replaced.size();
+        const bool isReplacing =
+            node.replaced.ink && old.width + arrowWidth + chip <= layout_.sideWidth;
+        const double lead = isReplacing ? old.width + arrowWidth
+                                        : textWidth(node.status.text, size::small, Weight::medium) +
+                                              (chip > 0 ? gap : 0);
+        const Point start{-(lead + chip) / 2, 0};
+        if (isReplacing) {
+            const Point center = start + Point{old.width / 2, 0};
+            const std::string_view fact = node.replaced.reveals;
+            mark.add("replaced-chip", Box{around(center, old), 4},
+                     stroked(Ink::muted, 1, Dash::dashed))
+                .reveals = fact;
+            mark.label("replaced", node.replaced.text, center, size::small, Weight::bold,
+                       Ink::muted)
+                .reveals = fact;
+            mark.label("arrow", "→", start + Point{old.width + arrowWidth / 2, 0}, size::small,
+                       Weight::medium, Ink::text)
+                .reveals = fact;
+        } else {
+            addMuted(mark, "status", node.status, start, Anchor::start).reveals =
+                node.statusReveals;
         }
-        if (!node.note.full.empty())
-            addPlatedText(mark, "note", node.note.in(layout_.isWide), {0, 17}, Ink::text);
-        if (node.chip.ink) addChip(node, index, id.child("value"), place + end);
+        if (!note.empty() && !layout_.isLow &&
+            textWidth(note.text, size::small, Weight::medium) <= layout_.sideWidth + 8)
+            mark.label("note", note, {0, 16}, size::small, Weight::medium, Ink::text);
+        if (chip == 0) return;
+        Mark& value = addMark(figure_, id.child("value"), Role::decoration, Layer::table,
+                              place + start + Point{lead + chip / 2, 0});
+        value.of = serverId(node);
+        addValueChip(value, "value", node.chip, {});
     }
 
-    // A value that replaces the node's own comes from the voter that reported it.
-    void addChip(const Node& node, std::size_t index, const ItemId& id, Point place) {
-        Mark mark = markAt(id, Role::decoration, Layer::packets, place);
-        mark.of = serverOf(node);
-        addValueChip(mark, "value", node.chip, {});
-        if (node.chipSource) {
-            mark.flight = Flight{layout_.cardOf(*node.chipSource).center(), place, figure_.time,
-                                 figure_.time};
-            const Flight edge = layout_.leftEdge(index, *node.chipSource);
-            const Point tip = edge.from + unit(edge.to - edge.from) * 6;
-            Mark& report =
-                addEdge(figure_, id.child("report"), {edge.to, tip}, stroked(node.chip.ink, 2.4));
-            report.add("head", arrowHead(tip, edge.from - edge.to, 12, 10), filled(node.chip.ink));
-            addValueChip(report, "value", node.chip, between(tip, edge.to, 0.55));
-            report.layer = Layer::labels;
-            report.reveals = node.chip.reveals;
-        }
-        figure_.marks.push_back(std::move(mark));
-    }
-
-    // A dot for each voter, filled as this node hears from them, and a line after a quorum.
-    void addCount(const Node& node, Point center) {
-        const TierGraph::Count& count = *node.count;
-        const Point place =
-            layout_.isStacked
-                ? center - Point{0, layout_.radius + layout_.countGap + layout_.nameHeight}
-                : besideNode(center) - Point{0, 16};
-        Mark& mark = addMark(figure_, {"quorum", node.name}, Role::note, Layer::table, place,
+    void addCount(const TierLayout::Outer& outer) {
+        const TierGraph::Count& count = *outer.node->count;
+        const Point place = outer.center - Point{0, layout_.radius + layout_.nameHeight + 12};
+        Mark& mark = addMark(figure_, {"quorum", outer.node->name}, Role::note, Layer::table, place,
                              count.description);
-        mark.of = serverOf(node);
+        mark.of = serverId(*outer.node);
         mark.reveals = count.reveals;
-        addPlatedText(mark, "count", count.text.in(layout_.isWide), {}, Ink::muted);
-        if (!layout_.isStacked) return;
-        const int total = graph_.voterCount;
-        const double pitch = std::min(15.0, 0.8 * layout_.sideWidth / total);
-        const double radius = std::min(pitch / 2 - 1.8, layout_.hasSmallDots ? 3 : 4.5);
-        const auto placeOf = [&](double slot) {
-            return Point{pitch * (slot - (total - 1) / 2.0), layout_.hasSmallDots ? -10.0 : -13.0};
-        };
+        mark.label("count", count.text.in(layout_.isWide), {0, layout_.isLow ? 0 : -tierLineHeight},
+                   size::small, Weight::semibold, Ink::text);
+        if (layout_.isLow) return;
         claimTotal(figure_, mark.id, mark.id, "count");
-        for (int i = 0; i < total; ++i) {
-            if (i < count.heard) claimMember(figure_, mark.id, mark.id);
-            mark.add("dot" + std::to_string(i), Circle{placeOf(i), radius},
-                     i < count.heard ? outlined(node.ink, node.ink, 1.3)
-                                     : outlined(Ink::ground, Ink::muted, 1.3));
-        }
-        const Point line = placeOf(count.needed - 0.5);
-        const Point half{0, layout_.hasSmallDots ? radius : radius + 1.5};
-        mark.add("threshold", segment(line - half, line + half), stroked(Ink::text, 1.3)).reveals =
-            count.neededReveals;
+        addTallyDots(figure_, mark, "",
+                     {.total = graph_.voterCount,
+                      .counted = count.heard,
+                      .needed = count.needed,
+                      .ink = outer.node->ink,
+                      .neededFact = count.neededReveals},
+                     around({}, {layout_.sideWidth, tallyDotsHeight}), mark.id);
     }
 
     Figure& figure_;

@@ -44,8 +44,26 @@ public:
         return {Dock::center, minimum, {minimum.width + 100, minimum.height + 24}};
     }
 
-    std::vector<Quorum> quorums() const {
-        return visibleQuorums(tiers_->quorums, graph_, edits_.get(), tiers_->tiers[0].nodes.size());
+    // Null on a worksheet, and if the author has hidden the quorum.
+    const TierGraph::Fill* fillOf(std::size_t voter, std::size_t column) const {
+        const TierGraph::Fill* fill = graph_.isBlank ? nullptr : tiers_->fillOf(voter, column);
+        const bool isHidden = fill && edits_ && isHiddenItem(*edits_, fill->id.child("outline"));
+        return isHidden ? nullptr : fill;
+    }
+
+    void addFillLegend(std::vector<LegendItem>& legend) const {
+        for (const TierGraph::Fill& fill : tiers_->fills) {
+            const auto isShown = [&](std::size_t voter) {
+                return fillOf(voter, fill.column) == &fill;
+            };
+            const auto isSame = [&](const LegendItem& item) { return item.text == fill.legend; };
+            if (std::none_of(fill.voters.begin(), fill.voters.end(), isShown) ||
+                std::any_of(legend.begin(), legend.end(), isSame))
+                continue;
+            legend.push_back({fill.legend, [ink = fill.ink](Mark& mark) {
+                                  mark.add("fill", Box{around({}, {18, 12}), 4}, filled(ink));
+                              }});
+        }
     }
 
     void drawGutter(Figure& figure, const Rect& area) const {
@@ -69,7 +87,6 @@ public:
         for (GraphMessage& message : traffic.messages)
             if (tiers_->sharesServers && !message.ink) message.from = graph_.nodes.size();
         drawGraph(figure, graph, std::move(traffic), [&] {
-            if (!graph.isBlank) addOutlines(figure, graph);
             auto placed = graph.nodes.begin();
             for (std::size_t tier = 0; tier < 3; ++tier) {
                 for (const TierGraph::Node& node : tiers_->tiers[tier].nodes)
@@ -96,17 +113,24 @@ private:
                                 .isCounted = isVoter});
     }
 
-    void addOutlines(Figure& figure, const NodeGraph& graph) const {
-        std::vector<Footprint> voters;
-        for (const NodeGraph::Node& node : graph.nodes) {
-            if (!node.isCounted) continue;
-            voters.push_back({{node.center.x - cellWidth_ / 2, node.center.y - radius_, cellWidth_,
-                               node.radius + radius_ + 2 * rowPitch},
-                              6});
+    // The quorum's id belongs to its first cell, and the other cells are that item's children.
+    static void fillCell(Figure& figure, const TierGraph::Fill& fill, const Rect& box) {
+        Mark& cell = figure.marks.back();
+        for (std::size_t i = 0, count = cell.parts.size(); i < count; ++i) {
+            if (!cell.parts[i].standsInFor.empty()) continue;
+            Part solid = cell.parts[i];
+            solid.key += "-filled";
+            solid.reveals = cell.parts[i].standsInFor = fill.reveals;
+            solid.style = std::holds_alternative<Text>(solid.shape)
+                              ? filled(fill.ink.on())
+                              : outlined(fill.ink, fill.ink, 1);
+            cell.add(std::move(solid));
         }
-        for (const Quorum& quorum : quorums())
-            addQuorumOutline(figure, quorum, voters, quorum.isDashed ? 4.5 : 2,
-                             grown(graph.area, 3.5));
+        const Point place = cell.place;
+        const ItemId id = unusedId(figure, fill.id, cell.id.name());
+        Mark& area = addMark(figure, id, Role::decoration, Layer::backdrop, place);
+        area.reveals = fill.reveals;
+        area.add("area", Box{box, 4}, {});
     }
 
     void addTierNode(Figure& figure, const NodeGraph::Node& placed, const TierGraph::Node& node,
@@ -129,7 +153,8 @@ private:
         if (tier != 1) return addSummary(mark, node);
         const Rect box = around({}, {cellWidth_, cellHeight});
         Point at = placed.center + Point{0, placed.radius - cellHeight / 2};
-        for (const TierGraph::Register& one : node.registers) {
+        for (std::size_t column = 0; column < node.registers.size(); ++column) {
+            const TierGraph::Register& one = node.registers[column];
             at.y += rowPitch;
             addStateValue(
                 addMark(figure, {"cell", node.name, one.key}, Role::entry, at, description),
@@ -137,6 +162,8 @@ private:
                 {elided(one.summary, box.width - 3, size::small, Weight::semibold), one.reveals,
                  one.ink},
                 box, isBlank, size::small);
+            const auto voter = static_cast<std::size_t>(&node - tiers_->voters().data());
+            if (const TierGraph::Fill* fill = fillOf(voter, column)) fillCell(figure, *fill, box);
         }
     }
 
@@ -170,7 +197,7 @@ Panel stillTierGraphPanel(const char* name, SharedTierGraph tiers, const Moment&
     for (const TierGraph::Register& one : tiers->voters()[0].registers)
         frame.gutterWidth = std::max(frame.gutterWidth, textWidth(one.key, size::small) + 6);
     const auto still = std::make_shared<StillTierGraph>(std::move(tiers), moment, view);
-    if (!view.isBlank) addQuorumLegend(frame.legend, still->quorums());
+    still->addFillLegend(frame.legend);
     frame.drawGutter = [still](Figure& figure, const Rect& area) {
         still->drawGutter(figure, area);
     };

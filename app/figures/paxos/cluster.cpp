@@ -2,6 +2,7 @@
 // Describes the cluster for every rendering. Each node shows only what that server itself knows.
 #include <algorithm>
 
+#include "figures/kit/owner_ink.h"
 #include "figures/paxos/scene.h"
 
 namespace lockstep::figures::paxos {
@@ -20,7 +21,7 @@ public:
         const protocol::Vote& vote = acceptor.accepted[slot];
         const std::string promised = ballotLabel(world_, acceptor.promised);
         TierGraph::Register accepted{.key = "accepted",
-                                     .caption = {isLog_ ? "last accepted" : "accepted", "accepted"},
+                                     .heading = isLog_ ? "Last accepted" : "Accepted",
                                      .text = ballotLabel(world_, vote.ballot),
                                      .ink = inkOf(world_, vote.ballot),
                                      .reveals = acceptedFact,
@@ -34,7 +35,7 @@ public:
             if (isSinglePhase()) accepted.text.clear();
         }
         node.registers = {{"promised",
-                           {"promised"},
+                           "Promised",
                            promised,
                            inkOf(world_, acceptor.promised),
                            {},
@@ -52,26 +53,29 @@ public:
         Node node = nodeFor(proposer);
         node.isLit = was.phase != proposer.phase || was.ballot != proposer.ballot ||
                      was.promises != proposer.promises || was.accepts != proposer.accepts;
-        node.isIdle = !proposer.isTrying(isLog_);
+        node.ink = ownerInk(proposer.number);
         if (proposer.retry.running) node.timer = countdownOf(proposer.retry);
         if (!proposer.ballot.none())
             node.summary[0] = "ballot " + ballotLabel(world_, proposer.ballot);
         if (!world_.up(proposer.server)) return node;
         proposer.phase == protocol::Phase::idle ? describeIdle(node, proposer)
                                                 : describeBallot(node, proposer);
-        if (node.statusInk != Ink::muted) node.ink = node.statusInk;
 
         // The step that completes the promises still shows them.
         if (proposer.phase == protocol::Phase::preparing ||
             (proposer.phase != protocol::Phase::idle &&
              was.isIn(protocol::Phase::preparing, proposer.ballot))) {
-            node.count = countOf(node, Reply::promise, countedPromises(world_, proposer));
+            node.count =
+                countOf(node, Reply::promise, proposer.promises, countedPromises(world_, proposer));
         } else if (!isLog_ && proposer.phase != protocol::Phase::idle) {
-            node.count = countOf(node, Reply::acceptance, proposer.accepts.size());
+            node.count =
+                countOf(node, Reply::acceptance, proposer.accepts, proposer.accepts.size());
+            node.count->isOngoing =
+                proposer.phase != protocol::Phase::done || was.phase != proposer.phase;
         } else if (proposer.phase == protocol::Phase::accepting) {
             const protocol::Tally& tally = proposer.known.tallies[proposer.known.executed + 1];
-            node.count = countOf(node, Reply::acceptance,
-                                 protocol::votersFor(tally, proposer.ballot).size());
+            const ServerSet voters = protocol::votersFor(tally, proposer.ballot);
+            node.count = countOf(node, Reply::acceptance, voters, voters.size());
         }
         return node;
     }
@@ -82,27 +86,28 @@ public:
         node.isLit = !(step_.before.learners[learner.number].tallies == learner.tallies);
         if (!tally.chosen.none()) node.ink = Ink::leader;
         if (!world_.up(learner.server)) return node;
-        node.status = {revealing(learnedFact, "nothing learned", "?"),
-                       revealing(learnedFact, "no value", "?")};
+        node.state = "learner";
+        node.status = revealing(learnedFact, "no value", "?");
         node.summary[1] = "learner";
         if (isLog_) {
-            node.status = executedText(learner);
+            node.status = executedText(learner).brief;
             node.statusReveals = executedFact;
             if (learner.executed > 0)
                 node.summary = {"executed", "to slot " + std::to_string(learner.executed)};
         } else if (const Symbol value = learner.learned(1); value != Symbol::none) {
             node.held = {valueWords(world_, value), Ink::leader};
-            node.status = {"learned" + revealing(learnedFact, "", " ?")};
+            node.status = revealing(learnedFact, "learned", "?");
             node.chip = chipOf(world_, value, learnedFact);
-            node.statusInk = Ink::leader;
             node.summary[1] = "learned " + node.held.text;
         }
         // The ballot that is closest to a quorum.
-        int count = tally.chosen.none() ? 0 : world_.quorum2();
+        ServerSet voters;
         for (const protocol::Count& one : tally.counts)
-            count = std::max(count, one.acceptors.size());
+            if (one.acceptors.size() > voters.size()) voters = one.acceptors;
+        const int count = std::max(tally.chosen.none() ? 0 : world_.quorum2(), voters.size());
         if (count > 0 || (world_.ghosts.observer.tallies.last() > 0 && !isLog_)) {
-            node.count = countOf(node, Reply::acceptance, count);
+            node.count = countOf(node, Reply::acceptance, voters, count);
+            node.count->isOngoing = tally.chosen.none();
             node.count->reveals = learnedFact;
         }
         return node;
@@ -116,8 +121,7 @@ private:
                 .label = roleLabel(world_, role),
                 .server = role.server,
                 .description = sentenceOf(world_, role),
-                .status = {"down"},
-                .statusInk = world_.up(role.server) ? Ink::muted : Ink::down,
+                .status = "down",
                 .summary = {"", "crashed"}};
     }
 
@@ -143,7 +147,7 @@ private:
     }
 
     void describeIdle(Node& node, const protocol::Proposer& proposer) const {
-        node.status = {revealing(phaseFact, proposer.retry.running ? "backing off" : "idle", "?")};
+        node.status = revealing(phaseFact, proposer.retry.running ? "backing off" : "idle", "?");
         node.summary[1] = proposer.ballot.none() ? "" : "abandoned";
         if (!proposer.ballot.none()) {
             node.note = {revealing(phaseFact, "gave up " + ballotLabel(world_, proposer.ballot))};
@@ -153,18 +157,16 @@ private:
         for (const FlyingPacket& packet : world_.cluster.packets) {
             const auto* accept = std::get_if<protocol::Accept>(&packet.body);
             if (!accept || packet.from != proposer.server) continue;
-            node.status = {"sends " + valueWords(world_, accept->proposal.value)};
-            node.statusInk = inkOf(world_, accept->proposal.ballot);
+            node.status = "sends";
+            node.chip = chipOf(world_, accept->proposal.value, {});
             return;
         }
     }
 
     void describeBallot(Node& node, const protocol::Proposer& proposer) const {
         const bool isPreparing = proposer.phase == protocol::Phase::preparing;
-        Phrase ballot = revealing(ballotFact, ballotLabel(world_, proposer.ballot), "?");
-        if (isLog_ && !isPreparing) ballot += revealing(phaseFact, " · leader");
-        node.status = {"ballot " + ballot, ballot};
-        node.statusInk = inkOf(world_, proposer.ballot);
+        node.state = revealing(ballotFact, ballotLabel(world_, proposer.ballot), "?");
+        node.status = revealing(phaseFact, isPreparing ? "preparing" : "leader", "?");
         if (!isLog_) return describeValue(node, proposer);
         const std::string slot = std::to_string(proposer.known.executed + 1);
         node.note = proposer.phase != protocol::Phase::accepting
@@ -178,21 +180,29 @@ private:
         const bool isPreparing = proposer.phase == protocol::Phase::preparing;
         // The input to the rule that picks the value.
         if (const protocol::Vote& highest = proposer.reported[1]; !highest.none()) {
-            node.note = {revealing(valueFact, "highest report: " + voteWords(world_, highest)),
-                         revealing(valueFact, "saw " + voteWords(world_, highest))};
+            node.note = {revealing(valueFact, "saw " + voteWords(world_, highest)),
+                         revealing(valueFact, "saw " + valueWords(world_, highest.value))};
         }
         node.summary[1] = "no value";
         if (proposer.value == Symbol::none) return;
         node.chip = chipOf(world_, proposer.value, valueFact);
-        const char* verb = proposer.phase == protocol::Phase::done ? "learned " : "proposes ";
-        node.summary[1] = (isPreparing ? "wants " : verb) + node.chip.text;
-        if (!isPreparing && proposer.wish != Symbol::none && proposer.wish != proposer.value) {
-            node.replaced = chipOf(world_, proposer.wish, valueFact);
-            node.note = {revealing(valueFact, "instead of " + node.replaced.text)};
-        }
+        const std::string verb = isPreparing                               ? "wants"
+                                 : proposer.phase == protocol::Phase::done ? "learned"
+                                                                           : "proposes";
+        node.status = revealing(phaseFact, verb, "value");
+        node.summary[1] = verb + ' ' + node.chip.text;
+        const bool isAdopted =
+            !isPreparing && proposer.wish != Symbol::none && proposer.wish != proposer.value;
+        if (isAdopted)
+            node.note = {revealing(valueFact, "instead of " + valueWords(world_, proposer.wish)),
+                         revealing(valueFact, "not " + valueWords(world_, proposer.wish))};
         const protocol::Proposer& was = step_.before.proposers[proposer.number];
         if (!was.isIn(protocol::Phase::preparing, proposer.ballot) || was.value == proposer.value)
             return;
+        if (isAdopted) {
+            node.replaced = chipOf(world_, proposer.wish, valueFact);
+            node.note = {};
+        }
         for (const protocol::Acceptor& acceptor : world_.acceptors) {
             if (!node.chipSource && proposer.promises.contains(acceptor.server) &&
                 acceptor.accepted[1] == proposer.reported[1])
@@ -207,14 +217,24 @@ private:
                 revealing(executedFact, "executed: " + last)};
     }
 
-    TierGraph::Count countOf(const Node& node, Reply reply, int count) const {
-        const Phrase heard = heardText(world_, {}, reply, count);
-        return {count,
-                quorumSize(world_, reply),
-                {(reply == Reply::promise ? "promises: " : "accepted: ") + heard, heard},
-                node.label + " has " + repliesText(world_, reply, count) + '.',
-                countFact(reply),
-                quorumFact(reply)};
+    TierGraph::Count countOf(const Node& node, Reply reply, ServerSet voters, int count) const {
+        const int needed = quorumSize(world_, reply);
+        const std::string noun = reply == Reply::promise ? " promised" : " accepted";
+        const Phrase number = revealing(countFact(reply), std::to_string(count), "?");
+        Wording text{
+            shareText(world_, reply, count) + (reply == Reply::promise ? " promises" : noun),
+            number + noun};
+        // A node stops counting once it has a quorum, so more acceptors may have accepted.
+        if (reply == Reply::acceptance && count >= needed)
+            text = {shareText(world_, reply, count) + " counted", number + " counted"};
+        return {.voters = acceptorsIn(world_, voters),
+                .heard = count,
+                .needed = needed,
+                .isOngoing = true,
+                .text = std::move(text),
+                .description = node.label + " has " + repliesText(world_, reply, count) + '.',
+                .reveals = countFact(reply),
+                .neededReveals = quorumFact(reply)};
     }
 
     StepOf<protocol::World> step_;
@@ -229,9 +249,7 @@ TierGraph describeCluster(const Moment& moment, const Extent& extent,
                           const std::vector<Attempt>& attempts) {
     const auto& world = moment.after->as<protocol::World>();
     const bool isLog = world.dials.multi;
-    TierGraph graph{{{{"proposer", "PROPOSER", "proposal"},
-                      {"acceptor", "ACCEPTOR"},
-                      {"learner", "LEARNER", "learned"}}},
+    TierGraph graph{{{{"proposer", "proposal"}, {"acceptor"}, {"learner", "learned"}}},
                     graphOf(world, {}, 0),
                     world.dials.together,
                     world.cluster.partitioned,
@@ -245,8 +263,14 @@ TierGraph describeCluster(const Moment& moment, const Extent& extent,
         graph.tiers[2].nodes.push_back(reader.read(learner));
     graph.style = messageStyle(world);
     graph.losses = lossesOf(world, attempts);
-    graph.quorums = quorumsOf(moment, attempts);
-    graph.statusWidth = extent.ballotWidth + (isLog ? 16 : extent.valueWidth);
+    addQuorums(graph, moment, attempts);
+    const double chip = std::max(15.0, inCell(extent.valueWidth) + 8);
+    const std::string lastSlot = "slot " + std::string(text::decimal(extent.slots, 0).size(), '0');
+    graph.chipWidth = isLog ? 0 : chip;
+    graph.cellWidths = {
+        extent.ballotWidth,
+        chip + 4 +
+            (isLog ? textWidth(lastSlot, size::label, Weight::semibold) : extent.ballotWidth)};
     graph.registerWidth = acceptedWidth(world, extent);
     graph.summaryWidth = std::max(36 + extent.ballotWidth, 52 + (isLog ? 16 : extent.valueWidth));
     if (isLog && world.learners.empty()) graph.preferredWidth = 480;

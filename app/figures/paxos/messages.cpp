@@ -51,7 +51,6 @@ void styleMessage(const protocol::World& world, const FlyingPacket& packet, Grap
     message.briefLabel = messageLabel(world, packet.body, true);
     message.rank = isStale(world, packet) ? 2 : 1;
     message.sharesLabelAtReceiver = !protocol::isRequest(packet.body);
-    message.isHollow = std::holds_alternative<protocol::Prepare>(packet.body);
     if (const auto* accept = std::get_if<protocol::Accept>(&packet.body))
         message.chip = chipOf(world, accept->proposal.value, valueFact);
     const auto* promise = std::get_if<protocol::Promise>(&packet.body);

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Paxos diagram: the cluster as a node graph, the phases of each ballot, the log's slots, what
-// an observer sees chosen, and a sequence diagram of the ballots.
+// The Paxos diagram: the cluster as a node graph, the phases of each ballot, the log's slots,
+// and a sequence diagram of the ballots.
 #include <algorithm>
 
 #include "figures/kit/legend.h"
+#include "figures/kit/owner_ink.h"
 #include "figures/kit/sequence_panel.h"
 #include "figures/kit/sequence_story.h"
+#include "figures/kit/tally_dots.h"
 #include "figures/paxos/ballots.h"
 #include "figures/paxos/draft.h"
 
@@ -25,7 +27,6 @@ Extent extentOf(const AnyWorld& world, const ViewState& view) {
     };
     extent.slots = std::max(extent.slots, 10.0);
     extent.cellWidth = std::max(extent.cellWidth, entryWidth("no-op"));
-    extent.valueWidth = std::max(extent.valueWidth, widthOf("no-op"));
     // A new configuration can name every acceptor.
     if (paxos.dials.alpha != 0)
         extent.valueWidth =
@@ -51,11 +52,11 @@ Panel phasesPanel(const protocol::World& world, const Extent& extent,
 Panel observerPanel(const Moment& moment, const Extent& extent, const ViewState& view) {
     const auto& world = moment.after->as<protocol::World>();
     if (!view.isFrame) {
-        // The first row of the slot table also shows what is chosen.
+        // The cluster and the slot table show what is chosen, but released lessons name this bar.
         return {"observer",
                 {{Dock::bottom, {360, 26}, {360, 30}}},
                 drawWith(addObserver, moment),
-                world.dials.multi ? PanelKind::optional : PanelKind::essential};
+                PanelKind::extra};
     }
     Table table = world.dials.multi ? slotTable(moment, extent) : chosenTable(world, extent);
     table.rows = {{"observer", "Chosen", table.rows[0].cells}};
@@ -70,7 +71,6 @@ Diagram paxosDiagram(const Moment& moment, const ViewState& view) {
     const Extent extent = extentOf(*moment.after, view);
     const SharedAttempts attempts = std::make_shared<std::vector<Attempt>>(attemptsOf(moment));
     const auto cluster = std::make_shared<TierGraph>(describeCluster(moment, extent, *attempts));
-    cluster->isLow = view.isLane;
     Diagram diagram{isFresh(world) ? "No value has been proposed yet."
                                    : "At least one acceptor has already promised a ballot.",
                     describe(world),
@@ -94,11 +94,6 @@ Diagram paxosDiagram(const Moment& moment, const ViewState& view) {
     }
     panels.push_back(phasesPanel(world, extent, *attempts, view));
     panels.push_back(observerPanel(moment, extent, view));
-    // Below a taller cluster, the observer would make a slide's text too small.
-    constexpr double maxClusterHeight = 325;
-    if (!view.isFrame && !view.isOpenEnded &&
-        panels[0].placements[0].minimum.height > maxClusterHeight)
-        panels.back().kind = PanelKind::optional;
     panels.push_back(
         view.isFrame ? sequencePanel("ballots",
                                      readStory(moment, 0, sequenceStyle(), view.edits.get()), view)
@@ -182,11 +177,6 @@ namespace {
 
 Icon packet(PacketLook look) { return packetIcon(look, Ink::series(0)); }
 
-void addPrepareIcon(Mark& mark) {
-    packet(PacketLook::request)(mark);
-    mark.parts.back().style = outlined(Ink::panel, Ink::series(0), 1.8);
-}
-
 void addAcceptIcon(Mark& mark) {
     packet(PacketLook::request)(mark);
     addValueChip(mark, "value", {"x", Ink::series(0)}, {-15, 0});
@@ -217,16 +207,13 @@ void addBallots(Mark& mark) {
     }
 }
 
-void addFoot(Mark& mark) {
-    mark.add("card", Box{around({}, {70, 42}), 6}, outlined(Ink::panel, Ink::line, 1.2));
-    mark.label("promised", "2.P1", {0, -9}, size::label, Weight::semibold, Ink::series(3));
-    mark.label("accepted", "x (1.P1)", {0, 9}, size::label, Weight::semibold, Ink::series(0));
+Icon filledCell(Ink ink, const char* text) {
+    return shapeIcon(Box{around({}, {56, 26}), 7}, filled(ink), text, ink.on());
 }
 
 void addQuorumIcon(Mark& mark) {
-    mark.add("received", Circle{{-8, 0}, 5}, filled(Ink::series(0)));
-    mark.add("missing", Circle{{8, 0}, 5}, stroked(Ink::muted, 1.3));
-    mark.add("threshold", segment({17, -7}, {17, 7}), stroked(Ink::text, 1.3));
+    Figure unused;
+    addTallyDots(unused, mark, "", {3, 1, 2, ownerInk(0)}, around({}, {60, tallyDotsHeight}), {});
 }
 
 void addExecuted(Mark& mark) {
@@ -248,17 +235,16 @@ Figure legend(Size room) {
               {"Acceptor", "promises ballots and accepts values", serverIcon("A1", true)},
               {"Learner", "finds out which value is chosen", serverIcon("L1", true)},
               {"Down", "an acceptor keeps its state on disk", serverIcon("A2", false)},
-              {"Acceptor state", "promised ballot and accepted value", addFoot},
-              {"Quorum", "replies heard; a quorum reaches the line", addQuorumIcon}}},
+              {"Chosen", "a quorum has accepted this value", filledCell(Ink::leader, "x 1.P1")},
+              {"Promise counted", "by the proposer of this color", filledCell(ownerInk(1), "1.P2")},
+              {"Tally", "replies counted; a quorum reaches the bar", addQuorumIcon}}},
             {"MESSAGES",
              {{"Ballots", "a round and a proposer, such as 1.P2", addBallots},
-              {"Prepare", "carries no value", addPrepareIcon},
+              {"Prepare", "carries no value", packet(PacketLook::request)},
               {"Accept", "carries the proposed value", addAcceptIcon},
               {"Reply", "Promise or Accepted", packet(PacketLook::yes)},
-              {"Reject", "a higher ballot was promised", messageIcon(PacketLook::no)},
-              {"Lost", "the message never arrived", addLostIcon},
-              {"Observer", "sees what no single server knows",
-               boxIcon({78, 28}, Ink::leader, "x is chosen")}}},
+              {"Reject", "a higher ballot was promised", packet(PacketLook::no)},
+              {"Lost", "the message never arrived", addLostIcon}}},
             {"SEQUENCE DIAGRAM AND LOG",
              {{"Request", "delivered to an acceptor", addRequestArrow},
               {"Reply", "delivered to a proposer or learner", addAnswerArrow},

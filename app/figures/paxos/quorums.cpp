@@ -12,13 +12,6 @@
 namespace lockstep::figures::paxos {
 namespace {
 
-std::vector<std::size_t> acceptorsIn(const protocol::World& world, ServerSet servers) {
-    std::vector<std::size_t> numbers;
-    for (const protocol::Acceptor& acceptor : world.acceptors)
-        if (servers.contains(acceptor.server)) numbers.push_back(acceptor.number);
-    return numbers;
-}
-
 bool isAcceptance(const Leg& reply) { return reply.delivery != Delivery::absent && !reply.refused; }
 
 // The acceptors known to have cast this vote, even if they have since accepted later ballots.
@@ -46,35 +39,41 @@ ServerSet holdersOfValue(const protocol::World& world, Symbol value) {
     return holders;
 }
 
-// Without a ballot, a lasting outline shows the acceptors that hold the value now.
-Quorum chosenQuorum(const protocol::World& world, const char* which, ServerSet members,
-                    Symbol value, bool isNew, protocol::Ballot ballot = {}) {
-    const std::string name = valueWords(world, value);
-    Quorum quorum{{"chosen", which},
-                  isNew ? Quorum::State::decisive : Quorum::State::lasting,
-                  Ink::leader,
-                  acceptorsIn(world, members)};
-    const std::string count =
-        fmt::format("{} of {} accepted: ", members.size(), world.memberCount());
-    quorum.title = isNew ? revealing(quorumFact(Reply::acceptance), count) + name + " is chosen"
-                   : ballot.none() ? "now holding " + name
-                                   : "chose " + name + " in " + ballotLabel(world, ballot);
-    quorum.description = quorum.title + '.';
-    quorum.legend = "chose a value";
-    quorum.reveals = world.dials.multi ? chosenInSlotFact : chosenFact;
-    quorum.membersFact = world.dials.multi ? acceptedInSlotFact : acceptedFact;
-    return quorum;
+std::string namesOf(const protocol::World& world, ServerSet servers) {
+    return listOf(acceptorsIn(world, servers), ", ",
+                  [&](std::size_t number) { return roleLabel(world, world.acceptors[number]); });
 }
 
-void addChosen(std::vector<Quorum>& all, const StepOf<protocol::World>& step,
+// Only the members whose register still has the value are filled.
+TierGraph::Fill chosenFill(const protocol::World& world, const char* which, ServerSet members,
+                           Symbol value, bool isNew) {
+    const bool isLog = world.dials.multi;
+    TierGraph::Fill fill{.id = {"chosen", which},
+                         .column = acceptedColumn,
+                         .ink = Ink::leader,
+                         .title = valueWords(world, value) + " is chosen",
+                         .members = namesOf(world, members),
+                         .legend = "chose a value",
+                         .reveals = isLog ? chosenInSlotFact : chosenFact,
+                         .membersFact = isLog ? acceptedInSlotFact : acceptedFact,
+                         .isNew = isNew};
+    for (const std::size_t number : acceptorsIn(world, members)) {
+        const auto& accepted = world.acceptors[number].accepted;
+        if (accepted[std::max<protocol::Slot>(1, accepted.last())].value == value)
+            fill.voters.push_back(number);
+    }
+    return fill;
+}
+
+void addChosen(std::vector<TierGraph::Fill>& all, const StepOf<protocol::World>& step,
                const std::vector<Attempt>& attempts) {
     const protocol::World& world = step.after;
     if (world.dials.multi) {
         // A log has a quorum for every slot, so each is shown only as it forms.
         for (const Event& event : step.events) {
-            if (event.kind == &protocol::events.valueChosen)
+            if (event.kind == &protocol::events.valueChosen && all.empty())
                 all.push_back(
-                    chosenQuorum(world, "first", event.deciders, event.symbol("value"), true));
+                    chosenFill(world, "first", event.deciders, event.symbol("value"), true));
         }
         return;
     }
@@ -85,18 +84,36 @@ void addChosen(std::vector<Quorum>& all, const StepOf<protocol::World>& step,
     const ServerSet voters = choosersOf(world, attempts, chosen);
     // A vote from the starting state leaves no record once it is overwritten.
     const bool isKnown = voters.size() >= world.quorum2();
-    all.push_back(chosenQuorum(world, "first",
-                               isKnown ? voters : holdersOfValue(world, chosen.value), chosen.value,
-                               before == 0, isKnown ? chosen.ballot : protocol::Ballot{}));
+    all.push_back(chosenFill(world, "first", isKnown ? voters : holdersOfValue(world, chosen.value),
+                             chosen.value, before == 0));
+    if (!isKnown && !all.back().members.empty())
+        all.back().members = "now on " + all.back().members;
     for (const protocol::Count& count : tally.counts) {
         if (count.acceptors.size() < world.quorum2()) continue;
-        all.push_back(
-            chosenQuorum(world, "second", count.acceptors, count.value, before < 2, count.ballot));
+        all.push_back(chosenFill(world, "second", count.acceptors, count.value, before < 2));
+        all.back().title = valueWords(world, count.value) + " is chosen too";
         all.back().ink = Ink::no;
-        all.back().isDashed = true;
         all.back().legend = "chose another";
         return;
     }
+}
+
+// Only the members that have promised nothing higher since are filled.
+TierGraph::Fill promiseFill(const protocol::World& world, const protocol::Proposer& proposer,
+                            bool isComplete) {
+    const std::string name = roleLabel(world, proposer);
+    TierGraph::Fill fill{.id = {"promises", protocol::textOf(world, proposer)},
+                         .column = promisedColumn,
+                         .ink = inkOf(world, proposer.ballot),
+                         .title = isComplete ? name + "'s quorum" : "Counted by " + name,
+                         .members = namesOf(world, proposer.promises),
+                         .legend = "promises counted",
+                         .reveals = isComplete ? phaseFact : countFact(Reply::promise),
+                         .membersFact = countFact(Reply::promise),
+                         .isNew = isComplete};
+    for (const std::size_t number : acceptorsIn(world, proposer.promises))
+        if (world.acceptors[number].promised == proposer.ballot) fill.voters.push_back(number);
+    return fill;
 }
 
 std::string acceptedTitle(const protocol::World& world, const protocol::Vote& vote) {
@@ -132,30 +149,31 @@ std::optional<Quorums> conflictingQuorums(const protocol::World& world,
 
 }  // namespace
 
-std::vector<Quorum> quorumsOf(const StepOf<protocol::World>& step,
-                              const std::vector<Attempt>& attempts) {
+std::vector<std::size_t> acceptorsIn(const protocol::World& world, ServerSet servers) {
+    std::vector<std::size_t> numbers;
+    for (const protocol::Acceptor& acceptor : world.acceptors)
+        if (servers.contains(acceptor.server)) numbers.push_back(acceptor.number);
+    return numbers;
+}
+
+void addQuorums(TierGraph& graph, const StepOf<protocol::World>& step,
+                const std::vector<Attempt>& attempts) {
     const protocol::World& world = step.after;
-    std::vector<Quorum> all;
-    addChosen(all, step, attempts);
+    addChosen(graph.fills, step, attempts);
     for (const protocol::Proposer& proposer : world.proposers) {
         const protocol::Proposer& was = step.before.proposers[proposer.number];
         const bool isCounting = proposer.phase == protocol::Phase::preparing;
-        const bool isComplete =
-            was.isIn(protocol::Phase::preparing, proposer.ballot) && !isCounting;
+        const bool isComplete = was.isIn(protocol::Phase::preparing, proposer.ballot) &&
+                                !isCounting && proposer.phase != protocol::Phase::idle;
         if (proposer.promises.empty() || !(isCounting || isComplete)) continue;
-        Quorum quorum{{"promises", protocol::textOf(world, proposer)},
-                      isComplete ? Quorum::State::decisive : Quorum::State::counting,
-                      inkOf(world, proposer.ballot),
-                      acceptorsIn(world, proposer.promises)};
-        quorum.isDashed = true;
-        if (isComplete) quorum.title = roleLabel(world, proposer) + "'s promise quorum";
-        quorum.description = quorum.title + '.';
-        quorum.legend = "promises counted";
-        quorum.reveals = phaseFact;
-        quorum.membersFact = countFact(Reply::promise);
-        all.push_back(std::move(quorum));
+        graph.fills.push_back(promiseFill(world, proposer, isComplete));
+        for (const std::size_t number : graph.fills.back().voters) {
+            TierGraph::Node& acceptor = graph.tiers[1].nodes[number];
+            if (!isComplete || !graph.fillOf(number, acceptedColumn)) continue;
+            acceptor.remark = {acceptor.label + " is in both", "in both"};
+            acceptor.remarkFact = chosenFact;
+        }
     }
-    return all;
 }
 
 Panel ballotQuorumsPanel(const protocol::World& world, const std::vector<Attempt>& attempts,

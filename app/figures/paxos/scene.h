@@ -33,7 +33,7 @@ double cellWidthFor(const protocol::World& world);
 
 using SharedAttempts = std::shared_ptr<const std::vector<Attempt>>;
 
-// Ballots differ in ink, and are always written as well.
+// A ballot has its proposer's ink.
 Ink inkOf(const protocol::World& world, const protocol::Ballot& ballot);
 
 // Values differ in ink by the order in which they were proposed.
@@ -45,9 +45,12 @@ TierGraph describeCluster(const Moment& moment, const Extent& extent,
 MessageStyle messageStyle(const protocol::World& world);
 std::vector<GraphMessage> lossesOf(const protocol::World& world,
                                    const std::vector<Attempt>& attempts);
-// Their members are numbers of acceptors.
-std::vector<Quorum> quorumsOf(const StepOf<protocol::World>& step,
-                              const std::vector<Attempt>& attempts);
+// The quorums, as fills of the two registers. Marks the acceptors in which they overlap.
+void addQuorums(TierGraph& graph, const StepOf<protocol::World>& step,
+                const std::vector<Attempt>& attempts);
+std::vector<std::size_t> acceptorsIn(const protocol::World& world, ServerSet servers);
+inline constexpr std::size_t promisedColumn = 0;
+inline constexpr std::size_t acceptedColumn = 1;
 
 // The tables. An Extent measures text at size::label, and inCell() converts that for a column.
 double inCell(double width);

@@ -2,39 +2,30 @@
 // The colors of ballots and messages, and the observer's bar.
 #include <algorithm>
 
+#include "figures/kit/owner_ink.h"
 #include "figures/paxos/scene.h"
 
 namespace lockstep::figures::paxos {
 
-namespace {
-
-// Every series but the red one, which would look like a rejection.
-Ink seriesInk(std::size_t index) {
-    static constexpr unsigned series[] = {0, 1, 3, 5, 2, 6, 7, 8, 9, 10, 11};
-    return Ink::series(series[index % std::size(series)]);
-}
-
-}  // namespace
-
-Ink inkOf(const protocol::World& world, const protocol::Ballot& ballot) {
+Ink inkOf(const protocol::World& /*world*/, const protocol::Ballot& ballot) {
     if (ballot.round == 0) return Ink::muted;
-    return seriesInk((ballot.round - 1) * world.proposers.size() + ballot.proposer);
+    return ownerInk(ballot.proposer);
 }
 
 ValueChip chipOf(const protocol::World& world, Symbol value, std::string_view fact) {
-    // A log has too many values for a color each, so its oldest ones share the last.
-    constexpr std::size_t maxSearched = 64;
+    constexpr std::size_t maxColoredValues = 64;
+    // A log has too many values for a color each.
+    if (world.dials.multi) return {valueWords(world, value), Ink::follower, fact};
+    // Values take their proposers' colors in the usual case, in which P1 proposes first.
     const protocol::ProposedValues& proposed = world.ghosts.proposed;
-    std::size_t index = proposed.size();
-    while (index > 0 && proposed.size() - index < maxSearched && proposed[--index] != value) {
-    }
-    return {valueWords(world, value), seriesInk(index), fact};
+    std::size_t index = 0;
+    while (index + 1 < std::min(proposed.size(), maxColoredValues) && proposed[index] != value)
+        ++index;
+    return {valueWords(world, value), ownerInk(index), fact};
 }
 
 Ink messageInk(const protocol::World& world, const protocol::Message& message) {
-    return std::holds_alternative<protocol::Nack>(message)
-               ? Ink::no
-               : inkOf(world, protocol::ballotOf(message));
+    return inkOf(world, protocol::ballotOf(message));
 }
 
 namespace {

@@ -87,7 +87,6 @@ LogEntry entryOf(const PaxosStep& step, const protocol::Acceptor& acceptor, Slot
     entry.ink = inkOf(world, vote.ballot);
     entry.detail = ballotLabel(world, vote.ballot);
     entry.isLit = !(step.before.acceptors[acceptor.number].accepted[slot] == vote);
-    if (entry.isLit) entry.source = {"server", step.name(acceptor.server)};
     entry.description =
         revealing(acceptedInSlotFact,
                   fmt::format("{} accepted {} in slot {}, ballot {}.", roleLabel(world, acceptor),

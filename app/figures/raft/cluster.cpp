@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "figures/kit/owner_ink.h"
 #include "figures/raft/scene.h"
 
 namespace lockstep::figures::raft {
@@ -48,6 +49,25 @@ Phrase summaryOf(const protocol::World& world, const protocol::Server& server) {
     return revealing(configFact, "not a member");
 }
 
+// A leader is stale once a later term has a leader, or too many voters have moved on.
+bool isStaleLeader(const protocol::World& world, const protocol::Server& server) {
+    if (lookOf(world, server.id) != Look::leader) return false;
+    const ServerSet voters = server.configuration.voters();
+    int loyal = 0;
+    for (const protocol::Server& other : world.servers) {
+        if (other.currentTerm > server.currentTerm && other.role == protocol::Role::leader)
+            return true;
+        if (voters.contains(other.id) && other.currentTerm <= server.currentTerm) ++loyal;
+    }
+    return !server.configuration.joint() && loyal < world.quorum(voters);
+}
+
+// Without the separator that joins it to other words.
+void addRemark(ServerGraph::Server& node, const std::string& words, std::string_view fact = {}) {
+    constexpr std::string_view separator = " · ";
+    if (!words.empty()) node.remarks.push_back(revealing(fact, words.substr(separator.size())));
+}
+
 // The title of each side of a partition shows whether it has a majority, so it counts only voters.
 // While two configurations are in use, no single count can show that.
 void countVoters(NodeGraph& graph, const protocol::World& world) {
@@ -74,20 +94,27 @@ ServerGraph::Server describeServer(const Scene& scene, const protocol::Server& s
     const Look look = lookOf(world, id);
     ServerGraph::Server node{roleLook(look)};
     node.value = "term " + revealing(termFact, std::to_string(server.currentTerm), "?");
-    node.valueInk = world.up(id) ? scene.inks.of(server.currentTerm) : Ink::down;
-    node.isValueNew = scene.was(id).currentTerm != server.currentTerm;
+    if (node.role.isHexagon) node.role.ink = ownerInk(id.index);
     if (const auto slow = world.cluster.machine(id).slow; slow > 1)
-        node.remarks += " · slow ×" + std::to_string(slow);
-    if (std::string standing = standingWords(world, id); !standing.empty())
-        node.remarks += revealing(configFact, std::move(standing));
-    node.remarks += questionWords(world, id);
-    if (look == Look::follower && server.votedFor && !server.knownLeader)
-        node.badge = revealing(
-            votedFact,
-            "voted " + scene.names.shortened(scene.label(*server.votedFor), 64, size::small));
+        node.remarks.emplace_back("slow ×" + std::to_string(slow));
+    addRemark(node, standingWords(world, id), configFact);
+    addRemark(node, questionWords(world, id));
     node.summary = summaryOf(world, server);
     const bool isPending = look == Look::leader && server.commitIndex < server.log.lastIndex();
     node.summaryInk = isPending ? Ink::muted : node.role.ink;
+    if (look == Look::follower && server.votedFor && !server.knownLeader) {
+        const std::string name =
+            scene.names.shortened(scene.label(*server.votedFor), 64, size::small);
+        node.caption = revealing(votedFact, "voted for " + name);
+        if (node.summary.empty()) node.summary = revealing(votedFact, "voted " + name);
+        if (server.votedFor != id) node.summaryInk = node.tint = ownerInk(server.votedFor->index);
+        node.tintFact = votedFact;
+    } else if (look == Look::follower && !scene.joined(id) &&
+               lookOf(scene.before, id) == Look::leader) {
+        node.caption = revealing(roleFact, "leader → follower");
+    }
+    // No server knows this, so it is hidden with the counts while a question is open.
+    if (isStaleLeader(world, server)) node.staleFact = votesFact;
     const Timer& timer = look == Look::leader ? server.heartbeatTimer : server.electionTimer;
     if (world.up(id) && timer.running) node.timer = countdownOf(timer);
     node.isLit = hasChanged(scene, id) || addsServers(scene, id);
@@ -96,22 +123,22 @@ ServerGraph::Server describeServer(const Scene& scene, const protocol::Server& s
     return node;
 }
 
-void describeAppend(const protocol::World& world, const TermInks& inks,
-                    const protocol::AppendEntries& append, GraphMessage& message) {
-    message.ink = inks.of(append.term);
+void describeAppend(const protocol::World& world, const protocol::AppendEntries& append,
+                    GraphMessage& message) {
+    constexpr double maxCommandWidth = 56;
     // Heartbeats are many and say little, so they get their labels last.
     message.rank = append.entries.empty() ? 3 : 1;
-    if (append.entries.empty()) return;
-    const protocol::Entry& first = append.entries.front();
-    const bool isCommand = append.entries.size() == 1 && first.command != Symbol::none;
-    std::string text = isCommand ? commandWords(world, first) : std::to_string(first.term);
-    if (isCommand) message.briefLabel = text;
-    if (append.entries.size() > 1) text += " +" + std::to_string(append.entries.size() - 1);
-    message.chip = {std::move(text), inks.of(first.term), isCommand ? logFact : termsFact};
+    if (append.entries.size() != 1 || append.entries.front().command == Symbol::none) return;
+    const std::string command = commandWords(world, append.entries.front());
+    message.briefLabel = command;
+    if (textWidth(command, size::small) <= maxCommandWidth)
+        message.label = "Append" + revealing(logFact, ' ' + command);
 }
 
-void describeMessage(const protocol::World& world, const TermInks& inks, const FlyingPacket& packet,
+// An election's messages have their candidate's color, and all others are neutral.
+void describeMessage(const protocol::World& world, const FlyingPacket& packet,
                      GraphMessage& message) {
+    message.ink = Ink::follower;
     const MessageWords words = wordsOf(world, packet);
     message.label = labelOf(packet.body);
     message.description = words.sentence();
@@ -120,22 +147,22 @@ void describeMessage(const protocol::World& world, const TermInks& inks, const F
         message.look = isYes ? PacketLook::yes : PacketLook::no;
         message.sharesLabelAtReceiver = true;
     };
-    std::visit(Overloaded{[&](const protocol::RequestVote&) {
-                              message.ink = Ink::candidate;
-                              message.isHollow = true;
-                          },
-                          [&](const protocol::VoteReply& vote) { reply(vote.granted); },
-                          [&](const protocol::AppendEntries& append) {
-                              describeAppend(world, inks, append, message);
-                          },
-                          [&](const protocol::AppendReply& ack) {
-                              reply(ack.success);
-                              if (!ack.success) return;
-                              message.rank = 2;
-                              message.briefLabel = "Ack";
-                          },
-                          [&](const protocol::SnapshotReply&) { reply(true); }, [](const auto&) {}},
-               packet.body);
+    std::visit(
+        Overloaded{
+            [&](const protocol::RequestVote&) { message.ink = ownerInk(packet.from.index); },
+            [&](const protocol::VoteReply& vote) {
+                reply(vote.granted);
+                message.ink = ownerInk(packet.to.index);
+            },
+            [&](const protocol::AppendEntries& append) { describeAppend(world, append, message); },
+            [&](const protocol::AppendReply& ack) {
+                reply(ack.success);
+                if (!ack.success) return;
+                message.rank = 2;
+                message.briefLabel = "Ack";
+            },
+            [&](const protocol::SnapshotReply&) { reply(true); }, [](const auto&) {}},
+        packet.body);
 }
 
 }  // namespace
@@ -172,9 +199,9 @@ ServerGraph describeCluster(const Moment& moment, const Scene& scene) {
         cluster.servers.push_back(describeServer(scene, server));
     countVoters(cluster.graph, scene.after);
     cluster.roleFact = roleFact;
-    cluster.style = [&now = scene.after, inks = scene.inks](
-                        const AnyWorld& world, const MessageView& view, GraphMessage& message) {
-        describeMessage(now, inks, *world.as<protocol::World>().cluster.find(view.id), message);
+    cluster.style = [&now = scene.after](const AnyWorld& world, const MessageView& view,
+                                         GraphMessage& message) {
+        describeMessage(now, *world.as<protocol::World>().cluster.find(view.id), message);
     };
     cluster.quorums = [moment] { return quorumsAt(moment); };
     cluster.reservedServers = scene.room.servers;

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Describes the logs for every rendering. An entry is dashed until its own server knows that it is
-// committed.
+// Describes the logs for every rendering. Live, an entry is green once its own server knows that it
+// is committed. A still figure tints entries by term instead, as the paper's figures do.
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "figures/raft/scene.h"
 
@@ -68,10 +69,7 @@ LogEntry entryAt(const Scene& scene, const protocol::Server& server, Index index
         revealing(logFact, command.empty() ? "" : ' ' + command) +
         revealing(termsFact, " from " + termWords(entry.term)) +
         revealing(commitFact, cell.isPending ? ", not known to be committed" : ", committed") + '.';
-    if (isWritten(scene, server, index)) {
-        cell.isLit = true;
-        cell.source = {"server", scene.name(server.id)};
-    }
+    cell.isLit = cell.isLit || isWritten(scene, server, index);
     return cell;
 }
 
@@ -79,11 +77,12 @@ LogEntry entryAt(const Scene& scene, const protocol::Server& server, Index index
 void addDiscarded(std::vector<LogEntry>& entries, const Scene& scene,
                   const protocol::Server& server, Index first, Index last) {
     const protocol::Log& was = scene.was(server.id).log;
+    Index column = server.log.lastIndex();
     for (Index index = std::max(first, was.firstIndex()); index <= std::min(last, was.lastIndex());
          ++index) {
         if (index <= server.log.lastIndex() && !isWritten(scene, server, index)) continue;
         entries.push_back({.id = {"discarded", scene.name(server.id), index},
-                           .index = index,
+                           .index = ++column,
                            .text = std::to_string(was[index].term),
                            .ink = Ink::no,
                            .detail = cellText(scene.after, was[index]),
@@ -128,6 +127,28 @@ std::vector<LogEntry> entriesOf(const Scene& scene, const protocol::Server& serv
         entries.push_back(entryAt(scene, server, index));
     addDiscarded(entries, scene, server, first, last);
     return entries;
+}
+
+// The term of all entries at this index, or 0 if they disagree or have only their terms to show.
+protocol::Term sharedTerm(const protocol::World& world, Index index) {
+    protocol::Term term = 0;
+    for (const protocol::Server& server : world.servers) {
+        if (!server.log.stores(index)) continue;
+        const protocol::Entry& entry = server.log[index];
+        if ((term != 0 && term != entry.term) || cellText(world, entry).empty()) return 0;
+        term = entry.term;
+    }
+    return term;
+}
+
+// The command comes first, and the term follows it only if it is not above the column.
+void makePlain(LogEntry& entry, const protocol::World& world) {
+    if (entry.kind == LogEntry::Kind::snapshot) entry.ink = Ink::leader;
+    const bool isEntry = entry.kind == LogEntry::Kind::entry;
+    entry.isPlain = isEntry || entry.kind == LogEntry::Kind::discarded;
+    if (!entry.isPlain || entry.detail.empty()) return;
+    const bool isTermAbove = isEntry && sharedTerm(world, entry.index) != 0;
+    entry.text = std::exchange(entry.detail, isTermAbove ? "" : "term " + entry.text);
 }
 
 void addMarkers(ReplicatedLog& log, const Scene& scene) {
@@ -187,7 +208,6 @@ ReplicatedLog describeEntries(const Scene& scene, bool showsCommands) {
                       .reserved = room.last,
                       .columns = std::max<Index>(room.last + 1, 5),
                       .maxStillColumns = showsCommands ? 10U : 20U,
-                      .lineLabel = "committed",
                       .footerId = {"log", "keys"}};
     log.entries = [scene, showsCommands](std::size_t row, Index first, Index last) {
         std::vector<LogEntry> entries = entriesOf(scene, scene.after.servers[row], first, last);
@@ -205,7 +225,6 @@ ReplicatedLog describeEntries(const Scene& scene, bool showsCommands) {
     // In coarse steps, so that the width of a blank says little about its entry.
     log.stillTextWidth = std::max({digitsWidth(room.term), digitsWidth(room.last) - 6,
                                    showsCommands ? 12 * std::floor(room.cell / 12) : 0});
-    addMarkers(log, scene);
     return log;
 }
 
@@ -235,6 +254,36 @@ Table logTable(const Scene& scene, bool showsCommands) {
     }
     if (hasCommitted) table.legend.push_back(cellLegend("known committed", Dash::solid));
     if (hasPending) table.legend.push_back(cellLegend("not known", Dash::dashed));
+    return table;
+}
+
+Table liveLogTable(const Scene& scene, bool showsIndexes, bool isOpenEnded) {
+    constexpr double minCommandWidth = 42;
+    Table table = logTable(scene, true);
+    ReplicatedLog& log = table.log.value();
+    log.entries = [&world = scene.after, tinted = log.entries](std::size_t row, Index first,
+                                                               Index last) {
+        std::vector<LogEntry> entries = tinted(row, first, last);
+        for (LogEntry& entry : entries)
+            makePlain(entry, world);
+        return entries;
+    };
+    log.groupOf = [&world = scene.after](Index index) {
+        const protocol::Term term = sharedTerm(world, index);
+        return term == 0 ? std::string() : termWords(term);
+    };
+    log.groupReveals = {logFact, termsFact};
+    log.plainNames = {"knows it is committed", "stores it"};
+    addMarkers(log, scene);
+    for (LogMarker& marker : log.markers)
+        marker.isOnRequest = !showsIndexes;
+    if (!showsIndexes) log.markerNames = {};
+    if (!isOpenEnded) return table;
+    // Nobody knows what will come, so all columns are alike, and none has to give way.
+    log.widthOf = [width = std::max(minCommandWidth, scene.room.cell)](Index) {
+        return ReplicatedLog::Widths{width};
+    };
+    table.columns.clear();
     return table;
 }
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "figures/kit/owner_ink.h"
 #include "figures/raft/scene.h"
 #include "raft/events.h"
 
@@ -149,7 +150,7 @@ private:
         const bool isCopies = decision.counted == Counted::copies;
         const RecentCounting& recent = recent_[server.id.index];
         Quorum quorum{{"votes", world_.setup->name(server.id)}};
-        quorum.ink = isCopies ? TermInks(world_).of(server.currentTerm) : Ink::candidate;
+        quorum.ink = isCopies ? Ink::follower : ownerInk(server.id.index);
         quorum.legend = isCopies ? "copies counted" : "votes counted";
         quorum.counter = server.id.index;
         quorum.members = nodesOf(decision.members);
@@ -174,30 +175,23 @@ private:
         const protocol::Configuration configuration = decision.joint.value_or(server.configuration);
         const bool isJoint = configuration.joint();
         const std::string name = world_.setup->label(server.id);
-        const auto leads = [&](const protocol::Server& one) {
-            return lookOf(world_, one.id) == Look::leader;
-        };
-        const bool hasRival =
-            isCopies && std::count_if(world_.servers.begin(), world_.servers.end(), leads) > 1;
         const std::string noun = isCopies                             ? "acks"
                                  : decision.counted == Counted::votes ? "votes"
                                                                       : "pre-votes";
         const Phrase index = revealing(logFact, std::to_string(decision.index), "?");
-        const Phrase subject = hasRival   ? name + "'s entry " + index
-                               : isCopies ? "Entry " + index
-                                          : name;
-        quorum.description = (isCopies ? "Entry " + index + " of " + name : subject) + ": " + noun;
+        quorum.description =
+            (isCopies ? "Entry " + index + " of " + name : Phrase(name)) + ": " + noun;
         const auto addCount = [&](ServerSet voters, const std::string& which) {
             if (voters.empty()) return;
             const std::string count =
                 fmt::format("{} of {}", (decision.members & voters).size(), voters.size());
-            const Phrase text =
-                *verdict != '\0' && !isJoint
-                    ? revealing(votesFact, count + ' ' + noun + verdict,
-                                name + (isCopies ? "'s commit" : "'s election"))
-                    : subject + revealing(votesFact,
-                                          ": " + count + (hasRival && !isJoint ? "" : ' ' + which),
-                                          ": " + which);
+            // The tally is beside its owner, so it needs no name.
+            Phrase text = revealing(votesFact, count + ' ' + which, which);
+            if (*verdict != '\0' && !isJoint) {
+                text = revealing(votesFact, count + verdict, noun);
+            } else if (isCopies && !isJoint) {
+                text = "entry " + index + revealing(votesFact, " on " + count);
+            }
             quorum.counts.push_back({nodesOf(voters), world_.quorum(voters), text});
             if (isJoint)
                 quorum.counts.back().brief = revealing(votesFact, count + ' ' + which, which);
@@ -212,9 +206,8 @@ private:
     // A new leader's voters overlap the servers that store the last committed entry, and those that
     // voted for any other leader of its term. A broken rule can separate them.
     void addOverlap(std::vector<Quorum>& all, const protocol::Server& leader) const {
-        Quorum earlier{{"quorum", "earlier"}, State::lasting, Ink::request};
-        earlier.isDashed = true;
-        earlier.legend = "earlier quorum";
+        Quorum earlier{{"quorum", "earlier"}, State::lasting, Ink::text};
+        earlier.legend = "in the earlier quorum";
         const auto index = static_cast<protocol::Index>(world_.ghosts.committed.size());
         for (const protocol::Server& server : world_.servers) {
             if (index > 0 && storesCommitted(world_, server, index))
@@ -223,7 +216,7 @@ private:
         earlier.title = fmt::format("holders of committed entry {}", index);
         earlier.reveals = commitFact;
         earlier.membersFact = logFact;
-        // An outline around everyone would say nothing.
+        // A badge on everyone would say nothing.
         if (earlier.members.size() == world_.servers.size()) earlier.members.clear();
         for (const protocol::Server& rival : world_.servers) {
             if (&rival == &leader || rival.role != protocol::Role::leader ||

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "figures/kit/legend.h"
+#include "figures/kit/owner_ink.h"
+#include "figures/kit/tally_dots.h"
 #include "figures/raft/draft.h"
 
 namespace lockstep::figures::raft {
@@ -22,7 +24,7 @@ std::vector<Placement> clusterPlacements(const Room& room, bool isOpenEnded) {
         return {{Dock::center, servers > 3 ? Size{415, 335} : Size{360, 280}, {700, 470}}};
     const Size wide{400, servers > 5 ? 260 : 280 - 20 * servers};
     const Size tall{servers == 6 || servers == 7 ? 172.0 : 280.0, 350};
-    // In the sandbox, the ring prefers the full height, with the logs and the tally beside it.
+    // In the sandbox, the ring prefers the full height, with the logs beside it.
     if (isOpenEnded) return {{Dock::center, tall, {560, 520}}, {Dock::center, wide, {560, 520}}};
     return {{Dock::center, wide, {560, 340}}, {Dock::center, tall, {420, 470}}};
 }
@@ -59,9 +61,22 @@ void addEmptyNote(Figure& figure, const Rect& area) {
 Panel liveLogsPanel(const Scene& scene, const ViewState& view) {
     if (scene.room.last == 0 && !view.isOpenEnded)
         return {"logs", {{Dock::bottom, {120, 20}}}, addEmptyNote, PanelKind::table};
-    Panel logs = tablePanel("logs", logTable(scene, true), view, PanelKind::table);
+    const std::string_view pointed = view.hovered.kind();
+    const bool isPointedAt = pointed == "log" || pointed == "cell";
+    Panel logs = tablePanel("logs", liveLogTable(scene, isPointedAt, view.isOpenEnded), view,
+                            PanelKind::table);
     if (scene.room.last == 0 && !view.isProjected) logs.draw = addEmptyNote;
     return logs;
+}
+
+// The logs with their indexes marked. Beside the plain logs, it lists only the indexes.
+Panel indexesPanel(const Scene& scene, const ViewState& view) {
+    Panel panel = tablePanel("indexes", liveLogTable(scene, true, view.isOpenEnded), view);
+    panel.draw = [scene, marked = panel.draw](Figure& figure, const Rect& area) {
+        if (!findMark(figure, "log/header")) return marked(figure, area);
+        stillTablePanel("indexes", progressTable(scene), {}).draw(figure, area);
+    };
+    return panel;
 }
 
 Diagram raftFrame(Panel cluster, const Scene& scene, const ViewState& view) {
@@ -107,7 +122,7 @@ Diagram raftDiagram(const Moment& moment, const ViewState& view) {
             {cluster, liveLogsPanel(scene, view),
              stillServerGraphPanel("cluster", servers, moment, view),
              stillTablePanel("logs", logTable(scene, false), view), statesPanel(scene, view),
-             electionQuorumsPanel(scene, view)}};
+             electionQuorumsPanel(scene, view), indexesPanel(scene, view)}};
 }
 
 }  // namespace
@@ -185,31 +200,33 @@ void addTo(FigureCatalog& catalog) {
 namespace {
 
 Icon server(Look look, const char* name) {
-    return [role = roleLook(look), name](Mark& mark) {
+    RoleLook role = roleLook(look);
+    if (role.isHexagon) role.ink = ownerInk(1);
+    return [role, name](Mark& mark) {
         addRoleShape(mark, role, 19);
         mark.label("name", name, {}, size::body, Weight::bold,
                    role.isLeader ? role.ink.on() : Ink::text);
     };
 }
 
-std::function<void(Mark&)> cell(bool committed, bool lit) {
-    return [=](Mark& mark) {
-        addEntryShape(mark, {{}, 1, "2", Ink::series(1), "x=7", !committed, lit},
-                      {-24, -13, 48, 26});
+Icon staleLeader() {
+    return [](Mark& mark) {
+        addServerShape(mark, {.role = roleLook(Look::leader), .staleFact = votesFact}, 19, {});
+        mark.label("name", "S1", {}, size::body, Weight::bold, Ink::text);
     };
 }
 
-void addVoteRequestIcon(Mark& mark) {
-    packetIcon(PacketLook::request, Ink::candidate)(mark);
-    mark.parts.back().style = outlined(Ink::panel, Ink::candidate, 1.8);
+std::function<void(Mark&)> cell(bool committed, bool lit) {
+    return [=](Mark& mark) {
+        addEntryShape(
+            mark, {.id = {}, .text = "x=7", .isPending = !committed, .isLit = lit, .isPlain = true},
+            {-24, -13, 48, 26});
+    };
 }
 
 void addTallyIcon(Mark& mark) {
-    for (const double x : {-22, -4})
-        mark.add("vote" + std::to_string(mark.parts.size()), Circle{{x, 0}, 7},
-                 filled(Ink::candidate));
-    mark.add("threshold", segment({8, -11}, {8, 11}), stroked(Ink::text, 1.8));
-    mark.add("slot", Circle{{20, 0}, 6.5}, stroked(Ink::muted, 1, Dash::dashed));
+    Figure unused;
+    addTallyDots(unused, mark, "", {5, 2, 3, ownerInk(0)}, around({}, {66, tallyDotsHeight}), {});
 }
 
 void addProgressMarks(Mark& mark) {
@@ -236,25 +253,30 @@ Figure legend(Size room) {
              {{"Follower", "responds to leaders and candidates", server(Look::follower, "S1")},
               {"Learner", "receives the log but does not vote", server(Look::learner, "S4")},
               {"Pre-candidate", "requests pre-votes", server(Look::precandidate, "S2")},
-              {"Candidate", "requests votes", server(Look::candidate, "S2")},
+              {"Candidate", "requests votes; each has its own color",
+               server(Look::candidate, "S2")},
               {"Leader", "accepts and replicates commands", server(Look::leader, "S3")},
+              {"Stale leader", "can no longer get a majority", staleLeader()},
               {"Down", "its term, vote, and log stay on disk", server(Look::down, "S4")},
               {"Timer", "time until an election or heartbeat", timerIcon(Ink::follower)},
-              {"Tally", "a majority fills it up to the line", addTallyIcon}}},
+              {"Tally", "a majority fills it up to the bar", addTallyIcon},
+              {"Thick link", "this server has been counted", lineIcon(ownerInk(0), 3.4)}}},
             {"MESSAGES",
-             {{"RequestVote", "sent by a candidate", addVoteRequestIcon},
+             {{"RequestVote", "sent by a candidate", packetIcon(PacketLook::request, ownerInk(1))},
               {"AppendEntries", "entries or a heartbeat from a leader",
-               messageIcon(PacketLook::request)},
-              {"Accepted", "vote granted or entries stored", messageIcon(PacketLook::yes)},
-              {"Rejected", "vote denied or entries rejected", messageIcon(PacketLook::no)},
+               packetIcon(PacketLook::request, Ink::follower)},
+              {"Accepted", "vote granted or entries stored",
+               packetIcon(PacketLook::yes, Ink::follower)},
+              {"Rejected", "vote denied or entries rejected",
+               packetIcon(PacketLook::no, Ink::follower)},
               {"Lost", "dropped by the network", addLostIcon},
               {"Cut link", "drops messages in this direction", addCutIcon},
               {"Partition", "no messages cross between groups", addSideIcon}}},
             {"LOGS",
-             {{"Committed", "shows the term and the command", cell(true, false)},
+             {{"Committed", "its term is above its column", cell(true, false)},
               {"Not committed", "as far as this server knows", cell(false, false)},
               {"Changed", "written or committed by this step", cell(true, true)},
-              {"Commit index", "last entry known to be committed", addCommitMark},
+              {"Commit index", "shown while you point at a log", addCommitMark},
               {"Match and next", "the leader's matchIndex and nextIndex", addProgressMarks},
               {"Applied", "contents of the state machine", addAppliedWords}}},
         },

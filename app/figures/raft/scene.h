@@ -54,6 +54,8 @@ bool storesCommitted(const protocol::World& world, const protocol::Server& serve
 Table serverRows(const Scene& scene, const char* kind);
 double digitsWidth(std::uint32_t number);
 Table logTable(const Scene& scene, bool showsCommands);
+// With `showsIndexes`, it marks each commit index, matchIndex and nextIndex.
+Table liveLogTable(const Scene& scene, bool showsIndexes, bool isOpenEnded);
 // currentTerm, votedFor and commitIndex.
 Table variablesTable(const Scene& scene);
 // The newest leader's nextIndex and matchIndex.

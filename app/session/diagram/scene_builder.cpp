@@ -7,6 +7,7 @@
 #include "drawing/bounds.h"
 #include "drawing/projector.h"
 #include "figures/free_spot.h"
+#include "figures/kit/add_button.h"
 #include "figures/kit/widgets.h"
 #include "figures/problem_card.h"
 #include "session/diagram/node_edits.h"
@@ -114,7 +115,11 @@ void SceneBuilder::addButton(DiagramScene& scene, bool mayMove) {
     if (checked_.lock() != scene.timeline) canAdd_ = hasVariableNodes(scene);
     checked_ = scene.timeline;
     if (!canAdd_) return;
-    if (mayMove && (button_.isEmpty() || !figures::isSpotFree(scene.figure, button_))) {
+    if (const drawing::Mark* place = findMark(scene.figure, figures::addButtonPlace)) {
+        const drawing::Rect strip = boundsOf(*place);
+        button_ = {strip.x, strip.bottom() - height, figures::Widgets::buttonWidth(label) + 14,
+                   height};
+    } else if (mayMove && (button_.isEmpty() || !figures::isSpotFree(scene.figure, button_))) {
         drawing::Rect nodes;
         for (const drawing::Mark& mark : scene.figure.marks)
             if (mark.id.kind() == "server") nodes = united(nodes, boundsOf(mark));

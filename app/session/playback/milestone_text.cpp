@@ -180,8 +180,14 @@ Telling describeForLearner(const Event& event, const Setup& setup, Citations cit
 
 EventFields labeledFields(const Event& event, const Setup& setup) {
     EventFields fields;
-    for (const NamedField& field : namedFields(event))
-        fields.emplace_back(field.name, fieldLabel(field.value, setup));
+    for (const NamedField& field : namedFields(event)) {
+        // A field that has no value is optional, unless the event's own sentence uses it.
+        const bool isUsed =
+            std::string_view(event.sentence.text).find('{' + std::string(field.name) + '}') !=
+            std::string_view::npos;
+        if (isUsed || field.value != Field(Symbol::none))
+            fields.emplace_back(field.name, fieldLabel(field.value, setup));
+    }
     return fields;
 }
 

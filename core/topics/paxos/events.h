@@ -29,7 +29,7 @@ struct EventKinds {
                              {subject("proposer"), "acceptor", "ballot"},
                              Weight::small};
     EventKind valueAdopted{"paxos.value_adopted",
-                           {subject("proposer"), "value", "ballot"},
+                           {subject("proposer"), "value", "ballot", "own"},
                            Weight::milestone,
                            Glyph::pencil};
     EventKind valueFree{"paxos.value_free", {subject("proposer"), "value"}};

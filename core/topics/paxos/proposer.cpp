@@ -34,7 +34,8 @@ Symbol valueToPropose(const Proposer& proposer, Outbox& out) {
     out.say(events.valueAdopted,
             "{proposer} adopts {value}. It was accepted in {ballot}, the "
             "highest ballot reported, so it may already be chosen [§2.2].",
-            proposer, highest.value, highest.ballot);
+            proposer, highest.value, highest.ballot,
+            proposer.wish == highest.value ? Symbol::none : proposer.wish);
     return highest.value;
 }
 // [adopt-value]
