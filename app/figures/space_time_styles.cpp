@@ -18,19 +18,12 @@ using Keywords = std::vector<std::string_view>;
 
 // All names are those of the script language.
 struct TopicStyle {
-    Keywords replies = {};             // kinds of message
-    Keywords fields = {};              // shown on the arrows; empty for any
-    Keywords facts = {};               // of a server, shown on its line when they change
-    std::string_view colorField = {};  // a number from 1
+    Keywords replies = {};  // kinds of message
+    Keywords fields = {};   // shown on the arrows; empty for any
+    Keywords facts = {};    // of a server, shown on its line when they change
 };
 
 TopicStyle topicStyle(std::string_view topic) {
-    if (topic == "raft") {
-        return {{"vote", "append-reply", "snapshot-reply"},
-                {"term", "entries", "preVote"},
-                {"role", "term", "voted", "commit", "log"},
-                "term"};
-    }
     if (topic == "cap") return {{"written", "value"}, {}, {"kv.*", "hints"}};
     if (topic == "clocks") return {{}, {"vector"}, {"lamport", "vector"}};
     if (topic == "eventual") return {{}, {"value"}, {"value"}};
@@ -60,9 +53,6 @@ void styleMessage(const TopicStyle& style, SequenceMessage& message, const Messa
     message.isReply = isAmong(message.kind, style.replies) || message.kind.ends_with("_ok");
     std::string contents;
     for (const auto& [name, value] : view.fields) {
-        if (name == style.colorField)
-            message.ink =
-                Ink::series(static_cast<unsigned>(std::strtoul(value.c_str(), nullptr, 10)) - 1);
         if (value == "no" && isAmong(name, {"granted", "success", "vote", "accepted"}))
             message.isRejection = true;
         const bool isShown = style.fields.empty()
@@ -100,6 +90,12 @@ void addStateChanges(const TopicStyle& style, SequenceEvent& event, const AnyWor
 }  // namespace
 
 SequenceStyle spaceTimeStyle(std::string_view topic) {
+    if (topic == "raft") {
+        // The lanes of a run that is still going must keep their order.
+        SequenceStyle style = raftStory();
+        style.lanes = {};
+        return style;
+    }
     if (topic == "paxos") return paxos::sequenceStyle();
     if (topic == "broadcast") return broadcast::sequenceStyle();
     if (topic == "byzantine") return byzantine::sequenceStyle();

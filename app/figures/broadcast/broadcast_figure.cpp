@@ -4,6 +4,7 @@
 #include "figures/kit/card_graph.h"
 #include "figures/kit/given_editor.h"
 #include "figures/kit/legend.h"
+#include "figures/kit/owner_ink.h"
 
 namespace lockstep::figures::broadcast {
 namespace {
@@ -26,7 +27,7 @@ void styleToken(const AnyWorld& any, const MessageView& packet, GraphMessage& me
     const group::Message& body = world.cluster.find(packet.id)->body;
     const bool isProposal = body.kind == MessageKind::propose;
     const char* suffix = isProposal ? "?" : body.kind == MessageKind::final ? "!" : "";
-    message.ink = sequenceInk(body.id);
+    message.ink = ownerInk(body.id);
     message.look = isProposal ? PacketLook::redirect : PacketLook::yes;
     message.label = elided(messageName(world, body.id), 72, size::small, Weight::bold);
     if (body.priority.number > 0)
@@ -64,10 +65,10 @@ Diagram groupDiagram(const Moment& moment, const ViewState& view) {
 Figure groupLegend(Size room) {
     using Look = QueueChip::Look;
     const auto token = [](const char* label, PacketLook look) {
-        return [=](Mark& mark) { addMessageToken(mark, label, look, sequenceInk(0)); };
+        return [=](Mark& mark) { addMessageToken(mark, label, look, ownerInk(0)); };
     };
     const auto chip = [](const char* label, Look look) {
-        return [=](Mark& mark) { addQueueChip(mark, {label, sequenceInk(0), look}, {60, 21}); };
+        return [=](Mark& mark) { addQueueChip(mark, {label, ownerInk(0), look}, {60, 21}); };
     };
     return legendOf(
         "Broadcast",
@@ -93,7 +94,7 @@ void groupEmblem(Mark& mark) {
         mark.add(std::to_string(mark.parts.size()), Circle{{-44, y}, 8}, stroked(Ink::follower, 2));
         for (unsigned i = 0; i < (y == 0 ? 2U : 3U); ++i)
             mark.add(std::to_string(mark.parts.size()), Box{{27.0 * i - 26, y - 8, 23, 16}, 4},
-                     filled(sequenceInk(i)));
+                     filled(ownerInk(i)));
     }
 }
 

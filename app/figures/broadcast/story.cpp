@@ -3,6 +3,7 @@
 #include "figures/broadcast/story.h"
 
 #include "figures/broadcast/scene.h"
+#include "figures/kit/owner_ink.h"
 #include "figures/kit/sequence_story.h"
 
 namespace lockstep::figures::broadcast {
@@ -22,7 +23,7 @@ SequenceStyle sequenceStyle() {
     style.message = [](SequenceMessage& message, const MessageView& view, const AnyWorld& any) {
         const auto& world = any.as<group::World>();
         const group::Message& body = world.cluster.find(view.id)->body;
-        message.ink = sequenceInk(body.id);
+        message.ink = ownerInk(body.id);
         message.isReply = body.kind == MessageKind::propose || body.kind == MessageKind::ack;
         const bool isOriginal =
             body.kind == MessageKind::data && world.broadcasts[body.id].sender == view.from;
@@ -51,7 +52,7 @@ SequenceStyle sequenceStyle() {
             names.push_back(messageName(world, after.delivered[i]));
         if (names.size() > 4) names = {text::count(names.size(), "message")};
         if (!names.empty()) {
-            event.ink = sequenceInk(after.delivered[before.delivered.size()]);
+            event.ink = ownerInk(after.delivered[before.delivered.size()]);
             event.state = {{storyText(deliveredFact, "delivers")},
                            {storyText(deliveredFact, text::join(names, ", "))}};
         } else if (event.received > 0 && after.queue.size() > before.queue.size()) {

@@ -2,6 +2,7 @@
 // What each node has delivered and is holding back, and which orders the deliveries satisfy.
 #include "broadcast/member.h"
 #include "figures/broadcast/scene.h"
+#include "figures/kit/owner_ink.h"
 #include "figures/kit/verdict_list.h"
 
 namespace lockstep::figures::broadcast {
@@ -91,7 +92,7 @@ Panel queuesPanel(const group::World& world, const ViewState& view) {
     }
     const auto chip = [&](group::BroadcastId id, Look look, const Phrase& detail) {
         log.chipWidth = std::max(log.chipWidth, StateValue{messageName(world, id)}.width());
-        return QueueChip{messageName(world, id), sequenceInk(id), look, detail};
+        return QueueChip{messageName(world, id), ownerInk(id), look, detail};
     };
     Table table{.isCard = true, .minWidth = view.isFrame ? 252.0 : 332.0, .hasNotes = true};
     for (const ServerId id : world.cluster.servers()) {

@@ -6,6 +6,7 @@
 #include "figures/cap/scene.h"
 #include "figures/kit/brief_frame.h"
 #include "figures/kit/card.h"
+#include "figures/kit/owner_ink.h"
 #include "figures/kit/sequence.h"
 #include "figures/kit/still_panel.h"
 #include "kernel/label.h"
@@ -180,7 +181,7 @@ std::optional<Quorum> quorumOf(const Step& step, const core::Client& client) {
                   isCounting   ? State::counting
                   : isDecisive ? State::decisive
                                : State::settled,
-                  isCounting ? sequenceInk(client.self.index - world.servers.size()) : Ink::leader};
+                  isCounting ? ownerInk(client.self.index - world.servers.size()) : Ink::leader};
     if (isDecisive && decision->sentence.flaw) quorum.ink = Ink::no;
     if (client.counted.value && (!isCounting || !client.answered.empty()))
         quorum.members = nodesOf(client.counted->latest);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The store as a space-time diagram.
 #include "figures/cap/scene.h"
+#include "figures/kit/owner_ink.h"
 #include "figures/kit/sequence_story.h"
 
 namespace lockstep::figures::cap {
@@ -28,8 +29,7 @@ void styleStoryMessage(SequenceMessage& message, const MessageView& view, const 
     message.name = storyText("SERVER.kv.KEY", found && !world.history.at(found->asked).changes()
                                                   ? rowText(world, found->row, "=")
                                                   : labelOf(world, body, true));
-    if (!world.isServer(view.from))
-        message.ink = sequenceInk(view.from.index - world.servers.size());
+    if (!world.isServer(view.from)) message.ink = ownerInk(view.from.index - world.servers.size());
     // What a client asks for is no answer.
     if (lookOf(body) == PacketLook::request) message.name.spoilers.clear();
     if (!read) return;

@@ -186,6 +186,7 @@ void hideInSequence(Sequence& sequence, const Edits& edits) {
         if (event.received > 0 && sequence.eventRadius == 0) bare.insert(event.number);
         if (!isHiddenItem(edits, event.id)) continue;
         event.state.clear();
+        event.answer = SequenceEvent::Answer::none;
         event.labels.clear();
         const bool takesArrows =
             sequence.eventRadius > 0 || event.kind == SequenceEvent::Kind::loss;
@@ -219,6 +220,8 @@ void editSequence(Sequence& sequence, const Edits* edits) {
         lane.notes.erase(lane.notes.begin());
     }
     for (SequenceEvent& event : sequence.events) {
+        // An author's text takes the place of the symbol.
+        if (editedLabel(*edits, event.id)) event.answer = SequenceEvent::Answer::none;
         if (!isHiddenItem(*edits, event.id)) rewordLines(event.state, event.id, *edits);
         if (!event.labels.empty())
             rewordLines(event.labels, {"labels", event.id.shortKey()}, *edits);

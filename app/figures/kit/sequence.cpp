@@ -85,11 +85,6 @@ EventNumber eventsToList(double width) {
     return static_cast<EventNumber>(std::clamp(width / 8, 64.0, 240.0));
 }
 
-Ink sequenceInk(std::size_t index) {
-    static constexpr unsigned colors[] = {0, 1, 3, 5, 2};
-    return Ink::series(colors[index % std::size(colors)]);
-}
-
 SequenceLines SequenceLayout::fitted(SequenceLines lines) const {
     for (; isCompact && lines.size() > 1; lines.erase(lines.begin() + 1))
         lines[0].text += " " + lines[1].text;

@@ -51,6 +51,7 @@ struct SequenceEvent {
         global,   // concerns all lanes, as a partition does
         planned,  // has not happened
     };
+    enum class Answer : std::uint8_t { none, granted, denied };
     ItemId id;
     EventNumber number = 0;
     std::size_t lane = 0;
@@ -71,6 +72,12 @@ struct SequenceEvent {
     Phrase request = {};
     Phrase response = {};
     bool isOnCut = false;  // see Sequence::cutThroughEvents()
+    // To a request for a vote or a promise. Its symbol replaces the state, except on a worksheet.
+    Answer answer = Answer::none;
+    // The color of whoever has the lane's vote or promise, before and after this event.
+    Ink tintBefore = {};
+    Ink tint = {};
+    std::string_view answerFact = {};  // hides the symbol and the tint
 };
 
 struct SequenceMessage {
@@ -139,6 +146,7 @@ struct Sequence {
     std::size_t earlierEvents = 0;
     bool omitsHeartbeats = false;
     bool hidesCutVerdict = false;
+    std::string tintLegend;   // "who has its vote"
     bool keepsOrder = false;  // sends are staggered, and arrows in flight end after all events
 
     bool hasHeader() const {
@@ -191,7 +199,5 @@ SequenceExtent drawSequence(Figure& figure, const Sequence& sequence, const Rect
 
 // The highlight on the part of a line that is in the causal past or future.
 void addCausalBand(Mark& mark, Causality causality, Point from, Point to);
-// A color for the nth ballot or client. It is never red, which means a rejection or a loss.
-Ink sequenceInk(std::size_t index);
 
 }  // namespace lockstep::figures

@@ -7,33 +7,10 @@
 #include <limits>
 #include <span>
 
+#include "figures/kit/skyline.h"
+
 namespace lockstep::figures {
 namespace {
-
-// How far to the right the diagram is occupied at each height.
-class Skyline {
-public:
-    Skyline(double height, double left) : edges_(static_cast<std::size_t>(height / 2) + 1, left) {}
-
-    // The smallest shift to the right that leaves the rectangle clear.
-    double shiftFor(const Rect& rect) const {
-        constexpr double gap = 3;
-        const auto top = edges_.begin() + rowAt(rect.y);
-        return *std::max_element(top, edges_.begin() + rowAt(rect.bottom()) + 1) + gap - rect.x;
-    }
-    void add(const Rect& rect) {
-        std::for_each(edges_.begin() + rowAt(rect.y), edges_.begin() + rowAt(rect.bottom()) + 1,
-                      [&](double& edge) { edge = std::max(edge, rect.right()); });
-    }
-    double right() const { return *std::max_element(edges_.begin(), edges_.end()); }
-
-private:
-    std::ptrdiff_t rowAt(double y) const {
-        return std::clamp(static_cast<std::ptrdiff_t>(y / 2), {}, std::ssize(edges_) - 1);
-    }
-
-    std::vector<double> edges_;
-};
 
 // A layout with its lanes but no events.
 SequenceLayout layOutLanes(const Sequence& sequence, Size space, double scale) {
@@ -129,7 +106,9 @@ private:
     std::size_t addNode(const SequenceEvent* event, std::size_t lane, bool isLoss) {
         const double width = isLoss ? 13 : event ? std::max(8.0, 2 * sequence_.eventRadius) : 6;
         Node node{event, lane, isLoss, false, {0, layout_.laneY[lane]}, {width, width}};
-        if (event && !event->state.empty()) {
+        if (event && event->answer != SequenceEvent::Answer::none) {
+            node.size = {SequenceLayout::answerWidth, SequenceLayout::answerWidth};
+        } else if (event && !event->state.empty()) {
             const Size text = sizeOfLines(layout_.fitted(event->state));
             node.isBox = sequence_.eventRadius == 0 || text.width > width + 5;
             if (node.isBox) node.size = {text.width, text.height + 2};
@@ -431,6 +410,20 @@ SequenceLayout shrinkToFit(const Sequence& sequence, std::span<const SequenceEve
     }
 }
 
+SequenceLayout spreadEvents(const Sequence& sequence, const SequenceLayout& lanes,
+                            SequenceLayout fitting) {
+    constexpr int halvings = 7;
+    double low = minEventSpacing;
+    double high = lanes.size.width / 3;
+    for (int i = 0; i < halvings && high > low; ++i) {
+        const double spacing = std::sqrt(low * high);
+        SequenceLayout layout = EventPlacer(sequence, lanes, spacing).place(sequence.events);
+        (layout.overflow <= 0 ? low : high) = spacing;
+        if (layout.overflow <= 0) fitting = std::move(layout);
+    }
+    return fitting;
+}
+
 }  // namespace
 
 SequenceLayout layOutSequence(const Sequence& sequence, Size size) {
@@ -447,6 +440,8 @@ SequenceLayout layOutSequence(const Sequence& sequence, Size size) {
     if (best.overflow <= 0) {
         const SequenceLayout lanes = layOutLanes(sequence, size, best.scale);
         double spacing = hasColumns ? lanes.columnWidth(sequence.columns) : 64;
+        // A still picture will get no more events, so they spread over its whole width.
+        if (sequence.still && !hasColumns) return spreadEvents(sequence, lanes, std::move(best));
         while (spacing > tightest) {
             SequenceLayout roomy = EventPlacer(sequence, lanes, spacing).place(all);
             if (roomy.overflow <= 0) return roomy;

@@ -10,6 +10,7 @@ namespace lockstep::figures {
 struct SequenceLayout {
     static constexpr double headerHeight = 18;
     static constexpr double lineGap = 2;
+    static constexpr double answerWidth = 16;
     static constexpr double badgeWidth = 14;  // of a rejection
 
     struct Label {

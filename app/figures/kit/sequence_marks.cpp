@@ -9,6 +9,7 @@
 #include "figures/kit/node_graph.h"
 #include "figures/kit/packets.h"
 #include "figures/kit/sequence_layout.h"
+#include "figures/kit/sequence_votes.h"
 
 namespace lockstep::figures {
 namespace {
@@ -55,6 +56,7 @@ public:
         addPartition();
         for (const std::size_t lane : sequence_.rows) {
             addLine(lane);
+            addLaneTint(figure_, sequence_, layout_, lane);
             addHead(sequence_.lanes[lane], layout_.laneY[lane], names);
             if (sequence_.focus > 0 && !sequence_.isChain) addBands(lane);
         }
@@ -220,17 +222,13 @@ private:
 
     // How much a piece of an arrow is hidden by boxes and labels, or seems to touch other events.
     double clutterAlong(Point from, Point to, const SequenceMessage& message) const {
-        const double clearance = sequence_.eventRadius > 0 ? 12 : 5;
+        constexpr double clearance = 12;
         double cost = 0;
         for (const Node& node : layout_.nodes) {
             for (const SequenceLayout::Label& label : node.labels)
                 if (contains(grown(label.rect, -2), to - node.center)) cost += 1;
             if (!node.event || node.event->number == message.sentAt ||
                 node.event->number == message.endedAt)
-                continue;
-            // Replies converge on neighboring dots, so only circles count on the arrow's own lanes.
-            if (sequence_.eventRadius == 0 &&
-                (node.lane == message.from || node.lane == message.to))
                 continue;
             const double reach = node.size.width / 2 + clearance;
             if (node.isBox) {
@@ -286,11 +284,13 @@ private:
         const bool isUndecided = receiver && message.status == Status::inFlight &&
                                  message.packet > 0 && message.due <= message.sent;
         if (isUndecided) curve.to = layout_.undecidedEnd(arrow);
-        if (sequence_.still && receiver && message.from != message.to)
+        const bool hasEnded = message.status == Status::delivered || isUndecided;
+        if (hasEnded && message.from == message.to) return {curve.from, curve.to, {0, 16}};
+        // Only the circles of a clock diagram, which may be pinned in place, make an arrow bend.
+        if (sequence_.eventRadius == 0) return curve;
+        if (sequence_.still && (hasEnded || (receiver && message.from != message.to)))
             return clearestCurve(curve, message);
-        if (message.status != Status::delivered && !isUndecided) return curve;
-        if (message.from == message.to) return {curve.from, curve.to, {0, 16}};
-        if (sequence_.still) return clearestCurve(curve, message);
+        if (!hasEnded) return curve;
         // An arrow through an event would look like two messages.
         for (const double bulge : {0, -20, 20, -40, 40, -70, 70, -100, 100}) {
             const ArrowCurve bent{curve.from, curve.to, {bulge, 0}};
@@ -340,7 +340,7 @@ private:
         mark.add("way", curve.path(isLost ? 0 : 6), style);
         const Point direction = curve.direction();
         if (isLost) {
-            mark.add("cross", crossGlyph(end->isLoss ? end->center : curve.to, 10),
+            mark.add("cross", crossGlyph(end->isLoss ? end->center : curve.to, 12),
                      stroked(Ink::no, 2));
         } else if (!isFlying) {
             const double head = 5 + 2.5 * style.width;
@@ -401,8 +401,9 @@ private:
         if (event.isNew && sequence_.eventRadius == 0)
             mark.add("halo", Box{grown(rect, 2), node.isBox ? 7 : circle.radius + 2},
                      stroked(Ink::lit, 4));
+        if (event.answer != SequenceEvent::Answer::none) return addAnswerSymbol(mark, event);
         if (node.isLoss) {
-            mark.add("ring", circle, stroked(Ink::no, 1.2));
+            mark.add("place", circle, {});  // its message draws the cross
         } else if (node.isBox) {
             if (!event.state.front().isBlank())
                 mark.add("box", Box{rect, 5},
@@ -440,8 +441,8 @@ private:
         layout_.claimMerged(figure_, mark, label);
         if (!hasBadge) return;
         const Point badge = rect.corner() + Point{9, 7.5};
-        mark.add("badge", Circle{badge, 6}, filled(Ink::no));
-        mark.add("cross", crossGlyph(badge, 6), stroked(Ink::no.on(), 1.5));
+        mark.add("badge", Circle{badge, 5}, stroked(message->ink, 1.4));
+        mark.add("slash", slashGlyph(badge, 5), stroked(message->ink, 1.4));
     }
 
     const Sequence& sequence_;

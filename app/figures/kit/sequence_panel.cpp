@@ -8,6 +8,7 @@
 
 #include "figures/kit/hiding.h"
 #include "figures/kit/sequence_answers.h"
+#include "figures/kit/sequence_votes.h"
 
 namespace lockstep::figures {
 namespace {
@@ -38,6 +39,8 @@ void blankStates(Sequence& sequence) {
                 : !event.state.empty() ||
                       (requests.contains(event.number) && event.request.empty());
         if (event.kind == SequenceEvent::Kind::normal) isReplyNext[event.lane] = isReply;
+        event.answer = SequenceEvent::Answer::none;
+        event.tint = event.tintBefore = {};
         if (event.isGiven) continue;
         std::erase_if(event.labels, [](const auto& one) { return !one.text.spoilers.empty(); });
         event.state.assign(hasBox ? 1 : 0, blankText());
@@ -163,6 +166,7 @@ std::vector<LegendItem> sequenceLegend(const Sequence& sequence) {
     std::vector<LegendItem> legend;
     if (hasReply)
         legend = {arrowLegend("request", Dash::solid), arrowLegend("reply", Dash::dashed)};
+    addVoteLegend(legend, sequence);
     if (statuses.contains(SequenceMessage::Status::inFlight))
         legend.push_back(arrowLegend("in flight", Dash::dotted));
     if (statuses.contains(SequenceMessage::Status::lost))

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <map>
 
+#include "figures/kit/owner_ink.h"
 #include "figures/kit/packets.h"
 #include "kernel/network_events.h"
 #include "kernel/step_words.h"
@@ -73,6 +74,7 @@ public:
         locate(event, action, events, cause, sends ? &next->second : nullptr);
         if (event.kind == Kind::normal && event.lane < before.serverCount()) {
             event.wasDown = !before.up(serverAt(event.lane));
+            noteTint(event, before, after);
             if (event.wasDown == after.up(serverAt(event.lane))) {
                 event.state = {{event.wasDown ? "restarts" : "crashes"}};
                 event.ink = event.wasDown ? Ink::yes : Ink::down;
@@ -167,6 +169,18 @@ private:
         }
     }
 
+    void noteTint(SequenceEvent& event, const AnyWorld& before, const AnyWorld& after) {
+        if (!style_.tint) return;
+        const auto tintIn = [&](const AnyWorld& world) {
+            const ServerId server = serverAt(event.lane);
+            return world.up(server) ? style_.tint(world, server) : Ink();
+        };
+        event.tintBefore = tintIn(before);
+        event.tint = tintIn(after);
+        event.answerFact = style_.tintFact;
+        sequence_.tintLegend = style_.tintLegend;
+    }
+
     void noteDownLanes(const AnyWorld& world) {
         for (std::size_t i = 0; i < std::min(servers_, world.serverCount()); ++i)
             sequence_.lanes[i].isDown = !world.up(serverAt(i));
@@ -184,12 +198,12 @@ private:
     void addMessage(const MessageView& view, const AnyWorld& world, Step step,
                     const SequenceMessage* cause) {
         SequenceMessage message{{"message", view.id}, view.from.index, view.to.index, step};
-        message.ink = cause ? cause->ink : sequenceInk(message.from);
+        message.ink = cause ? cause->ink : ownerInk(message.from);
         // A client or service appears as a role at one end of a server's message to itself.
         if (view.from == view.to && view.fromRole.empty() != view.toRole.empty()) {
             const std::string party = view.fromRole + view.toRole;
             (view.toRole.empty() ? message.from : message.to) = laneOfParty(party);
-            if (!cause) message.ink = sequenceInk(static_cast<unsigned char>(party.back()));
+            if (!cause) message.ink = ownerInk(static_cast<unsigned char>(party.back()));
         }
         message.name = message.kind = view.kind;
         message.isHeartbeat = cause && cause->isHeartbeat;

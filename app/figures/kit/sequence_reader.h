@@ -17,6 +17,10 @@ struct SequenceStyle {
     bool isDetailed = true;
     // Like `event`, for a style that needs the step's events. The moment has no history.
     std::function<void(SequenceEvent&, const Moment&, const Action&)> step = {};
+    // Whoever has a server's vote or promise, for SequenceEvent::tint.
+    std::function<Ink(const AnyWorld&, ServerId)> tint = {};
+    std::string_view tintFact = {};
+    const char* tintLegend = "";
 };
 
 // The lanes are the servers, followed by any clients and services. Events have ids such as

@@ -77,6 +77,17 @@ void styleEvent(SequenceEvent& event, const AnyWorld& earlier, const AnyWorld& l
         event.state = {{"accepted"}, {revealing(acceptedFact, vote, "?"), event.ink}};
         return;
     }
+    const auto isRejection = [&](const FlyingPacket& reply) {
+        return reply.id >= before.cluster.nextMessage &&
+               std::holds_alternative<protocol::Nack>(reply.body);
+    };
+    const auto& packets = world.cluster.packets;
+    // The reply may have been lost as it was sent.
+    const bool isDenied =
+        std::any_of(packets.begin(), packets.end(), isRejection) ||
+        (!event.changesState && world.below(protocol::ballotOf(request), acceptor->promised));
+    if (isDenied || !accept)
+        event.answer = isDenied ? SequenceEvent::Answer::denied : SequenceEvent::Answer::granted;
     event.state = {
         event.changesState ? SequenceText{"promised"} : SequenceText{"keeps", Ink::muted},
         {revealing(promisedFact, ballotLabel(world, acceptor->promised), "?"),
@@ -156,7 +167,19 @@ void addBallotKey(Figure& figure, const protocol::World& world,
 
 }  // namespace
 
-SequenceStyle sequenceStyle() { return {styleMessage, styleEvent, styleLanes}; }
+SequenceStyle sequenceStyle() {
+    const auto promisee = [](const AnyWorld& any, ServerId server) {
+        const auto& world = any.as<protocol::World>();
+        const auto* acceptor = world.acceptorOn(server);
+        return acceptor && !acceptor->promised.none() ? inkOf(world, acceptor->promised) : Ink();
+    };
+    return {.message = styleMessage,
+            .event = styleEvent,
+            .lanes = styleLanes,
+            .tint = promisee,
+            .tintFact = promisedFact,
+            .tintLegend = "who has its promise"};
+}
 
 std::vector<Edits::BallotOwner> ballotOwners(const AnyWorld& any) {
     const auto& world = any.as<protocol::World>();

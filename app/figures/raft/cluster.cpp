@@ -49,19 +49,6 @@ Phrase summaryOf(const protocol::World& world, const protocol::Server& server) {
     return revealing(configFact, "not a member");
 }
 
-// A leader is stale once a later term has a leader, or too many voters have moved on.
-bool isStaleLeader(const protocol::World& world, const protocol::Server& server) {
-    if (lookOf(world, server.id) != Look::leader) return false;
-    const ServerSet voters = server.configuration.voters();
-    int loyal = 0;
-    for (const protocol::Server& other : world.servers) {
-        if (other.currentTerm > server.currentTerm && other.role == protocol::Role::leader)
-            return true;
-        if (voters.contains(other.id) && other.currentTerm <= server.currentTerm) ++loyal;
-    }
-    return !server.configuration.joint() && loyal < world.quorum(voters);
-}
-
 // Without the separator that joins it to other words.
 void addRemark(ServerGraph::Server& node, const std::string& words, std::string_view fact = {}) {
     constexpr std::string_view separator = " · ";
@@ -179,6 +166,18 @@ RoleLook roleLook(Look look) {
         case Look::down: break;
     }
     return {.name = "down", .ink = Ink::down, .dash = Dash::dashed, .isDown = true};
+}
+
+bool isStaleLeader(const protocol::World& world, const protocol::Server& server) {
+    if (lookOf(world, server.id) != Look::leader) return false;
+    const ServerSet voters = server.configuration.voters();
+    int loyal = 0;
+    for (const protocol::Server& other : world.servers) {
+        if (other.currentTerm > server.currentTerm && other.role == protocol::Role::leader)
+            return true;
+        if (voters.contains(other.id) && other.currentTerm <= server.currentTerm) ++loyal;
+    }
+    return !server.configuration.joint() && loyal < world.quorum(voters);
 }
 
 Look lookOf(const protocol::World& world, ServerId id) {

@@ -120,6 +120,8 @@ Phrase describe(const protocol::World& world);
 enum class Look { follower, learner, precandidate, candidate, leader, down };
 
 Look lookOf(const protocol::World& world, ServerId id);
+// A leader is stale once a later term has a leader, or too many voters have moved on.
+bool isStaleLeader(const protocol::World& world, const protocol::Server& server);
 RoleLook roleLook(Look look);
 
 }  // namespace lockstep::figures::raft

@@ -4,6 +4,7 @@
 
 #include <utility>
 
+#include "figures/kit/owner_ink.h"
 #include "figures/kit/sequence_story.h"
 #include "figures/raft/scene.h"
 #include "raft/events.h"
@@ -26,11 +27,10 @@ void styleStoryMessage(SequenceMessage& message, const MessageView& view, const 
         message.isRejection = !isYes;
     };
     const bool answersHeartbeat = std::exchange(message.isHeartbeat, false);
-    // Votes keep the color of their candidate, because rivals can have the same term.
-    if (!std::holds_alternative<protocol::RequestVote>(body) &&
-        !std::holds_alternative<protocol::VoteReply>(body))
-        message.ink =
-            TermInks(world).of(std::visit([](const auto& one) { return one.term; }, body));
+    // An election's messages have their candidate's color, and all others are neutral.
+    message.ink = std::holds_alternative<protocol::RequestVote>(body) ? ownerInk(view.from.index)
+                  : std::holds_alternative<protocol::VoteReply>(body) ? ownerInk(view.to.index)
+                                                                      : Ink::follower;
     if (const auto* request = std::get_if<protocol::RequestVote>(&body)) {
         message.name = request->preVote ? "PreVote" : "RequestVote";
     } else if (const auto* vote = std::get_if<protocol::VoteReply>(&body)) {
@@ -108,6 +108,8 @@ void styleStoryStep(SequenceEvent& event, const Moment& moment, const Action& ac
     const auto& kinds = protocol::events;
     addStoryState(event, step);
     for (const Event& one : step.events) {
+        if (one.kind == &kinds.voteGranted) event.answer = SequenceEvent::Answer::granted;
+        if (one.kind == &kinds.voteDenied) event.answer = SequenceEvent::Answer::denied;
         const bool isRead = one.kind == &kinds.readAsked || one.kind == &kinds.readRefused ||
                             one.kind == &kinds.readAnswered;
         const bool isWrite =
@@ -127,6 +129,13 @@ void styleStoryStep(SequenceEvent& event, const Moment& moment, const Action& ac
         event.response = storyText(
             "SERVER.read", value == Symbol::none ? "none" : setup.label(setup.symbols.text(value)));
     }
+}
+
+Ink voteHolder(const AnyWorld& any, ServerId id) {
+    const auto& world = any.as<protocol::World>();
+    const protocol::Server& server = world.server(id);
+    if (server.role == protocol::Role::leader && !isStaleLeader(world, server)) return Ink::leader;
+    return server.votedFor ? ownerInk(server.votedFor->index) : Ink();
 }
 
 void styleStoryLanes(Sequence& story, const AnyWorld& any) {
@@ -154,5 +163,8 @@ void styleStoryLanes(Sequence& story, const AnyWorld& any) {
 lockstep::figures::SequenceStyle lockstep::figures::raftStory() {
     return {.message = raft::styleStoryMessage,
             .lanes = raft::styleStoryLanes,
-            .step = raft::styleStoryStep};
+            .step = raft::styleStoryStep,
+            .tint = raft::voteHolder,
+            .tintFact = raft::votedFact,
+            .tintLegend = "who has its vote"};
 }

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The ring: arcs in their owners' colors, names on their points, and a dot at each key's hash.
 #include <algorithm>
-#include <bit>
 #include <cmath>
 
 #include "drawing/bounds.h"
 #include "figures/kit/brief_frame.h"
 #include "figures/kit/graph.h"
 #include "figures/ring/scene.h"
+#include "figures/ring/virtual_nodes.h"
 #include "ring/positions.h"
 
 namespace lockstep::figures::ring {
 namespace {
 
-constexpr double bandHalf = 6;
+constexpr double plainBandHalf = 6;
 constexpr double maxNameInDisc = 24;
 constexpr double lineHeight = 14;
 constexpr double ownerArrow = 17;
@@ -47,6 +47,7 @@ public:
           scene_(scene),
           summary_(*scene.summary),
           isFrame_(scene.view.isFrame),
+          hasTicks_(hasVirtualNodes(scene)),
           hasOwners_(area.width / 2 - sideWidth(scene, true) >= 48),
           ownerFact_(scene.hidesOwners() ? ownerFact : "") {
         const double above =
@@ -58,14 +59,20 @@ public:
         disc_ = std::clamp(radius / 11, 10.0, points > 8 ? 11.5 : 14);
         if (name <= maxNameInDisc) disc_ = std::max(disc_, name / 2 + 2.5);
         hasDiscs_ = name <= maxNameInDisc && points * disc_ < (points > 20 ? 1.5 : 2.7) * radius;
-        if (!hasDiscs_) disc_ = points > 16 ? std::min(bandHalf, 2 * radius / points) : 8;
-        if (!hasDiscs_ && points > 20 && !isFrame_) pin_ = bandHalf + 3;
+        if (!hasDiscs_) disc_ = points > 16 ? std::min(bandHalf_, 2 * radius / points) : 8;
+        if (!hasDiscs_ && points > 20 && !isFrame_) pin_ = bandHalf_ + 3;
+        if (!hasTicks_) return;
+        bandHalf_ = tickedBandHalf(radius);
+        disc_ = bandHalf_ + tickOverhang;
+        hasDiscs_ = false;
+        pin_ = 0;
     }
 
     void draw() {
         addArcs();
         addZero();
         addTicks();
+        if (hasTicks_) addVirtualNodes(figure_, scene_, *this, ownerFact_);
         addPoints();
         if (scene_.keys().size() > maxDots && !isFrame_) addHistogram(figure_, scene_, *this);
         addKeys();
@@ -73,7 +80,8 @@ public:
             addWalk(figure_, scene_, *this, pin_ + disc_ + 7);
         addMiddle();
         placeLabels();
-        if (scene_.isSetUp && showsPositions(scene_) && isNumbered(rule())) addPositionScale();
+        if (scene_.isSetUp && showsPositions(scene_) && isNumbered(rule()))
+            addPositionScale(figure_, rule().ringSize, *this, bandHalf_);
         if (scene_.view.controls) addGestures(figure_, scene_, *this);
     }
 
@@ -128,14 +136,14 @@ private:
         std::map<Symbol, Path> owned, swept, waiting;
         for (const Summary::Stretch& arc : summary_.arcs)
             if (!scene_.view.isBlank && isListed(arc.owner))
-                local.addBand(owned[arc.owner], arc.from, arc.to, -bandHalf, bandHalf);
+                local.addBand(owned[arc.owner], arc.from, arc.to, -bandHalf_, bandHalf_);
         const double sweep = scene_.progress(scene_.timing.sweep);
         for (const Summary::Stretch& arc : summary_.movedArcs) {
             const double front = std::lerp(arc.to, arc.from, sweep);
             if (sweep < 1)
-                local.addBand(waiting[arc.oldOwner], arc.from, front, -bandHalf, bandHalf);
+                local.addBand(waiting[arc.oldOwner], arc.from, front, -bandHalf_, bandHalf_);
             if (sweep > 0)
-                local.addBand(swept[arc.owner], front, arc.to, -bandHalf - 2, bandHalf + 2);
+                local.addBand(swept[arc.owner], front, arc.to, -bandHalf_ - 2, bandHalf_ + 2);
         }
         const double strength = summary_.arcs.size() > maxDots && swept.empty() ? 0.7 : 0.4;
         const auto pale = [&](Symbol server) {
@@ -144,7 +152,7 @@ private:
         };
         Mark& band = addMark(figure_, "ring", Role::decoration, Layer::links, center,
                              scene_.view.isBlank ? Phrase() : describe(scene_.world));
-        band.add("band", Circle{{}, radius}, stroked(tint(Ink::line, 0.6), 2 * bandHalf - 0.5));
+        band.add("band", Circle{{}, radius}, stroked(tint(Ink::line, 0.6), 2 * bandHalf_ - 0.5));
         addPaths(band, "arc/", owned, pale);
         addPaths(band, "old/", waiting, pale);
         if (swept.empty()) return;
@@ -159,7 +167,8 @@ private:
     void addZero() {
         if (!protocol::usesRing(scene_.placement().plan.scheme)) return;
         addMark(figure_, {"zero", "tick"}, Role::decoration, Layer::links)
-            .add("line", segment(at(0, -bandHalf), at(0, bandHalf + 4)), stroked(Ink::muted, 1.2));
+            .add("line", segment(at(0, -bandHalf_), at(0, bandHalf_ + 4)),
+                 stroked(Ink::muted, 1.2));
         if (isFrame_) return addPosition(0);
         addMuted(addLabel("zero", Role::decoration, {{9, 10}, 0, disc_ + 10}), "label", "0", {});
     }
@@ -169,10 +178,10 @@ private:
         const protocol::Placement& placement = scene_.placement();
         const std::size_t count = placement.ring.size() + placement.table.size();
         Path ticks;
-        for (std::size_t i = 0; count <= maxDots && i < count; ++i) {
+        for (std::size_t i = 0; !hasTicks_ && count <= maxDots && i < count; ++i) {
             const double middle = degreesOfEntry(placement, i);
             const double end = middle + (placement.table.empty() ? 0 : 180 / double(count));
-            ticks.moveTo(at(end, -bandHalf)).lineTo(at(end, bandHalf));
+            ticks.moveTo(at(end, -bandHalf_)).lineTo(at(end, bandHalf_));
             if (placement.table.empty() || count > maxNamedPoints || !hasDiscs_) continue;
             const std::string name = scene_.label(placement.table[i]);
             addLabel({"entry", i}, Role::decoration,
@@ -198,9 +207,8 @@ private:
     }
 
     // How far something must move away from the ring to clear the points and keys already there.
-    double clearance(double degrees, double size, double side) const {
+    double clearance(double degrees, double size, double side, double out = 0) const {
         constexpr double step = 1.5;
-        double out = 0;
         const auto touches = [&](const Disc& disc) {
             return distance(disc.center, at(degrees, side * out)) < disc.radius + size;
         };
@@ -212,6 +220,10 @@ private:
     void addPoints() {
         for (const Summary::Point& point : withFormerPoints(scene_)) {
             const double degrees = degreesOf(point.point.position);
+            if (hasTicks_) {
+                if (point.to) addPointLabel(point, degrees);
+                continue;
+            }
             double out =
                 hasDiscs_ || summary_.points.size() <= 16 ? clearance(degrees, disc_ - 2, 1) : pin_;
             if (out > pin_ + 2 * disc_ + 2 ||
@@ -272,9 +284,11 @@ private:
     void addPointLabel(const Summary::Point& point, double degrees) {
         addPosition(point.point.position);
         const bool hasPosition = showsPositions(scene_) && !isFrame_;
+        // Ticks have names only where students are asked to work out the owners.
         const bool hasName = double(summary_.points.size()) <=
                                  std::clamp(radius / 4, 16.0, double{maxNamedPoints}) &&
-                             (!hasDiscs_ || (scene_.isSetUp && hasPosition));
+                             (!hasDiscs_ || (scene_.isSetUp && hasPosition)) &&
+                             (!hasTicks_ || scene_.hidesOwners() || showsPositions(scene_));
         if (!hasName && !hasPosition) return;
         const std::string name = elided(scene_.label(point.server), 131, size::small, Weight::bold);
         // Lessons give whole percentages. Only the editor needs the decimals.
@@ -295,25 +309,6 @@ private:
             mark.label("name", name, {0, -second / 2}, size::small, Weight::bold,
                        scene_.ink(point.server));
         if (hasPosition) addMuted(mark, "position", position, {0, second / 2});
-    }
-
-    // Round positions to aim at: powers of two on a ring of such a size, or else 1, 5, 10, 50.
-    void addPositionScale() {
-        constexpr std::uint32_t maxTicks = 16;
-        const std::uint32_t ringSize = rule().ringSize;
-        std::uint32_t step = 1;
-        for (int i = 0; step * maxTicks < ringSize; ++i)
-            step *= std::has_single_bit(ringSize) || i % 2 == 1 ? 2U : 5U;
-        Mark& mark = addMark(figure_, "position-scale", Role::decoration, Layer::links);
-        for (std::uint32_t position = step; position < ringSize; position += step) {
-            const std::string number = std::to_string(position);
-            const double degrees = 360.0 * position / ringSize;
-            mark.add("tick" + number, segment(at(degrees, bandHalf), at(degrees, bandHalf + 4)),
-                     stroked(Ink::muted, 1));
-            const Size box{textWidth(number, size::small) + 4, lineHeight};
-            if (const auto spot = reserve(box, {beside(at(degrees), bandHalf + 6, degrees, box)}))
-                addMuted(mark, "number" + number, number, *spot);
-        }
     }
 
     void addKeys() {
@@ -350,8 +345,9 @@ private:
                                                          : 3.2;
         // Many keys stand in rows inside the band.
         const auto column = static_cast<int>(degrees / degreesFor(2.4 * size));
-        const double out = isOnBand ? clearance(degrees, size - 1, -1)
-                                    : -disc_ - size - 1 - 2 * size * std::min(3, rows_[column]++);
+        const double out =
+            isOnBand ? clearance(degrees, size - 1, -1, hasTicks_ ? bandHalf_ + size + 2 : 0)
+                     : -disc_ - size - 1 - 2 * size * std::min(3, rows_[column]++);
         if (isOnBand) clear.discs.push_back({at(degrees, out), size});
         const bool isLit = isWanted || (move && isSwept(degrees));
         const bool hasLanded = !move || scene_.progress(scene_.timing.flight(move->order)) == 1;
@@ -439,8 +435,10 @@ private:
     const Scene& scene_;
     const Summary& summary_;
     bool isFrame_;
+    bool hasTicks_;   // for its points, instead of discs
     bool hasOwners_;  // on the same line as the names of the keys
     std::string_view ownerFact_;
+    double bandHalf_ = plainBandHalf;
     double disc_ = 0;        // the radius of a point
     double pin_ = 0;         // crowded points stand this far out, and leave the band to the keys
     bool hasDiscs_ = false;  // with the names inside them
@@ -465,16 +463,7 @@ Panel circlePanel(const Scene& scene) {
                          sizeFor(80, true)}
              : Placement{Dock::center, sizeFor(scene.view.isLane ? 72 : 80, false), {410, 400}}},
         [scene](Figure& figure, const Rect& area) { CirclePainter(figure, scene, area).draw(); }};
-    const auto addItem = [&](const char* text, const Shape& shape, const Style& style) {
-        panel.frame.legend.push_back({text, [=](Mark& mark) { mark.add("icon", shape, style); }});
-    };
-    if (!scene.summary->moves.empty())
-        addItem("changed owner", Box{{-8, -5, 16, 10}, 3}, outlined(Ink::lit, Ink::text, 1));
-    if (!scene.summary->points.empty()) addItem("server", Circle{{}, 7}, filled(Ink::muted));
-    if (scene.keys().size() <= maxDots) addItem("key", Circle{{}, 3.5}, filled(Ink::muted));
-    if (scene.holders().size() > 1)
-        panel.frame.legend.push_back(
-            {"replica number", [](Mark& mark) { addBadge(mark, "badge", {}, 1, Ink::muted); }});
+    panel.frame.legend = circleLegend(scene);
     return panel;
 }
 

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What is drawn over the ring and the bins: a lookup's walk, the histogram, flows and picks.
 #include <algorithm>
+#include <bit>
 #include <cmath>
 
 #include "figures/kit/claims.h"
 #include "figures/kit/graph.h"
 #include "figures/ring/scene.h"
+#include "figures/ring/virtual_nodes.h"
 
 namespace lockstep::figures::ring {
 namespace {
@@ -201,6 +203,44 @@ void addPick(Figure& figure, const Scene& scene, const BinRow& row) {
             mark.add("pointer", arrowHead(above, {0, 1}, 11, 14), filled(Ink::text));
         }
     }
+}
+
+// Round positions to aim at: powers of two on a ring of such a size, or else 1, 5, 10, 50.
+void addPositionScale(Figure& figure, std::uint32_t ringSize, RingFace& face, double out) {
+    constexpr std::uint32_t maxTicks = 16;
+    std::uint32_t step = 1;
+    for (int i = 0; step * maxTicks < ringSize; ++i)
+        step *= std::has_single_bit(ringSize) || i % 2 == 1 ? 2U : 5U;
+    Mark& mark = addMark(figure, "position-scale", Role::decoration, Layer::links);
+    for (std::uint32_t position = step; position < ringSize; position += step) {
+        const std::string number = std::to_string(position);
+        const double degrees = 360.0 * position / ringSize;
+        mark.add("tick" + number, segment(face.at(degrees, out), face.at(degrees, out + 4)),
+                 stroked(Ink::muted, 1));
+        const Size box{textWidth(number, size::small) + 4, 14};
+        if (const auto spot =
+                face.reserve(box, {RingFace::beside(face.at(degrees), out + 6, degrees, box)}))
+            addMuted(mark, "number" + number, number, *spot);
+    }
+}
+
+std::vector<LegendItem> circleLegend(const Scene& scene) {
+    std::vector<LegendItem> legend;
+    const auto addItem = [&](const char* text, const Shape& shape, const Style& style) {
+        legend.push_back({text, [=](Mark& mark) { mark.add("icon", shape, style); }});
+    };
+    if (!scene.summary->moves.empty())
+        addItem("changed owner", Box{{-8, -5, 16, 10}, 3}, outlined(Ink::lit, Ink::text, 1));
+    if (!scene.summary->points.empty()) {
+        hasVirtualNodes(scene)
+            ? addItem("virtual node", segment({0, -6}, {0, 6}), stroked(Ink::muted, 2))
+            : addItem("server", Circle{{}, 7}, filled(Ink::muted));
+    }
+    if (scene.keys().size() <= maxDots) addItem("key", Circle{{}, 3.5}, filled(Ink::muted));
+    if (scene.holders().size() > 1)
+        legend.push_back(
+            {"replica number", [](Mark& mark) { addBadge(mark, "badge", {}, 1, Ink::muted); }});
+    return legend;
 }
 
 }  // namespace lockstep::figures::ring

@@ -213,6 +213,8 @@ void drawChips(Figure& figure, TokenFlow& flow, const Scene& scene, const Chips&
 
 void addWalk(Figure& figure, const Scene& scene, const RingFace& face, double out);
 void addHandovers(Figure& figure, const Scene& scene, const RingFace& face, double out);
+void addPositionScale(Figure& figure, std::uint32_t ringSize, RingFace& face, double out);
+std::vector<LegendItem> circleLegend(const Scene& scene);
 void addHistogram(Figure& figure, const Scene& scene, const RingFace& face);
 struct BinRow {
     std::function<double(std::size_t)> xOf;

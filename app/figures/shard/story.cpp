@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Sharding as a space-time diagram.
+#include "figures/kit/owner_ink.h"
 #include "figures/kit/sequence_story.h"
 #include "figures/shard/scene.h"
 #include "shard/events.h"
@@ -38,7 +39,7 @@ void styleStoryMessage(SequenceMessage& message, const MessageView& view, const 
         message.name = name;
         message.ink = ink;
     };
-    if (std::holds_alternative<core::Prepare>(body)) setPhase("prepare", sequenceInk(0));
+    if (std::holds_alternative<core::Prepare>(body)) setPhase("prepare", ownerInk(0));
     if (std::holds_alternative<core::Commit>(body))
         setPhase(storyText("transaction", "commit"), Ink::leader);
     if (std::holds_alternative<core::Abort>(body))

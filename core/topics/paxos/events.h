@@ -28,10 +28,11 @@ struct EventKinds {
     EventKind promiseIgnored{"paxos.promise_ignored",
                              {subject("proposer"), "acceptor", "ballot"},
                              Weight::small};
-    EventKind valueAdopted{"paxos.value_adopted",
-                           {subject("proposer"), "value", "ballot", "own"},
-                           Weight::milestone,
-                           Glyph::pencil};
+    EventKind valueAdopted{
+        "paxos.value_adopted",
+        {subject("proposer"), "value", "ballot", internal("own")},
+        Weight::milestone,
+        Glyph::pencil};
     EventKind valueFree{"paxos.value_free", {subject("proposer"), "value"}};
     EventKind promisesIgnored{"paxos.promises_ignored",
                               {subject("proposer"), "value", "other"}};
