@@ -135,7 +135,7 @@ TEST(ConsensusFrames, EveryPanelIsLegibleAtItsMinimumSize) {
 
 TEST(ConsensusFrames, TermsThatAppearTogetherHaveDifferentColors) {
     const Document document = play("topic raft\nservers 2\ngiven S1 log=1,2,7,13,14,25,37,49\n");
-    for (const char* panel : {"logs", "terms"}) {
+    for (const char* panel : {"logs:still", "terms"}) {
         const Figure figure =
             buildFigure(topicOf(document), document.run->moment(), {.panels = {panel}});
         std::set<std::string> colors;
@@ -147,17 +147,18 @@ TEST(ConsensusFrames, TermsThatAppearTogetherHaveDifferentColors) {
     }
 }
 
-TEST(ConsensusFrames, AnEntryIsDashedUntilItsOwnServerKnowsOfTheCommitInEveryRendering) {
+TEST(ConsensusFrames, AnEntryLooksPendingUntilItsOwnServerKnowsOfTheCommitInEveryRendering) {
     const std::string script = "topic raft\ntimeout S1\nsettle\nrequest S1 x=1\nsettle\n";
     const Document document = play(script);
     const auto live = [&](const char* panel) {
         return buildFigure(topicOf(document), document.run->moment(), {.panels = {panel}});
     };
-    for (const Figure& figure :
-         {frame(script, "logs"), live("logs"), live("logs:still"), live("terms")}) {
+    for (const Figure& figure : {frame(script, "logs"), live("logs:still"), live("terms")}) {
         EXPECT_EQ(styleOf(figure, "cell/S1/1").dash, drawing::Dash::solid);
         EXPECT_EQ(styleOf(figure, "cell/S2/1").dash, drawing::Dash::dashed);
     }
+    EXPECT_EQ(styleOf(live("logs"), "cell/S1/1").fill.ink, drawing::Ink::leader);
+    EXPECT_EQ(styleOf(live("logs"), "cell/S2/1").fill.ink, drawing::Ink::panel);
     EXPECT_TRUE(live("terms") == live("logs:still"));
     EXPECT_TRUE(live("roles") == live("cluster:still"));
     EXPECT_FALSE(live("roles") == live("cluster"));

@@ -92,7 +92,7 @@ TEST_F(CliFigures, ABuildHasAPictureForEachClick) {
 
 TEST_F(CliFigures, BadOptionsWriteNothing) {
     const std::pair<std::vector<std::string>, const char*> cases[] = {
-        {{"--panels", "log"}, "available panels: cluster logs"},
+        {{"--panels", "log"}, "available panels: cluster indexes logs"},
         {{"--build"}, "a build has several images"},
         {{"--frames", "1,,2"}, "such as 3,9,15"},
         {{"--frames", "1,99"}, "no step 99"},

@@ -37,25 +37,30 @@ const drawing::Mark* nearestNode(const Figure& figure, drawing::Point point) {
     return nearest;
 }
 
-// Paxos fills a cell of each member, in the quorum's color.
-ServerSet filledServers(const Figure& figure, const drawing::Mark& title, const Setup& setup) {
+// Paxos names the members, and fills the cells of those that still show what they were counted for.
+ServerSet namedServers(const Figure& figure, const drawing::Mark& title, const Setup& setup) {
     ServerSet members;
     for (const drawing::Mark& row : figure.marks) {
+        if (row.id.kind() != "registers") continue;
+        const std::string name = ' ' + std::string(row.id.name());
+        const std::string& list = title.description.text;
+        const bool isNamed =
+            list.find(name + ',') != std::string::npos || list.ends_with(name + '.');
         const auto isFilled = [&](const drawing::Part& part) {
             return part.key.ends_with("-fill") && part.style.fill == title.parts.front().style.fill;
         };
-        if (std::any_of(row.parts.begin(), row.parts.end(), isFilled))
-            members.insert(setup.find(row.of.name()).value_or(ServerId()));
+        EXPECT_TRUE(isNamed || std::none_of(row.parts.begin(), row.parts.end(), isFilled)) << name;
+        if (isNamed) members.insert(setup.find(row.of.name()).value_or(ServerId()));
     }
     return members;
 }
 
-// The servers that each quorum's links end at, or that have its badge or its fill.
+// The servers that each quorum's links end at, that have its badge, or that it names.
 std::vector<ServerSet> markedServers(const Figure& figure, const Setup& setup) {
     std::vector<ServerSet> sets;
     for (const drawing::Mark& mark : figure.marks) {
         if (mark.id.kind() == "chosen" || mark.id.kind() == "promises")
-            sets.push_back(filledServers(figure, mark, setup));
+            sets.push_back(namedServers(figure, mark, setup));
         if (!mark.id.key().ends_with("/outline") || mark.parts.empty()) continue;
         ServerSet& members = sets.emplace_back();
         for (const drawing::Part& part : mark.parts) {
@@ -63,17 +68,6 @@ std::vector<ServerSet> markedServers(const Figure& figure, const Setup& setup) {
             if (const auto server = setup.find(nearestNode(figure, start)->id.name()))
                 members.insert(*server);
         }
-        // A node that counts itself has a dot in its tally, but no link.
-        const drawing::Mark* tally = findMark(
-            figure,
-            drawing::ItemId(mark.id.kind() == "votes" ? "votes" : "quorum", mark.id.name()).key());
-        const auto isDot = [](const drawing::Part& part) {
-            return part.key.find("dot") != std::string::npos;
-        };
-        const bool countsItself = mark.id.kind() == "votes" ||
-                                  (tally && std::count_if(tally->parts.begin(), tally->parts.end(),
-                                                          isDot) > members.size());
-        if (countsItself) members.insert(setup.find(mark.id.name()).value_or(ServerId()));
     }
     return sets;
 }

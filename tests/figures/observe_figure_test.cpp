@@ -58,7 +58,7 @@ TEST(ObserveFigure, AFailedResponseIsDrawnAsAnError) {
             const auto figure = buildFigure(*catalog.find("observe"), lab.timeline().moment(), {});
             for (const drawing::Mark& mark : figure.marks) {
                 for (const drawing::Part& part : mark.parts)
-                    sawError |= mark.id.kind() == "packet" && part.style.fill == drawing::Ink::no;
+                    sawError |= mark.id.kind() == "packet" && part.style.stroke == drawing::Ink::no;
             }
         }
         EXPECT_EQ(sawError, fails);

@@ -42,17 +42,18 @@ TEST(RaftFigure, SaysEachRoleByShapeInkAndWord) {
     run.play({"until raft.leader_elected", "crash S1", "timeout S3"});
     const Figure figure = run.figure(window);
     const Mark& leader = mark(figure, "server/S2");
-    EXPECT_EQ(words(leader, "role"), "leader");
+    EXPECT_EQ(words(mark(figure, "status/S2"), "role"), "leader");
     EXPECT_NE(part(leader, "star"), nullptr);
     EXPECT_EQ(part(leader, "body")->style.fill, drawing::Ink::leader);
     const Mark& candidate = mark(figure, "server/S3");
-    EXPECT_EQ(words(candidate, "role"), "candidate");
+    EXPECT_EQ(words(mark(figure, "status/S3"), "role"), "candidate");
     EXPECT_TRUE(std::holds_alternative<drawing::Path>(part(candidate, "body")->shape));
     const Mark& down = mark(figure, "server/S1");
-    EXPECT_EQ(words(down, "role"), "down");
+    EXPECT_EQ(words(mark(figure, "status/S1"), "role"), "down");
     EXPECT_EQ(part(down, "body")->style.dash, drawing::Dash::dashed);
     EXPECT_EQ(part(down, "timer"), nullptr);
-    EXPECT_EQ(words(mark(figure, "server/S4"), "role"), "follower");
+    EXPECT_EQ(words(mark(figure, "status/S4"), "role"), "voted for S2");
+    EXPECT_EQ(words(mark(testing::RaftRun(3).figure(window), "status/S1"), "role"), "follower");
     EXPECT_EQ(words(candidate, "term"), "term 2");
 }
 
@@ -64,8 +65,8 @@ TEST(RaftFigure, AnEntryIsReadableAsItLeavesAnyLeader) {
             run.play({"timeout " + leader, "settle", "request " + leader + " x=7"});
             int readable = 0;
             for (const Mark& one : run.figure({980, 560}).marks)
-                if (one.flight && words(one, "value") == "x=7") ++readable;
-            EXPECT_EQ(readable, servers - 1) << leader << " of " << servers;
+                if (one.flight && words(one, "words") == "Append x=7") ++readable;
+            EXPECT_EQ(readable, 1) << leader << " of " << servers;
         }
     }
 }
@@ -78,37 +79,66 @@ TEST(RaftFigure, AJointTallyLabelsBothConfigurations) {
     EXPECT_THAT(words(picture.mark("votes/S1"), "second-count"), ::testing::EndsWith("1 of 4 new"));
 }
 
-TEST(RaftFigure, ATallyFillsInTheOrderOfTheVotesAndOutlastsTheElection) {
+TEST(RaftFigure, EachRivalHasItsOwnInkForItsTallyItsLinksAndItsVoters) {
     testing::RaftRun run(5);
     run.play({"timeout S3", "timeout S4"});
     const Figure first = run.figure(window);
-    EXPECT_EQ(words(mark(first, "votes/S3"), "count"), "S3: 1 of 5 votes");
-    EXPECT_EQ(words(mark(first, "votes/S4"), "count"), "S4: 1 of 5 votes");
+    EXPECT_EQ(words(mark(first, "votes/S3"), "count"), "1 of 5 votes");
+    const drawing::Paint ink = part(mark(first, "server/S3"), "body")->style.stroke;
+    EXPECT_NE(ink, part(mark(first, "server/S4"), "body")->style.stroke);
     run.play({"deliver request-vote S3->S5"});
-    EXPECT_EQ(words(mark(run.figure(window), "server/S5"), "badge-text"), "voted S3");
+    EXPECT_EQ(words(mark(run.figure(window), "status/S5"), "role"), "voted for S3");
     run.play({"deliver vote S5->S3", "deliver request-vote S4->S5", "deliver vote S5->S4"});
     const Figure second = run.figure(window);
-    EXPECT_EQ(words(mark(second, "votes/S3"), "count"), "S3: 2 of 5 votes");
-    EXPECT_NE(part(mark(second, "votes/S4"), "S5-no"), nullptr);
+    EXPECT_EQ(words(mark(second, "votes/S3"), "count"), "2 of 5 votes");
+    EXPECT_EQ(part(mark(second, "votes/S3"), "dot1")->style.fill, ink);
+    EXPECT_EQ(part(mark(second, "votes/S3/outline"), "S5")->style.stroke, ink);
+    EXPECT_EQ(part(mark(second, "server/S5"), "tint")->style.stroke, ink);
+    EXPECT_NE(part(mark(second, "votes/S4"), "denied4"), nullptr);
     run.play({"deliver request-vote S3->S1", "deliver vote S1->S3"});
-    EXPECT_FALSE(mark(run.figure(window), "votes/S3/S1").flight) << "the text counts it already";
     run.play({"deliver request-vote S3->S2", "deliver vote S2->S3"});
     const Figure third = run.figure(window);
-    EXPECT_EQ(words(mark(third, "votes/S3"), "count"), "3 of 5 votes: elected");
-    EXPECT_LT(mark(third, "votes/S3/S5").place.x, mark(third, "votes/S3/S1").place.x);
-    EXPECT_EQ(drawing::findMark(third, "votes/S3/S2"), nullptr) << "a late vote fills no slot";
+    EXPECT_EQ(words(mark(third, "votes/S3"), "count"), "3 of 5: elected");
+    EXPECT_EQ(part(mark(third, "votes/S3"), "dot3"), nullptr) << "a late vote fills no slot";
 }
 
-TEST(RaftFigure, AConflictingEntryIsThrownOutAsTheLeadersArrives) {
+TEST(RaftFigure, AStaleLeaderLooksPowerlessUnlessAQuestionIsOpen) {
+    const testing::ScriptedPicture picture(
+        "topic raft\ntimeout S1\nsettle\npartition S1 S2 | S3 S4 S5\ntimeout S3\nsettle");
+    EXPECT_EQ(words(picture.mark("status/S1"), "role"), "stale leader");
+    EXPECT_EQ(part(picture.mark("server/S1"), "body")->style.fill, drawing::Ink::panel);
+    EXPECT_EQ(part(picture.mark("server/S1"), "solid-body"), nullptr);
+    EXPECT_EQ(part(picture.mark("server/S3"), "body")->style.fill, drawing::Ink::leader);
+    EXPECT_EQ(words(mark(picture.hushed, "status/S1"), "role"), "leader");
+    EXPECT_EQ(part(mark(picture.hushed, "server/S1"), "solid-body")->style.fill,
+              drawing::Ink::leader);
+}
+
+TEST(RaftFigure, ALinkIsDrawnOnlyWhileItIsUsedCutOrPointedAt) {
+    const char* const script = "topic raft\ntimeout S1\ncut S2-S3";
+    const auto isDrawn = [](const testing::ScriptedPicture& picture, const char* link) {
+        return picture.mark(link).parts.front().style.opacity > 0;
+    };
+    const testing::ScriptedPicture plain(script);
+    EXPECT_TRUE(isDrawn(plain, "link/S1-S4"));
+    EXPECT_TRUE(isDrawn(plain, "link/S2-S3"));
+    EXPECT_FALSE(isDrawn(plain, "link/S4-S5"));
+    EXPECT_TRUE(isDrawn(testing::ScriptedPicture(script, {.state = {.hovered = {"server", "S5"}}}),
+                        "link/S4-S5"));
+    EXPECT_TRUE(
+        isDrawn(testing::ScriptedPicture(script, {.highlights = {"link/S4-S5"}}), "link/S4-S5"));
+}
+
+TEST(RaftFigure, ADeletedEntryStaysInItsRowAfterTheOneThatReplacesIt) {
     testing::RaftRun run(3, 7,
                          {testing::given("S1", "3", "1,3"), testing::given("S2", "3", "1,2")});
     run.play({"timeout S1", "until raft.entries_deleted"});
     const Figure figure = run.figure(window);
     EXPECT_EQ(words(mark(figure, "cell/S2/2"), "text"), "3");
-    EXPECT_TRUE(mark(figure, "cell/S2/2").flight);
+    EXPECT_FALSE(mark(figure, "cell/S2/2").flight);
     EXPECT_EQ(words(mark(figure, "discarded/S2/2"), "text"), "2");
-    EXPECT_EQ(mark(figure, "discarded/S2/2").place.x, mark(figure, "cell/S2/2").place.x);
-    EXPECT_GT(mark(figure, "discarded/S2/2").place.y, mark(figure, "cell/S3/2").place.y);
+    EXPECT_GT(mark(figure, "discarded/S2/2").place.x, mark(figure, "cell/S2/2").place.x);
+    EXPECT_EQ(mark(figure, "discarded/S2/2").place.y, mark(figure, "cell/S2/2").place.y);
     EXPECT_EQ(run.timeline().marks().back().step, run.timeline().step());
 }
 
@@ -133,7 +163,7 @@ TEST(RaftFigure, MessagesFlyWhereTheyGoAndSayWhatTheyCarry) {
         EXPECT_LT(shown.flight->sent, shown.flight->due);
         EXPECT_NE(shown.description.text.find("AppendEntries"), std::string::npos);
         if (const Mark* label = drawing::findMark(figure, shown.id.key() + "/label"))
-            labels += words(*label, "words") == "Append #1" ? 1 : 0;
+            labels += words(*label, "words") == "Append x=7" ? 1 : 0;
     }
     EXPECT_EQ(labels, 1) << "a broadcast has one label";
 }
@@ -195,11 +225,12 @@ TEST(RaftFigure, ShowsWhatIsCommittedAndWhatALeaderKnows) {
     run.play({"timeout S2", "settle"});
     run.play({"request S2 x=7"});
     const std::string cell = "cell/S2/1";
-    EXPECT_EQ(part(mark(run.figure(window), cell), "cell")->style.dash, drawing::Dash::dashed);
+    EXPECT_EQ(part(mark(run.figure(window), cell), "cell")->style.fill.ink, drawing::Ink::panel);
     EXPECT_TRUE(mark(run.figure(window), cell).lit);
     run.play({"settle"});
     const Figure figure = run.figure(window);
-    EXPECT_EQ(part(mark(figure, cell), "cell")->style.dash, drawing::Dash::solid);
+    EXPECT_EQ(part(mark(figure, cell), "cell")->style.fill.ink, drawing::Ink::leader);
+    EXPECT_EQ(words(mark(figure, "log/groups"), "title1"), "term 1");
     EXPECT_NE(part(mark(figure, "log/commit"), "line"), nullptr);
     int progress = 0;
     for (const Mark& shown : figure.marks)
@@ -234,7 +265,7 @@ TEST(RaftFigure, AConfigurationIsSaidByItsServers) {
     testing::RaftRun run(5);
     run.play({"timeout S1", "settle", "remove S4", "settle"});
     const std::string cell = "cell/S1/2";
-    EXPECT_EQ(words(mark(run.figure(window), cell), "detail"), "S1–S3,S5");
+    EXPECT_EQ(words(mark(run.figure(window), cell), "text"), "S1–S3,S5");
     EXPECT_EQ(mark(run.figure(window), cell).description.text,
               "Entry 2 on S1: config S1–S3,S5 from term 1, committed.");
 }
@@ -270,9 +301,9 @@ TEST(RaftFigure, Figure7IsWholeInASmallWindow) {
 TEST(RaftFigure, ALeaderSaysWhatItWasAskedFor) {
     testing::RaftRun run(3);
     run.play({"timeout S1", "settle", "request S1 x=1", "settle", "read S1 x"});
-    EXPECT_EQ(words(mark(run.figure(window), "server/S1"), "term"), "term 1 · reading x");
+    EXPECT_EQ(words(mark(run.figure(window), "status/S1"), "remark1"), "reading x");
     run.play({"settle"});
-    EXPECT_EQ(words(mark(run.figure(window), "server/S1"), "term"), "term 1");
+    EXPECT_EQ(words(mark(run.figure(window), "status/S1"), "remark1"), "");
 }
 
 TEST(RaftFigure, WhatIsAppliedStandsBesideTheLog) {
@@ -287,11 +318,13 @@ TEST(RaftFigure, WhatIsAppliedStandsBesideTheLog) {
     EXPECT_EQ(drawing::findMark(run.figure(window), "log/applied/S2"), nullptr);
 }
 
-TEST(RaftFigure, ATallyWithoutRoomBecomesTheCandidatesBadge) {
+TEST(RaftFigure, ATallyStaysBesideItsOwnerInASmallFigure) {
     testing::RaftRun run(9);
     run.play({"timeout S4"});
-    EXPECT_EQ(words(mark(run.figure({430, 370}), "server/S4"), "badge-text"), "1 of 9");
-    EXPECT_EQ(words(mark(run.figure({900, 520}), "votes/S4"), "count"), "S4: 1 of 9 votes");
+    const Figure small = run.figure({430, 370});
+    EXPECT_THAT(words(mark(small, "votes/S4"), "count"), ::testing::StartsWith("1 of 9"));
+    EXPECT_LT(distanceTo(mark(small, "votes/S4"), mark(small, "server/S4").place), 50);
+    EXPECT_EQ(words(mark(run.figure({900, 520}), "votes/S4"), "count"), "1 of 9 votes");
 }
 
 TEST(RaftFigure, WordsAreNeverTooSmallToRead) {
@@ -306,22 +339,22 @@ TEST(RaftFigure, WordsAreNeverTooSmallToRead) {
     }
 }
 
-TEST(RaftFigure, AStoryNameGoesInTheCircleOrBelowIt) {
+TEST(RaftFigure, AStoryNameGoesInTheCircleOrBesideIt) {
     const testing::ScriptedPicture picture(
         "topic raft\nservers 3\nlabel S1 Ann\nlabel S2 \"The second box office\"");
     EXPECT_EQ(words(picture.mark("server/S1"), "name"), "Ann");
     EXPECT_EQ(words(picture.mark("server/S2"), "name"), "S2");
-    EXPECT_EQ(words(picture.mark("server/S2"), "term"), "The second box office · term 0");
+    EXPECT_EQ(words(picture.mark("status/S2"), "remark0"), "The second box office");
 }
 
 TEST(RaftFigure, StateStaysVisibleUnlessAQuestionHidesItByName) {
     const char* const script = "topic raft\nservers 3\ntimeout S1\nsettle\nrequest S1 x=7";
     const testing::ScriptedPicture plain(script);
     EXPECT_EQ(words(mark(plain.hushed, "server/S1"), "term"), "term 1");
-    EXPECT_EQ(words(mark(plain.hushed, "cell/S1/1"), "detail"), "x=7");
+    EXPECT_EQ(words(mark(plain.hushed, "cell/S1/1"), "text"), "x=7");
     const testing::ScriptedPicture hiding(script, {.hiddenFacts = {"SERVER.term", "SERVER.log"}});
     EXPECT_EQ(words(hiding.mark("server/S1"), "term"), "term ?");
-    EXPECT_EQ(words(hiding.mark("cell/S1/1"), "detail"), "");
+    EXPECT_EQ(words(hiding.mark("cell/S1/1"), "text"), "");
     EXPECT_EQ(words(hiding.mark("cell/S1/1"), "hidden0"), "?");
     EXPECT_EQ(words(hiding.mark("cell/S2/1"), "hidden0"), "?") << "an empty cell looks the same";
 }

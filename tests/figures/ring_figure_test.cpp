@@ -321,7 +321,7 @@ TEST(RingFigure, HiddenOwnersLeaveGrayKeysAndNamedPoints) {
     EXPECT_EQ(countOf(figure, "stored/"), 0U);
     std::vector<std::string> names;
     for (const Mark& mark : figure.marks)
-        if (mark.id.kind() == "point") names.push_back(labelsOf(mark).at(0));
+        if (mark.id.kind() == "point-name") names.push_back(labelsOf(mark).at(0));
     std::sort(names.begin(), names.end());
     EXPECT_EQ(names, (std::vector<std::string>{"S1", "S1", "S2", "S2", "S3", "S3"}));
 }

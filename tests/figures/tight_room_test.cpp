@@ -44,7 +44,7 @@ TEST(TightRoom, RaftServersKeepTheirRolesOnASlide) {
     for (const int servers : {3, 5}) {
         const std::string script =
             "servers " + std::to_string(servers) + "\ntimeout S1\ncrash S2\npartition S1 | S3";
-        EXPECT_EQ(countWith(endOf("raft", script, figures::slideDiagramSize), "server/", "role"),
+        EXPECT_EQ(countWith(endOf("raft", script, figures::slideDiagramSize), "status/", "role"),
                   servers);
     }
 }
@@ -54,7 +54,7 @@ TEST(TightRoom, RaftLogsAndPaxosSlotsFitOnASlide) {
         const auto figure = endOf(
             "raft", "servers " + std::to_string(servers) + "\ntimeout S1\nsettle\nrequest S1 x=1",
             figures::slideDiagramSize);
-        EXPECT_EQ(countWith(figure, "cell/S1/1", "detail"), 1) << servers << " servers";
+        EXPECT_EQ(countWith(figure, "cell/S1/1", "text"), 1) << servers << " servers";
     }
     const auto figure = endOf("paxos", "multi on\npropose P1 a\nsettle", figures::slideDiagramSize);
     EXPECT_EQ(countWith(figure, "cell/observer/1", "text"), 1);

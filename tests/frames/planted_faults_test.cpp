@@ -189,7 +189,7 @@ TEST(PlantedFaults, WhyIsOfferedWithoutACause) {
 TEST(PlantedFaults, TheTallyCountsAVoteThatIsStillTraveling) {
     const auto setInFlight = [](Frame& frame) {
         for (drawing::Mark& mark : frame.figure.marks)
-            if (mark.id.key().starts_with("votes/S3/S")) mark.flight = drawing::Flight();
+            if (mark.id.key() == "votes/S3") mark.flight = drawing::Flight();
     };
     EXPECT_THAT(failuresWith(firstScenario("raft"), setInFlight), Contains(Check::number));
 }

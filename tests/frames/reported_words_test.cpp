@@ -161,8 +161,8 @@ deliver prepare P2->A2
 send prepare 2.P2 A3
 deliver prepare P2->A3
 )";
-    EXPECT_THAT(lastScreenOf(accepted), HasSubstr("1 of the 2"));
-    EXPECT_THAT(lastScreenOf(accepted + overtaken),
+    EXPECT_THAT(lastScreenOf(accepted, {"cluster", "observer"}), HasSubstr("1 of the 2"));
+    EXPECT_THAT(lastScreenOf(accepted + overtaken, {"cluster", "observer"}),
                 AllOf(HasSubstr("A3"), Not(HasSubstr("1 of the 2"))));
 }
 
@@ -214,7 +214,7 @@ TEST(ReportedWords, TheRateThatTrippedABreakerStaysWhileItIsOpen) {
 
 TEST(ReportedWords, ASettledTallyCountsLaterAcks) {
     const std::string script = "topic raft\nservers 3\ntimeout S1\nsettle\nrequest S1 x=1\nsettle";
-    EXPECT_THAT(lastScreenOf(script), HasSubstr("3 of 3 acks: committed"));
+    EXPECT_THAT(lastScreenOf(script), HasSubstr("3 of 3: committed"));
 }
 
 TEST(ReportedWords, AJointCommitShowsBothMajorities) {

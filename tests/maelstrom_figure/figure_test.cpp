@@ -148,7 +148,7 @@ TEST(MaelstromFigure, ClientPacketsTravelBetweenTheClientAndItsNode) {
         EXPECT_EQ(packet.role, Role::packet);
         EXPECT_EQ(distance(flight.to, node) < distance(flight.from, node), isRequest);
         // A message keeps to the right of its link.
-        EXPECT_NEAR(distanceToSegment(flight.from, node, markIn(figure, "client/n1").place), 5, 1);
+        EXPECT_NEAR(distanceToSegment(flight.from, node, markIn(figure, "client/n1").place), 9, 1);
         EXPECT_EQ(textOf(figure, firstPacket(lab) + "/label"), isRequest ? "echo\n" : "echo_ok\n");
         EXPECT_EQ(findMark(figure, "client/n0"), nullptr);
         lab.plays("step");

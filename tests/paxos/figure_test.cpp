@@ -126,17 +126,17 @@ TEST(PaxosFigure, TheObserverStandsApartFromTheLearners) {
               "A1 has promised ballot 1.P2 and accepted x (1.P1).");
 }
 
-TEST(PaxosFigure, EachAcceptorHasACardAndEachCountSaysWhatItCounts) {
+TEST(PaxosFigure, EachAcceptorHasARowAndEachCountSaysWhatItCounts) {
     Lab lab = adopting();
     const auto figure = pictureOf(lab);
     EXPECT_EQ(written(figure, "registers/A1", "promised"), "1.P2");
     EXPECT_EQ(written(figure, "registers/A1", "accepted"), "1.P1");
     EXPECT_EQ(written(figure, "registers/A1", "value"), "x");
     EXPECT_EQ(written(figure, "registers/A3", "accepted"), "none");
-    EXPECT_EQ(written(figure, "quorum/P1", "count"), "accepted: heard 0 of 3");
-    EXPECT_EQ(written(figure, "quorum/P2", "count"), "promises: heard 1 of 3");
-    EXPECT_EQ(written(figure, "quorum/L1", "count"), "accepted: heard 0 of 3");
-    EXPECT_EQ(written(figure, "proposal/P2", "note"), "highest report: x (1.P1)");
+    EXPECT_EQ(written(figure, "quorum/P1", "count"), "0 of 3 accepted");
+    EXPECT_EQ(written(figure, "quorum/P2", "count"), "1 of 3 promises");
+    EXPECT_EQ(written(figure, "quorum/L1", "count"), "0 of 3 accepted");
+    EXPECT_EQ(written(figure, "proposal/P2", "note"), "saw x (1.P1)");
 }
 
 TEST(PaxosFigure, ThePhaseStripAndTheRejectMessageSayWhyABallotFailed) {
@@ -153,8 +153,8 @@ TEST(PaxosFigure, ThePhaseStripAndTheRejectMessageSayWhyABallotFailed) {
 TEST(PaxosFigure, ACountIsShorterInANarrowDiagram) {
     Lab lab = adopting();
     const auto figure = pictureOf(lab, {460, 700});
-    EXPECT_EQ(written(figure, "quorum/P1", "count"), "heard 0 of 3");
-    EXPECT_EQ(written(figure, "quorum/L1", "count"), "heard 0 of 3");
+    EXPECT_EQ(written(figure, "quorum/P1", "count"), "0 accepted");
+    EXPECT_EQ(written(figure, "quorum/L1", "count"), "0 accepted");
 }
 
 TEST(PaxosFigure, ThePhaseStripHighlightsARequestUntilAnAcceptorAnswers) {
@@ -200,7 +200,7 @@ TEST(PaxosFigure, TheCaptionExplainsHowTheValueWasSelected) {
 TEST(PaxosFigure, ALostMessageStaysUntilItsEdgeIsUsedAgain) {
     Lab lab;
     lab.plays("propose P1 x\ndrop prepare P1->A3\ndeliver prepare P1->A1\ndeliver prepare P1->A2");
-    EXPECT_EQ(written(pictureOf(lab), "lost/P1/A3/label", "words"), "lost: Prepare");
+    EXPECT_EQ(written(pictureOf(lab), "lost/P1/A3/label", "words"), "Prepare lost");
     lab.plays("deliver promise A1->P1\ndeliver promise A2->P1");
     EXPECT_FALSE(drawing::findMark(pictureOf(lab), "lost/P1/A3"));
 }
@@ -213,22 +213,44 @@ TEST(PaxosFigure, EveryProposersLostRequestIsShownInASimpleVote) {
     EXPECT_TRUE(drawing::findMark(pictureOf(lab), "lost/P2/A1"));
 }
 
-TEST(PaxosFigure, TheChosenOutlineNamesItsOriginalBallot) {
+TEST(PaxosFigure, EachQuorumFillsItsColumnAndTheOverlapIsFilledTwice) {
+    Lab lab({.dials = {{"acceptors", "5"}},
+             .givens = {"A1 accepted=1.P1=x", "A3 accepted=1.P1=x", "A5 accepted=1.P1=x"}});
+    lab.plays(
+        "propose P2 y\ndrop prepare P2->A1\ndrop prepare P2->A3\nrun until P2.phase = accepting");
+    const auto figure = pictureOf(lab, {900, 600}, {"cluster"});
+    std::string filled;
+    for (const drawing::Mark& row : figure.marks)
+        for (const drawing::Part& part : row.parts)
+            if (part.key.ends_with("-fill"))
+                filled += std::string(row.id.name()) + ' ' + part.key.front() + ", ";
+    EXPECT_EQ(filled, "A1 a, A2 p, A3 a, A4 p, A5 p, A5 a, ");
+    EXPECT_EQ(described(figure, "chosen/first"), "x is chosen: A1, A3, A5.");
+    EXPECT_EQ(described(figure, "promises/P2"), "P2's quorum: A2, A4, A5.");
+    EXPECT_EQ(written(figure, "overlap/A5", "words"), "A5 is in both");
+    EXPECT_EQ(written(figure, "proposal/P2", "replaced"), "y");
+}
+
+TEST(PaxosFigure, AProposerKeepsItsInkWhenItRetries) {
     Lab lab;
-    lab.plays("propose P1 x\nsettle\npropose P2 y\nsettle");
-    EXPECT_EQ(written(pictureOf(lab), "chosen/first/title", "title-text"), "chose x in 1.P1");
+    const auto inkAfter = [&](const char* script) {
+        lab.plays(script);
+        const auto figure = pictureOf(lab);
+        return drawing::findMark(figure, "server/P1")->parts.at(1).style.stroke;
+    };
+    const drawing::Paint first = inkAfter("propose P1 x");
+    EXPECT_EQ(inkAfter("prepare P1"), first);
 }
 
 TEST(PaxosFigure, AQuestionHidesTheQuorumSizeAndAnyStateThatItNames) {
     Lab lab = adopting();
     const auto asking = pictureOf(lab, {900, 600}, graphPanels, {drawing::everyFact});
-    EXPECT_EQ(written(asking, "quorum/P2", "count"), "promises: heard 1");
+    EXPECT_EQ(written(asking, "quorum/P2", "count"), "1 promised");
     EXPECT_EQ(written(asking, "registers/A1", "value"), "x");
     const auto hiding = pictureOf(lab, {900, 600}, graphPanels, {"ACCEPTOR.accepted"});
     EXPECT_EQ(written(hiding, "registers/A1", "accepted"), "");
     EXPECT_EQ(written(hiding, "registers/A1", "value"), "");
-    EXPECT_FALSE(drawing::findMark(hiding, "chosen/first/title") &&
-                 !written(hiding, "chosen/first/title", "title-text").empty());
+    EXPECT_EQ(written(hiding, "chosen/first", "title"), "");
     EXPECT_EQ(written(hiding, "registers/A1", "accepted-hidden"), "?");
     EXPECT_THAT(messageLabels(hiding), Not(Contains(HasSubstr("Accepted x"))));
 }
@@ -380,12 +402,12 @@ TEST(PaxosFigure, DescriptionsOfMessagesUseTheLabelsOfValues) {
 }
 
 TEST(PaxosFigure, QuorumDotsStayClearOfTheProposerAbove) {
-    Lab lab = adopting();
-    lab.plays("prepare P1\nsettle\nprepare P2");
+    Lab lab({.dials = {{"proposers", "3"}}});
+    lab.plays("propose P1 x\nsettle\npropose P1 y\nsettle\nprepare P3");
     for (int height = 230; height < 400; height += 10) {
         const auto figure = pictureOf(lab, {600, 1.0 * height}, {"cluster"});
-        ASSERT_NE(written(figure, "proposal/P1", "note"), "");
-        EXPECT_GT(boundsOf(figure, "quorum/P2").y - boundsOf(figure, "proposal/P1").bottom(), 1)
+        ASSERT_NE(written(figure, "proposal/P1", "status"), "");
+        EXPECT_GT(boundsOf(figure, "quorum/P3").y - boundsOf(figure, "proposal/P1").bottom(), 1)
             << height;
     }
 }

@@ -240,16 +240,22 @@ TEST(SpaceTime, ABroadcastFansOutUnderOneLabelAndSoDoItsReplies) {
     EXPECT_EQ(findMark(figure, "event/2")->place.x, findMark(figure, "event/4")->place.x);
 }
 
-TEST(SpaceTime, ShowsStateChangesAndColorsMessagesByTerm) {
+TEST(SpaceTime, ShowsStateChangesAndVotesInTheirCandidatesColors) {
     RaftRun run(3);
     run.play({"timeout S1", "deliver 1", "timeout S2"});
     const Figure figure = spaceTime(run.timeline().moment(), {});
-    EXPECT_THAT(
-        textsOf(figure, "event"),
-        ::testing::ElementsAre("candidate", "term 1", "term 1", "voted S1", "candidate", "term 2"));
+    EXPECT_THAT(textsOf(figure, "event"),
+                ::testing::ElementsAre("candidate", "term 1", "candidate", "term 2"));
     const auto inkOf = [&](const char* id) { return findMark(figure, id)->parts[0].style.stroke; };
     EXPECT_EQ(inkOf("message/1"), inkOf("message/3"));
     EXPECT_NE(inkOf("message/1"), inkOf("message/4"));
+    const drawing::Part& vote = findMark(figure, "event/2")->parts.front();
+    EXPECT_EQ(vote.key, "granted");
+    EXPECT_EQ(vote.style.fill, inkOf("message/1"));
+    const std::vector<drawing::Part>& tint = findMark(figure, "tint/S2")->parts;
+    ASSERT_EQ(tint.size(), 2U);
+    EXPECT_EQ(tint[0].style.stroke.ink, inkOf("message/1").ink);
+    EXPECT_EQ(tint[1].style.stroke.ink, inkOf("message/4").ink);
 }
 
 TEST(SpaceTime, ALineIsDottedFromACrashToTheRestart) {

@@ -45,13 +45,13 @@ protected:
 
 TEST_F(Copying, AnyPanelButTheLastCanBeTurnedOffAndStaysOffInASlide) {
     enterWithLog();
-    EXPECT_TRUE(copied().contains("\"follower"));
+    EXPECT_TRUE(copied().contains("\"leader"));
     entry(panelsMenu(), u"Cluster"_s)->trigger();
     EXPECT_FALSE(entry(panelsMenu(), u"Logs"_s)->isEnabled());
-    EXPECT_FALSE(copied().contains("\"follower"));
+    EXPECT_FALSE(copied().contains("\"leader"));
     const QByteArray slide = exported(u"logs.html"_s);
     EXPECT_TRUE(slide.contains(">S5<"));
-    EXPECT_FALSE(slide.contains(">follower"));
+    EXPECT_FALSE(slide.contains(">leader"));
 }
 
 TEST_F(Copying, TheContextMenuCopiesOnePanelCropped) {
@@ -65,7 +65,7 @@ TEST_F(Copying, TheContextMenuCopiesOnePanelCropped) {
     menu->close();
     EXPECT_LT(clipboardArea(), whole / 2);
     EXPECT_TRUE(clipboardSvg().contains("\"S5\""));
-    EXPECT_FALSE(clipboardSvg().contains("\"follower"));
+    EXPECT_FALSE(clipboardSvg().contains("\"leader"));
 }
 
 TEST_F(Copying, TheOpenSpaceTimeDiagramIsExportedWithItsFilter) {

@@ -13,7 +13,7 @@ namespace {
 
 constexpr double searchPitch = 2;
 constexpr double travelerGap = 1;
-constexpr double lastStretch = 3;  // is left until a message arrives, so that it always moves
+constexpr double lastStretch = 6;  // is left until a message arrives, so that it always moves
 
 double lengthOfRoute(const Traveler& one) { return distance(one.route.from, one.route.to); }
 

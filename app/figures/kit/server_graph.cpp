@@ -52,10 +52,13 @@ public:
         bool isRoomy = false;
         for (const double margin : {112.0, 84.0, 60.0, 30.0}) {
             const Rect ring = around(area.center(), {area.width - 2 * margin, area.height});
-            isRoomy =
-                isRoomy || (!isPartitioned() && ring.width > 0.8 * std::min(ring.height, 300.0) &&
-                            placeServers(ring, roomyServerRadius));
+            const bool isWide = ring.width > 0.8 * std::min(ring.height, 300.0);
+            // In a partition, the room has to be inside each group's box.
+            sideRoom_ = isPartitioned() ? margin : 0;
+            isRoomy = isRoomy ||
+                      (isWide && placeServers(isPartitioned() ? area : ring, roomyServerRadius));
         }
+        sideRoom_ = 0;
         if (!isRoomy && !placeServers(area, minServerRadius)) layOut(graph_);
         graph_.nodes.resize(servers.servers.size());
         if (graph_.scale >= 1) graph_.area = area;
@@ -99,7 +102,8 @@ private:
         constexpr double captionWidth = 72;
         const double rim = radius_ + rimGap;
         const double width =
-            std::max(2 * rim + 4, isPartitioned() && radius_ > minServerRadius ? captionWidth : 0);
+            std::max(2 * rim + 4 + sideRoom_,
+                     isPartitioned() && radius_ > minServerRadius ? captionWidth : 0);
         const double below = captionLine * (isPartitioned() && radius_ > roomyServerRadius ? 2 : 1);
         for (NodeGraph::Node& node : graph_.nodes) {
             node.radius = rim;
@@ -159,9 +163,9 @@ private:
         const std::string name = names_.shortened(label, nameRoom(), nameSize, Weight::bold);
         const auto write = [&](const std::string& prefix, Ink ink, Ink valueInk,
                                std::string_view reveals, std::string_view standsInFor) {
-            mark.label(prefix + "name", name, {0, -7.5 * std::max(0.9, scale)}, nameSize,
+            mark.label(prefix + "name", name, {0, -7.5 * std::max(1.0, scale)}, nameSize,
                        Weight::bold, ink);
-            mark.label(prefix + "term", server.value, {0, 8 * std::max(0.85, scale)},
+            mark.label(prefix + "term", server.value, {0, 8 * scale},
                        std::max(size::small, 11.5 * scale), Weight::medium, valueInk);
             for (auto one = mark.parts.end() - 2; one != mark.parts.end(); ++one) {
                 one->reveals = reveals;
@@ -182,6 +186,7 @@ private:
     Names names_;
     NodeGraph graph_;
     int radius_ = 0;
+    double sideRoom_ = 0;  // added to the width of each server
 };
 
 }  // namespace

@@ -12,7 +12,10 @@ namespace lockstep::figures {
 namespace {
 
 constexpr double captionPitch = 14;
+// How far text stays from a link: beyond its lanes, or else mostly so, or else just off its line.
 constexpr double laneClearance = 17;
+constexpr double tokenClearance = 10;
+constexpr double lineClearance = 2;
 
 bool crossesRect(const Flight& line, const Rect& rect) {
     double enters = 0;
@@ -40,6 +43,12 @@ class CaptionPlacer {
 public:
     CaptionPlacer(Figure& figure, const ServerGraph& servers, const NodeGraph& graph)
         : figure_(figure), servers_(servers), graph_(graph) {
+        constexpr Size titleSize{92, 14};
+        for (const NodeGraph::Group& group : graph.groups) {
+            const double x = graph.areGroupsStacked ? group.box.right() - titleSize.width / 2 - 6
+                                                    : group.box.center().x;
+            titles_.push_back(around({x, group.box.y + 13}, titleSize));
+        }
         constexpr double headStart = 14;  // messages keep this far from both ends
         constexpr std::size_t maxAvoided = 12;
         for (std::size_t a = 0; a < std::min(graph.nodes.size(), maxAvoided); ++a) {
@@ -66,15 +75,15 @@ public:
         std::vector<Phrase> needed = lines;
         if (server.caption.empty() && server.staleFact.empty())
             needed.erase(needed.begin() + (hasLongLabel ? 1 : 0));
-        for (const double clearance : {laneClearance, 2.0, -1.0}) {
+        for (const double clearance : {laneClearance, tokenClearance, lineClearance, -1.0}) {
             for (const TallyForm form :
                  {TallyForm::full, TallyForm::brief, TallyForm::withoutDots}) {
                 if (tryAdd(index, lines, quorum, form, clearance)) return;
                 if (!quorum) break;
             }
-            if (needed.empty() && !quorum && (clearance < laneClearance || !graph_.groups.empty()))
+            if (quorum && clearance < tokenClearance &&
+                tryAdd(index, needed, quorum, TallyForm::withoutDots, clearance))
                 return;
-            if (quorum && tryAdd(index, needed, quorum, TallyForm::withoutDots, clearance)) return;
         }
         // The node's description has the rest.
         needed.resize(quorum ? 0 : std::min<std::size_t>(1, needed.size()));
@@ -113,6 +122,8 @@ private:
         return contains(grown(graph_.boxOf(index), graph_.groups.empty() ? 3 : -1), rect) &&
                std::none_of(graph_.nodes.begin(), graph_.nodes.end(), isNear) &&
                std::none_of(taken_.begin(), taken_.end(), isCovered) &&
+               (clearance < laneClearance ||
+                std::none_of(titles_.begin(), titles_.end(), isCovered)) &&
                (clearance < 0 || std::none_of(links_.begin(), links_.end(), isCrossed));
     }
 
@@ -170,6 +181,7 @@ private:
     const ServerGraph& servers_;
     const NodeGraph& graph_;
     std::vector<Flight> links_;
+    std::vector<Rect> titles_;  // where the groups of a partition would like theirs
     std::vector<Rect> taken_;
 };
 

@@ -78,7 +78,9 @@ std::vector<Label> addQuorumMembers(Figure& figure, const NodeGraph& graph,
             const NodeGraph::Node& node = graph.nodes[member];
             if (!hasLinks) {
                 addMemberBadge(mark, node.name, badgePlace(graph, node), quorum.ink);
-            } else if (member != *quorum.counter) {
+            } else if (member == *quorum.counter) {
+                mark.add(node.name, Circle{node.center, 1}, {});  // it needs no link to itself
+            } else {
                 const Flight link = graph.link(member, *quorum.counter);
                 // In a frame, it lies under the arrows of the messages.
                 Style style = stroked(quorum.ink, graph.isFrame ? 5 : countedLinkWidth);

@@ -26,8 +26,11 @@ void addTierPartition(Figure& figure, const TierGraph& graph, const TierLayout& 
             // In a corner, because the headings and the quorums are above and below the rows.
             const double y =
                 band == 0 ? box.bottom() - blockedLaneHeight / 2 : box.y + blockedLaneHeight / 2;
-            figure.marks.back().label("title", title, {box.x + 8, y}, size::small, Weight::semibold,
-                                      Ink::muted, Anchor::start);
+            const bool fits = box.x + 8 + textWidth(title, size::small, Weight::semibold) <
+                              layout.sides[0].laneEnd;
+            figure.marks.back().label("title", fits ? title : title.substr(0, title.rfind(' ')),
+                                      {box.x + 8, y}, size::small, Weight::semibold, Ink::muted,
+                                      Anchor::start);
         }
         if (band == 0) continue;
         const double y = box.y - partitionGap / 2;

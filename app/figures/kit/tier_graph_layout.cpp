@@ -7,14 +7,15 @@
 namespace lockstep::figures {
 namespace {
 
-constexpr double minOuterRadius = 23;
+constexpr double minOuterRadius = 22;
 constexpr double maxOuterRadius = 32;
 constexpr double minVoterRadius = 14;
 constexpr double sharedVoterRadius = 22;  // fits "on S1" below the name
 constexpr double maxLaneOffset = 12;
 constexpr double tokenReach = 8;
 constexpr double maxRowPitch = 68;
-constexpr std::size_t maxRoomyRows = 7;  // with more, requests and replies overlap a little
+constexpr double minRoomyPitch = 36;
+constexpr std::size_t maxRoomyRows = 5;  // with more, requests and replies pass closely
 constexpr double cellPadding = 12;
 constexpr double minLaneWidth = 52;  // including the part where the links converge
 constexpr double wideLaneWidth = 96;
@@ -59,18 +60,16 @@ public:
     const std::vector<TierLayout::Outer>& outer() const { return outer_; }
     const std::vector<TierBand>& bands() const { return bands_; }
     int sideCount() const { return perSide_[1] > 0 ? 2 : 1; }
-    bool isCrowded() const { return perSide_[0] > 2 || perSide_[1] > 2 || bands_.size() > 1; }
 
     double nameHeight() const { return outerName_ > 2 * minOuterRadius - 7 ? 16 : 0; }
-    double spaceAbove(bool isLow) const { return nameHeight() + (isLow ? 19 : 32); }
-    static double spaceBelow(bool isLow) { return isLow ? 24 : 38; }
+    double spaceAbove(bool isLow) const { return nameHeight() + (isLow ? 17 : 32); }
+    static double spaceBelow(bool isLow) { return isLow ? 22 : 38; }
     double outerHeight(double radius, bool isLow) const {
         return spaceAbove(isLow) + 2 * radius + spaceBelow(isLow);
     }
     double minPitch() const {
         if (graph_.sharesServers) return 2 * sharedVoterRadius + 2;
-        return graph_.voters().size() > maxRoomyRows ? 2 * minVoterRadius + 2
-                                                     : 2 * (maxLaneOffset + tokenReach);
+        return graph_.voters().size() > maxRoomyRows ? 2 * minVoterRadius + 2 : minRoomyPitch;
     }
 
     // Without the margins and what lies along a partition.
@@ -171,7 +170,11 @@ void placeTierSides(TierLayout& layout, const TierMetrics& metrics) {
 
 void placeTierBands(TierLayout& layout, const TierMetrics& metrics, double pitch) {
     constexpr double linkPitch = 3.5;
-    const double outerHeight = metrics.outerHeight(layout.radius, layout.isLow);
+    constexpr int maxOuterGap = 16;
+    double outerHeight = metrics.outerHeight(layout.radius, layout.isLow);
+    for (int gap = 0;
+         gap < maxOuterGap && metrics.height(pitch, outerHeight + 1) <= layout.area.height; ++gap)
+        outerHeight += 1;
     const double needed = metrics.height(pitch, outerHeight);
     layout.area = around(layout.area.center(), {layout.area.width, needed});
     double top = layout.area.y + tierMarginHeight;
@@ -233,13 +236,13 @@ Placement tierPlacement(const TierGraph& graph) {
     // The least is all that a slide has, so that the lanes are as wide as they can be there.
     constexpr double slideWidth = 420;
     const TierMetrics metrics(graph);
-    const double height = metrics.height(metrics.minPitch(),
-                                         metrics.outerHeight(minOuterRadius, metrics.isCrowded()));
+    const double height =
+        metrics.height(metrics.minPitch(), metrics.outerHeight(minOuterRadius, true));
     const double width = std::max(slideWidth, metrics.fixedWidth(false, metrics.minRadius()) +
                                                   metrics.sideCount() * minLaneWidth);
     return {Dock::center,
             {width, height},
-            {std::max(graph.preferredWidth, width + 60), std::max(300.0, height + 60)}};
+            {std::max(graph.preferredWidth, width + 60), std::max(300.0, height + 80)}};
 }
 
 TierLayout layOutTiers(const TierGraph& graph, const Rect& area) {

@@ -16,12 +16,10 @@ public:
 
     void add() {
         addHeadings();
-        for (const TierLayout::Outer& node : layout_.outer)
-            if (node.tier == 0) addOuterNode(node);
         for (std::size_t i = 0; i < graph_.voters().size(); ++i)
             addVoter(i);
         for (const TierLayout::Outer& node : layout_.outer)
-            if (node.tier != 0) addOuterNode(node);
+            addOuterNode(node);
         for (const std::size_t column : {0U, 1U})
             addQuorumNames(column);
     }
@@ -112,17 +110,16 @@ private:
                 partKey, revealing(value.reveals, value.text), start + Point{chip, 0}, size::label,
                 value.ink == Ink::muted ? Weight::regular : Weight::semibold, ink, Anchor::start);
         };
-        Part& plain = write(key, value.ink);
+        Part& plain = write(fill ? key + "-plain" : key, value.ink);
         plain.reveals = value.reveals;
         if (fill) {
             plain.standsInFor = fill->reveals;
             // While the value is hidden, so is the fill, which is covered by an empty cell.
             mark.add(key + "-fill", box, outlined(fill->ink, fill->ink, 1.2)).reveals =
                 fill->reveals;
-            write(key + "-filled", fill->ink.on()).reveals = fill->reveals;
+            write(key, fill->ink.on()).reveals = fill->reveals;
             mark.add(key + "-cover", box, outlined(Ink::panel, Ink::line, 1.4)).standsInFor =
                 value.reveals;
-            claimMember(figure_, mark.id, fill->id);
         }
         if (value.chip.ink) {
             addValueChip(mark, "value", value.chip, start + Point{value.chip.size().width / 2, 0});
@@ -150,7 +147,8 @@ private:
             mark.reveals = fill->reveals;
             mark.lit = fill->isNew;
             mark.label("title", fill->title, {centerOf(column, fill->title, Weight::bold), 0},
-                       size::small, Weight::bold, fill->ink);
+                       size::small, Weight::bold, fill->ink)
+                .reveals = fill->membersFact;
             y += tierLineHeight;
             const double width = textWidth(fill->members, size::small, Weight::medium);
             if (fills.size() > 1 || width > layout_.cell(0, column).width + 60) continue;
@@ -187,7 +185,7 @@ private:
         constexpr double gap = 4;
         constexpr double arrowWidth = 20;
         const Node& node = *outer.node;
-        const Point place = outer.center + Point{0, layout_.radius + 14};
+        const Point place = outer.center + Point{0, layout_.radius + 13};
         const ItemId id{graph_.tiers.at(outer.tier).statusKind, node.name};
         Mark& mark = addMark(figure_, id, Role::note, Layer::table, place, node.description);
         mark.of = serverId(node);

@@ -213,10 +213,11 @@ Panel ballotsPanel(const Moment& moment, const SharedAttempts& attempts, const V
         Sequence sequence = readSequence(moment, moment.step - count + 1, moment.step, style);
         sequence.groupLanes(world.cluster);
         editSequence(sequence, edits.get());
-        if (moment.step <= textbookEvents) sequence.minScale = 0;
-        // The cluster panel has the same cards.
-        if (!findMark(figure, sequence.lanes[sequence.rows.front()].id.key()))
+        // Beside the cluster, which has the current state, it shows only the events that fit.
+        if (!findMark(figure, sequence.lanes[sequence.rows.front()].id.key())) {
+            if (moment.step <= textbookEvents) sequence.minScale = 0;
             addStateCards(sequence, world, area.width >= minWidthBeside);
+        }
         drawSequence(figure, sequence, {area.x, area.y, area.width, area.height - keyHeight});
         addBallotKey(figure, world, *attempts, area);
     };

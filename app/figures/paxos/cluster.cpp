@@ -221,12 +221,15 @@ private:
         const int needed = quorumSize(world_, reply);
         const std::string noun = reply == Reply::promise ? " promised" : " accepted";
         const Phrase number = revealing(countFact(reply), std::to_string(count), "?");
+        const std::string total = " of " + std::to_string(world_.memberCount());
         Wording text{
-            shareText(world_, reply, count) + (reply == Reply::promise ? " promises" : noun),
+            number + revealing(quorumFact(reply),
+                               total + (reply == Reply::promise ? " promises" : noun), noun),
             number + noun};
         // A node stops counting once it has a quorum, so more acceptors may have accepted.
         if (reply == Reply::acceptance && count >= needed)
-            text = {shareText(world_, reply, count) + " counted", number + " counted"};
+            text = {number + revealing(quorumFact(reply), total + " counted", noun),
+                    number + revealing(quorumFact(reply), " counted", noun)};
         return {.voters = acceptorsIn(world_, voters),
                 .heard = count,
                 .needed = needed,

@@ -27,11 +27,10 @@ Extent extentOf(const AnyWorld& world, const ViewState& view) {
     };
     extent.slots = std::max(extent.slots, 10.0);
     extent.cellWidth = std::max(extent.cellWidth, entryWidth("no-op"));
-    // A new configuration can name every acceptor.
+    // A value may name the members of a new configuration.
     if (paxos.dials.alpha != 0)
         extent.valueWidth =
-            std::max(extent.valueWidth,
-                     std::min(122.0, widthOf("+A4") * static_cast<double>(paxos.acceptors.size())));
+            std::max(extent.valueWidth, std::min(122.0, widthOf("+A4") * paxos.memberCount()));
     extent.ballotWidth = std::max(extent.ballotWidth, widthOf("00.P0") + extraBallotWidth(paxos));
     extent.ballots = 2;
     return extent;
@@ -236,7 +235,8 @@ Figure legend(Size room) {
               {"Learner", "finds out which value is chosen", serverIcon("L1", true)},
               {"Down", "an acceptor keeps its state on disk", serverIcon("A2", false)},
               {"Chosen", "a quorum has accepted this value", filledCell(Ink::leader, "x 1.P1")},
-              {"Promise counted", "by the proposer of this color", filledCell(ownerInk(1), "1.P2")},
+              {"Promise counted", "its proposer has counted this promise",
+               filledCell(ownerInk(1), "1.P2")},
               {"Tally", "replies counted; a quorum reaches the bar", addQuorumIcon}}},
             {"MESSAGES",
              {{"Ballots", "a round and a proposer, such as 1.P2", addBallots},

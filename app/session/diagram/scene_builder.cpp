@@ -117,8 +117,7 @@ void SceneBuilder::addButton(DiagramScene& scene, bool mayMove) {
     if (!canAdd_) return;
     if (const drawing::Mark* place = findMark(scene.figure, figures::addButtonPlace)) {
         const drawing::Rect strip = boundsOf(*place);
-        button_ = {strip.x, strip.bottom() - height, figures::Widgets::buttonWidth(label) + 14,
-                   height};
+        button_ = {strip.x, strip.y, figures::Widgets::buttonWidth(label) + 14, height};
     } else if (mayMove && (button_.isEmpty() || !figures::isSpotFree(scene.figure, button_))) {
         drawing::Rect nodes;
         for (const drawing::Mark& mark : scene.figure.marks)

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <span>
 #include <utility>
 
 #include "base/message.h"
@@ -180,13 +181,13 @@ Telling describeForLearner(const Event& event, const Setup& setup, Citations cit
 
 EventFields labeledFields(const Event& event, const Setup& setup) {
     EventFields fields;
-    for (const NamedField& field : namedFields(event)) {
-        // A field that has no value is optional, unless the event's own sentence uses it.
-        const bool isUsed =
-            std::string_view(event.sentence.text).find('{' + std::string(field.name) + '}') !=
-            std::string_view::npos;
-        if (isUsed || field.value != Field(Symbol::none))
-            fields.emplace_back(field.name, fieldLabel(field.value, setup));
+    for (const NamedField& field : namedFields(event))
+        fields.emplace_back(field.name, fieldLabel(field.value, setup));
+    // A value that JSON leaves out is still there for a template, unless it is empty.
+    for (const FieldName& name : std::span(event.kind->fields).first(event.kind->fieldCount)) {
+        const Field* value = name.use == FieldName::Use::internal ? event.find(name.name) : nullptr;
+        if (value && value->kind == Field::Kind::symbol && *value != Field(Symbol::none))
+            fields.emplace_back(name.name, fieldLabel(*value, setup));
     }
     return fields;
 }
