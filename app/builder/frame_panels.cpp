@@ -2,6 +2,7 @@
 #include "builder/frame_panels.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "builder/forks.h"
 #include "builder/named_items.h"
@@ -27,9 +28,21 @@ std::string chartPanelName(const figures::ChartSpec& spec) {
     return std::string(chartPanelPrefix) + spec.id;
 }
 
+// A brief figure has no room for the side that lost.
+std::vector<Step> keyEventsOf(const Timeline& run, const Frame& frame, bool isBrief) {
+    std::vector<Step> explained = explainedSteps(run, frame);
+    if (isBrief || explained.empty()) return explained;
+    const std::vector<Step> contested = contestedSteps(run, frame);
+    std::vector<Step> all;
+    std::set_union(explained.begin(), explained.end(), contested.begin(), contested.end(),
+                   std::back_inserter(all));
+    return all;
+}
+
 // Requires the run to be at the frame.
 figures::Edits editsOf(const Document& document, const Frame& frame,
-                       const std::vector<std::string>& panels) {
+                       const figures::ViewState& view) {
+    const std::vector<std::string>& panels = view.framePanels;
     figures::Edits edits{.hidden = document.hidden,
                          .labels = withRenamedItems(frame.labels),
                          .hasPlainBallots = document.hasPlainBallots,
@@ -37,10 +50,10 @@ figures::Edits editsOf(const Document& document, const Frame& frame,
     edits.hidden.insert(frame.hidden.begin(), frame.hidden.end());
     const Timeline& run = *document.run;
     if (std::any_of(panels.begin(), panels.end(), isSequencePanel)) {
-        if (document.showsOnlyCauses) edits.onlySteps = explainedSteps(run, frame);
+        if (document.showsOnlyCauses) edits.onlySteps = keyEventsOf(run, frame, isBrief(view));
     } else if (document.outlinesQuorums && !decidersOf(run.events()).empty() &&
                std::count(panels.begin(), panels.end(), "cluster") > 0) {
-        // The messages still in flight had no part in the decision, and would cover its outline.
+        // The messages still in flight had no part in the decision, and would cover its quorum.
         const auto hide = [&](MessageId id) {
             edits.hidden.insert(drawing::ItemId("message", id).key());
         };
@@ -74,7 +87,7 @@ std::vector<drawing::Rect> quorumRows(const figures::FrameParts& table, const dr
     return boxes;
 }
 
-// Graphs outline their own quorums. This does the same for a table with a row per server.
+// Graphs mark their own quorums. This does the same for a table with a row per server.
 void outlineQuorum(figures::Panel& panel, const Moment& moment) {
     if (!panel.draw ||
         quorumRows(panel.frame, around({}, panel.placements.front().preferred), moment).empty())
@@ -222,7 +235,7 @@ figures::Diagram FramePanels::diagramOf(std::size_t frame, bool isBlank) {
     moment_.isBeforeSending = !written.caption && written.highlights.empty() &&
                               written.callouts.empty() && written.labels.empty() &&
                               figures::restsBeforeSending(moment_, {});
-    figures::Edits edits = editsOf(document_, document_.frames[frame], state_.framePanels);
+    figures::Edits edits = editsOf(document_, document_.frames[frame], state_);
     if (isBlank) edits.labels.clear();  // they may give an answer away
     state_.edits = resolveEdits(std::move(edits), moment_);
     figures::Diagram diagram = topic_.diagram(moment_, state_);

@@ -100,8 +100,7 @@ void addContentOptions(session::FormPanel& options, BuilderController& controlle
         add("causes", "Only the key events", &Document::showsOnlyCauses).hint =
             "Shows only the events that led to the main milestones";
     }
-    if (showsQuorumDecision(document))
-        add("quorums", "Outline quorums", &Document::outlinesQuorums);
+    if (showsQuorumDecision(document)) add("quorums", "Mark quorums", &Document::outlinesQuorums);
     options.section = "Text";
     options.addButton("Rename…", "Use your own names for servers, keys and values",
                       [&controller] { return namesForm(controller); });

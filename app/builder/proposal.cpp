@@ -5,6 +5,7 @@
 
 #include "builder/compose.h"
 #include "builder/story.h"
+#include "kernel/step_trace.h"
 
 namespace lockstep::builder {
 namespace {
@@ -13,18 +14,37 @@ bool isLegibleFigure(const Document& document, const figures::TopicFigures& topi
     return compose(document, topic).smallestPoints >= presetFor(document.size).minPoints - 0.01;
 }
 
-// Explains fewer milestones, and then starts at a later one, until the diagram fits.
+// Whether a figure that starts at the frame's first step has no arrow from nowhere.
+bool startsCleanly(const Timeline& run, const Frame& frame) {
+    const std::vector<Step> steps = explainedSteps(run, frame);
+    if (steps.empty()) return false;
+    StepTrace trace(run, frame.firstStep);
+    while (trace.last() < steps.back())
+        trace.extend();
+    return std::none_of(steps.begin(), steps.end(), [&](Step step) {
+        return run.actionAt(step).verb == lockstep::Verb::deliver &&
+               trace.at(step).sentAt < frame.firstStep;
+    });
+}
+
+// Explains fewer milestones, and then starts later, until the diagram fits. A story starts with a
+// timeout, a request or a fault, and in the middle of an exchange only if nothing else fits.
 void proposeSequence(Document& document, const figures::TopicFigures& topic) {
+    constexpr std::size_t minCauses = 4;
+    const Timeline& run = *document.run;
     Frame& frame = document.frames.front();
-    while (frame.maxCauses > 4 && !isLegibleFigure(document, topic))
-        frame.maxCauses -= 4;
-    std::vector<Step> starts = rankMilestones(*document.run, 0, 8);
-    std::sort(starts.begin(), starts.end());
-    for (std::size_t i = 0; i + 1 < starts.size() && !isLegibleFigure(document, topic); ++i)
-        frame.firstStep = starts[i] + 1;
-    for (const Step cause : explainedSteps(*document.run, frame)) {
+    const std::vector<Step> steps = explainedSteps(run, frame);
+    while (frame.maxCauses > minCauses && !isLegibleFigure(document, topic))
+        frame.maxCauses -= minCauses;
+    if (isLegibleFigure(document, topic)) return;
+    for (const Step step : steps) {
+        if (run.actionAt(step).verb == lockstep::Verb::deliver) continue;
+        frame.firstStep = step;
+        if (startsCleanly(run, frame) && isLegibleFigure(document, topic)) return;
+    }
+    for (const Step step : steps) {
+        frame.firstStep = step;
         if (isLegibleFigure(document, topic)) return;
-        frame.firstStep = cause;
     }
 }
 

@@ -120,6 +120,18 @@ Explanation explainStory(const Timeline& run, const Frame& frame) {
     return result;
 }
 
+// The attempt, and the steps that delivered what it sent.
+std::vector<Step> attemptSteps(const Timeline& run, Step attempt) {
+    constexpr Step maxStepsToAnswer = 200;
+    StepTrace trace(run, attempt);
+    while (trace.last() < std::min(run.step(), attempt + maxStepsToAnswer))
+        trace.extend();
+    std::vector<Step> steps{attempt};
+    for (const TracedStep& step : trace.steps())
+        if (step.sentAt == attempt) steps.push_back(step.step);
+    return steps;
+}
+
 std::string headlineAt(const Timeline& run, Step step) {
     session::Narration narration = session::narrateStep(run, step, Citations::omit);
     if (narration.violated) return narration.what;
@@ -155,6 +167,27 @@ std::vector<Step> rankMilestones(const Timeline& run, Step first, std::size_t co
 std::vector<Step> explainedSteps(const Timeline& run, const Frame& frame) {
     const std::set<Step> steps = explainStory(run, frame).steps;
     return {steps.begin(), steps.end()};
+}
+
+std::vector<Step> contestedSteps(const Timeline& run, const Frame& frame) {
+    constexpr std::size_t maxAttempts = 6;
+    std::vector<lockstep::Mark> attempts = run.marks();
+    std::erase_if(attempts, [&](const lockstep::Mark& mark) {
+        return mark.kind->glyph != Glyph::clock || mark.step > run.step() ||
+               mark.step < std::max<Step>(frame.firstStep, 1);
+    });
+    std::set<Step> contest;
+    for (std::size_t i = attempts.size(); i-- > 1 && i + maxAttempts > attempts.size();) {
+        const std::vector<Step> earlier = attemptSteps(run, attempts[i - 1].step);
+        if (attempts[i - 1].kind == attempts[i].kind && earlier.back() > attempts[i].step) {
+            const std::vector<Step> later = attemptSteps(run, attempts[i].step);
+            contest.insert(earlier.begin(), earlier.end());
+            contest.insert(later.begin(), later.end());
+        } else if (!contest.empty()) {
+            break;
+        }
+    }
+    return {contest.begin(), contest.end()};
 }
 
 bool isSequencePanel(std::string_view name) {

@@ -14,6 +14,11 @@ std::vector<Step> rankMilestones(const Timeline& run, Step first, std::size_t co
 // Empty if there are no milestones.
 std::vector<Step> explainedSteps(const Timeline& run, const Frame& frame);
 
+// The latest contest, such as a split vote: attempts that began while another one's requests were
+// still on their way, and the steps that answered them. Losing causes nothing, so
+// explainedSteps() leaves it out.
+std::vector<Step> contestedSteps(const Timeline& run, const Frame& frame);
+
 // Whether a panel draws a stretch of the run rather than one moment.
 bool isSequencePanel(std::string_view name);
 

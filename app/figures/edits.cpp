@@ -15,6 +15,9 @@
 namespace lockstep::figures {
 namespace {
 
+// For Edits::hidden: every reply that says no, whatever its kind.
+constexpr const char* denialsName = "denials";
+
 // The messages before the moment, and those that begin the run, so that frames agree on names.
 std::vector<SequenceMessage> sampleMessages(const Moment& moment) {
     constexpr Step openingSteps = 200;
@@ -60,6 +63,21 @@ std::string messageKindLabel(const std::string& kind,
         if (one.kind != kind && one.name.text == label) return kind;
     const auto isLetter = [](unsigned char letter) { return std::isalpha(letter) != 0; };
     return label.size() > 1 && std::all_of(label.begin(), label.end(), isLetter) ? label : kind;
+}
+
+// Whether hiding a kind of message would hide replies that say yes along with those that say no.
+bool hasMixedReplies(const std::vector<SequenceMessage>& messages) {
+    std::set<std::string> denying;
+    for (const SequenceMessage& one : messages)
+        if (one.isRejection) denying.insert(one.kind);
+    return std::any_of(messages.begin(), messages.end(), [&](const SequenceMessage& one) {
+        return !one.isRejection && denying.contains(one.kind);
+    });
+}
+
+void hideDenials(Edits& edits, const Moment& moment) {
+    for (const SequenceMessage& one : sampleMessages(moment))
+        if (one.isRejection) edits.hidden.insert(one.id.key());
 }
 
 // Graphs know their messages only by id.
@@ -156,6 +174,7 @@ std::shared_ptr<const Edits> resolveEdits(Edits edits, const Moment& moment) {
         for (const std::string& name : std::set(edits.hidden))
             for (std::string& renamed : renamedItems(name))
                 edits.hidden.insert(std::move(renamed));
+        if (edits.hidden.contains(denialsName)) hideDenials(edits, moment);
         hideMessagesInFlight(edits, moment);
     }
     return std::make_shared<const Edits>(std::move(edits));
@@ -204,6 +223,8 @@ std::vector<HideChoice> hideChoices(const Moment& moment, const ItemId& item) {
         if (message.labelId == item) choices.front().label = "Hide this label";
         choices.push_back({"Hide all " + messageKindLabel(message.kind, messages) + " messages",
                            message.kind, true});
+        if (message.isRejection && hasMixedReplies(messages))
+            choices.push_back({"Hide all denials", denialsName, true});
         break;
     }
     if (noun == "message" && item.name() == "label")
@@ -218,6 +239,7 @@ std::vector<HideChoice> hideableNames(const Moment& moment) {
     for (const SequenceMessage& message : messages)
         if (kinds.insert(message.kind).second)
             names.push_back({messageKindLabel(message.kind, messages), message.kind, true});
+    if (hasMixedReplies(messages)) names.push_back({"denial", denialsName, true});
     const Setup& setup = moment.after->setup();
     for (std::size_t i = 0; i < moment.after->serverCount(); ++i)
         names.push_back({setup.label(serverAt(i)), setup.name(serverAt(i)), true});

@@ -119,6 +119,21 @@ std::vector<Rect> areasOf(const Arrangement& all, Size size, double footer) {
     return areas;
 }
 
+// Takes the annex from the last panel on the right, which keeps at least half of its height.
+void cutAnnex(PanelLayout& layout, const Arrangement& all, const std::vector<Size>& wanted) {
+    const auto last = std::find_if(all.rbegin(), all.rend(),
+                                   [](const Placement& one) { return one.dock == Dock::right; });
+    if (last == all.rend()) return;
+    Rect& area = layout.areas[static_cast<std::size_t>(all.rend() - last) - 1];
+    for (const Size size : wanted) {
+        const double kept = area.height - size.height - tightSpacing.gap;
+        if (size.width > area.width || kept < std::max(last->minimum.height, size.height)) continue;
+        layout.annex = {area.x, area.bottom() - size.height, area.width, size.height};
+        area.height = kept;
+        return;
+    }
+}
+
 }  // namespace
 
 PanelLayout layOutPanels(const std::vector<const Panel*>& panels, Size space, double footer) {
@@ -133,7 +148,9 @@ PanelLayout layOutPanels(const std::vector<const Panel*>& panels, Size space, do
         all.begin(), all.end(), [&](const auto& a, const auto& b) { return fitOf(a) < fitOf(b); });
     const auto [fit, preferredFit] = fitOf(best);
     const double scale = fit < 1 ? fit : std::clamp(preferredFit, 1.0, maxPanelScale);
-    return {scale, areasOf(best, {space.width / scale, space.height / scale}, footer)};
+    PanelLayout layout{scale, areasOf(best, {space.width / scale, space.height / scale}, footer)};
+    cutAnnex(layout, best, panels.front()->annex);
+    return layout;
 }
 
 }  // namespace lockstep::figures

@@ -8,6 +8,7 @@ namespace lockstep::figures {
 struct PanelLayout {
     double scale = 1;                  // below 1 if the panels' minimum sizes do not fit
     std::vector<drawing::Rect> areas;  // one for each panel, before scaling
+    drawing::Rect annex = {};          // see Panel::annex
 };
 
 // Shares the space among the panels, leaving `footer` (before scaling) free at the bottom.

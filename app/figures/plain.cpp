@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/kit/add_button.h"
 #include "figures/kit/card_graph.h"
 #include "figures/kit/frozen_panel.h"
 #include "figures/kit/graph.h"
@@ -187,7 +188,7 @@ Diagram plainDiagram(const Moment& moment, const ViewState& view) {
 
 TopicFigures plainFigures(std::string topic) {
     TopicFigures figures{topic};
-    figures.diagram = plainDiagram;
+    figures.diagram = withAddButtonPlace(plainDiagram);
     figures.drawsBlanks = true;
     figures.legend = [topic = std::move(topic)](Size room) {
         return legendOf(topic,

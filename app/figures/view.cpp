@@ -213,6 +213,11 @@ public:
 private:
     // A panel may depend on what the earlier ones have drawn, so those are removed afterward.
     void drawPanels(drawing::Figure& figure, const PanelLayout& layout) const {
+        if (!layout.annex.isEmpty()) {
+            drawing::Mark& mark = addMark(figure, annexId, drawing::Role::decoration, Layer::table);
+            mark.add("space", drawing::Box{layout.annex}, filled(drawing::Ink::ground))
+                .style.opacity = 0;
+        }
         for (std::size_t i = 0; i < panels_.size(); ++i) {
             const auto earlier = std::ssize(figure.marks);
             panels_[i]->draw(figure, layout.areas[i]);

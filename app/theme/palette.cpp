@@ -22,7 +22,8 @@ struct Pair {
     std::uint32_t soft;
 };
 
-// The colours of one theme, in the order of Meaning without `none` and `series`.
+// The colors of one theme, in the order of Meaning without `none` and `series`. A series begins
+// with blue, orange, magenta and navy. Gray, green and red have other meanings, so they come last.
 struct Colors {
     std::array<Pair, 14> meanings;
     std::array<Pair, Ink::seriesCount> series;
@@ -35,7 +36,7 @@ constexpr Colors light{{{{0xFFFBFAF7, 0xFFF3F2EE},    // ground, and the window 
                          {0xFF1D2430, 0xFFE6E7E9},    // text
                          {0xFF5A6474, 0xFFEDEEF0},    // muted
                          {0xFF52667F, 0xFFE9EEF4},    // follower
-                         {0xFFA35400, 0xFFFDF0DC},    // candidate
+                         {0xFF856200, 0xFFFCF1CF},    // candidate
                          {0xFF00775A, 0xFFDDF3EA},    // leader
                          {0xFF686D76, 0xFFF1F1F1},    // down
                          {0xFF0B63B0, 0xFFE3EEF8},    // request
@@ -45,16 +46,16 @@ constexpr Colors light{{{{0xFFFBFAF7, 0xFFF3F2EE},    // ground, and the window 
                          {0xFFFFF4CC, 0xFFFFF9E3}}},  // lit
                        {{{0xFF3552D6, 0xFFE7EBFB},
                          {0xFFA35400, 0xFFF9EBDA},
-                         {0xFF00775A, 0xFFDDF1EA},
                          {0xFFA02E8B, 0xFFF7E5F3},
                          {0xFF22304A, 0xFFE3E7EE},
                          {0xFF2C7285, 0xFFE1EFF3},
-                         {0xFFB81E72, 0xFFFCE2EF},
-                         {0xFF5C6B00, 0xFFEDF2CF},
-                         {0xFFA23B2A, 0xFFF8E5E1},
-                         {0xFF5E3D23, 0xFFEDE2D6},
                          {0xFF5B21C9, 0xFFE9DFFD},
-                         {0xFF595F66, 0xFFE9EAEC}}},
+                         {0xFF5E3D23, 0xFFEDE2D6},
+                         {0xFF5C6B00, 0xFFEDF2CF},
+                         {0xFFB81E72, 0xFFFCE2EF},
+                         {0xFF595F66, 0xFFE9EAEC},
+                         {0xFF00775A, 0xFFDDF1EA},
+                         {0xFFA23B2A, 0xFFF8E5E1}}},
                        0xFFFFFFFF};
 
 constexpr Colors dark{{{{0xFF14181F, 0xFF0F1318},
@@ -63,7 +64,7 @@ constexpr Colors dark{{{{0xFF14181F, 0xFF0F1318},
                         {0xFFE7EAF0, 0xFF2B323D},
                         {0xFF9AA5B5, 0xFF242C37},
                         {0xFF8EA3BD, 0xFF222C39},
-                        {0xFFF2A541, 0xFF3A2C14},
+                        {0xFFE9C046, 0xFF383014},
                         {0xFF3CCFA0, 0xFF12352B},
                         {0xFF8A93A3, 0xFF1B2027},
                         {0xFF6CB4F5, 0xFF172D42},
@@ -73,16 +74,16 @@ constexpr Colors dark{{{{0xFF14181F, 0xFF0F1318},
                         {0xFF3B3514, 0xFF2B2814}}},
                       {{{0xFF93A4FF, 0xFF262C4C},
                         {0xFFF2A541, 0xFF3A2C14},
-                        {0xFF3CCFA0, 0xFF12352B},
                         {0xFFD497E6, 0xFF372A40},
                         {0xFFDDE6F5, 0xFF2A3342},
                         {0xFF77C3D8, 0xFF1B333B},
-                        {0xFFFF8FC7, 0xFF452238},
-                        {0xFFBCD154, 0xFF2D3315},
-                        {0xFFFF9C87, 0xFF412924},
-                        {0xFFD9BC9C, 0xFF372D24},
                         {0xFFB79CFF, 0xFF2F2552},
-                        {0xFFA9AEB6, 0xFF30343A}}},
+                        {0xFFD9BC9C, 0xFF372D24},
+                        {0xFFBCD154, 0xFF2D3315},
+                        {0xFFFF8FC7, 0xFF452238},
+                        {0xFFA9AEB6, 0xFF30343A},
+                        {0xFF3CCFA0, 0xFF12352B},
+                        {0xFFFF9C87, 0xFF412924}}},
                       0xFF14181F};
 
 // A projector washes pale colours out and loses thin lines: white, and everything a step darker.
@@ -92,7 +93,7 @@ constexpr Colors projector{{{{0xFFFFFFFF, 0xFFF4F4F2},
                              {0xFF0E131B, 0xFFDFE1E5},
                              {0xFF454D5B, 0xFFE6E8EB},
                              {0xFF3D5069, 0xFFDDE6F0},
-                             {0xFF8F4700, 0xFFFFE8C4},
+                             {0xFF735400, 0xFFFBEAB8},
                              {0xFF00664C, 0xFFC9EEDF},
                              {0xFF585D66, 0xFFEDEDED},
                              {0xFF0853A0, 0xFFD6E7F7},
@@ -102,16 +103,16 @@ constexpr Colors projector{{{{0xFFFFFFFF, 0xFFF4F4F2},
                              {0xFFFFEBA3, 0xFFFFF4CC}}},
                            {{{0xFF2E42B0, 0xFFDEE2F8},
                              {0xFF8F4700, 0xFFFAE3C8},
-                             {0xFF00664C, 0xFFCDEBDF},
                              {0xFF77308C, 0xFFEEDCF3},
                              {0xFF0E274F, 0xFFCFDCEC},
                              {0xFF1F6173, 0xFFD5E9EF},
-                             {0xFFA01260, 0xFFFAD6E8},
-                             {0xFF4E5C00, 0xFFE5EDBE},
-                             {0xFF8E2D1D, 0xFFF6DAD5},
-                             {0xFF50311A, 0xFFE7D8C8},
                              {0xFF4C17B0, 0xFFE1D4FC},
-                             {0xFF2E3338, 0xFFDBDDE0}}},
+                             {0xFF50311A, 0xFFE7D8C8},
+                             {0xFF4E5C00, 0xFFE5EDBE},
+                             {0xFFA01260, 0xFFFAD6E8},
+                             {0xFF2E3338, 0xFFDBDDE0},
+                             {0xFF00664C, 0xFFCDEBDF},
+                             {0xFF8E2D1D, 0xFFF6DAD5}}},
                            0xFFFFFFFF};
 
 // Consecutive series differ in lightness as well as hue, for printers that have no color.
@@ -121,7 +122,7 @@ constexpr Colors print{{{{0xFFFFFFFF, 0xFFFFFFFF},
                          {0xFF15191F, 0xFFECECEC},
                          {0xFF525B69, 0xFFF1F1F1},
                          {0xFF4A5D75, 0xFFF1F4F8},
-                         {0xFF9A4E00, 0xFFFDF3E4},
+                         {0xFF7F5E00, 0xFFFDF6DF},
                          {0xFF006E53, 0xFFE6F6F0},
                          {0xFF62676F, 0xFFF6F6F6},
                          {0xFF0B63B0, 0xFFEAF2FA},
@@ -131,16 +132,16 @@ constexpr Colors print{{{{0xFFFFFFFF, 0xFFFFFFFF},
                          {0xFFFFF4CC, 0xFFFFF9E3}}},
                        {{{0xFF16246E, 0xFFF1F3FC},
                          {0xFFA85A00, 0xFFFCF4EA},
-                         {0xFF00573F, 0xFFEDF8F4},
-                         {0xFF9648AE, 0xFFF8F1FA},
-                         {0xFF0E274F, 0xFFEEF3F9},
-                         {0xFF276677, 0xFFEFF7F9},
-                         {0xFF70093F, 0xFFFDF0F6},
+                         {0xFF6B0F5A, 0xFFF8F1FA},
+                         {0xFF4F6A94, 0xFFEEF3F9},
+                         {0xFF0B3F4B, 0xFFEFF7F9},
+                         {0xFF7B4BD6, 0xFFF5F0FE},
+                         {0xFF4A2E17, 0xFFF8F3EE},
                          {0xFF647400, 0xFFF6F9E6},
-                         {0xFF5E1C12, 0xFFFBF1EF},
-                         {0xFF8A6240, 0xFFF8F3EE},
-                         {0xFF3D1094, 0xFFF5F0FE},
-                         {0xFF62676F, 0xFFF3F3F4}}},
+                         {0xFF70093F, 0xFFFDF0F6},
+                         {0xFF62676F, 0xFFF3F3F4},
+                         {0xFF00573F, 0xFFEDF8F4},
+                         {0xFFB5452F, 0xFFFBF1EF}}},
                        0xFFFFFFFF};
 
 const Colors& colorsFor(Kind kind) {

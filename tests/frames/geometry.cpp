@@ -33,7 +33,7 @@ struct Painted {
 
 struct Scene {
     std::vector<Painted> texts;
-    std::vector<Painted> solids;  // opaque shapes
+    std::vector<Painted> solids;  // filled shapes
     std::vector<Painted> lines;
 };
 
@@ -57,7 +57,9 @@ Scene sceneOf(const drawing::Figure& figure) {
                                 0.72 * text->size};
                 if (!text->words.empty()) scene.texts.push_back(painted);
             } else if (part.style.fill) {
-                if (part.style.fill.ink != drawing::Ink::lit) scene.solids.push_back(painted);
+                // A token's glow is behind it, but a card's hides the links below.
+                if (part.style.fill.ink != drawing::Ink::lit || !isToken(mark))
+                    scene.solids.push_back(painted);
             } else if (std::holds_alternative<drawing::Path>(part.shape) &&
                        mark.layer == Layer::links) {
                 scene.lines.push_back(painted);

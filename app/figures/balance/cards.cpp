@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "balance/replies.h"
 #include "figures/balance/scene.h"
 #include "figures/kit/card.h"
 #include "figures/kit/claims.h"
@@ -18,6 +17,9 @@ constexpr double minHeightForCounts = 60;  // which go above the queue
 constexpr double minHeightForNote = 34;    // below the name
 constexpr double wideCountWidth = 52;
 constexpr std::size_t maxWorkerSlots = 4;
+constexpr std::size_t maxQueueDots = 28;  // the rest become "+12"
+constexpr std::size_t maxTokens = 99;  // more become a bar, unless they have queued up one by one
+constexpr std::size_t maxQueued = 500;
 
 double signWidth(const Scene& scene, ServerId id) {
     return scene.after.cluster.machine(id).slow > 1 ? 11 : 0;
@@ -32,21 +34,30 @@ std::vector<Phrase> cardNotes(const Scene& scene, ServerId id) {
     return notes;
 }
 
-// The last replies count too, so that the tokens do not change their size with every request.
 std::size_t longestQueue(const Scene& scene, std::size_t slots) {
-    constexpr std::size_t remembered = 40;
     auto open = static_cast<std::uint32_t>(reservedOr(scene.view, 2, measureCards(scene)[2]));
     // The requests that fail in a crash keep their places.
     for (const auto& [index, time] : scene.plan.errors)
         if (!scene.view.isFrame) open = std::max(open, scene.before.servers[index].conns);
-    if (scene.view.isFrame || !scene.after.settings.service)
-        return open - std::min<std::size_t>(open, slots);
-    const std::vector<core::Reply> replies = core::recentReplies(scene.after);
-    for (std::size_t i = replies.size() - std::min(replies.size(), remembered); i < replies.size();
-         ++i)
-        open = std::max(open, replies[i].open);
-    const std::size_t workers = std::min<std::size_t>(scene.after.settings.workers, 96);
-    return std::max<std::size_t>(open, workers + 2) - slots;
+    return open - std::min<std::size_t>(open, slots);
+}
+
+// How many requests a live queue has room for. With automatic traffic, that depends only on the
+// settings, so that the tokens keep their size. Requests sent by hand keep their numbers for as
+// long as one row holds them.
+std::size_t queuePlaces(const Scene& scene, const Layout& layout, double width) {
+    constexpr std::size_t minPlaces = 4;
+    constexpr double numberedCell = 26;
+    const core::Settings& settings = scene.after.settings;
+    const std::size_t served = layout.slots > 0 || !settings.service ? 0 : settings.workers;
+    if (settings.service && (settings.arrivals || settings.loop == core::Loop::closed)) {
+        const std::size_t limit = settings.queue.value_or(maxQueueDots) + served;
+        return std::max(std::min(limit, maxQueueDots), std::min(served + 2, maxTokens));
+    }
+    const auto inRow = std::max(minPlaces, static_cast<std::size_t>(width / numberedCell));
+    for (const std::size_t places : {inRow, 2 * inRow, maxQueueDots})
+        if (layout.longest <= places) return places;
+    return maxTokens;
 }
 
 // With an algorithm that hashes the client, tokens are chips with the clients' names.
@@ -61,37 +72,45 @@ double clientNameWidth(const Scene& scene) {
     return core::asksWho(world.settings.policy) && width < 40 ? width : 0;
 }
 
-// Uses the largest tokens with which the longest queue fits. Lengths are easier to compare in a
-// single row, so that wins unless its tokens are much smaller.
+// Uses the largest tokens with which the places fit. Lengths are easier to compare in a single
+// row, so that wins unless its tokens are much smaller.
 void layOutQueue(Layout& layout, const Scene& scene, const Rect& tray) {
-    // The smallest tokens leave room for the pile of those that do not fit.
-    const double pileMargin = scene.view.isFrame ? 0 : 10;
     constexpr double singleRowShare = 0.6;
+    constexpr double largestDot = 15;
     const bool isFrame = scene.view.isFrame;
+    // Dots leave room for the pile of those that do not fit.
+    const double pileWidth = isFrame ? 0 : 32;
     const double nameWidth = layout.slots == 0 && !isFrame ? clientNameWidth(scene) : 0;
-    const auto longest = static_cast<double>(std::max<std::size_t>(1, layout.longest));
+    const std::size_t places =
+        isFrame ? std::max<std::size_t>(1, layout.longest) : queuePlaces(scene, layout, tray.width);
+    const auto wanted = static_cast<double>(places);
     double columns = 0;
     double rows = 0;
-    for (const double side : {36.0, 30.0, 26.0, 22.0, 18.0, 15.0, 12.0, 10.0, 8.0}) {
+    for (const double side : {36.0, 30.0, 26.0, 22.0, 18.0, largestDot, 12.0, 10.0, 8.0}) {
         if (side > tray.height || (isFrame && side > 22)) continue;
-        const bool isChip = nameWidth > 0 && side >= 18;
+        if (side > largestDot && !isFrame && places >= maxQueueDots) continue;
+        const bool isChip = nameWidth > 0 && side > largestDot;
         const Size cell =
             isChip ? Size{std::max(side, nameWidth + 12), std::min(side, 26.0)} : Size{side, side};
-        const double across =
-            std::max(1.0, std::floor((tray.width - (side > 8 ? 0 : pileMargin)) / cell.width));
-        const bool fits = columns * rows >= longest;
-        if (fits && (rows == 1 || nameWidth > 0 || side < singleRowShare * layout.cell.height))
+        const double room = tray.width - (side > largestDot ? 0 : pileWidth);
+        const double across = std::max(1.0, std::floor(room / cell.width));
+        const bool fits = columns * rows >= wanted;
+        if (fits && (rows == 1 || nameWidth > 0 || side < singleRowShare * layout.cell.height ||
+                     (!isFrame && layout.cell.height <= largestDot)))
             break;
-        if (fits && across < longest) continue;
+        if (fits && across < wanted) continue;
         layout.cell = cell;
-        columns = across;
-        rows = std::min(std::floor(tray.height / cell.height), std::ceil(longest / columns));
+        rows = std::min(std::floor(tray.height / cell.height), std::ceil(wanted / across));
+        columns =
+            isFrame || side > largestDot ? across : std::min(across, std::ceil(wanted / rows));
     }
-    const double cells = columns * rows;
-    const double width = layout.cell.height > 8 ? tray.width : tray.width - pileMargin;
-    layout.hasBars = longest > (isFrame ? cells : std::max(99.0, cells));
+    const bool queuesUp = scene.after.settings.service && !isCrowded(scene.after);
+    layout.hasBars =
+        isFrame ? wanted > columns * rows : layout.longest > (queuesUp ? maxQueued : maxTokens);
+    const double width = isFrame || layout.hasBars ? tray.width : columns * layout.cell.width;
     layout.queue = {tray.right() - width, tray.center().y - rows * layout.cell.height / 2, width,
                     rows * layout.cell.height};
+    layout.countRoom = tray.x - layout.servers.x;
     // All digits are measured alike, so that no token is blank between numbered ones.
     const std::string widest(std::to_string(scene.after.asked).size(), '2');
     layout.hasNumbers = layout.cell.height >= 18 && textWidth(widest, size::small, Weight::bold) <=
@@ -219,13 +238,13 @@ void addTray(Figure& figure, const Scene& scene, const Layout& layout, ServerId 
             .reveals = "active.SERVER";
     }
     const bool isTall = card.height >= minHeightForCounts;
-    const std::string text = isTall || queue.x >= wideCountWidth ? open + " open" : open;
+    const std::string text = isTall || layout.countRoom >= wideCountWidth ? open + " open" : open;
     const Point at{8, isTall ? 11 : card.height / 2};
     const double end = at.x + textWidth(text, size::small, Weight::semibold);
     if (isTall)
         addMuted(mark, "counts", countsText(scene, counts, tray.right() - end), {end, at.y},
                  Anchor::start);
-    if (!isTall && end > queue.x) return;
+    if (!isTall && end > layout.countRoom) return;
     Mark& count = addMark(figure, {"connections", scene.name(id)}, Role::note, Layer::nodes,
                           card.corner(), sentence);
     count.of = {"server", scene.name(id)};
@@ -275,13 +294,12 @@ void layOutCards(Layout& layout, const Scene& scene) {
                           side};
     }
     layout.longest = longestQueue(scene, layout.slots);
-    if (settings.queue && !isFrame)
-        layout.longest = std::max<std::size_t>(layout.longest, std::min(*settings.queue, 8U));
     layOutQueue(layout, scene, tray);
     const bool isWide = tray.width >= 3 * wideCountWidth && !isFrame;
     if (isTall || (layout.hasNumbers && !isWide)) return;
     // A low card has its count before the queue.
-    const auto digits = static_cast<double>(std::to_string(layout.longest + layout.slots).size());
+    const std::size_t most = std::max(layout.longest + layout.slots, isFrame ? 0 : maxTokens);
+    const auto digits = static_cast<double>(std::to_string(most).size());
     const double count = 7.5 * digits + (isWide ? wideCountWidth - 6 : 6);
     layOutQueue(layout, scene, {tray.x + count, tray.y, tray.width - count, tray.height});
 }

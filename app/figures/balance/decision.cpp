@@ -259,11 +259,22 @@ private:
     const core::World& seen_;
 };
 
+double scoreBarWidthIn(double room) { return std::min(scoreBarWidth, 0.4 * room); }
+// From a pill's right edge.
+double scoreZeroInset(double room) { return 5 + scoreBarWidthIn(room) / 2; }
+
+// All score bars start from this line.
+void addScoreZero(Figure& figure, double x, double top, double bottom) {
+    Mark& mark = addMark(figure, {"decision", "zero"}, Role::decoration, Layer::backdrop);
+    mark.reveals = "current.SERVER";
+    mark.add("line", segment({x, top}, {x, bottom}), stroked(Ink::muted, 1));
+}
+
 // `end` is the middle of the pill's right edge. The winner's pill is solid.
 void addReason(Figure& figure, const Scene& scene, ServerId id, const Reason& reason, Point end,
                double room) {
     const double padding = room >= 100 ? 8 : 5;
-    const double bar = reason.bar ? std::min(scoreBarWidth, 0.4 * room) : 0;
+    const double bar = reason.bar ? scoreBarWidthIn(room) : 0;
     const std::string text =
         firstThatFits(reason.texts, room - bar - 2 * padding, size::small, Weight::semibold);
     Mark& mark =
@@ -291,8 +302,8 @@ void addReason(Figure& figure, const Scene& scene, ServerId id, const Reason& re
                  Circle{{-padding - 2 - i * (row - dotSpacing) / std::max(1.0, dots - 1), 0}, 3},
                  filled(isSolid ? ink.on() : ink));
     if (reason.bar) {
-        const double zero = -4 - 0.55 * bar;
-        const double length = *reason.bar * bar * (*reason.bar < 0 ? 0.4 : 0.5);
+        const double zero = -scoreZeroInset(room);
+        const double length = *reason.bar * (bar / 2 - 2);
         mark.add("bar", Box{{std::min(zero, zero + length), -4, std::abs(length), 8}, 1.5},
                  filled(isSolid ? ink.on() : ink));
         mark.add("zero", segment({zero, -7}, {zero, 7}),
@@ -393,13 +404,17 @@ void addDecision(Figure& figure, const Scene& scene, const Layout& layout) {
     const Policy policy = scene.after.settings.policy;
     const bool hasPointer = policy == Policy::roundRobin || policy == Policy::weightedRoundRobin;
     const double room = layout.servers.x - layout.balancer.x - layout.radius - 4;
+    std::vector<Point> zeros;
     for (std::size_t i = 0; i < scene.size(); ++i) {
         const ServerId id = serverAt(i);
         const Point end = layout.doorOf(id) - Point{room >= 100 ? 9.0 : 5.0, 0};
         const bool facesPointer = hasPointer && scene.after.turn.last == id.index &&
                                   std::abs(end.y - layout.balancer.y) < layout.radius;
-        addReason(figure, scene, id, decision.reasonFor(id), end, facesPointer ? room - 14 : room);
+        const Reason reason = decision.reasonFor(id);
+        addReason(figure, scene, id, reason, end, facesPointer ? room - 14 : room);
+        if (reason.bar) zeros.push_back(end - Point{scoreZeroInset(room), 0});
     }
+    if (zeros.size() > 1) addScoreZero(figure, zeros.front().x, zeros.front().y, zeros.back().y);
     if (hasPointer && !(scene.isFullSpeed() && isCrowded(scene.after)))
         addPointer(figure, scene, layout);
 }

@@ -20,21 +20,30 @@ constexpr double dotPitch = plotDot + 1;
 struct LatencyAxis : Axis {
     double perUnit = 1e3;  // microseconds
 
-    double x(Duration latency) const { return at(static_cast<double>(latency.count()) / perUnit); }
+    double valueOf(Duration latency) const {
+        return std::log10(std::max(1.0, static_cast<double>(latency.count())) / perUnit);
+    }
+    double x(Duration latency) const { return at(std::clamp(valueOf(latency), first, last)); }
 };
 
-// It starts out long enough for the slowest server, so that it rarely has to change.
-LatencyAxis latencyAxis(const core::World& world, const std::vector<core::Reply>& replies,
-                        const Rect& area) {
-    Duration longest{1000};
-    for (const auto& machine : world.cluster.machines)
-        longest = std::max(longest, world.settings.service->high * (machine.slow + 1));
-    for (const core::Reply& reply : replies)
-        longest = std::max(longest, reply.latency);
-    double top = axisTop(static_cast<double>(longest.count()));
-    if (static_cast<double>(longest.count()) <= 0.6 * top) top *= 0.6;
-    const double perUnit = top >= 1e6 ? 1e6 : 1e3;
-    return {{0, top / perUnit, area.x + 14, area.right() - 8, top >= 1e6 ? " s" : " ms"}, perUnit};
+// It depends only on the service time, so a growing queue moves the dots instead of the labels. It
+// is logarithmic, because an overloaded server answers hundreds of times more slowly than the rest.
+LatencyAxis latencyAxis(const core::World& world, const Rect& area) {
+    constexpr double decades = 3;
+    constexpr double shortestForSeconds = 1e4;
+    const auto& service = *world.settings.service;
+    const auto mean = std::max(1e3, static_cast<double>((service.low + service.high).count()) / 2);
+    const double shortest = axisTop(mean / 6);
+    const bool isInSeconds = shortest >= shortestForSeconds;
+    const double perUnit = isInSeconds ? 1e6 : 1e3;
+    const double first = std::log10(shortest / perUnit);
+    return {{.first = first,
+             .last = first + decades,
+             .from = area.x + 16,
+             .to = area.right() - 8,
+             .unit = isInSeconds ? " s" : " ms",
+             .isLogarithmic = true},
+            perUnit};
 }
 
 void addPercentiles(Figure& figure, std::vector<Duration> latencies, const LatencyAxis& axis,
@@ -61,6 +70,20 @@ void addPercentiles(Figure& figure, std::vector<Duration> latencies, const Laten
         mark.label("value", value, {slots[i].middle - 9, area.y}, size::small, Weight::bold,
                    Ink::text, Anchor::start);
     }
+}
+
+// Latencies beyond the axis are stacked at its end, which then gets an arrowhead.
+void addOpenEnds(Mark& mark, const std::vector<Duration>& latencies, const LatencyAxis& axis,
+                 double y) {
+    constexpr double head = 7;
+    if (latencies.empty()) return;
+    const auto [least, most] = std::minmax_element(latencies.begin(), latencies.end());
+    if (axis.valueOf(*least) < axis.first)
+        mark.add("less", arrowHead({axis.from - head, y}, {-1, 0}, head, head), filled(Ink::muted))
+            .reveals = "mean.SERVER";
+    if (axis.valueOf(*most) > axis.last)
+        mark.add("more", arrowHead({axis.to + head, y}, {1, 0}, head, head), filled(Ink::muted))
+            .reveals = "mean.SERVER";
 }
 
 // Replies from before a change of algorithm say nothing about this one.
@@ -107,7 +130,7 @@ PlotTargets addLatencyPlot(Figure& figure, const Scene& scene, const Rect& area)
     const bool isWide = area.width >= 500;
     const Rect field{area.x, area.y + 6, area.width - (isWide ? 92 : 60), area.height - 26};
     const Point corner{area.right(), field.y + 2};
-    const LatencyAxis axis = latencyAxis(scene.after, replies, field);
+    const LatencyAxis axis = latencyAxis(scene.after, field);
     const auto columnOf = [&](const core::Reply& reply) {
         return std::lround((axis.x(reply.latency) - axis.from) / dotPitch);
     };
@@ -148,7 +171,9 @@ PlotTargets addLatencyPlot(Figure& figure, const Scene& scene, const Rect& area)
     if (!latencies.empty())
         addMuted(mark, "hidden", "Latencies appear after you answer.", field.center()).standsInFor =
             "mean.SERVER";
-    addHorizontalAxis(mark, axis, field.bottom(), area.x, area.right());
+    addHorizontalAxis(mark, axis, field.bottom(), area.x, field.right() + 8);
+    addOpenEnds(mark, latencies, axis, field.bottom());
+    addMuted(mark, "scale", "log scale", {area.right(), field.bottom() + 13}, Anchor::end);
     if (latencies.size() >= minRepliesForPercentiles)
         addPercentiles(figure, std::move(latencies), axis, field);
     // These totals are left out while the plot is shown, so a lesson points here instead.

@@ -99,7 +99,8 @@ struct Layout {
     double nameWidth = 0;
     Rect workers;  // empty if they have no slots of their own
     Rect queue;
-    Size cell;  // of the queue
+    Size cell;             // of the queue
+    double countRoom = 0;  // before the queue
     std::size_t slots = 0;
     std::size_t longest = 0;  // of the queues
     bool hasBars = false;     // instead of tokens

@@ -14,7 +14,8 @@ namespace {
 
 constexpr double travelingToken = 28;
 constexpr double fullSpeedToken = 13;
-constexpr double replyLane = 17;         // at full speed, this far beside the link
+constexpr double replyLane = 17;  // at full speed, this far beside the link
+constexpr double pillLane = 22;
 constexpr std::size_t fadingPlaces = 4;  // of a queue without a limit
 
 // A request's stay at one server.
@@ -55,6 +56,15 @@ struct Station {
         return &*next;
     }
 };
+
+// Positive lanes are on the right of the direction of travel.
+std::vector<Point> besideWay(std::vector<Point> way, double lane) {
+    for (std::size_t i = way.size(); i-- > 1;) {
+        const Point ahead = unit(way[i] - way[i - 1]);
+        way[i] = way[i] + Point{-ahead.y, ahead.x} * lane;
+    }
+    return way;
+}
 
 // Rewinds the servers to where the moving steps found them, and then plays those steps.
 class Traffic {
@@ -306,12 +316,12 @@ private:
     }
 
     std::vector<Point> wayTo(ServerId id, double lane) {
-        std::vector<Point> way = stationOf(id).link;
-        for (std::size_t i = way.size(); i-- > 1;) {
-            const Point ahead = unit(way[i] - way[i - 1]);
-            way[i] = way[i] + Point{-ahead.y, ahead.x} * std::min(lane, layout_.pitch.height / 3);
-        }
-        return way;
+        return besideWay(stationOf(id).link, lane);
+    }
+
+    // A large token passes below the pill on its link, which has the reason for the pick.
+    double laneBelowPill() const {
+        return scene_.view.isLane ? 0 : std::min(pillLane, layout_.pitch.height / 2);
     }
 
     static void resize(TokenLook& look, Size from, Size to, double share) {
@@ -322,7 +332,7 @@ private:
     void play(const MovingStep& step, const Hop& hop) {
         const double lane = step.isSlow ? 0 : replyLane;
         if (hop.kind == Hop::Kind::send) return send(step, hop);
-        if (hop.kind == Hop::Kind::leave) return leave(step, hop, lane);
+        if (hop.kind == Hop::Kind::leave) return leave(step, hop);
         if (hop.kind == Hop::Kind::arrive) {
             const TokenLook look = lookOf(hop.request, Ink::follower, "goes to the load balancer");
             return flow_.move(step, {look, {clients_}, {balancer_}, hop.phase});
@@ -369,11 +379,15 @@ private:
             resize(look, look.size, restingLook(*visit, hop.server).size,
                    std::pow(hop.phase.progress(step.age), 4));
         }
+        const double lane = isDetailed(look.id) ? laneBelowPill() : 0;
         flow_.move(step,
-                   {look, {balancer_}, station.spotOf(visit), hop.phase, wayTo(hop.server, 0)});
+                   {look, {balancer_}, station.spotOf(visit), hop.phase, wayTo(hop.server, lane)});
     }
 
-    void leave(const MovingStep& step, const Hop& hop, double lane) {
+    void leave(const MovingStep& step, const Hop& hop) {
+        const double lane = isDetailed({"request", hop.request})
+                                ? laneBelowPill()
+                                : std::min(replyLane, layout_.pitch.height / 3);
         Station& station = stationOf(hop.server);
         Visit* visit = hop.bounces ? nullptr : station.find(hop.request);
         TokenFlow::Move move{
@@ -419,8 +433,11 @@ private:
                        TokenLook::Fill::soft,
                        {20, 15},
                        "A health check of " + scene_.label(id) + '.'};
-        const TokenFlow::Spot door{stationOf(id).door};
-        std::vector<Point> way = wayTo(id, 0);
+        // Checks pass above the pill, so that they do not meet the replies.
+        const double lane = -0.8 * laneBelowPill();
+        const TokenFlow::Spot door{flow_.add(layout_.doorOf(id) + Point{-8, lane})};
+        std::vector<Point> way = wayTo(id, lane);
+        if (!way.empty()) way.pop_back();
         flow_.move(step, {look, {balancer_}, door, phase, way});
         std::reverse(way.begin(), way.end());
         const bool answers = scene_.works(id);

@@ -5,6 +5,7 @@
 
 #include "figures/breaker/editing.h"
 #include "figures/breaker/scene.h"
+#include "figures/kit/add_button.h"
 #include "figures/kit/brief_frame.h"
 #include "kernel/label.h"
 
@@ -131,7 +132,7 @@ ChartSpec withStates(ChartSpec chart) {
 
 void addTo(FigureCatalog& catalog) {
     catalog.add({.topic = "breaker",
-                 .diagram = diagram,
+                 .diagram = withAddButtonPlace(diagram),
                  .legend = legend,
                  .charts = charts(),
                  .emblem = emblem,

@@ -173,9 +173,12 @@ private:
                  host,
                  landing->second.spot,
                  motion.toBreaker,
-                 {bend, exit, exit + Point{-12, 3}, exit + Point{-22, 11}}});
+                 {bend,
+                  exit + Point{4, 0},
+                  exit + Point{-6, 8},
+                  {exit.x - 10, lane.gate.tray().y + 14}}});
         } else if (entry.isLate && !entry.isCounted) {
-            add({lookOf(entry), host, rest, whole, {}, std::max(lane.gate.box.y, wiring_.ceiling)});
+            add({look, host, rest, whole, {}, std::max(lane.gate.box.y, wiring_.ceiling)});
         } else if (entry.changesState()) {
             const TokenFlow::Spot inside = spotAt(exit - Point{size_ / 2 + 6, 0});
             add({look, host, inside, motion.toBreaker, {bend, exit}});

@@ -148,15 +148,13 @@ private:
         addTimerRing(mark, "wait", center, radius,
                      {reading.openedAt.count(), reading.waitEnds.count()}, ink);
         if (!isLarge_) return;
-        // Text changes only at a step, so a number stays true only if calls follow closely.
         const double left =
             std::max(0.0, static_cast<double>((reading.waitEnds - scene_.now).count()) / 1e6);
-        const bool isCounting = scene_.callsPerSecond() >= 10 && left < 100;
-        mark.label("wait-text",
-                   isCounting ? revealing("until",
-                                          fmt::format("{:.{}f} s", left, left < 10 ? 1 : 0), "wait")
-                              : "wait",
-                   center, size::small, Weight::bold, ink);
+        const std::string time = left < 100    ? fmt::format("{:.{}f} s", left, left < 9.95 ? 1 : 0)
+                                 : left < 6000 ? fmt::format("{:.0f} m", left / 60)
+                                               : fmt::format("{:.0f} h", left / 3600);
+        mark.label("wait-text", revealing("until", time, "wait"), center, size::small, Weight::bold,
+                   ink);
     }
 
     // Rejected calls bounce off it.

@@ -173,7 +173,7 @@ void addColumns(Figure& figure, const Scene& scene, const std::vector<Column>& c
 
 // --- To scale ---------------------------------------------------------------
 
-// A page has six intervals. The next one repeats the last of them.
+// A page has six intervals, and moves on by two, so that a whole open period stays in view.
 Axis pageOf(const Scene& scene, const Rect& area) {
     const core::Rules& rules = scene.world.rules;
     const double window =
@@ -181,12 +181,8 @@ Axis pageOf(const Scene& scene, const Rect& area) {
     const double wanted =
         std::max({secondsOf(rules.wait) / 3, window / 5, 1 / scene.callsPerSecond()});
     const double interval = axisTop(std::min(wanted, 70 / scene.callsPerSecond()));
-    const double page = std::max(0.0, std::ceil((secondsOf(scene.now) / interval - 6) / 5));
-    return {5 * page * interval,
-            (5 * page + 6) * interval,
-            area.x + 10,
-            area.right() - 16,
-            " s",
+    const double first = 2 * std::max(0.0, std::ceil((secondsOf(scene.now) / interval - 6) / 2));
+    return {first * interval, (first + 6) * interval, area.x + 10, area.right() - 16, " s",
             interval};
 }
 

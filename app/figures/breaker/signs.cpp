@@ -37,7 +37,7 @@ Outcome outcomeOf(Kind kind) {
         case Kind::failed: return {"failed", Ink::no, Badge::cross};
         case Kind::timedOut: return {"timeout", Ink::no, Badge::cross};
         case Kind::overloaded: return {"overload", Ink::no, Badge::cross};
-        case Kind::badRequest: return {"HTTP 400", Ink::series(3), Badge::none};
+        case Kind::badRequest: return {"HTTP 400", Ink::series(2), Badge::none};
         default: return {"pending", Ink::request, Badge::none};
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The group as a graph of nodes and links, with its legend and Set up.
 #include "figures/broadcast/scene.h"
+#include "figures/kit/add_button.h"
 #include "figures/kit/card_graph.h"
 #include "figures/kit/given_editor.h"
 #include "figures/kit/legend.h"
@@ -157,7 +158,7 @@ std::vector<HeaderChoice> groupChoices(const AnyWorld& any) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures topic{"broadcast", groupDiagram, groupLegend};
+    TopicFigures topic{"broadcast", withAddButtonPlace(groupDiagram), groupLegend};
     topic.emblem = groupEmblem;
     topic.measure = [](const AnyWorld& any) {
         const auto& world = any.as<group::World>();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The list of panels, the legend and Set up.
 #include "figures/byzantine/scene.h"
+#include "figures/kit/add_button.h"
 #include "figures/kit/channel_traffic.h"
 #include "figures/kit/given_editor.h"
 #include "figures/kit/legend.h"
@@ -143,7 +144,7 @@ Panel previewPanel(const Moment& moment, const ViewState& view) {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures topic{"byzantine", byzantineDiagram, byzantineLegend};
+    TopicFigures topic{"byzantine", withAddButtonPlace(byzantineDiagram), byzantineLegend};
     topic.emblem = byzantineEmblem;
     topic.measure = measureWorld;
     topic.stateFacts = {traitorsFact, "order",      valueFact,    decisionFact,

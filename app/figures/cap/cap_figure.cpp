@@ -8,6 +8,7 @@
 #include "figures/cap/editor.h"
 #include "figures/cap/imported.h"
 #include "figures/cap/scene.h"
+#include "figures/kit/add_button.h"
 #include "figures/kit/frozen_panel.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/hiding.h"
@@ -187,7 +188,7 @@ std::size_t storedRows(const core::World& world) {
 
 void addTo(FigureCatalog& catalog) {
     TopicFigures figures{"cap"};
-    figures.diagram = capDiagram;
+    figures.diagram = withAddButtonPlace(capDiagram);
     figures.legend = capLegend;
     figures.emblem = emblem;
     figures.measure = [](const AnyWorld& world) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "figures/chord/scene.h"
+#include "figures/kit/add_button.h"
 #include "figures/kit/ring_edits.h"
 #include "figures/kit/sequence_story.h"
 
@@ -173,7 +174,7 @@ SequenceStyle sequenceStyle() {
 }
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures topic{"chord", chordDiagram<false>, chordLegend};
+    TopicFigures topic{"chord", withAddButtonPlace(chordDiagram<false>), chordLegend};
     topic.emblem = addRingEmblem;
     topic.stateFacts = {successorFact,       predecessorFact,  fingerFact, keysFact,
                         "SERVER.successors", "SERVER.start.N", "route"};

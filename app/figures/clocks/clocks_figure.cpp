@@ -4,6 +4,7 @@
 
 #include "figures/clocks/frame.h"
 #include "figures/clocks/scene.h"
+#include "figures/kit/add_button.h"
 #include "figures/kit/hiding.h"
 #include "figures/kit/legend.h"
 #include "figures/kit/sequence_panel.h"
@@ -145,7 +146,7 @@ Panel spaceTimeFrame(const Moment& moment, Step first, const ViewState& state) {
 
 void addTo(FigureCatalog& catalog) {
     catalog.add({.topic = "clocks",
-                 .diagram = clocksDiagram,
+                 .diagram = withAddButtonPlace(clocksDiagram),
                  .legend = clocksLegend,
                  .measure = measure,
                  .emblem = emblem,

@@ -2,6 +2,7 @@
 #include "detector/phi.h"
 #include "detector/score.h"
 #include "figures/detector/scene.h"
+#include "figures/kit/add_button.h"
 #include "figures/kit/brief_frame.h"
 #include "figures/kit/legend.h"
 #include "figures/kit/still_panel.h"
@@ -170,7 +171,7 @@ void emblem(Mark& mark) {
 
 void addTo(FigureCatalog& catalog) {
     catalog.add({.topic = "detector",
-                 .diagram = detectorDiagram,
+                 .diagram = withAddButtonPlace(detectorDiagram),
                  .legend = detectorLegend,
                  .charts = charts(),
                  .emblem = emblem,

@@ -3,6 +3,7 @@
 
 #include "eventual/spread.h"
 #include "figures/eventual/scene.h"
+#include "figures/kit/add_button.h"
 #include "figures/kit/frozen_panel.h"
 #include "figures/kit/legend.h"
 
@@ -133,7 +134,7 @@ void emblem(Mark& mark) {
 
 void addTo(FigureCatalog& catalog) {
     catalog.add({.topic = "eventual",
-                 .diagram = eventualDiagram,
+                 .diagram = withAddButtonPlace(eventualDiagram),
                  .legend = eventualLegend,
                  .charts = charts(),
                  .emblem = emblem,

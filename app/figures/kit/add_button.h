@@ -4,6 +4,7 @@
 
 #include "figures/kit/marks.h"
 #include "figures/panel.h"
+#include "kernel/moment.h"
 
 namespace lockstep::figures {
 
@@ -25,6 +26,16 @@ inline Panel withAddButtonPlace(Panel panel, const ViewState& view) {
             .add("space", Box{strip}, {});
     };
     return panel;
+}
+
+// For TopicFigures::diagram. The place is below the first panel.
+inline auto withAddButtonPlace(Diagram (*diagramOf)(const Moment&, const ViewState&)) {
+    return [diagramOf](const Moment& moment, const ViewState& view) {
+        Diagram diagram = diagramOf(moment, view);
+        if (!diagram.panels.empty())
+            diagram.panels.front() = withAddButtonPlace(std::move(diagram.panels.front()), view);
+        return diagram;
+    };
 }
 
 }  // namespace lockstep::figures

@@ -120,6 +120,24 @@ bool coversEarlier(const std::vector<Rect>& taken, std::size_t index) {
     return false;
 }
 
+// Moves a lane's tokens outward, until they are clear of those that go the other way.
+Flight besideOppositeLane(const NodeGraph& graph, const std::vector<GraphMessage>& messages,
+                          const Flight& lane, const Flight& opposite) {
+    const Point along = unit(lane.to - lane.from);
+    const Point side{-along.y, along.x};
+    const Point apart = lane.from - opposite.to;
+    const double offset = (apart.x * side.x + apart.y * side.y) / 2;
+    double reach = 0;
+    for (const GraphMessage& message : messages) {
+        const Size token = messageTokenSize(message.label);
+        reach =
+            std::max(reach, (std::abs(side.x) * token.width + std::abs(side.y) * token.height) / 2);
+    }
+    if (graph.isFrame || std::abs(offset) < 1 || reach < std::abs(offset)) return lane;
+    const Point shift = side * (std::copysign(reach, offset) - offset);
+    return {lane.from + shift, lane.to + shift};
+}
+
 // Messages stop at a partition.
 Flight openLane(const NodeGraph& graph, const GraphMessage& message, const Flight& lane) {
     if (!graph.isSeparated(message.from, message.to)) return lane;
@@ -187,7 +205,10 @@ void addChannelTraffic(Figure& figure, const NodeGraph& graph, const GraphTraffi
     std::size_t omitted = 0;
     for (auto& [ends, messages] : channels) {
         if (!options.isFifo) std::stable_sort(messages.begin(), messages.end(), isAhead);
-        const Flight lane = openLane(graph, messages[0], laneOf(ends.first, ends.second));
+        const Flight lane =
+            openLane(graph, messages[0],
+                     besideOppositeLane(graph, messages, laneOf(ends.first, ends.second),
+                                        laneOf(ends.second, ends.first)));
         const ChannelQueue queue(lane, std::move(messages), options);
         omitted += queue.omitted();
         const std::vector<Point> now = queue.placesAt(figure.time, takenNow);

@@ -164,6 +164,10 @@ private:
             std::vector spots{top, top - Point{shift, 0}, top + Point{shift, 0}};
             // Messages pass the middle on their way up to the partition.
             if (graph_.areGroupsStacked) std::swap(spots.front(), spots.back());
+            if (graph_.areGroupsStacked && &group == &graph_.groups.back()) {
+                const Point bottom{top.x, group.box.bottom() - 10};
+                spots.insert(spots.begin(), {bottom - Point{shift, 0}, bottom + Point{shift, 0}});
+            }
             const auto spot = reserve(space, std::move(spots));
             if (!spot) continue;
             mark.label("title", title, *spot, size::small, Weight::semibold, Ink::muted);

@@ -15,7 +15,7 @@ namespace lockstep::figures {
 namespace {
 
 using ArrowKind = RingArrow::Kind;
-constexpr Ink shortcutInk = Ink::series(3);
+constexpr Ink shortcutInk = Ink::series(2);
 
 Style ringArrowStyle(ArrowKind kind) {
     switch (kind) {

@@ -7,13 +7,12 @@
 #include <span>
 
 #include "figures/controls.h"
+#include "figures/kit/add_button.h"
 #include "figures/kit/station_layout.h"
 #include "figures/kit/widgets.h"
 
 namespace lockstep::figures {
 namespace {
-
-constexpr double addButtonHeight = 24;
 
 class StationPainter {
 public:
@@ -301,15 +300,13 @@ private:
 
 Panel stationPanel(std::string name, StationGraph graph, const Moment& moment,
                    const ViewState& view, Dock dock, double preferredWidth) {
-    const bool hasButton =
-        view.controls && view.isOpenEnded && !view.isProjected && !graph.addLabel.empty();
+    const bool canAdd = graph.canAddServer;
     const double top = graph.title.note.text.empty() ? 0 : StationLayout::titleHeight;
-    const double bottom = hasButton ? addButtonHeight : 0;
     const Size minimum = StationLayout::sizeNeeded(graph, StationLayout::smallCell);
     const Placement placement{
         dock,
-        {minimum.width, minimum.height + top + bottom},
-        {preferredWidth, StationLayout::sizeNeeded(graph, 36).height + top + bottom + 16}};
+        {minimum.width, minimum.height + top},
+        {preferredWidth, StationLayout::sizeNeeded(graph, 36).height + top + 16}};
     const auto draw = [=, shared = std::make_shared<const StationGraph>(std::move(graph))](
                           Figure& figure, const Rect& area) {
         if (const Note& title = shared->title.note; top > 0) {
@@ -318,17 +315,11 @@ Panel stationPanel(std::string name, StationGraph graph, const Moment& moment,
                 .label("title", title.text, {0, 9}, size::heading, Weight::bold, Ink::text,
                        Anchor::start);
         }
-        StationPainter(figure, *shared, view,
-                       {area.x, area.y + top, area.width, area.height - top - bottom})
+        StationPainter(figure, *shared, view, {area.x, area.y + top, area.width, area.height - top})
             .draw(moment.events ? *moment.events : Events());
-        if (!hasButton) return;
-        const double width = Widgets::buttonWidth(shared->addLabel) + 14;
-        const Rect button{area.right() - width, area.bottom() - bottom, width, bottom};
-        Widgets(figure, view.controls)
-            .button({{"add-node"}, button, shared->addLabel, {}, Widget::Frame::dashed}, {});
-        view.controls->items.erase("add-node");  // the controller supplies its click
     };
-    return {std::move(name), {placement}, draw};
+    Panel panel{std::move(name), {placement}, draw};
+    return canAdd ? withAddButtonPlace(std::move(panel), view) : panel;
 }
 
 Moment settledMoment(const Moment& moment, const ViewState& view) {

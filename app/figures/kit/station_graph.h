@@ -77,8 +77,10 @@ struct Hop {
 };
 using Hops = std::vector<Hop>;
 
-// The time that a step's hops take. The first one's token can be followed.
-StepTiming timingOf(const Hops& hops, bool isExample);
+// The time that a step's hops take, and when they show its main event. The first hop's token can be
+// followed.
+StepTiming timingOf(const Events& events, const std::function<Hops(const Events&)>& hopsOf,
+                    bool isExample);
 
 // For a step that moves tokens in two graphs.
 inline StepTiming longerOf(const StepTiming& a, const StepTiming& b) {
@@ -131,7 +133,7 @@ struct StationGraph {
     std::string widestToken = {};  // tokens become chips if this text does not fit a disc
     bool needsTokenText = false;   // otherwise, a tight graph falls back to discs without it
     Station::Caption title = {};
-    std::string addLabel = {};  // of the sandbox's button that adds a server
+    bool canAddServer = false;  // in the sandbox, with a button below the panel
 };
 
 Panel stationPanel(std::string name, StationGraph graph, const Moment& moment,

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "figures/kit/station_layout.h"
+#include "kernel/step_words.h"
 
 namespace lockstep::figures {
 namespace {
@@ -111,6 +112,13 @@ private:
         return {flow_.add(Point{x, body.center().y})};
     }
 
+    // A token's note would run through it.
+    bool hasCaptionBelow(std::size_t from, std::size_t to) const {
+        const auto wires = layout_.route(std::min(from, to), std::max(from, to));
+        return std::any_of(wires.begin(), wires.end(),
+                           [](const auto* wire) { return !wire->link->below.note.text.empty(); });
+    }
+
     // Responses travel beside the link, so that they pass the requests.
     std::vector<Point> pointsBetween(std::size_t from, std::size_t to) const {
         const bool isBack = layout_.boxes[to].body.x < layout_.boxes[from].body.x;
@@ -139,7 +147,8 @@ private:
             const bool isHome = isLast && rest != rests_.end() && rest->second.place == *to;
             hop.look.size = std::min(layout_.boxes[*from].token, layout_.boxes[*to].token,
                                      [](Size a, Size b) { return a.height < b.height; });
-            if (!legs[i].step->isSlow || journeys_.size() > maxNotes) hop.look.note = {};
+            if (!legs[i].step->isSlow || journeys_.size() > maxNotes || hasCaptionBelow(*from, *to))
+                hop.look.note = {};
             flow_.move(*legs[i].step,
                        {std::move(hop.look), spotOf(hop.from, *from, legs[i].order - far),
                         isHome ? rest->second : spotOf(hop.to, *to, rank), legs[i].phase,
@@ -156,14 +165,26 @@ private:
 
 }  // namespace
 
-StepTiming timingOf(const Hops& hops, bool isExample) {
+StepTiming timingOf(const Events& events, const std::function<Hops(const Events&)>& hopsOf,
+                    bool isExample) {
+    const Hops hops = hopsOf(events);
     if (hops.empty()) return {};
+    const std::vector<MotionPhase> phases = phasesOf(hops);
     double length = 0;
-    for (const MotionPhase& phase : phasesOf(hops))
+    for (const MotionPhase& phase : phases)
         length = std::max(length, phase.end());
     // At full speed, there is time to spare for a token that comes late from an earlier step.
     const double slow = length * slowHopSeconds;
-    return {slow, std::min(slow, (length + 1) * fastHopSeconds), isExample, hops.front().look.id};
+    StepTiming timing{slow, std::min(slow, (length + 1) * fastHopSeconds), isExample,
+                      hops.front().look.id};
+    // The main event happens when the last hop before it has ended. The first event leads up to it.
+    const auto main = events.begin() + (mainEvent(events) - events.data());
+    const std::size_t earlier =
+        main == events.begin() ? 0 : std::min(hops.size(), hopsOf({events.begin(), main}).size());
+    if (earlier == 0) return timing;
+    timing.cues.assign(events.size(), phases[earlier - 1].end() * slowHopSeconds);
+    timing.cues.front() = 0;
+    return timing;
 }
 
 void addStationTokens(TokenFlow& flow, const StationGraph& graph, const StationLayout& layout,

@@ -6,11 +6,12 @@
 #include "base/precondition.h"
 #include "figures/controls.h"
 #include "figures/kit/claims.h"
+#include "figures/kit/token_spacing.h"
 
 namespace lockstep::figures {
 namespace {
 
-// With more tokens on the way, trails would only blur.
+// With more tokens on the way, trails would only blur, and there is no room to give way.
 constexpr std::size_t maxTrails = 40;
 
 std::vector<Point> wayOf(const TokenFlow::Move& move, Point from, Point to) {
@@ -62,6 +63,13 @@ Path trailOnWay(const std::vector<Point>& way, double along, double length, doub
     return polygon(corners);
 }
 
+// A badge sticks out at the upper right.
+TokenBody bodyOf(const TokenLook& look, Point center) {
+    constexpr double badgeReach = 10;
+    const double extra = look.badge == TokenLook::Badge::none ? 0 : badgeReach;
+    return {center, {look.size.width + extra, look.size.height + extra}};
+}
+
 Path binOutline(const Rect& area) {
     const Rect r = grown(area, 2);
     const double bend = std::min(7.0, r.width / 2);
@@ -85,6 +93,11 @@ struct TokenFlow::Position {
     double fromIndex = 0;
     double toIndex = 0;
     bool isInPile = false;
+    bool comesToRest = false;  // at the end of this leg
+    Point center = {};
+    std::vector<Point> way = {};
+    double along = 0;
+    double length = 0;
 };
 
 TokenFlow::PlaceIndex TokenFlow::add(TokenPlace place) {
@@ -122,7 +135,9 @@ std::optional<TokenFlow::Position> TokenFlow::positionOf(const Journey& journey)
         if (move.phase.end() <= 0) {
             previous = &leg;
         } else if (move.phase.start <= 0) {
-            return Position{&move.look, move.from, move.to, &leg, move.phase.progress(0)};
+            Position moving{&move.look, move.from, move.to, &leg, move.phase.progress(0)};
+            moving.comesToRest = journey.rest && &leg == &journey.legs.back();
+            return moving;
         } else if (move.waiting) {
             return Position{&*move.waiting, move.from, move.from};
         } else if (previous || places_[move.from.place].kind != TokenPlace::Kind::point) {
@@ -185,11 +200,53 @@ void TokenFlow::lineUp(std::vector<Position>& positions) const {
             ahead += entry.room;
             if (entry.resting) last = std::max(last, *entry.index);
         }
-        // If the place overflows, its last cell holds the pile.
         const auto cells = static_cast<double>(place.cells());
         if (last <= cells - 0.5 && place.unlisted == 0) continue;
+        const double lastShown = cells - (place.hasOuterPile() ? 0.5 : 1.5);
         for (const Entry& entry : lines[i])
-            if (entry.resting) entry.resting->isInPile = *entry.index > cells - 1.5;
+            if (entry.resting) entry.resting->isInPile = *entry.index > lastShown;
+    }
+}
+
+void TokenFlow::locate(std::vector<Position>& positions) const {
+    for (Position& one : positions) {
+        one.center = places_[one.to.place].center(one.toIndex);
+        if (!one.leg) continue;
+        one.way = wayOf(one.leg->move, places_[one.from.place].center(one.fromIndex), one.center);
+        one.length = lengthOfWay(one.way);
+        one.along = one.length * one.progress;
+        one.center = pointOnWay(one.way, one.along);
+    }
+}
+
+// Tokens at rest stay where they are. Of two that move, the one with the higher number gives way.
+void TokenFlow::giveWay(std::vector<Position>& positions) const {
+    constexpr double landing = 3;  // over this distance, a token returns to its own way
+    std::vector<TokenBody> taken;
+    std::vector<Position*> moving;
+    std::vector<std::size_t> piled(places_.size());
+    for (Position& one : positions) {
+        if (one.leg) moving.push_back(&one);
+        if (one.isInPile) ++piled[one.to.place];
+        if (!one.leg && !one.isInPile) taken.push_back(bodyOf(*one.look, one.center));
+    }
+    for (PlaceIndex i = 0; i < places_.size(); ++i) {
+        if (piled[i] + places_[i].unlisted == 0) continue;
+        const Rect box = places_[i].pileBox(piled[i] + places_[i].unlisted);
+        taken.push_back({box.center(), {box.width, box.height}});
+    }
+    std::sort(moving.begin(), moving.end(), [](const Position* a, const Position* b) {
+        const std::string& first = a->look->id.key();
+        const std::string& second = b->look->id.key();
+        return first.size() != second.size() ? first.size() < second.size() : first < second;
+    });
+    for (Position* one : moving) {
+        const Point ahead =
+            pointOnWay(one->way, one->along + 6) - pointOnWay(one->way, one->along - 6);
+        const Point clear = stepAround(bodyOf(*one->look, one->center), unit(ahead), taken);
+        const double left = one->comesToRest ? one->length - one->along : landing;
+        one->center = between(one->center, clear, std::min(1.0, left / landing));
+        taken.push_back(bodyOf(*one->look, one->center));
     }
 }
 
@@ -222,38 +279,30 @@ void TokenFlow::drawPlace(Figure& figure, PlaceIndex index,
     }
     if (piled == 0) return;
     const std::string text = '+' + std::to_string(piled);
-    Mark& pile = addMark(figure, place.id.child("more"), Role::note, Layer::packets,
-                         place.center(static_cast<double>(place.cells() - 1)),
+    const Rect box = place.pileBox(piled);
+    Mark& pile = addMark(figure, place.id.child("more"), Role::note, Layer::packets, box.center(),
                          std::to_string(piled) + " more.");
     pile.reveals = place.reveals;
     claimMember(figure, pile.id, place.group, "count");
-    const Size box{textWidth(text, size::small, Weight::bold) + 6, size::small + 4};
-    pile.add("pile", Box{around({}, box), 4}, filled(Ink::muted.soft()));
+    pile.add("pile", Box{around({}, {box.width, box.height}), 4}, filled(Ink::muted.soft()));
     pile.label("count", text, {}, size::small, Weight::bold, Ink::text);
 }
 
 void TokenFlow::drawToken(Figure& figure, const Position& position, bool hasTrail) const {
     TokenLook look = *position.look;
-    Mark& mark = addMark(figure, look.id, Role::entry, Layer::packets,
-                         places_[position.to.place].center(position.toIndex), look.description);
+    Mark& mark =
+        addMark(figure, look.id, Role::entry, Layer::packets, position.center, look.description);
     mark.lit = look.isLit;
     mark.reveals = look.reveals;
     if (const ItemId& group = places_[position.to.place].group;
         figure.claims && group == places_[position.from.place].group)
         claimMember(figure, mark.id, group);
-    if (position.leg) {
-        const std::vector<Point> way =
-            wayOf(position.leg->move, places_[position.from.place].center(position.fromIndex),
-                  mark.place);
-        const double length = lengthOfWay(way);
-        const double along = length * position.progress;
-        mark.place = pointOnWay(way, along);
-        const double trail = std::min({along, 2.4 * look.size.height, 2 * (length - along)});
-        if (hasTrail && trail > 1) {
-            mark.add("trail", trailOnWay(way, along, trail, look.size.height * 0.7),
-                     filled(look.ink))
-                .style.opacity = 0.22;
-        }
+    const double trail =
+        std::min({position.along, 2.4 * look.size.height, 2 * (position.length - position.along)});
+    if (hasTrail && trail > 1) {
+        mark.add("trail", trailOnWay(position.way, position.along, trail, look.size.height * 0.7),
+                 filled(look.ink))
+            .style.opacity = 0.16;
     }
     const bool isFollowed = look.id == followed_;
     if (isFollowed) look.ring = Ink::text;
@@ -278,6 +327,8 @@ void TokenFlow::draw(Figure& figure) const {
     const auto moving = std::stable_partition(positions.begin(), positions.end(),
                                               [](const Position& one) { return !one.leg; });
     const bool hasTrails = static_cast<std::size_t>(positions.end() - moving) <= maxTrails;
+    locate(positions);
+    if (hasTrails && moving != positions.end()) giveWay(positions);
     for (const Position& position : positions)
         if (!position.isInPile) drawToken(figure, position, hasTrails);
 }

@@ -54,6 +54,9 @@ struct TokenPlace {
 
     std::size_t cells() const;
     Point center(double index) const;
+    // A queue of small dots has its "+12" on its left, and other places in their last cell.
+    bool hasOuterPile() const { return kind == Kind::queue && cell.height < size::small + 5; }
+    Rect pileBox(std::size_t count) const;
 };
 
 class TokenFlow {
@@ -108,6 +111,8 @@ private:
     Journey& journeyOf(const ItemId& token);
     std::optional<Position> positionOf(const Journey& journey) const;
     void lineUp(std::vector<Position>& positions) const;
+    void locate(std::vector<Position>& positions) const;
+    void giveWay(std::vector<Position>& positions) const;
     void drawPlace(Figure& figure, PlaceIndex index, const std::vector<Position>& positions) const;
     void drawToken(Figure& figure, const Position& position, bool hasTrail) const;
 

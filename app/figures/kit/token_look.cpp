@@ -26,14 +26,25 @@ Shape tokenShape(Size size, double margin) {
     return Box{grown(around({}, size), margin), std::min(5.0, size.height / 3) + margin};
 }
 
-void addTokenText(Mark& mark, const TokenLook& look, Ink ink) {
+double workRingWidth(const TokenLook& look) {
+    return look.work ? look.size.height * (look.text.empty() ? 0.24 : 0.14) : 0;
+}
+
+// A number that is a little too wide gets a plate, so that it neither vanishes nor touches a ring.
+void addTokenText(Mark& mark, const TokenLook& look, Ink ink, Ink fill) {
+    constexpr double minSizeForPlate = 20;
     if (look.text.empty() || look.size.height < size::small + 3) return;
+    const double room = look.size.width - std::max(4.0, 2 * workRingWidth(look) + 2);
     for (const double textSize : {size::heading, size::label, size::small}) {
-        const bool fits = textWidth(look.text.text, textSize, Weight::bold) <= look.size.width - 4;
+        const bool fits = textWidth(look.text.text, textSize, Weight::bold) <= room;
         if (!fits || (textSize > size::small && textSize > 0.52 * look.size.height)) continue;
         mark.label("text", look.text, {}, textSize, Weight::bold, ink);
         return;
     }
+    const double width = textWidth(look.text.text, size::small, Weight::bold) + 3;
+    if (width > look.size.width + (look.size.height < minSizeForPlate ? 0 : 5)) return;
+    mark.add("plate", Box{around({}, {width, size::small + 1}), 3}, filled(fill));
+    mark.label("text", look.text, {}, size::small, Weight::bold, ink);
 }
 
 std::size_t cellsAlong(double length, double cell) {
@@ -63,15 +74,15 @@ void addTokenParts(Mark& mark, const TokenLook& look) {
     const bool isSoft = look.fill == TokenLook::Fill::soft && !look.work;
     const double rim = look.fill == TokenLook::Fill::hollow ? 2.2 : 1.3;
     if (look.ring) mark.add("ring", tokenShape(look.size, 3.5), outlined(Ink::panel, look.ring, 2));
+    const Ink fill = isSolid ? look.ink : isSoft ? look.ink.soft() : Ink::panel;
     mark.add("body", tokenShape(look.size, isSolid ? 0 : -rim / 2),
-             isSolid ? filled(look.ink)
-                     : outlined(isSoft ? look.ink.soft() : Ink::panel, look.ink, rim));
+             isSolid ? filled(fill) : outlined(fill, look.ink, rim));
     if (look.work) {
-        const double width = look.size.height * (look.text.empty() ? 0.24 : 0.14);
+        const double width = workRingWidth(look);
         mark.add("work", Arc{{}, (look.size.height - width) / 2}, stroked(look.ink, width))
             .countdown = look.work;
     }
-    addTokenText(mark, look, isSolid ? look.ink.on() : look.ink);
+    addTokenText(mark, look, isSolid ? look.ink.on() : look.ink, fill);
     if (look.badge != TokenLook::Badge::none) addTokenBadge(mark, look);
     if (!look.note.empty())
         addMuted(mark, "note", look.note, {0, look.size.height / 2 + (look.ring ? 13 : 8)});
@@ -84,6 +95,16 @@ std::size_t TokenPlace::cells() const {
     const std::size_t all =
         cellsAlong(area.width, cell.width) * cellsAlong(area.height, cell.height);
     return kind == Kind::slots && capacity > 0 ? std::min(all, capacity) : all;
+}
+
+Rect TokenPlace::pileBox(std::size_t count) const {
+    const Size box{textWidth('+' + std::to_string(count), size::small, Weight::bold) + 6,
+                   size::small + 4};
+    Point middle = center(static_cast<double>(cells() - 1));
+    // A queue's pile grows away from its tokens.
+    if (kind == Kind::queue) middle.x -= std::max(0.0, box.width - cell.width) / 2;
+    if (hasOuterPile()) middle = {area.x - 2 - box.width / 2, area.center().y};
+    return around(middle, box);
 }
 
 Point TokenPlace::center(double index) const {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The diagram of Maelstrom nodes: the cluster, the current step and the clients' history.
 #include "base/message.h"
+#include "figures/kit/add_button.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/legend.h"
 #include "figures/kit/still_panel.h"
@@ -88,7 +89,7 @@ void maelstromEmblem(Mark& mark) {
 
 void addTo(FigureCatalog& catalog) {
     catalog.add({.topic = "maelstrom",
-                 .diagram = maelstromDiagram,
+                 .diagram = withAddButtonPlace(maelstromDiagram),
                  .legend = maelstromLegend,
                  .measure = measureServices,
                  .emblem = maelstromEmblem,

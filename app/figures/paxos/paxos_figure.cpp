@@ -192,7 +192,8 @@ void addAnswerArrow(Mark& mark) { addArrow(mark, Dash::dashed, -1); }
 
 void addRefusal(Mark& mark) {
     mark.add("way", segment({34, -6}, {-22, 5}), stroked(Ink::series(0), 1.8, Dash::dashed));
-    addVerdictDisc(mark, {-27, 6}, 6, Ink::no);
+    mark.add("denied", Circle{{-27, 6}, 6}, outlined(Ink::panel, Ink::series(0), 1.7));
+    mark.add("slash", slashGlyph({-27, 6}, 6), stroked(Ink::series(0), 1.7));
 }
 
 void addBallots(Mark& mark) {

@@ -40,8 +40,11 @@ StepTiming timeStep(const Events& events, const AnyWorld& after) {
     const auto& world = after.as<core::World>();
     const bool isNew =
         hasEvent(events, core::events.published) || hasEvent(events, core::events.called);
-    return longerOf(timingOf(callHops(events, world), isNew),
-                    timingOf(messageHops(events, world), isNew));
+    return longerOf(
+        timingOf(
+            events, [&](const Events& some) { return callHops(some, world); }, isNew),
+        timingOf(
+            events, [&](const Events& some) { return messageHops(some, world); }, isNew));
 }
 
 Figure queueLegend(Size room) {

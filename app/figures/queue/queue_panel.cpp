@@ -313,7 +313,7 @@ Panel queuePanel(const Moment& moment, const ViewState& view) {
     StationGraph graph{
         .hopsOf = [&world](const Events& events) { return messageHops(events, world); },
         .widestToken = widestMessage(world),
-        .addLabel = addConsumerLabel};
+        .canAddServer = true};
     graph.needsTokenText =
         world.settings.keys || world.queue.partitions > 1 || !world.poisoned.empty();
     const std::vector<std::uint32_t> partitions = visiblePartitions(world);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The conditions that keep a run from a hand-built state safe. Each holds in every reachable state.
+// Explains why a run from a hand-built state would be unsafe, and offers a fix.
 #include <algorithm>
 #include <optional>
 #include <utility>
@@ -7,35 +7,34 @@
 #include "base/message.h"
 #include "figures/raft/draft.h"
 #include "raft/problems.h"
+#include "raft/unsafe_start.h"
 
 namespace lockstep::figures::raft {
 namespace {
 
-class StartChecker {
+class StartWarnings {
 public:
-    explicit StartChecker(const Draft& draft) : draft_(draft), servers_(draft.world().servers) {}
+    explicit StartWarnings(const Draft& draft) : draft_(draft), servers_(draft.world().servers) {}
 
-    std::optional<StateProblem> check() const {
-        if (auto warning = checkLatestTerm()) return warning;
-        for (const Server& server : servers_) {
-            if (auto warning = checkCommit(server)) return warning;
-            if (auto warning = checkSnapshot(server)) return warning;
-            if (server.role != protocol::Role::leader) continue;
-            if (auto warning = checkLeaderCommit(server)) return warning;
-            if (auto warning = checkAcknowledged(server)) return warning;
+    StateProblem explain(const protocol::UnsafeStart& unsafe) const {
+        using Kind = protocol::UnsafeStart::Kind;
+        const Server& server = servers_[unsafe.server.index];
+        const Server& other = servers_[unsafe.other.index];
+        switch (unsafe.kind) {
+            case Kind::overwritableCommit: return warnOfCommit(server, unsafe.index);
+            case Kind::emptySnapshot: return warnOfSnapshot(server, other, unsafe.index);
+            case Kind::lowLeaderCommit: return warnOfLeaderCommit(server, other, unsafe.index);
+            case Kind::highMatchIndex: return warnOfMatchIndex(server, other, unsafe.index);
+            case Kind::secondLeader: break;
         }
-        return std::nullopt;
+        if (auto warning = warnOfLowTerms(server)) return *warning;
+        return warnOfSecondLeader(server, other);
     }
 
 private:
     using Server = protocol::Server;
     using Term = protocol::Term;
     using Index = protocol::Index;
-
-    template <class Test>
-    bool isMajority(Test test) const {
-        return 2 * std::count_if(servers_.begin(), servers_.end(), test) > std::ssize(servers_);
-    }
 
     std::string say(const char* format, const Server& server, std::uint32_t number) const {
         return text::message(format, {{"server", draft_.label(server.id)}, {"number", number}});
@@ -53,34 +52,6 @@ private:
                 one.change(scenario);
         };
         return {std::move(title), std::move(explanation), std::move(items), std::move(fix), true};
-    }
-
-    bool canWin(const Server& candidate, Term term) const {
-        const bool isRunning =
-            candidate.currentTerm == term && candidate.role == protocol::Role::candidate;
-        if (candidate.currentTerm >= term && !isRunning) return false;
-        return isMajority([&](const Server& voter) {
-            if (voter.currentTerm != term) return voter.currentTerm < term;
-            return voter.log.lastTerm() < term &&
-                   voter.votedFor.value_or(candidate.id) == candidate.id;
-        });
-    }
-
-    // If the latest entry's term cannot elect another leader, no earlier term can.
-    std::optional<StateProblem> checkLatestTerm() const {
-        const auto rank = [](const Server& server) {
-            return std::pair(server.log.lastTerm(), server.log.lastIndex());
-        };
-        const Server& holder =
-            *std::max_element(servers_.begin(), servers_.end(),
-                              [&](const Server& a, const Server& b) { return rank(a) < rank(b); });
-        const Term term = holder.log.lastTerm();
-        for (const Server& candidate : servers_) {
-            if (!canWin(candidate, term)) continue;
-            if (auto warning = warnOfLowTerms(holder)) return warning;
-            return warnOfSecondLeader(holder, candidate);
-        }
-        return std::nullopt;
     }
 
     std::optional<StateProblem> warnOfLowTerms(const Server& holder) const {
@@ -124,27 +95,7 @@ private:
                     {item("term", candidate)}, std::move(changes), std::move(button));
     }
 
-    // Whether every leader from the entry's term on had the entry, as far as the state shows.
-    bool isKeptByLaterLeaders(Index index, Term term) const {
-        return std::all_of(servers_.begin(), servers_.end(), [&](const Server& server) {
-            const bool leads = server.role == protocol::Role::leader && server.currentTerm >= term;
-            return server.log.has(index, term) || (!leads && server.log.lastTerm() <= term);
-        });
-    }
-
-    // An entry is committed together with one that its leader has stored on a majority (§5.4.2).
-    std::optional<StateProblem> checkCommit(const Server& server) const {
-        const Index commit = std::max(server.commitIndex, server.log.snapshotIndex());
-        for (const Server& holder : servers_) {
-            const protocol::Log& log = holder.log;
-            if (!log.has(commit, server.log.termAt(commit))) continue;
-            for (Index i = std::max(commit, log.snapshotIndex()); i <= log.lastIndex(); ++i) {
-                const Term term = log.termAt(i);
-                if (isMajority([&](const Server& other) { return other.log.has(i, term); }) &&
-                    (i == 0 || isKeptByLaterLeaders(i, term)))
-                    return std::nullopt;
-            }
-        }
+    StateProblem warnOfCommit(const Server& server, Index commit) const {
         StateProblem warning = warn(
             say("Entry {number} may not stay committed", server, commit),
             say("{server} has committed entry {number}, but a leader of a later term did not have "
@@ -156,67 +107,33 @@ private:
         return warning;
     }
 
-    // A header cannot say what a snapshot contains, so it starts with no keys.
-    std::optional<StateProblem> checkSnapshot(const Server& server) const {
-        for (const Server& other : servers_) {
-            const protocol::Log& log = other.log;
-            const Index last = std::min(log.lastIndex(), server.log.snapshotIndex());
-            for (Index i = log.firstIndex(); i <= last; ++i) {
-                if (log[i].command == Symbol::none) continue;
-                const Edit copy = draft_.copyLog(other.id, server.id);
-                return warn(say("{server}'s snapshot has no keys", server, i),
-                            say("The snapshot covers entry {number}, which has a command in "
-                                "{server}'s log. The two state machines could differ.",
-                                other, i),
-                            {{"entry", draft_.name(other.id), i}}, {copy}, copy.summary);
-            }
-        }
-        return std::nullopt;
+    StateProblem warnOfSnapshot(const Server& server, const Server& other, Index i) const {
+        const Edit copy = draft_.copyLog(other.id, server.id);
+        return warn(say("{server}'s snapshot has no keys", server, i),
+                    say("The snapshot covers entry {number}, which has a command in "
+                        "{server}'s log. The two state machines could differ.",
+                        other, i),
+                    {{"entry", draft_.name(other.id), i}}, {copy}, copy.summary);
     }
 
-    // A leader that can still reach a majority would serve stale reads.
-    std::optional<StateProblem> checkLeaderCommit(const Server& leader) const {
-        const Term term = leader.currentTerm;
-        if (!isMajority([&](const Server& server) { return server.currentTerm <= term; }))
-            return std::nullopt;
-        for (const Server& other : servers_) {
-            const Index commit = std::max(other.commitIndex, other.log.snapshotIndex());
-            if (commit <= leader.commitIndex || other.log.termAt(commit) != term) continue;
-            return warn(say("{server}'s commit index is too low", leader, commit),
-                        say("{server} has committed entry {number}. A follower learns that only "
-                            "from the leader, which could otherwise answer reads without it.",
-                            other, commit),
-                        {item("commit", leader)},
-                        {draft_.set(leader.id, "commit", std::to_string(commit))},
-                        say("Change {server}'s commit index to {number}", leader, commit));
-        }
-        return std::nullopt;
+    StateProblem warnOfLeaderCommit(const Server& leader, const Server& other, Index commit) const {
+        return warn(say("{server}'s commit index is too low", leader, commit),
+                    say("{server} has committed entry {number}. A follower learns that only "
+                        "from the leader, which could otherwise answer reads without it.",
+                        other, commit),
+                    {item("commit", leader)},
+                    {draft_.set(leader.id, "commit", std::to_string(commit))},
+                    say("Change {server}'s commit index to {number}", leader, commit));
     }
 
-    // The leader counts a matchIndex toward a majority even if the follower has left its term.
-    std::optional<StateProblem> checkAcknowledged(const Server& leader) const {
-        const Term term = leader.currentTerm;
-        const protocol::Log& log = leader.log;
-        for (Index i = log.lastIndex(); log.stores(i) && log.termAt(i) == term; --i) {
-            const auto isCounted = [&](const Server& server) {
-                return server.id != leader.id && leader.peers[server.id.index].matchIndex >= i;
-            };
-            const bool canCommit = isMajority([&](const Server& server) {
-                return isCounted(server) || server.currentTerm <= term;
-            });
-            for (const Server& follower : servers_) {
-                if (!canCommit || !isCounted(follower) || follower.currentTerm == term) continue;
-                if (follower.log.has(i, term) && isKeptByLaterLeaders(i, term)) continue;
-                return warn(say("The matchIndex for {server} is too high", follower, i),
-                            say("{server} could commit entry {number} with that acknowledgment, "
-                                "but the leader of a later term did not have the entry.",
-                                leader, i),
-                            {item("match", follower)},
-                            {draft_.set(leader.id, "match." + draft_.name(follower.id), "")},
-                            "Reset this matchIndex");
-            }
-        }
-        return std::nullopt;
+    StateProblem warnOfMatchIndex(const Server& leader, const Server& follower, Index i) const {
+        return warn(say("The matchIndex for {server} is too high", follower, i),
+                    say("{server} could commit entry {number} with that acknowledgment, "
+                        "but the leader of a later term did not have the entry.",
+                        leader, i),
+                    {item("match", follower)},
+                    {draft_.set(leader.id, "match." + draft_.name(follower.id), "")},
+                    "Reset this matchIndex");
     }
 
     const Draft& draft_;
@@ -226,7 +143,9 @@ private:
 }  // namespace
 
 std::optional<StateProblem> findUnsafeStart(const Draft& draft) {
-    return StartChecker(draft).check();
+    const auto unsafe = protocol::findUnsafeStart(draft.world());
+    if (!unsafe) return std::nullopt;
+    return StartWarnings(draft).explain(*unsafe);
 }
 
 }  // namespace lockstep::figures::raft

@@ -7,6 +7,7 @@
 #include "figures/kit/card.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/token_flow.h"
+#include "figures/ring/key_columns.h"
 #include "figures/ring/scene.h"
 
 namespace lockstep::figures::ring {
@@ -53,6 +54,24 @@ public:
 
     void draw() {
         const double top = addHeading();
+        if (!drawAsColumns(top)) drawAsBins(top);
+        if (scene_.view.controls && !hasCircle_) addGestures(figure_, scene_, {});
+    }
+
+private:
+    bool drawAsColumns(double top) {
+        const double slots = 2 * (area_.center().x - left_) / pitch_;
+        const ServerRows rows{
+            {area_.x, top, area_.width, area_.bottom() - top}, slots, [&](std::size_t slot) {
+                return (xOf(slot) - left_) / (pitch_ * slots);
+            }};
+        if (kind_ != BinsKind::alone || !fitsKeyColumns(scene_, rows)) return false;
+        const Rect free = addKeyColumns(figure_, scene_, rows);
+        if (hasAddButton(scene_)) addButton(grown(free, -2));
+        return true;
+    }
+
+    void drawAsBins(double top) {
         layOutLabels();
         // The space for flights gives way if that lets the chips have names.
         const double most = fullest();
@@ -74,7 +93,7 @@ public:
             addServer(i);
         }
         if (scene_.view.isFrame && !cell_) addAllBins();
-        if (hasAddButton(scene_)) addButton();
+        if (hasAddButton(scene_)) addButton(rectOf(bins_.size()));
         const BinRow row{[this](std::size_t slot) { return xOf(slot); }, names_.texts, binWidth(),
                          top_, air_};
         if (!cell_ || !scene_.isRebalancing()) addFlows(figure_, scene_, row);
@@ -84,10 +103,8 @@ public:
         } else {
             flow_.draw(figure_);
         }
-        if (scene_.view.controls && !hasCircle_) addGestures(figure_, scene_, {});
     }
 
-private:
     struct Row {
         std::vector<std::string> texts = {};
         double y = 0;
@@ -372,8 +389,7 @@ private:
             countsLookups ? "lookups.SERVER" : "";
     }
 
-    void addButton() {
-        const Rect rect = rectOf(bins_.size());
+    void addButton(const Rect& rect) {
         Mark& mark =
             addMark(figure_, "add-node", Role::entry, Layer::table, rect.center(), "Add a server");
         Control& control = (*scene_.view.controls)[mark.id];

@@ -352,7 +352,8 @@ std::size_t ChangeTiming::landedAt(double age) const {
     return 1 + static_cast<std::size_t>(share * static_cast<double>(flights - 1));
 }
 
-// Named keys fly one at a time, and many in a stream. At full speed, they all take off together.
+// Named keys fly one at a time, and many in a stream. At full speed, and named keys under mod N,
+// all take off together.
 ChangeTiming changeTiming(const World& world, bool isSlow) {
     constexpr double oneFlight = 0.7;
     const bool hasNames = world.placement->keys->size() <= maxNamedKeys;
@@ -361,10 +362,11 @@ ChangeTiming changeTiming(const World& world, bool isSlow) {
     ChangeTiming timing{.arrive = {0, 0.8}, .sweep = {}, .fly = {}, .flights = change.moved.size()};
     timing.sweep = timing.arrive.then(change.arcs.empty() ? 0.5 : 1);
     const auto flights = static_cast<double>(timing.flights);
-    timing.fly = timing.sweep.then(std::min(oneFlight * flights, allFlights), 0.4);
+    const bool isTogether = hasNames && world.dials.scheme == protocol::Scheme::mod;
+    timing.fly = timing.sweep.then(std::min(oneFlight * flights, isTogether ? 2 : allFlights), 0.4);
     timing.replicate = timing.fly.then(replicasShown(world) > 1 ? replicateSeconds : 0);
-    timing.flightSeconds =
-        isSlow ? oneFlight * (flights > 4 && !hasNames ? 1.5 : 1) : timing.fly.seconds;
+    timing.flightSeconds = isSlow && !isTogether ? oneFlight * (flights > 4 && !hasNames ? 1.5 : 1)
+                                                 : timing.fly.seconds;
     return timing;
 }
 

@@ -343,7 +343,11 @@ std::string remainderText(const Scene& scene) {
     if (summary.oldModulus == 0 || scene.size() == 0 || summary.oldModulus == scene.size() ||
         (scene.view.animation.isFullSpeed && scene.isRebalancing()))
         return "";
-    const std::size_t started = scene.timing.landedAt(scene.step.age + scene.timing.flightSeconds);
+    // Of keys that move together, the first is the example.
+    const std::size_t started =
+        scene.keys().size() <= maxNamedKeys
+            ? 1
+            : scene.timing.landedAt(scene.step.age + scene.timing.flightSeconds);
     for (const auto& [index, move] : summary.moves) {
         if (move.order + 1 != std::clamp<std::size_t>(started, 1, summary.moves.size())) continue;
         const std::string key = scene.keys().names.name(index);

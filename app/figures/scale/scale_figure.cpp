@@ -49,8 +49,9 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
 
 // Each arrival is an example.
 StepTiming timeStep(const Events& events, const AnyWorld& world) {
-    const Hops hops = hopsOf(events, world.as<World>());
-    return timingOf(hops, !hops.empty() && hops.back().from.station == "source");
+    const auto hopsIn = [&](const Events& some) { return hopsOf(some, world.as<World>()); };
+    const Hops hops = hopsIn(events);
+    return timingOf(events, hopsIn, !hops.empty() && hops.back().from.station == "source");
 }
 
 Figure scaleLegend(Size room) {

@@ -2,6 +2,7 @@
 // The sharding diagram: its panels and legend.
 #include <algorithm>
 
+#include "figures/kit/add_button.h"
 #include "figures/kit/card.h"
 #include "figures/kit/count.h"
 #include "figures/kit/legend.h"
@@ -126,7 +127,7 @@ Ink inkOf(const core::World& world, ServerId shard) {
 
 void addTo(FigureCatalog& catalog) {
     catalog.add({.topic = "shard",
-                 .diagram = diagram,
+                 .diagram = withAddButtonPlace(diagram),
                  .legend = legend,
                  .charts = {{"rows", "Rows per shard", {"rows"}, {}, {}, {}, true},
                             {"requests", "Requests per shard", {"requests"}, {}, {}, {}, true},

@@ -11,7 +11,7 @@ namespace bank = lockstep::snapshot;
 inline constexpr const char* balanceFact = "SERVER.balance";
 inline constexpr const char* recordedFact = "SERVER.recorded";
 inline constexpr const char* channelFact = "channel.SERVER.SERVER";
-inline constexpr Ink markerInk = Ink::series(3);
+inline constexpr Ink markerInk = Ink::series(2);
 
 // Null for a marker.
 inline const bank::Transfer* transferIn(const AnyWorld& world, const MessageView& message) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The bank as a graph of processes and channels, with its legend and Set up.
+#include "figures/kit/add_button.h"
 #include "figures/kit/card_graph.h"
 #include "figures/kit/channel_traffic.h"
 #include "figures/kit/given_editor.h"
@@ -179,7 +180,7 @@ std::vector<GivenOption> bankGivens() {
 }  // namespace
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures topic{"snapshot", bankDiagram, bankLegend};
+    TopicFigures topic{"snapshot", withAddButtonPlace(bankDiagram), bankLegend};
     topic.emblem = bankEmblem;
     topic.stateFacts = {balanceFact,     recordedFact,      channelFact,
                         "SERVER.status", "SERVER.awaiting", "in-flight.SERVER.SERVER"};

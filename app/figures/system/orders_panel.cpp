@@ -22,7 +22,7 @@ TokenLook orderLook(const core::World& world, std::int64_t number) {
     const bool isPoisoned = world.orders.isPoisoned(message);
     return {.id = {"order", message},
             .text = isPoisoned ? call + '!' : call,
-            .ink = isPoisoned ? Ink::no : Ink::series(3),
+            .ink = isPoisoned ? Ink::no : Ink::series(2),
             .description = fmt::format("Message {}, the order of call {}.", message, call)};
 }
 
@@ -179,7 +179,7 @@ Panel ordersPanel(const Moment& moment, const ViewState& view) {
                                  serverId(world, packet.from),
                                  serverId(world, packet.to),
                                  {packet.sent.count(), packet.due.count()},
-                                 isHeartbeat ? Ink::muted : Ink::series(3),
+                                 isHeartbeat ? Ink::muted : Ink::series(2),
                                  isHeartbeat ? 2.5 : 4.5});
     }
     const double width = 230 + 70.0 * static_cast<double>(shards.across);

@@ -246,7 +246,7 @@ Panel requestsPanel(const Moment& moment, const ViewState& view) {
     StationGraph graph{
         .hopsOf = [&world](const Events& events) { return requestHops(events, world); },
         .widestToken = std::to_string(world.clients.made)};
-    if (!world.hasShards()) graph.addLabel = TopicEditor().addLabel;
+    graph.canAddServer = !world.hasShards();
     if (world.night.began) graph.title = {{core::timeOfNight(world)}, "clock"};
     std::vector<Station> stages{clientStation(settled)};
     if (hasRetry(world)) stages.push_back(retryStation(world, settled));

@@ -81,8 +81,11 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
 StepTiming timeStep(const Events& events, const AnyWorld& after) {
     const auto& world = after.as<core::World>();
     const bool isExample = figures::retry::startsExample(events, world.clients);
-    return longerOf(timingOf(requestHops(events, world), isExample),
-                    timingOf(orderHops(events, world), isExample));
+    return longerOf(
+        timingOf(
+            events, [&](const Events& some) { return requestHops(some, world); }, isExample),
+        timingOf(
+            events, [&](const Events& some) { return orderHops(some, world); }, isExample));
 }
 
 Figure legend(Size room) {
@@ -93,7 +96,7 @@ Figure legend(Size room) {
         "the whole system",
         {{"",
           {{"Call 7", "its request at a server", token("7", Ink::request)},
-           {"Order 7", "placed by call 7", token("7", Ink::series(3))},
+           {"Order 7", "placed by call 7", token("7", Ink::series(2))},
            {"Backing off", "waiting for its next attempt",
             token("7", Ink::candidate, TokenLook::Fill::hollow)},
            {"Abandoned request", "its client has given up",

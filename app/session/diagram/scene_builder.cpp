@@ -115,6 +115,7 @@ void SceneBuilder::addButton(DiagramScene& scene, bool mayMove) {
     if (checked_.lock() != scene.timeline) canAdd_ = hasVariableNodes(scene);
     checked_ = scene.timeline;
     if (!canAdd_) return;
+    // Set up's editors and a diagram without its main panel have no place for it.
     if (const drawing::Mark* place = findMark(scene.figure, figures::addButtonPlace)) {
         const drawing::Rect strip = boundsOf(*place);
         button_ = {strip.x, strip.y, figures::Widgets::buttonWidth(label) + 14, height};

@@ -27,6 +27,7 @@ add_library(lockstep_raft STATIC
   start.cpp
   state_machine.cpp
   topic.cpp
+  unsafe_start.cpp
   votes.cpp)
 target_link_libraries(lockstep_raft
   PUBLIC lockstep_kernel
@@ -38,4 +39,5 @@ set(planner
 set_target_properties(lockstep_raft PROPERTIES UNITY_BUILD_MODE GROUP)
 get_target_property(sources lockstep_raft SOURCES)
 set_source_files_properties(${sources} PROPERTIES UNITY_GROUP rules)
-set_source_files_properties(${planner} decision.cpp PROPERTIES UNITY_GROUP planner)
+set_source_files_properties(${planner} decision.cpp unsafe_start.cpp
+  PROPERTIES UNITY_GROUP planner)
