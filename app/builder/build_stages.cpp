@@ -140,7 +140,7 @@ private:
             if (isEmphasisPiece(mark)) continue;
             if (hasKindInFrame(mark, {"line"})) laneStarts_.push_back(mark.place);
             if (hasKindInFrame(mark, {"phases"})) rounds_[i] = ++last_;
-            const bool isLoss = !laneStarts_.empty() && partWithKey(mark, "ring");  // beside a lane
+            const bool isLoss = !laneStarts_.empty() && partWithKey(mark, "loss");  // beside a lane
             if (mark.role == drawing::Role::event && (isLoss || isOnLane(mark.place)))
                 events_.push_back({i});
         }

@@ -15,6 +15,7 @@
 #include "builder/run_matching.h"
 #include "builder/stock_text.h"
 #include "builder/story.h"
+#include "figures/frame_traits.h"
 
 namespace lockstep::builder {
 namespace {
@@ -55,7 +56,7 @@ bool restoreHeadings(std::vector<Frame>& frames, const std::vector<Frame>& origi
     return hasRestored;
 }
 
-// The clocks topic's `events` panel is itself a space-time diagram.
+// For a topic whose `events` panel is itself a space-time diagram.
 void offerOneSpaceTimeDiagram(std::vector<PanelOption>& panels) {
     const auto named = [&](std::string_view name) {
         return std::find_if(panels.begin(), panels.end(),
@@ -85,7 +86,7 @@ const Composition& BuilderController::composition() const {
 const std::vector<PanelOption>& BuilderController::panels() const {
     if (!panels_.empty()) return panels_;
     panels_ = panelOptions(document(), topic_);
-    if (topic_.topic == "clocks") offerOneSpaceTimeDiagram(panels_);
+    if (figures::frameTraitsOf(topic_.topic).drawsOwnEvents) offerOneSpaceTimeDiagram(panels_);
     return panels_;
 }
 

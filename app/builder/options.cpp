@@ -10,6 +10,7 @@
 #include "builder/named_items.h"
 #include "builder/story.h"
 #include "builder/text_forms.h"
+#include "figures/frame_traits.h"
 #include "kernel/step_trace.h"
 #include "session/diagram/form_panel.h"
 
@@ -109,7 +110,7 @@ void addContentOptions(session::FormPanel& options, BuilderController& controlle
     add("labels", "Frame labels (a), (b), …", &Document::showsLabels);
     add("captions", "Captions", &Document::showsCaptions).isHalfWidth = true;
     add("legend", "Legend", &Document::showsLegend).isHalfWidth = true;
-    if (controller.topic().topic == "paxos")
+    if (figures::frameTraitsOf(controller.topic().topic).hasBallots)
         add("ballots", "Plain ballot numbers", &Document::hasPlainBallots);
     if (!forksOf(document).empty())
         add("branches", "Either/or arrows", &Document::showsBranches).isEnabled =

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "builder/stock_text.h"
+#include "figures/frame_traits.h"
 #include "figures/header_edits.h"
 #include "kernel/characters.h"
 #include "kernel/glob.h"
@@ -121,7 +122,7 @@ void letterEvents(Document& document) {
     constexpr std::size_t maxLettered = 100;
     Timeline& run = *document.run;
     const Scenario& scenario = run.setup().scenario;
-    if (scenario.topic != "clocks") return;
+    if (!figures::frameTraitsOf(scenario.topic).drawsOwnEvents) return;
     std::set<std::string> facts;
     for (const Frame& frame : document.frames) {
         lesson::moveTo(run, frame.at);

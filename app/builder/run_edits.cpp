@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "figures/frame_traits.h"
 #include "kernel/override_text.h"
 #include "script/beside.h"
 #include "script/recording.h"
@@ -118,7 +119,9 @@ bool isKnownStep(const ManualStep& step, const StepsByBranch& known, bool isRest
 
 }  // namespace
 
-bool hasServerWeights(const TopicInfo& topic) { return topic.id == "balance"; }
+bool hasServerWeights(const TopicInfo& topic) {
+    return figures::frameTraitsOf(topic.id).hasServerWeights;
+}
 
 std::optional<RunEdit> replayEdit(const Document& document, const Timeline& edited) {
     const Timeline& original = *document.run;

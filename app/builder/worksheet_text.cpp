@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "builder/forks.h"
 #include "builder/replay.h"
+#include "figures/frame_traits.h"
 #include "kernel/label.h"
 #include "script/action_text.h"
 
@@ -175,8 +176,7 @@ std::string startingValue(const Setting& setting, const Setup& setup) {
 
 std::vector<std::string> startingState(const Document& document, bool hasSequenceDiagram) {
     const Setup& setup = document.run->setup();
-    const std::string& topic = setup.scenario.topic;
-    const bool drawsGivens = topic == "clocks" || topic == "observe" || topic == "ring";
+    const bool drawsGivens = figures::frameTraitsOf(setup.scenario.topic).drawsGivens;
     if (drawsGivens || (document.frames.size() > 1 && !hasSequenceDiagram)) return {};
     std::map<std::string, std::vector<std::string>> values;
     for (const Given& given : setup.scenario.givens)
@@ -195,7 +195,7 @@ std::string defaultQuestion(const Document& document, std::size_t frame, bool ha
     std::vector<std::string> sentences;
     if (frame <= 1) addRunRules(sentences, run);
     const bool drawsInputs = (hasSequenceDiagram && document.frames[frame].firstStep <= 1) ||
-                             run.setup().scenario.topic == "clocks";
+                             figures::frameTraitsOf(run.setup().scenario.topic).drawsOwnEvents;
     if (drawsInputs || at.step == 0) {
         sentences.emplace_back("Fill in the blanks.");
         return text::join(sentences, " ");

@@ -344,7 +344,7 @@ TEST(Walls, WindowAndCommandLineKnowNoTopicByName) {
     for (const SourceFile& file : sourceTree()) {
         const bool walled = file.isUnder("app/window") || file.isUnder("app/cli") ||
                             file.isUnder("app/session") || file.isUnder("app/web") ||
-                            file.path == "app/main.cpp";
+                            file.isUnder("app/builder") || file.path == "app/main.cpp";
         if (!walled || !file.isCpp()) continue;
         int number = 0;
         for (const std::string& line : linesOf(withoutComments(file.text))) {

@@ -84,6 +84,19 @@ TEST(Hiding, AMessageCanBeRewordedOrHiddenWithItsKind) {
     EXPECT_THAT(textOf(document), Not(HasSubstr("Vote|")));
 }
 
+TEST(Hiding, DenialsCanBeHiddenWithoutTheVotes) {
+    Document document =
+        figureOf("space-time", "topic raft\nservers 3\ntimeout S1\ntimeout S3\nrun 40 ms\n");
+    ASSERT_THAT(textOf(document), HasSubstr("deny|"));
+    const auto names = figures::hideableNames(document.run->moment());
+    ASSERT_THAT(names,
+                ::testing::Contains(::testing::Field(&figures::HideChoice::name, "denials")));
+    document.hidden = {"denials"};
+    EXPECT_THAT(textOf(document), Not(HasSubstr("deny|")));
+    EXPECT_THAT(textOf(document), HasSubstr("vote|"));
+    EXPECT_THAT(textOf(document), HasSubstr("Not shown: denial messages."));
+}
+
 TEST(Hiding, SelectedStepsAreFoundEarlyInALongRun) {
     const Document document = figureOf("space-time", std::string(election) + "run 30s\n");
     lesson::moveTo(*document.run, document.frames[0].at);

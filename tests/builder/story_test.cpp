@@ -66,6 +66,21 @@ TEST_F(NewFigure, APartitionEndsOnItsCommitAndBecomesOneSpaceTimeDiagram) {
     EXPECT_EQ(captions(), proposed);
 }
 
+TEST_F(NewFigure, TheKeyEventsKeepASplitVoteFromItsStart) {
+    start(
+        "topic raft\nservers 4\nlatency 10 ms\ntimeout S1\ntimeout S4\ndeliver S1 S2\n"
+        "deliver S4 S3\nrun 30 ms\ntimeout S2\nrun 25 ms\n");
+    editor->showPanel("space-time", true);
+    expectLegible("split-vote");
+    ASSERT_TRUE(editor->document().showsOnlyCauses);
+    EXPECT_EQ(editor->document().frames.front().firstStep, 0U);
+    std::string events;
+    for (const drawing::Mark& mark : editor->composition().figure.marks)
+        events += mark.description.text + '\n';
+    for (const char* candidate : {"S1", "S4", "S2"})
+        EXPECT_THAT(events, ::testing::HasSubstr(std::string(candidate) + " starts an election"));
+}
+
 TEST_F(NewFigure, ATableOutlinesTheQuorumThatCommitted) {
     start("topic raft\ntimeout S1\nsettle\ncrash S2\ncrash S3\nrequest S1 x=1\nrun 1 s\n");
     expectLegible("quorum");

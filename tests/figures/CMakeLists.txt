@@ -21,6 +21,7 @@ lockstep_test(test_figures
   scale_figure_test.cpp
   scripted_picture.h
   small_worlds_test.cpp
+  steady_traffic_test.cpp
   tight_room_test.cpp
   topic_goldens_test.cpp
   LIBS lockstep_figure_dump lockstep_figures lockstep_figures_ring lockstep_catalog

@@ -89,7 +89,15 @@ void expectNoCollisions(const Sources& sources) {
     }
 }
 
-TEST(Collisions, PaxosHasNoneAtAnySize) { expectNoCollisions(sizedScenariosOf("paxos", 25)); }
+// The topics that have none so far. `tests/run --frames collisions` lists those of the others.
+class CollisionFree : public ::testing::TestWithParam<const char*> {};
+
+TEST_P(CollisionFree, AtAnySize) { expectNoCollisions(sizedScenariosOf(GetParam(), 25)); }
+
+INSTANTIATE_TEST_SUITE_P(Topics, CollisionFree,
+                         ::testing::Values("paxos", "breaker", "ring", "broadcast", "clocks",
+                                           "eventual", "maelstrom", "shard"),
+                         [](const auto& topic) { return std::string(topic.param); });
 
 }  // namespace
 }  // namespace lockstep::frames

@@ -5,6 +5,7 @@
 #include "figures/balance/editing.h"
 #include "figures/balance/scene.h"
 #include "figures/kit/legend.h"
+#include "figures/kit/reserved.h"
 #include "figures/kit/still_panel.h"
 #include "figures/kit/token_flow.h"
 
@@ -17,9 +18,9 @@ Panel framePanel(const ScenePointer& scene) {
         return {"servers",
                 {{Dock::center, {200, 110}, {280, 170}}},
                 view.isBlank ? blankArea("servers") : drawScene(scene, addSpread)};
-    const std::vector<double> own = measureCards(*scene);
+    const CardSizes sizes = withReserved(view, measureCards(*scene));
     const auto rows = static_cast<double>(std::max<std::size_t>(2, scene->size()));
-    const double fixed = 42 + reservedOr(view, 0, own[0]) + reservedOr(view, 1, own[1]);
+    const double fixed = 42 + sizes.nameWidth + sizes.noteWidth;
     const double tray = std::clamp(30.0 * (scene->after.asked / rows + 2), 120.0, 250.0);
     Panel panel{"servers",
                 {{Dock::center,
@@ -82,7 +83,7 @@ Diagram setUpDiagram(const Moment& moment, const ViewState& view) {
 }
 
 std::vector<double> measureFrame(const Moment& moment) {
-    return measureCards(Scene(moment, {.isFrame = true}));
+    return measurements(measureCards(Scene(moment, {.isFrame = true})));
 }
 
 // Three queues, and one of them is long.

@@ -8,6 +8,7 @@
 #include "figures/balance/scene.h"
 #include "figures/kit/card.h"
 #include "figures/kit/claims.h"
+#include "figures/kit/reserved.h"
 #include "figures/kit/still_panel.h"
 
 namespace lockstep::figures::balance {
@@ -35,7 +36,7 @@ std::vector<Phrase> cardNotes(const Scene& scene, ServerId id) {
 }
 
 std::size_t longestQueue(const Scene& scene, std::size_t slots) {
-    auto open = static_cast<std::uint32_t>(reservedOr(scene.view, 2, measureCards(scene)[2]));
+    auto open = static_cast<std::uint32_t>(withReserved(scene.view, measureCards(scene)).open);
     // The requests that fail in a crash keep their places.
     for (const auto& [index, time] : scene.plan.errors)
         if (!scene.view.isFrame) open = std::max(open, scene.before.servers[index].conns);
@@ -255,17 +256,19 @@ void addTray(Figure& figure, const Scene& scene, const Layout& layout, ServerId 
 
 }  // namespace
 
-std::vector<double> measureCards(const Scene& scene) {
-    std::vector<double> most(3);
+CardSizes measureCards(const Scene& scene) {
+    CardSizes most;
     for (std::size_t i = 0; i < std::min(scene.size(), maxServerRows); ++i) {
         const ServerId id = serverAt(i);
-        most[0] = std::max(most[0],
-                           std::min(120.0, textWidth(scene.label(id), size::small, Weight::bold)));
+        most.nameWidth = std::max(
+            most.nameWidth, std::min(120.0, textWidth(scene.label(id), size::small, Weight::bold)));
         for (const Phrase& note : notesOf(scene.after, id))
-            most[1] = std::max(most[1], textWidth(note.text, size::small) + signWidth(scene, id));
+            most.noteWidth =
+                std::max(most.noteWidth, textWidth(note.text, size::small) + signWidth(scene, id));
         if (scene.view.isFrame || scene.view.isLane)
-            most[1] = std::max(most[1], textWidth(exclusionOf(scene.after, id), size::small));
-        most[2] = std::max<double>(most[2], scene.after.server(id).conns);
+            most.noteWidth =
+                std::max(most.noteWidth, textWidth(exclusionOf(scene.after, id), size::small));
+        most.open = std::max<double>(most.open, scene.after.server(id).conns);
     }
     return most;
 }
@@ -274,9 +277,10 @@ void layOutCards(Layout& layout, const Scene& scene) {
     const core::Settings& settings = scene.after.settings;
     const bool isFrame = scene.view.isFrame;
     const Rect card = layout.rectOf({});
-    const std::vector<double> own = measureCards(scene);
-    const double name = isFrame ? reservedOr(scene.view, 0, own[0]) : own[0];
-    const double note = isFrame ? reservedOr(scene.view, 1, own[1]) : own[1];
+    const CardSizes own = measureCards(scene);
+    const CardSizes sizes = isFrame ? withReserved(scene.view, own) : own;
+    const double name = sizes.nameWidth;
+    const double note = sizes.noteWidth;
     layout.nameWidth = card.height >= minHeightForNote
                            ? std::max({card.width >= 240 ? 60.0 : 36.0, 1.2 * name + 10, note + 8})
                            : std::max(20.0, name + 10 + (note > 0 ? note + 4 : 0));

@@ -7,6 +7,7 @@
 #include "figures/balance/scene.h"
 #include "figures/kit/card.h"
 #include "figures/kit/count.h"
+#include "figures/kit/reserved.h"
 
 namespace lockstep::figures::balance {
 namespace {
@@ -23,10 +24,11 @@ struct Shade {
     // The lanes of a comparison share one scale.
     explicit Shade(const Scene& scene)
         : servers(scene.size()),
-          scale(std::max(scene.view.isLane
-                             ? static_cast<std::uint64_t>(reservedOr(scene.view, 2, 0)) * servers
-                             : 2 * std::uint64_t{scene.after.open},
-                         4 * servers)) {}
+          scale(std::max(
+              scene.view.isLane
+                  ? static_cast<std::uint64_t>(withReserved(scene.view, CardSizes{}).open) * servers
+                  : 2 * std::uint64_t{scene.after.open},
+              4 * servers)) {}
 
     int level(std::uint64_t open) const {
         const std::uint64_t exact = (most * open * servers + scale / 2) / scale;

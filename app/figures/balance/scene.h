@@ -144,8 +144,13 @@ void addStripPanels(std::vector<Panel>& panels, const ScenePointer& scene, const
 Panel pickTablePanel(const Scene& scene, const Moment& moment);
 inline constexpr std::size_t maxFrameServers = 12;
 
-// The widest name, the widest note, and the most open requests at one server.
-std::vector<double> measureCards(const Scene& scene);
+// The largest of any server.
+struct CardSizes {
+    double nameWidth = 0;
+    double noteWidth = 0;
+    double open = 0;  // requests
+};
+CardSizes measureCards(const Scene& scene);
 // Whether there is too much traffic to draw each request on the links.
 bool isCrowded(const core::World& world);
 bool hasWeights(const core::World& world);

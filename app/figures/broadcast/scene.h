@@ -27,4 +27,10 @@ Phrase priorityText(const group::World& world, group::Priority priority, bool is
 Panel queuesPanel(const group::World& world, const ViewState& view);
 Panel ordersPanel(const group::World& world, const ViewState& view);
 
+// What a lesson page keeps room for.
+struct Reserved {
+    double broadcasts = 0;
+    double nameWidth = 0;  // of a message
+};
+
 }  // namespace lockstep::figures::broadcast

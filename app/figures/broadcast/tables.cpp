@@ -3,6 +3,7 @@
 #include "broadcast/member.h"
 #include "figures/broadcast/scene.h"
 #include "figures/kit/owner_ink.h"
+#include "figures/kit/reserved.h"
 #include "figures/kit/verdict_list.h"
 
 namespace lockstep::figures::broadcast {
@@ -81,8 +82,8 @@ Phrase priorityText(const group::World& world, group::Priority priority, bool is
 
 Panel queuesPanel(const group::World& world, const ViewState& view) {
     using Look = QueueChip::Look;
-    const bool isReserved = view.reserved.size() == 2;
-    ChipList log{{}, isReserved ? view.reserved[1] : 0, 1};
+    const Reserved reserved = withReserved(view, Reserved{});
+    ChipList log{{}, reserved.nameWidth, 1};
     double numberWidth = 0;
     for (const ServerId id : world.cluster.servers()) {
         const group::Node& node = world.at(id);
@@ -125,7 +126,7 @@ Panel queuesPanel(const group::World& world, const ViewState& view) {
         row.cells[1].chips->chipWidth = queueChip;
     }
     const std::size_t slots = std::max<std::size_t>(
-        {2, world.broadcasts.size(), isReserved ? static_cast<std::size_t>(view.reserved[0]) : 0});
+        {2, world.broadcasts.size(), static_cast<std::size_t>(reserved.broadcasts)});
     const auto widthFor = [&](std::size_t most, double chipWidth) {
         return ChipList::widthFor(std::min(slots, most), chipWidth);
     };

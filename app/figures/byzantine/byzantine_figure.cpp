@@ -5,12 +5,17 @@
 #include "figures/kit/channel_traffic.h"
 #include "figures/kit/given_editor.h"
 #include "figures/kit/legend.h"
+#include "figures/kit/reserved.h"
 
 namespace lockstep::figures::byzantine {
 namespace {
 
-// In the order of Extent's members.
-std::vector<double> measureWorld(const AnyWorld& any) {
+// An Extent whose members are all doubles.
+struct Measured {
+    double traitors, numbers, requests, view, valueWidth;
+};
+
+Measured measureWorld(const AnyWorld& any) {
     const auto& world = any.as<bft::World>();
     double numbers = 0;
     double view = 0;
@@ -33,11 +38,10 @@ std::vector<double> measureWorld(const AnyWorld& any) {
 }
 
 Extent extentOf(const Moment& moment, const ViewState& view) {
-    std::vector<double> sizes = measureWorld(*moment.after);
-    for (std::size_t i = 0; i < std::min(sizes.size(), view.reserved.size()); ++i)
-        sizes[i] = std::max(sizes[i], view.reserved[i]);
-    const auto count = [&](std::size_t i) { return static_cast<std::size_t>(sizes[i]); };
-    return {count(0), count(1), count(2), count(3), sizes[4]};
+    const Measured sizes = withReserved(view, measureWorld(*moment.after));
+    const auto count = [](double size) { return static_cast<std::size_t>(size); };
+    return {count(sizes.traitors), count(sizes.numbers), count(sizes.requests), count(sizes.view),
+            sizes.valueWidth};
 }
 
 Diagram byzantineDiagram(const Moment& moment, const ViewState& view) {
@@ -146,7 +150,7 @@ Panel previewPanel(const Moment& moment, const ViewState& view) {
 void addTo(FigureCatalog& catalog) {
     TopicFigures topic{"byzantine", withAddButtonPlace(byzantineDiagram), byzantineLegend};
     topic.emblem = byzantineEmblem;
-    topic.measure = measureWorld;
+    topic.measure = [](const AnyWorld& world) { return measurements(measureWorld(world)); };
     topic.stateFacts = {traitorsFact, "order",      valueFact,    decisionFact,
                         viewFact,     roleFact,     executedFact, requestFact,
                         phaseFact,    preparesFact, commitsFact,  resultsFact};

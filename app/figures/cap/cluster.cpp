@@ -7,6 +7,7 @@
 #include "figures/kit/brief_frame.h"
 #include "figures/kit/card.h"
 #include "figures/kit/owner_ink.h"
+#include "figures/kit/reserved.h"
 #include "figures/kit/sequence.h"
 #include "figures/kit/still_panel.h"
 #include "kernel/label.h"
@@ -311,7 +312,7 @@ CardGraph clusterOf(const Moment& moment, const ViewState& view) {
     cluster.tallySlots = isLocal ? 0 : world.replicaCount();
 
     const auto reserved =
-        static_cast<std::size_t>(reservedOr(view, 0, static_cast<double>(storedRows(world))));
+        static_cast<std::size_t>(withReserved(view, static_cast<double>(storedRows(world))));
     const std::size_t rows = std::clamp<std::size_t>(reserved, 1, maxRows);
     cluster.tiers = {{.minBody = cardBodyHeight(std::min<std::size_t>(rows, 2), notes.count()),
                       .maxBody = cardBodyHeight(rows, notes.count()) + 8},

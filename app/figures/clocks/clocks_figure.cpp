@@ -7,6 +7,7 @@
 #include "figures/kit/add_button.h"
 #include "figures/kit/hiding.h"
 #include "figures/kit/legend.h"
+#include "figures/kit/reserved.h"
 #include "figures/kit/sequence_panel.h"
 #include "figures/kit/still_panel.h"
 
@@ -91,7 +92,8 @@ Diagram clocksDiagram(const Moment& moment, const ViewState& state) {
 // Hybrid timestamps take a line of their own, which would move the lanes if it came later.
 std::vector<double> measure(const AnyWorld& any) {
     const auto& world = any.as<World>();
-    return {static_cast<double>(columnsNeeded(world)), hasPhysicalTime(world) ? 1.0 : 0.0};
+    return measurements(
+        Reserved{static_cast<double>(columnsNeeded(world)), hasPhysicalTime(world) ? 1.0 : 0.0});
 }
 
 Figure clocksLegend(Size room) {

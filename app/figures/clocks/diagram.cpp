@@ -12,6 +12,7 @@
 #include "figures/kit/hiding.h"
 #include "figures/kit/node_graph.h"
 #include "figures/kit/recent.h"
+#include "figures/kit/reserved.h"
 #include "figures/kit/still_panel.h"
 
 namespace lockstep::figures::clocks {
@@ -88,8 +89,9 @@ private:
     }
 
     void chooseSizes(Size area) {
-        sequence.columns =
-            std::max({3.0, sequence.columns, reservedOr(view_, 0, columnsNeeded(world_))});
+        sequence.columns = std::max(
+            {3.0, sequence.columns,
+             withReserved(view_, Reserved{static_cast<double>(columnsNeeded(world_))}).columns});
         const double pitch =
             (area.height - timeLabelHeight) / static_cast<double>(world_.processes.size());
         const double column = area.width / sequence.columns;
@@ -382,8 +384,8 @@ void drawDiagram(Figure& figure, const Moment& moment, const ViewState& view, co
     constexpr double overviewShare = 0.34;
     constexpr double overviewRowHeight = 16;
     const StepOf<World> step(moment);
-    const ShownClocks clocks =
-        shownClocks(figure, hasPhysicalTime(step.after) || reservedOr(view, 1, 0) > 0);
+    const ShownClocks clocks = shownClocks(
+        figure, hasPhysicalTime(step.after) || withReserved(view, Reserved{}).hybridLines > 0);
     const auto drawIn = [&](const Rect& rect) {
         Sequence sequence = clockSequence(moment, clocks, view, {rect.width, rect.height});
         editSequence(sequence, view.edits.get());

@@ -72,4 +72,10 @@ std::string snapshotLine(const Setup& setup, const Counts& inside);
 void addRunGestures(const Figure& figure, const AnyWorld& world, Controls& controls);
 TopicEditor clocksEditor();
 
+// What a lesson page keeps room for.
+struct Reserved {
+    double columns = 0;
+    double hybridLines = 0;  // below each event
+};
+
 }  // namespace lockstep::figures::clocks

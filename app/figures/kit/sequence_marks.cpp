@@ -403,7 +403,7 @@ private:
                      stroked(Ink::lit, 4));
         if (event.answer != SequenceEvent::Answer::none) return addAnswerSymbol(mark, event);
         if (node.isLoss) {
-            mark.add("place", circle, {});  // its message draws the cross
+            mark.add("loss", circle, {});  // its message draws the cross
         } else if (node.isBox) {
             if (!event.state.front().isBlank())
                 mark.add("box", Box{rect, 5},

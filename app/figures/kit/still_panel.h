@@ -35,9 +35,4 @@ DrawPanel blankArea(const char* name);
 Panel valuesPanel(std::string name, std::string title, ValueTable table, const ViewState& view,
                   PanelKind kind = PanelKind::optional);
 
-// The larger of a frame's own measurement and what the view reserves for it.
-inline double reservedOr(const ViewState& view, std::size_t index, double own) {
-    return index < view.reserved.size() ? std::max(own, view.reserved[index]) : own;
-}
-
 }  // namespace lockstep::figures

@@ -55,9 +55,19 @@ Point cellCenter(const TokenPlace& place, std::size_t index) {
     const Rect& area = place.area;
     std::size_t columns = cellsAlong(area.width, place.cell.width);
     if (place.kind == TokenPlace::Kind::slots) columns = std::min(columns, place.cells());
-    const std::size_t row = index / columns;
     const std::size_t rows = (place.cells() + columns - 1) / columns;
-    const double across = place.cell.width * (static_cast<double>(index % columns) + 0.5);
+    // Dots and a bin's chips wind back and forth, so that each only ever slides to the next cell.
+    const auto winding = [](std::size_t i, std::size_t length) {
+        return i / length % 2 == 0 ? i % length : length - 1 - i % length;
+    };
+    std::size_t row = index / columns;
+    std::size_t column =
+        place.kind == TokenPlace::Kind::bin ? winding(index, columns) : index % columns;
+    if (place.hasOuterPile()) {
+        row = winding(index, rows);
+        column = index / rows;
+    }
+    const double across = place.cell.width * (static_cast<double>(column) + 0.5);
     const double down = place.cell.height * (static_cast<double>(row) + 0.5);
     const double left = area.center().x - place.cell.width * static_cast<double>(columns) / 2;
     const double top = area.center().y - place.cell.height * static_cast<double>(rows) / 2;

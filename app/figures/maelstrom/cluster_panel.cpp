@@ -6,6 +6,7 @@
 
 #include "figures/kit/brief_frame.h"
 #include "figures/kit/graph.h"
+#include "figures/kit/reserved.h"
 #include "figures/kit/still_panel.h"
 #include "figures/maelstrom/scene.h"
 #include "maelstrom/output_text.h"
@@ -274,7 +275,7 @@ Panel clusterPanel(const Moment& moment, const ViewState& view) {
     const Scene scene(moment);
     const std::vector<std::string> names = servicesUsed(scene.after);
     const auto services =
-        static_cast<std::size_t>(reservedOr(view, 0, static_cast<double>(names.size())));
+        static_cast<std::size_t>(withReserved(view, static_cast<double>(names.size())));
     const auto draw = [=](Figure& figure, const Rect& area) {
         ClusterLayout layout = layOutCluster(scene, area, services);
         layout.graph.isFrame = view.isFrame;

@@ -5,6 +5,7 @@
 
 #include "figures/kit/legend.h"
 #include "figures/kit/owner_ink.h"
+#include "figures/kit/reserved.h"
 #include "figures/kit/sequence_panel.h"
 #include "figures/kit/sequence_story.h"
 #include "figures/kit/tally_dots.h"
@@ -15,10 +16,7 @@ namespace lockstep::figures::paxos {
 namespace {
 
 Extent extentOf(const AnyWorld& world, const ViewState& view) {
-    std::vector<double> sizes = measure(world);
-    for (std::size_t i = 0; i < std::min(sizes.size(), view.reserved.size()); ++i)
-        sizes[i] = std::max(sizes[i], view.reserved[i]);
-    Extent extent{sizes[0], sizes[1], sizes[2], sizes[3], sizes[4]};
+    Extent extent = withReserved(view, measure(world));
     if (!view.isOpenEnded) return extent;
     // Nodes hold still for short values and for up to 99 rounds and slots.
     const auto& paxos = world.as<protocol::World>();
@@ -129,7 +127,7 @@ double extraBallotWidth(const protocol::World& world) {
     return extra;
 }
 
-std::vector<double> measure(const AnyWorld& any) {
+Extent measure(const AnyWorld& any) {
     constexpr std::size_t recentValues = 8;
     const auto& world = any.as<protocol::World>();
     const auto widthOf = [](const std::string& text) {
@@ -157,11 +155,12 @@ std::vector<double> measure(const AnyWorld& any) {
 }
 
 void addTo(FigureCatalog& catalog) {
-    TopicFigures topic{.topic = "paxos",
-                       .diagram = paxosDiagram,
-                       .legend = legend,
-                       .measure = measure,
-                       .emblem = emblem};
+    TopicFigures topic{
+        .topic = "paxos",
+        .diagram = paxosDiagram,
+        .legend = legend,
+        .measure = [](const AnyWorld& world) { return measurements(measure(world)); },
+        .emblem = emblem};
     for (const std::string_view fact :
          {chosenFact, chosenInSlotFact, phaseFact, ballotFact, valueFact, promisedFact,
           acceptedFact, acceptedInSlotFact, learnedFact, learnedInSlotFact, membersFact,

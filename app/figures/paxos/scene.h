@@ -24,8 +24,7 @@ struct Extent {
     double ballotWidth = 0;
     double ballots = 0;  // a lower bound on how many have been used
 };
-// An Extent as numbers, for TopicFigures::measure.
-std::vector<double> measure(const AnyWorld& world);
+Extent measure(const AnyWorld& any);
 protocol::Slot lastSlot(const protocol::World& world);
 // How much wider the proposers' labels make a ballot than "P1" does.
 double extraBallotWidth(const protocol::World& world);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "figures/kit/legend.h"
+#include "figures/kit/reserved.h"
 #include "figures/kit/still_panel.h"
 #include "figures/kit/table.h"
 #include "figures/retry/scene.h"
@@ -38,18 +39,25 @@ Panel attemptsPanel(const Scene& scene, const ViewState& view) {
     return tablePanel("attempts", std::move(table), view);
 }
 
+// Frames share these scales.
+struct Scales {
+    double span = 0;  // of the timeline, in microseconds
+    double peak = 2;  // of the attempts in progress
+};
+
 std::vector<double> measureFrame(const Moment& moment) {
     const Scene scene = sceneOf(moment);
-    return {static_cast<double>(timelineSpan(scene).count()),
-            static_cast<double>(scene.world.peak)};
+    return measurements(Scales{static_cast<double>(timelineSpan(scene).count()),
+                               static_cast<double>(scene.world.peak)});
 }
 
 Diagram retryDiagram(const Moment& moment, const ViewState& view) {
     const auto& world = moment.after->as<core::World>();
     const auto scene = std::make_shared<Scene>(sceneOf(settledMoment(moment, view)));
     scene->isFrame = view.isFrame;
-    scene->minSpan = Duration(static_cast<std::int64_t>(reservedOr(view, 0, 0)));
-    scene->minPeak = static_cast<std::size_t>(reservedOr(view, 1, 2));
+    const Scales shared = withReserved(view, Scales{});
+    scene->minSpan = Duration(static_cast<std::int64_t>(shared.span));
+    scene->minPeak = static_cast<std::size_t>(shared.peak);
     Diagram diagram{"No calls have been made yet.",
                     descriptionOf(world),
                     {graphPanel(moment, view, *scene), timelinePanel(scene, view)},

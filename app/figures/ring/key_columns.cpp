@@ -21,8 +21,8 @@ constexpr double chipHeight = 20;
 constexpr double countPitch = 28;
 constexpr std::array countNames{"had", "out", "in", "has"};
 
-double chipWidth(const Scene& scene) { return std::max(chipHeight + 2, scene.sizes.keyName + 5); }
-double nameWidth(const Scene& scene) { return std::max(30.0, scene.sizes.serverName + 12); }
+double chipWidth(const Scene& scene) { return std::max(chipHeight + 2, scene.sizes.keyName + 4); }
+double nameWidth(const Scene& scene) { return std::max(26.0, scene.sizes.serverName + 12); }
 
 double rowPitch(const ServerRows& rows) {
     return (rows.area.height - headerHeight - totalsHeight) / rows.slots;

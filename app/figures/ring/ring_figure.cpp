@@ -6,6 +6,7 @@
 #include "figures/kit/brief_frame.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/legend.h"
+#include "figures/kit/reserved.h"
 #include "figures/kit/token_flow.h"
 #include "figures/ring/scene.h"
 
@@ -160,7 +161,7 @@ void addTo(FigureCatalog& catalog) {
                  .diagram = diagram,
                  .legend = legend,
                  .charts = charts(),
-                 .measure = measure,
+                 .measure = [](const AnyWorld& world) { return measurements(sizesOf(world)); },
                  .emblem = emblem,
                  .pace = 0.02,
                  .stateFacts = {"keys.SERVER", "lookups.SERVER"},

@@ -8,6 +8,7 @@
 #include <set>
 #include <utility>
 
+#include "figures/kit/reserved.h"
 #include "figures/kit/still_panel.h"
 #include "kernel/network_events.h"
 #include "ring/events.h"
@@ -388,7 +389,7 @@ StepTiming timeStep(const Events& events, const AnyWorld& after) {
     return {};
 }
 
-std::vector<double> measure(const AnyWorld& any) {
+Sizes sizesOf(const AnyWorld& any) {
     constexpr double maxWidth = 130;
     const Scene scene{any.as<World>(), {}};
     double server = 0;
@@ -410,10 +411,7 @@ std::vector<double> measure(const AnyWorld& any) {
 Scene sceneOf(const Moment& moment, const ViewState& view, bool isSetUp) {
     const auto& world = moment.after->as<World>();
     const auto& before = moment.before ? moment.before->as<World>() : world;
-    const std::vector<double> own = measure(*moment.after);
-    const auto sizeAt = [&](std::size_t i) { return reservedOr(view, i, own[i]); };
-    Scene scene{
-        world, view, {sizeAt(0), sizeAt(1), sizeAt(2), sizeAt(3), sizeAt(4), sizeAt(5)}, isSetUp};
+    Scene scene{world, view, withReserved(view, sizesOf(*moment.after)), isSetUp};
     scene.isLookup = before.lookups != world.lookups ||
                      (before.trace != world.trace && world.trace.key != Symbol::none);
     if (scene.isLookup && !view.isBlank) scene.stops = protocol::stopsSoFar(world);

@@ -120,7 +120,7 @@ struct Sizes {
     double lookups = 0;
     double serversEver = 0;  // including those that have left
 };
-std::vector<double> measure(const AnyWorld& world);
+Sizes sizesOf(const AnyWorld& any);
 
 struct Scene {
     const protocol::World& world;

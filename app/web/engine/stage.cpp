@@ -17,7 +17,7 @@ namespace lockstep::web {
 namespace {
 
 // Optional panels are left out rather than making any text smaller than this, in pixels.
-constexpr double smallestText = 10.5;
+constexpr double smallestText = 11;
 
 // Follows a link, circles a round mark, and frames any other. It moves with the mark.
 drawing::Mark outlineAround(const drawing::Mark& mark, bool isFocus) {

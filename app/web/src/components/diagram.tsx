@@ -187,12 +187,14 @@ export function Diagram({
     const [panels, setPanels] = useState<Figure['panels']>([]);
     const [hint, setHint] = useState('');
     const [isEnlarged, setEnlarged] = useState(false);
+    const [isZoomed, setZoomed] = useState(false);
     const [items, setItems] = useState<Item[] | null>(null);
     const listItems = () => {
         setItems(store.query('items', {}));
     };
     const enlarge = () => {
         setEnlarged((wasEnlarged) => !wasEnlarged);
+        setZoomed(false);
     };
     useImperativeHandle(tools, () => ({ listItems, enlarge }), [store]);
     useOverlay(enlarge, isEnlarged);
@@ -210,7 +212,7 @@ export function Diagram({
     const listTitle = takesAnswers ? 'Choose an item to answer' : store.command('items').label;
     const hidesPanels = panels.some((panel) => !panel.isShown);
     return (
-        <div class={`diagram ${isEnlarged ? 'enlarged' : ''}`}>
+        <div class={`diagram ${isEnlarged ? 'enlarged' : ''}`} data-zoomed={isZoomed}>
             {isEnlarged && <NoticeRows />}
             {hidesPanels && (
                 <div class="panel-tabs" role="group" aria-label="Diagram panels">
@@ -251,6 +253,17 @@ export function Diagram({
                     {children}
                     {(hasActions || takesAnswers) && (
                         <IconButton icon="pointer" label={listTitle} onClick={listItems} />
+                    )}
+                    {isEnlarged && (
+                        <span class="zoom">
+                            <IconButton
+                                icon={isZoomed ? 'minus' : 'plus'}
+                                label={isZoomed ? 'Fit to the screen' : 'Zoom in'}
+                                onClick={() => {
+                                    setZoomed(!isZoomed);
+                                }}
+                            />
+                        </span>
                     )}
                     <IconButton
                         icon={isEnlarged ? 'cross' : 'enlarge'}

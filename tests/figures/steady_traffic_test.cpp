@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Under load, nothing rescales and moving things keep out of each other's way.
+#include <gmock/gmock.h>
+
+#include <set>
+#include <string>
+
+#include "drawing/bounds.h"
+#include "figures/kit/add_button.h"
+#include "figures/kit/token_spacing.h"
+#include "scripted_picture.h"
+
+namespace lockstep {
+namespace {
+
+using drawing::Point;
+using drawing::Rect;
+using testing::ScriptedPicture;
+
+ScriptedPicture slowServerAfter(int seconds) {
+    return ScriptedPicture(
+        "topic balance\nservers a b c\nseed 6\narrivals 6\nservice 150..450 ms\n"
+        "given b slow=4\nrun " +
+        std::to_string(seconds) + " s\n");
+}
+
+std::vector<Rect> queuedAtB(const ScriptedPicture& picture) {
+    std::vector<Rect> dots;
+    for (const drawing::Mark& mark : picture.figure.marks)
+        if (mark.description.text.ends_with("is waiting at b.")) dots.push_back(boundsOf(mark));
+    return dots;
+}
+
+TEST(SteadyTraffic, QueueDotsKeepTheirSizeAndTheRestAreCounted) {
+    const ScriptedPicture early = slowServerAfter(4);
+    const ScriptedPicture late = slowServerAfter(45);
+    ASSERT_FALSE(queuedAtB(early).empty());
+    ASSERT_EQ(queuedAtB(late).size(), 28U);
+    EXPECT_TRUE(late.says("59 waiting", "requests/b"));
+    EXPECT_TRUE(late.says("+31", "more/b"));
+    for (const Rect& dot : queuedAtB(late)) {
+        EXPECT_NEAR(dot.width, queuedAtB(early).front().width, 1e-6);
+        EXPECT_FALSE(overlap(dot, boundsOf(late.mark("more/b"))));
+    }
+}
+
+TEST(SteadyTraffic, TheLatencyAxisStaysWhileAQueueGrows) {
+    const auto ticksAfter = [](int seconds) {
+        const ScriptedPicture picture = slowServerAfter(seconds);
+        std::vector<drawing::Part> ticks = picture.mark("latency").parts;
+        std::erase_if(ticks, [](const drawing::Part& part) { return !part.key.starts_with("x-"); });
+        return ticks;
+    };
+    EXPECT_GT(ticksAfter(2).size(), 4U);
+    EXPECT_TRUE(ticksAfter(2) == ticksAfter(45));
+}
+
+TEST(SteadyTraffic, AThreeDigitNumberStaysOnItsWorker) {
+    EXPECT_TRUE(slowServerAfter(45).says("\n286\n", "request/286"));
+}
+
+TEST(SteadyTraffic, UnderModNEachKeyHasItsOwnColumnAndTheCountsAddUp) {
+    const std::string start = "topic ring\nservers a b c\nscheme mod\nhash number\nkeys 12\n";
+    const ScriptedPicture after(start + "add d\n");
+    std::set<double> columns;
+    for (int key = 1; key <= 12; ++key) {
+        const Point place = after.mark("key/k" + std::to_string(key)).place;
+        columns.insert(place.x);
+        EXPECT_NEAR(place.y, after.mark(std::string("server/") + "abcd"[key % 4]).place.y, 1e-6);
+    }
+    EXPECT_EQ(columns.size(), 12U);
+    EXPECT_TRUE(after.says("3 stay + 9 move = 12 keys"));
+    EXPECT_TRUE(after.says("4\n−3\n+2\n3\n", "counts/a"));
+    EXPECT_TRUE(after.says("0\n0\n+3\n3\n", "counts/d"));
+}
+
+TEST(SteadyTraffic, AnOpenBreakerShowsTheTimeLeft) {
+    EXPECT_TRUE(ScriptedPicture(
+                    "topic breaker\nwait 2 s\ntrip consecutive 3\nfail\nfail\nfail\nrun 500 ms\n")
+                    .says("1.5 s", "gate"));
+}
+
+TEST(SteadyTraffic, ATokenPassesAnotherWithoutTouchingItOrJumping) {
+    constexpr drawing::Size size{20, 20};
+    Point last{-30, 0};
+    for (int x = -30; x <= 30; ++x) {
+        const Point at = figures::stepAround({{1.0 * x, 0}, size}, {1, 0}, {{{}, size}});
+        EXPECT_GE(distance(at, {}), size.width - 1e-6);
+        EXPECT_GE(at.y, 0) << "it passes on the right";
+        EXPECT_LT(distance(at, last), 3);
+        last = at;
+    }
+    EXPECT_EQ(last, (Point{30, 0}));
+}
+
+TEST(SteadyTraffic, TheAddButtonHasAPlaceOfItsOwnInTheSandbox) {
+    figures::View view{{900, 640}, false};
+    view.state.isOpenEnded = true;
+    for (const char* topic : {"raft", "paxos", "breaker", "cap", "chord", "detector", "queue"}) {
+        const ScriptedPicture picture(std::string("topic ") + topic + '\n', view);
+        const Rect place = grown(boundsOf(picture.mark(figures::addButtonPlace)), -2);
+        for (const drawing::Mark& mark : picture.figure.marks)
+            EXPECT_FALSE(mark.role == drawing::Role::node && overlap(place, boundsOf(mark)))
+                << topic;
+    }
+}
+
+}  // namespace
+}  // namespace lockstep
