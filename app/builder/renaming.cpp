@@ -153,7 +153,8 @@ void letterEvents(Document& document) {
 std::string withEventLabel(std::string narration, const Moment& moment) {
     const Event* event = moment.events ? mainEvent(*moment.events) : nullptr;
     const Setup& setup = moment.after->setup();
-    if (!event || std::string_view(event->kind->id) != "clocks.event") return narration;
+    if (!event || event->kind->id != figures::frameTraitsOf(setup.scenario.topic).localEvent)
+        return narration;
     const std::string name =
         setup.name(event->where) + '-' + std::to_string(event->number("number"));
     return "Event " + setup.label(name) + " occurs locally at " + setup.label(event->where) + '.';

@@ -12,6 +12,7 @@
 #include "builder/stock_text.h"
 #include "builder/story.h"
 #include "drawing/bounds.h"
+#include "figures/frame_traits.h"
 #include "kernel/network_events.h"
 #include "script/action_text.h"
 
@@ -203,7 +204,8 @@ public:
 private:
     // Outside a sequence diagram, these count the clients' requests, which keep their order.
     bool isNumberedByTopic(const std::string& prefix) const {
-        const bool isQueue = original_.run->setup().scenario.topic == "queue";
+        const bool isQueue =
+            figures::frameTraitsOf(original_.run->setup().scenario.topic).numbersMessages;
         return (prefix == "request/" || (isQueue && prefix == "message/")) &&
                std::none_of(original_.panels.begin(), original_.panels.end(), isSequencePanel);
     }

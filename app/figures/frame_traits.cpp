@@ -4,9 +4,12 @@
 namespace lockstep::figures {
 
 FrameTraits frameTraitsOf(std::string_view topic) {
-    if (topic == "clocks") return {.drawsOwnEvents = true, .drawsGivens = true};
+    if (topic == "clocks")
+        return {.drawsOwnEvents = true, .localEvent = "clocks.event", .drawsGivens = true};
     if (topic == "observe" || topic == "ring") return {.drawsGivens = true};
-    return {.hasBallots = topic == "paxos", .hasServerWeights = topic == "balance"};
+    return {.numbersMessages = topic == "queue",
+            .hasBallots = topic == "paxos",
+            .hasServerWeights = topic == "balance"};
 }
 
 }  // namespace lockstep::figures

@@ -10,7 +10,9 @@ struct FrameTraits {
     // Its own `events` panel is a space-time diagram, with every input of the run. A new figure
     // names its events with letters.
     bool drawsOwnEvents = false;
-    bool drawsGivens = false;  // so a worksheet need not state them
+    std::string_view localEvent = {};  // the id of such an event that has no message
+    bool drawsGivens = false;          // so a worksheet need not state them
+    bool numbersMessages = false;      // as a message queue does, apart from the network's
     bool hasBallots = false;
     bool hasServerWeights = false;
 };

@@ -10,6 +10,7 @@
 #include "builder/document_file.h"
 #include "builder/proposal.h"
 #include "builder/text_forms.h"
+#include "drawing/bounds.h"
 #include "lesson/sandbox.h"
 
 namespace lockstep::builder {
@@ -68,8 +69,8 @@ TEST_F(NewFigure, APartitionEndsOnItsCommitAndBecomesOneSpaceTimeDiagram) {
 
 TEST_F(NewFigure, TheKeyEventsKeepASplitVoteFromItsStart) {
     start(
-        "topic raft\nservers 4\nlatency 10 ms\ntimeout S1\ntimeout S4\ndeliver S1 S2\n"
-        "deliver S4 S3\nrun 30 ms\ntimeout S2\nrun 25 ms\n");
+        "topic raft\nservers 5\nseed 8\ntimeout S5\nsettle\ncrash S5\ntimeout S1\ntimeout S4\n"
+        "run 400 ms\n");
     editor->showPanel("space-time", true);
     expectLegible("split-vote");
     ASSERT_TRUE(editor->document().showsOnlyCauses);
@@ -77,8 +78,16 @@ TEST_F(NewFigure, TheKeyEventsKeepASplitVoteFromItsStart) {
     std::string events;
     for (const drawing::Mark& mark : editor->composition().figure.marks)
         events += mark.description.text + '\n';
-    for (const char* candidate : {"S1", "S4", "S2"})
-        EXPECT_THAT(events, ::testing::HasSubstr(std::string(candidate) + " starts an election"));
+    for (const char* candidate : {"S1", "S4"})
+        EXPECT_THAT(events, ::testing::HasSubstr(std::string("from ") + candidate + " to S2"));
+    // S4 voted for S5 in an event that is left out, so its line begins without a tint.
+    const drawing::Figure& figure = editor->composition().figure;
+    const auto leftOf = [&](const std::string& id) {
+        const auto isIt = [&](const drawing::Mark& mark) { return mark.id.key().ends_with(id); };
+        const auto mark = std::find_if(figure.marks.begin(), figure.marks.end(), isIt);
+        return mark == figure.marks.end() ? 0 : boundsOf(*mark).x;
+    };
+    EXPECT_GT(leftOf("tint/S4"), leftOf("tint/S1"));
 }
 
 TEST_F(NewFigure, ATableOutlinesTheQuorumThatCommitted) {

@@ -77,7 +77,6 @@ double clientNameWidth(const Scene& scene) {
 // row, so that wins unless its tokens are much smaller.
 void layOutQueue(Layout& layout, const Scene& scene, const Rect& tray) {
     constexpr double singleRowShare = 0.6;
-    constexpr double largestDot = 15;
     const bool isFrame = scene.view.isFrame;
     // Dots leave room for the pile of those that do not fit.
     const double pileWidth = isFrame ? 0 : 32;
@@ -102,12 +101,14 @@ void layOutQueue(Layout& layout, const Scene& scene, const Rect& tray) {
         if (fits && across < wanted) continue;
         layout.cell = cell;
         rows = std::min(std::floor(tray.height / cell.height), std::ceil(wanted / across));
+        if (rows == 3 && !isFrame && places == maxQueueDots) rows = 2;  // which divides them evenly
         columns =
             isFrame || side > largestDot ? across : std::min(across, std::ceil(wanted / rows));
     }
     const bool queuesUp = scene.after.settings.service && !isCrowded(scene.after);
-    layout.hasBars =
-        isFrame ? wanted > columns * rows : layout.longest > (queuesUp ? maxQueued : maxTokens);
+    const bool hasRoomForPile = !isFrame && tray.width >= pileWidth + layout.cell.width;
+    layout.hasBars = hasRoomForPile ? layout.longest > (queuesUp ? maxQueued : maxTokens)
+                                    : static_cast<double>(layout.longest) > columns * rows;
     const double width = isFrame || layout.hasBars ? tray.width : columns * layout.cell.width;
     layout.queue = {tray.right() - width, tray.center().y - rows * layout.cell.height / 2, width,
                     rows * layout.cell.height};

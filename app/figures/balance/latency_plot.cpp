@@ -73,9 +73,12 @@ void addPercentiles(Figure& figure, std::vector<Duration> latencies, const Laten
 }
 
 // Latencies beyond the axis are stacked at its end, which then gets an arrowhead.
-void addOpenEnds(Mark& mark, const std::vector<Duration>& latencies, const LatencyAxis& axis,
-                 double y) {
+void addLatencyAxis(Mark& mark, const std::vector<Duration>& latencies, const LatencyAxis& axis,
+                    const Rect& field, double right) {
     constexpr double head = 7;
+    const double y = field.bottom();
+    addHorizontalAxis(mark, axis, y, field.x, field.right() + 8);
+    addMuted(mark, "scale", "log scale", {right, y + 13}, Anchor::end);
     if (latencies.empty()) return;
     const auto [least, most] = std::minmax_element(latencies.begin(), latencies.end());
     if (axis.valueOf(*least) < axis.first)
@@ -171,9 +174,7 @@ PlotTargets addLatencyPlot(Figure& figure, const Scene& scene, const Rect& area)
     if (!latencies.empty())
         addMuted(mark, "hidden", "Latencies appear after you answer.", field.center()).standsInFor =
             "mean.SERVER";
-    addHorizontalAxis(mark, axis, field.bottom(), area.x, field.right() + 8);
-    addOpenEnds(mark, latencies, axis, field.bottom());
-    addMuted(mark, "scale", "log scale", {area.right(), field.bottom() + 13}, Anchor::end);
+    addLatencyAxis(mark, latencies, axis, field, area.right());
     if (latencies.size() >= minRepliesForPercentiles)
         addPercentiles(figure, std::move(latencies), axis, field);
     // These totals are left out while the plot is shown, so a lesson points here instead.

@@ -45,6 +45,7 @@ StepTiming timeStep(const Events& events, const AnyWorld& after);
 // At full speed, servers are drawn this many seconds late, which is how long a request travels.
 inline constexpr double serverDelay = 0.6;
 inline constexpr double scoringSeconds = 0.45;
+inline constexpr double largestDot = 15;  // a larger token in a queue has a number
 inline constexpr std::size_t maxServerRows = 16;
 
 struct Scene : StepOf<core::World> {

@@ -147,6 +147,7 @@ private:
                          {"queue", scene_.name(id)},
                          layout_.cell};
         queue.group = {"open", scene_.name(id)};
+        queue.isDotQueue = !scene_.view.isFrame && layout_.cell.height <= largestDot;
         if (layout_.slots > 0)
             queue.capacity = settings.queue.value_or(settings.service ? fadingPlaces : 0);
         station.workers = station.queue = flow_.add(queue);

@@ -77,6 +77,44 @@ void keepLatestEvents(Sequence& story) {
     });
 }
 
+struct TintStep {
+    EventNumber number;
+    std::size_t lane;
+    Ink before;
+    Ink after;
+};
+
+std::vector<TintStep> tintSteps(const Sequence& story) {
+    std::vector<TintStep> steps;
+    for (const SequenceEvent& event : story.events)
+        if (!event.answerFact.empty())
+            steps.push_back({event.number, event.lane, event.tintBefore, event.tint});
+    return steps;
+}
+
+// A tint would be false where it changed in an event that is left out, so that stretch gets none.
+void clearChangedTints(Sequence& story, const std::vector<TintStep>& steps) {
+    struct Stretch {
+        Ink tint;
+        SequenceEvent* start = nullptr;
+        bool hasChanged = false;
+    };
+    std::map<std::size_t, Stretch> stretches;
+    auto event = story.events.begin();
+    for (const TintStep& step : steps) {
+        while (event != story.events.end() && event->number < step.number)
+            ++event;
+        const bool isShown = event != story.events.end() && event->number == step.number;
+        Stretch& open = stretches.try_emplace(step.lane, Stretch{step.before}).first->second;
+        if (step.before != open.tint || (!isShown && step.after != open.tint))
+            open.hasChanged = true;
+        if (open.hasChanged && open.start) open.start->tint = {};
+        if (!isShown) continue;
+        if (open.hasChanged) event->tintBefore = {};
+        open = {step.after, &*event};
+    }
+}
+
 // A step's request and response become events of a client, just before and after the step.
 void addClientLane(Sequence& story) {
     const std::size_t client = story.lanes.size();
@@ -166,6 +204,7 @@ Sequence readStory(const Moment& moment, Step first, SequenceStyle style, const 
     constexpr Step maxStepsToCause = 20 * maxStorySteps;
     first = std::max<Step>(first, 1);
     const bool isSelection = edits && !edits->onlySteps.empty();
+    const bool skipsOpening = isSelection && first == 1 && edits->onlySteps.front() > 1;
     if (isSelection) first = std::max(first, edits->onlySteps.front());
     const Step window = isSelection ? maxStepsToCause : maxStorySteps;
     const Step start = std::max(first, moment.step - std::min(moment.step, window) + 1);
@@ -173,14 +212,19 @@ Sequence readStory(const Moment& moment, Step first, SequenceStyle style, const 
     Sequence story = readSequence(moment, start, moment.step, style);
     if (story.lanes.empty()) story.addLane({{"lane", "client"}, "Client", "The client."});
     story.earlierEvents = start - first;
+    const std::vector<TintStep> tints = tintSteps(story);
     dropIdleHeartbeats(story);
     if (isSelection) {
         keepOnlySteps(story, edits->onlySteps);
+        // These would be arrows from nowhere.
+        if (skipsOpening)
+            std::erase_if(story.messages, [](const auto& message) { return message.sentAt == 0; });
         story.omitsHeartbeats = false;  // the legend's note on the selection covers them
     }
     dropIdleEvents(story, moment);
     if (edits) hideInSequence(story, *edits);
     keepLatestEvents(story);
+    clearChangedTints(story, tints);
     spreadNumbers(story);
     addClientLane(story);
     for (std::size_t i = 0; i < story.events.size(); ++i)

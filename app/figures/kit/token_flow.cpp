@@ -202,7 +202,7 @@ void TokenFlow::lineUp(std::vector<Position>& positions) const {
         }
         const auto cells = static_cast<double>(place.cells());
         if (last <= cells - 0.5 && place.unlisted == 0) continue;
-        const double lastShown = cells - (place.hasOuterPile() ? 0.5 : 1.5);
+        const double lastShown = cells - (place.isDotQueue ? 0.5 : 1.5);
         for (const Entry& entry : lines[i])
             if (entry.resting) entry.resting->isInPile = *entry.index > lastShown;
     }
@@ -221,7 +221,7 @@ void TokenFlow::locate(std::vector<Position>& positions) const {
 
 // Tokens at rest stay where they are. Of two that move, the one with the higher number gives way.
 void TokenFlow::giveWay(std::vector<Position>& positions) const {
-    constexpr double landing = 3;  // over this distance, a token returns to its own way
+    constexpr double landing = 3;  // over this distance, a token leaves or rejoins its own way
     std::vector<TokenBody> taken;
     std::vector<Position*> moving;
     std::vector<std::size_t> piled(places_.size());
@@ -245,7 +245,9 @@ void TokenFlow::giveWay(std::vector<Position>& positions) const {
             pointOnWay(one->way, one->along + 6) - pointOnWay(one->way, one->along - 6);
         const Point clear = stepAround(bodyOf(*one->look, one->center), unit(ahead), taken);
         const double left = one->comesToRest ? one->length - one->along : landing;
-        one->center = between(one->center, clear, std::min(1.0, left / landing));
+        const bool wasAtRest = places_[one->from.place].kind != TokenPlace::Kind::point;
+        const double gone = wasAtRest ? one->along : landing;
+        one->center = between(one->center, clear, std::min({landing, left, gone}) / landing);
         taken.push_back(bodyOf(*one->look, one->center));
     }
 }

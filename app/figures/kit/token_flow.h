@@ -51,11 +51,11 @@ struct TokenPlace {
     std::size_t unlisted = 0;
     std::string_view reveals = {};  // hides that number
     ItemId group = {};              // of the total that counts its tokens; see claims.h
+    // A queue of dots fills column by column, and has its "+12" on its left, not in its last cell.
+    bool isDotQueue = false;
 
     std::size_t cells() const;
     Point center(double index) const;
-    // A queue of small dots has its "+12" on its left, and other places in their last cell.
-    bool hasOuterPile() const { return kind == Kind::queue && cell.height < size::small + 5; }
     Rect pileBox(std::size_t count) const;
 };
 

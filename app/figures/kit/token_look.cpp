@@ -63,7 +63,7 @@ Point cellCenter(const TokenPlace& place, std::size_t index) {
     std::size_t row = index / columns;
     std::size_t column =
         place.kind == TokenPlace::Kind::bin ? winding(index, columns) : index % columns;
-    if (place.hasOuterPile()) {
+    if (place.isDotQueue) {
         row = winding(index, rows);
         column = index / rows;
     }
@@ -110,11 +110,9 @@ std::size_t TokenPlace::cells() const {
 Rect TokenPlace::pileBox(std::size_t count) const {
     const Size box{textWidth('+' + std::to_string(count), size::small, Weight::bold) + 6,
                    size::small + 4};
-    Point middle = center(static_cast<double>(cells() - 1));
-    // A queue's pile grows away from its tokens.
-    if (kind == Kind::queue) middle.x -= std::max(0.0, box.width - cell.width) / 2;
-    if (hasOuterPile()) middle = {area.x - 2 - box.width / 2, area.center().y};
-    return around(middle, box);
+    return around(isDotQueue ? Point{area.x - 2 - box.width / 2, area.center().y}
+                             : center(static_cast<double>(cells() - 1)),
+                  box);
 }
 
 Point TokenPlace::center(double index) const {

@@ -31,15 +31,19 @@ Point pushedOut(const TokenBody& token, Point side, const TokenBody& other) {
 }  // namespace
 
 Point stepAround(TokenBody token, Point heading, const std::vector<TokenBody>& others) {
-    constexpr int maxRounds = 4;  // getting clear of one token may push it onto another
+    constexpr int maxRounds = 4;        // getting clear of one token may push it onto another
+    constexpr double maxDetour = 1.25;  // in heights; in a crowd, it stays near its own way
     const Point side{-heading.y, heading.x};
+    const Point own = token.center;
     for (int round = 0; round < maxRounds; ++round) {
         const Point before = token.center;
         for (const TokenBody& other : others)
             if (other.size.height > 0) token.center = pushedOut(token, side, other);
         if (token.center == before) break;
     }
-    return token.center;
+    const double detour = distance(own, token.center);
+    const double limit = maxDetour * token.size.height;
+    return detour <= limit ? token.center : between(own, token.center, limit / detour);
 }
 
 }  // namespace lockstep::figures

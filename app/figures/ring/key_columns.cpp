@@ -15,22 +15,36 @@ namespace {
 
 constexpr double headerHeight = 16;
 constexpr double totalsHeight = 18;
+constexpr double noteHeight = 14;
 constexpr double minRowPitch = 26;
-constexpr double maxColumnPitch = 44;
+constexpr double maxColumnGap = 22;
 constexpr double chipHeight = 20;
 constexpr double countPitch = 28;
 constexpr std::array countNames{"had", "out", "in", "has"};
 
-double chipWidth(const Scene& scene) { return std::max(chipHeight + 2, scene.sizes.keyName + 4); }
+// A key that a later step adds may have the widest name.
+double chipWidth(const Scene& scene, protocol::KeyIndex key) {
+    const double name =
+        key < scene.keys().size()
+            ? textWidth(scene.label(scene.keys().names.name(key)), size::small, Weight::bold)
+            : scene.sizes.keyName;
+    return std::max(chipHeight + 1, name + 5);
+}
+
 double nameWidth(const Scene& scene) { return std::max(26.0, scene.sizes.serverName + 12); }
 
 double rowPitch(const ServerRows& rows) {
     return (rows.area.height - headerHeight - totalsHeight) / rows.slots;
 }
 
+bool hasNoteLines(const ServerRows& rows) { return rowPitch(rows) >= minRowPitch + noteHeight; }
+
 // What is left beside the names and the keys.
 double spareWidth(const Scene& scene, const Rect& area) {
-    return area.width - nameWidth(scene) - scene.sizes.keys * (chipWidth(scene) + 1);
+    double spare = area.width - nameWidth(scene);
+    for (protocol::KeyIndex key = 0; key < scene.sizes.keys; ++key)
+        spare -= chipWidth(scene, key) + 1;
+    return spare;
 }
 
 class KeyColumns {
@@ -43,12 +57,12 @@ public:
           firstCount_(spareWidth(scene, rows.area) >= countPitch * countNames.size()
                           ? 0
                           : countNames.size() - 1),
-          height_(std::min(rowPitch(rows) - 4, 36.0)) {
+          height_(std::min(rowPitch(rows) - (hasNoteLines(rows) ? noteHeight : 4), 36.0)) {
         const double counts = countPitch * static_cast<double>(countNames.size() - firstCount_);
         const double keys = std::max(1.0, scene.sizes.keys);
-        pitch_ = std::min(std::max(maxColumnPitch, chipWidth(scene) + 8),
-                          (rows.area.width - nameWidth(scene) - counts) / keys);
-        const double width = nameWidth(scene) + pitch_ * keys;
+        const double spare = spareWidth(scene, rows.area);
+        gap_ = std::min(maxColumnGap, (spare - counts) / keys);
+        const double width = rows.area.width - spare + gap_ * keys;
         left_ = rows.area.center().x - (width + counts) / 2;
         right_ = left_ + width;
     }
@@ -56,8 +70,12 @@ public:
     void draw() {
         for (std::size_t bin = 0; bin < summary_.bins.size(); ++bin)
             addRow(bin);
-        for (protocol::KeyIndex key = 0; key < scene_.keys().size(); ++key)
-            addKey(key, left_ + nameWidth(scene_) + pitch_ * (key + 0.5));
+        double x = left_ + nameWidth(scene_);
+        for (protocol::KeyIndex key = 0; key < scene_.keys().size(); ++key) {
+            const double pitch = chipWidth(scene_, key) + 1 + gap_;
+            addKey(key, x + pitch / 2, pitch);
+            x += pitch;
+        }
         addHeader();
         if (summary_.moved > 0 && !scene_.isRebalancing()) addTotals();
         if (scene_.isLookup) addLookup();
@@ -127,8 +145,8 @@ private:
     void addNote(const Summary::Bin& bin, const Rect& band) {
         const std::string note = noteTexts(scene_, bin).back();
         const bool fitsBeside = left_ - rows_.area.x >= textWidth(note, size::small) + 6;
-        if (note.empty() || (!fitsBeside && rowPitch(rows_) < minRowPitch + 12)) return;
-        const double below = std::min(rowPitch(rows_), height_ + 14) / 2;
+        if (note.empty() || (!fitsBeside && !hasNoteLines(rows_))) return;
+        const double below = (height_ + noteHeight) / 2;
         Mark& mark =
             addMark(figure_, {"row-note", scene_.name(bin.server)}, Role::decoration,
                     {left_ + (fitsBeside ? -4 : 2), band.center().y + (fitsBeside ? 0 : below)});
@@ -137,7 +155,7 @@ private:
             countsLookups ? "lookups.SERVER" : "";
     }
 
-    void addKey(protocol::KeyIndex key, double x) {
+    void addKey(protocol::KeyIndex key, double x, double pitch) {
         const protocol::ServerIndex owner = scene_.placement().owners[key];
         if (owner == protocol::noServer) return;
         const std::string name = scene_.keys().names.name(key);
@@ -149,20 +167,20 @@ private:
             moves ? scene_.progress(scene_.timing.flight(move->second.order)) : 1;
         const Point start{x, yOf(summary_.binOf(from))};
         const Point end{x, yOf(summary_.binOf(server))};
-        const Size size{chipWidth(scene_), chipHeight};
+        const Size size{chipWidth(scene_, key), chipHeight};
         if (moves && progress > 0)
-            addTrace(name, from, server, start, between(start, end, progress));
+            addTrace(name, from, server, around(start, size), between(start, end, progress));
         const bool isFound =
             name == scene_.name(scene_.world.lookedUp) && !scene_.holders().empty();
         const bool isSolid = isFound || (moves && scene_.progress(scene_.timing.sweep) >= 0.5);
         const std::string caption = keyCaption(scene_, name);
         const double captionWidth = textWidth(caption, size::small, Weight::bold) + 6;
         TokenLook look{{"key", name},
-                       captionWidth < pitch_ ? caption : scene_.label(name),
+                       captionWidth < pitch ? caption : scene_.label(name),
                        scene_.ink(progress == 1 ? server : from),
                        isSolid ? TokenLook::Fill::solid : TokenLook::Fill::soft,
                        size};
-        if (captionWidth < pitch_) look.size.width = std::max(size.width, captionWidth);
+        if (captionWidth < pitch) look.size.width = std::max(size.width, captionWidth);
         look.isDimmed = scene_.picked != Symbol::none && scene_.picked != server;
         Mark& mark = addMark(figure_, look.id, Role::entry, Layer::packets,
                              between(start, end, progress), describeKey(scene_, name, owner));
@@ -172,7 +190,8 @@ private:
     }
 
     // The place that a key has left, and an arrow to where it is now.
-    void addTrace(const std::string& key, Symbol from, Symbol to, Point start, Point now) {
+    void addTrace(const std::string& key, Symbol from, Symbol to, const Rect& place, Point now) {
+        const Point start = place.center();
         constexpr double head = 7;
         const ItemId id{"gain", scene_.name(from), scene_.name(to)};
         const auto isOwn = [&](const Mark& mark) { return mark.id == id; };
@@ -181,8 +200,7 @@ private:
                          ? *found
                          : addMark(figure_, id, Role::decoration, Layer::table);
         mark.reveals = "moved";
-        mark.add("place-" + key, Box{around(start, {chipWidth(scene_) - 1, chipHeight - 1}), 5},
-                 stroked(Ink::muted, 1, Dash::dashed));
+        mark.add("place-" + key, Box{grown(place, -0.5), 5}, stroked(Ink::muted, 1, Dash::dashed));
         if (distance(start, now) < chipHeight + head) return;
         const Point along = unit(now - start);
         const Point tip = now - along * (chipHeight / 2 + head / 2 + 1);
@@ -231,7 +249,7 @@ private:
     const ServerRows& rows_;
     std::size_t firstCount_;  // of countNames; a narrow grid has only the last
     double height_;           // of a row's band
-    double pitch_ = 0;        // of the columns
+    double gap_ = 0;          // between the columns
     double left_ = 0;
     double right_ = 0;  // of the bands
 };
@@ -243,10 +261,12 @@ bool fitsKeyColumns(const Scene& scene, const ServerRows& rows) {
     const auto hasRow = [&](const auto& move) {
         return summary.binOf(move.second.from) < summary.bins.size();
     };
+    const auto isOwner = [](const Summary::Replica& one) { return one.wasOwner && one.isOwner; };
     return scene.world.dials.scheme == protocol::Scheme::mod && !scene.view.isFrame &&
            !scene.isSetUp && scene.sizes.keys <= maxNamedKeys && scene.size() <= maxBins &&
            scene.world.dials.replicas == 1 && rowPitch(rows) >= minRowPitch &&
            spareWidth(scene, rows.area) >= countPitch &&
+           std::all_of(summary.replicas.begin(), summary.replicas.end(), isOwner) &&
            std::all_of(summary.moves.begin(), summary.moves.end(), hasRow);
 }
 
