@@ -74,6 +74,25 @@ TEST(SteadyTraffic, UnderModNEachKeyHasItsOwnColumnAndTheCountsAddUp) {
     EXPECT_TRUE(after.says("0\n0\n+3\n3\n", "counts/d"));
 }
 
+TEST(SteadyTraffic, APickIsListedOnceItsRequestHasLeftTheBalancer) {
+    testing::Lab lab("topic balance\nservers a b\nservice 100 ms\n");
+    lab.plays("burst 2\nrequest");
+    const Timeline& run = lab.timeline();
+    figures::View view{{900, 640}, false};
+    for (const Step step : {1U, 2U})
+        view.state.animation.steps.push_back(
+            {step, {}, std::make_shared<const Events>(run.eventsAt(step)), false, 1, 0.1});
+    const auto figure = buildFigure(*figures::allFigures().find("balance"), run.moment(), view);
+    EXPECT_NE(findMark(figure, "strip/header"), nullptr);
+    EXPECT_EQ(findMark(figure, "pick/1"), nullptr);
+}
+
+TEST(SteadyTraffic, AKeyThatKeepsItsRemainderMovesBecauseServersAreRenumbered) {
+    EXPECT_TRUE(ScriptedPicture("topic ring\nservers a b c d\nscheme mod\nhash number\nkeys 12\n"
+                                "remove a\n")
+                    .says("k1 moves: remainder 1 is now c's"));
+}
+
 TEST(SteadyTraffic, AnOpenBreakerShowsTheTimeLeft) {
     EXPECT_TRUE(ScriptedPicture(
                     "topic breaker\nwait 2 s\ntrip consecutive 3\nfail\nfail\nfail\nrun 500 ms\n")

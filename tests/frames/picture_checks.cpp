@@ -40,7 +40,7 @@ const std::string* textOf(const Mark& mark, const std::string& key) {
     return nullptr;
 }
 
-// In "entry 3 on 2 of 5", the count is the number before "of". "Primary + 1 of 2" counts two.
+// In "entry 3: 2 of 5 acks", the count is the number before "of". "Primary + 1 of 2" counts two.
 std::optional<std::int64_t> countIn(const std::string& text) {
     const std::size_t of = text.find(" of ");
     if (of == std::string::npos) return firstNumberIn(text);

@@ -94,8 +94,10 @@ std::vector<StripCell> picksOf(const Scene& scene, std::size_t room) {
     const bool isNumbered = world.picked == world.asked && world.retried == 0;
     // A pick appears once it has been decided.
     std::uint64_t picked = world.picked;
-    for (const Hop& hop : scene.plan.hops)
-        if (hop.kind == Hop::Kind::send && scene.age < hop.phase.start) --picked;
+    for (const auto& [step, plan] : scene.moving) {
+        for (const Hop& hop : plan.hops)
+            if (hop.kind == Hop::Kind::send && step->age < hop.phase.start && picked > 0) --picked;
+    }
     const auto kept = static_cast<std::size_t>(std::min<std::uint64_t>(picked, room));
     for (std::size_t i = 0; i < kept; ++i) {
         const std::uint64_t number = picked - kept + i;

@@ -169,13 +169,6 @@ private:
         mark.reveals = scene_.many() ? "state.BREAKER" : "state";
         const double half = isLarge_ ? 13 : 8;
         mark.add("wall", segment({0, -half}, {0, half}), stroked(Ink::text, 4.5));
-        if (!isLarge_ || !scene_.isNew(shown_.latest) ||
-            scene_.log[*shown_.latest].kind != Kind::rejected)
-            return;
-        for (const int angle : {305, 335})
-            mark.add("spark" + std::to_string(angle),
-                     segment(onCircle({-3, -6}, 10, angle), onCircle({-3, -6}, 17, angle)),
-                     stroked(Ink::muted, 1.4));
     }
 
     void addTray() {

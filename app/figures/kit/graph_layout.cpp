@@ -174,6 +174,9 @@ private:
             Plan grid;
             for (std::size_t columns = 1; columns <= count && std::isinf(grid.width); ++columns)
                 grid = plan(gridPattern(count, columns));
+            // Side by side, the nearer of two nodes would be on the other's way to the partition.
+            if (count == 2 && !options_.usesGrids && grid.pattern[0].y == grid.pattern[1].y)
+                grid = plan({{0, 1}, {1, 0}});
             // The stagger of a single column must be wide enough for a link to pass a node.
             const double stagger = count > 2 ? graph_.nodes[members[1]].radius + groupPadding : 0;
             grid.width = std::max(grid.width, extentOf(members.front()).width + stagger);

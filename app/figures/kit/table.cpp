@@ -143,6 +143,7 @@ private:
                          {layout_.firstRow[i].center().x, headingY()});
         }
         if (!isLiveLog_) return;
+        headDeletedColumns(mark, *table_.log, placed_.logView(), table_.rows.size(), headingY());
         mark.add(
             heading("title", table_.log->title, {left(), baselineAt(headingY(), size::small)}));
         const LogView view = placed_.logView();

@@ -128,6 +128,26 @@ std::string LogView::omittedText(const ReplicatedLog& log) const {
     return ranges.empty() ? "" : text::join(ranges, " and ") + " not shown";
 }
 
+void headDeletedColumns(Mark& header, const ReplicatedLog& log, const LogView& view,
+                        std::size_t rows, double y) {
+    for (std::size_t row = 0; log.hasDiscarded && row < rows; ++row) {
+        for (const LogEntry& entry : log.entries(row, view.first, view.last)) {
+            if (entry.kind != EntryKind::discarded || entry.index <= log.last ||
+                !view.shows(entry.index))
+                continue;
+            const std::string key = "column" + std::to_string(entry.index - view.offset);
+            for (Part& part : header.parts)
+                if (part.key == key) part.standsInFor = entry.reveals[0];
+            const Rect cell = view.cell(0, entry.index);
+            const bool fits = textWidth("deleted", size::small) <= cell.width + 4;
+            header
+                .label("deleted-" + key + '-' + std::to_string(row), fits ? "deleted" : "×",
+                       {cell.center().x, y}, size::small, Weight::regular, Ink::no)
+                .reveals = entry.reveals[0];
+        }
+    }
+}
+
 double entryWidth(const std::string& text, const std::string& detail) {
     return textWidth(text, size::small, Weight::bold) + 14 +
            (detail.empty() ? 0 : entryDetailGap + textWidth(detail, size::small));
@@ -184,6 +204,15 @@ void addLogRow(Figure& figure, const ReplicatedLog& log, const LogView& view, st
         mark.lit = entry.isLit || isDiscarded;
         if (entry.kind != EntryKind::entry) mark.reveals = entry.reveals[0];
         addEntryShape(mark, entry, {0, 0, rect.width, rect.height}, textSize);
+        // Below another row's entry, the column's index is not the deleted one's.
+        if (isDiscarded && entry.index <= log.last &&
+            entry.id.name(1) != std::to_string(entry.index)) {
+            const std::string note = "was " + std::string(entry.id.name(1));
+            const Point edge{rect.width / 2, -1};
+            mark.add("plate", Box{around(edge, {textWidth(note, size::small) + 4, 9}), 2},
+                     filled(Ink::ground));
+            mark.label("was", note, edge, size::small, Weight::regular, Ink::no);
+        }
         if (view.shows(entry.origin)) {
             addOriginArrow(mark, view.cell(row, entry.origin).center().x - rect.x,
                            view.layout.rowPitch - rect.height);

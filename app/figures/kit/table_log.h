@@ -90,6 +90,7 @@ struct ReplicatedLog {
     std::array<std::string, 2> markerNames = {};  // of dots and arrows, for the footer
     Phrase markerDescription = {};
     ItemId footerId = {};
+    bool hasDiscarded = false;  // whether any row may have such an entry
 };
 
 // The indexes that a table shows.
@@ -106,6 +107,10 @@ struct LogView {
     // "‹ 1 to 19 and 31 to 60 › not shown", or empty if every entry is shown.
     std::string omittedText(const ReplicatedLog& log) const;
 };
+
+// A column that holds only entries that were just deleted says so, in place of its index.
+void headDeletedColumns(Mark& header, const ReplicatedLog& log, const LogView& view,
+                        std::size_t rows, double y);
 
 double entryWidth(const std::string& text, const std::string& detail = {});
 void addEntryShape(Mark& mark, const LogEntry& entry, const Rect& rect,

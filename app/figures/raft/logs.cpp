@@ -209,6 +209,10 @@ ReplicatedLog describeEntries(const Scene& scene, bool showsCommands) {
                       .columns = std::max<Index>(room.last + 1, 5),
                       .maxStillColumns = showsCommands ? 10U : 20U,
                       .footerId = {"log", "keys"}};
+    for (const protocol::Server& server : scene.after.servers) {
+        const protocol::Log& was = scene.was(server.id).log;
+        if (!server.log.has(was.lastIndex(), was.lastTerm())) log.hasDiscarded = true;
+    }
     log.entries = [scene, showsCommands](std::size_t row, Index first, Index last) {
         std::vector<LogEntry> entries = entriesOf(scene, scene.after.servers[row], first, last);
         for (LogEntry& entry : entries)

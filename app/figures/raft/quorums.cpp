@@ -190,10 +190,11 @@ private:
             if (*verdict != '\0' && !isJoint) {
                 text = revealing(votesFact, count + verdict, noun);
             } else if (isCopies && !isJoint) {
-                text = "entry " + index + revealing(votesFact, " on " + count);
+                text = "entry " + index + revealing(votesFact, ": " + count + " acks");
             }
             quorum.counts.push_back({nodesOf(voters), world_.quorum(voters), text});
-            if (isJoint)
+            // Without a unit, a count of acknowledgments would look like lost votes.
+            if (isJoint || isCopies)
                 quorum.counts.back().brief = revealing(votesFact, count + ' ' + which, which);
             quorum.brief += revealing(votesFact, quorum.brief.empty() ? count : ", " + count);
             quorum.description += revealing(votesFact, ", " + count + (isJoint ? ' ' + which : ""));

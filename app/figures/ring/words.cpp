@@ -167,7 +167,7 @@ ValueTable lastChangeTable(const Scene& scene) {
     if (scene.summary->movedArcCount > 0 && !change.moved.empty() && !scene.view.isFrame &&
         scene.world.dials.scheme != Scheme::bounded &&
         scene.summary->movedArcCount <= change.moved.size())
-        count += ", on " + counted(scene.summary->movedArcCount, "arc");
+        count += "; arcs: " + text::grouped(scene.summary->movedArcCount);
     ValueTable table{{{"moved", "Keys moved", revealing("moved", count)},
                       {{"moved", "scheme"},
                        scene.view.isFrame ? "Share of keys" : "Share",
@@ -352,6 +352,10 @@ std::string remainderText(const Scene& scene) {
         if (move.order + 1 != std::clamp<std::size_t>(started, 1, summary.moves.size())) continue;
         const std::string key = scene.keys().names.name(index);
         const std::uint64_t hash = scene.keys().hashOf(key);
+        // A server that leaves renumbers those after it.
+        if (hash % summary.oldModulus == hash % scene.size())
+            return fmt::format("{} moves: remainder {} is now {}'s", scene.label(key),
+                               hash % scene.size(), scene.label(scene.placement().owners[index]));
         return fmt::format("{} moves: {} = {}, {} = {}", scene.label(key),
                            modText(scene, key, summary.oldModulus), hash % summary.oldModulus,
                            modText(scene, key, scene.size()), hash % scene.size());

@@ -111,7 +111,9 @@ Narration narrateInLesson(const Timeline& timeline, const lesson::View& view) {
 
 Narration unlessHidden(Narration narration, const lesson::View& view) {
     if (!isHidden(narration.event, view)) return narration;
-    return {hiddenEventText, "Would a correct implementation do the same?"};
+    Narration hidden{hiddenEventText, "Would a correct implementation do the same?"};
+    hidden.step = narration.step;
+    return hidden;
 }
 
 drawing::Ink inkOf(const Narration& narration) {
