@@ -211,6 +211,7 @@ rules:
         values: "{row}"
       - text: "  acknowledge it either way"
   - title: Client finishes an operation
+    reason: A linearizable read stores its result on a quorum before it returns.
     code: cap/client#write-back
     lines:
       - text: "read: take the highest version"

@@ -118,6 +118,7 @@ rules:
         events: [clocks.sent, clocks.broadcast]
         values: "lamport = {lamport}"
   - title: Receive a message
+    reason: Taking the maximum lets the receiver's clock reflect everything that the sender knew.
     code: clocks/stamps#vector
     lines:
       - text: "lamport = max(lamport, msg) + 1"

@@ -146,6 +146,7 @@ rules:
       - text: "insert: attach word to previous word"
         flaws: [mixes-words]
   - title: Replica sends updates
+    reason: Replicas exchange updates in the background, so a write never waits for the others.
     code: eventual/spread#gossip
     lines:
       - text: "sync: send the full state to a peer"

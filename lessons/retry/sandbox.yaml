@@ -291,7 +291,8 @@ rules:
         flaws: [all-errors]
       - text: "  too few retry tokens are left, or"
       - text: "  the delay would pass the deadline"
-  - title: Client backs off
+  - title: A call backs off
+    reason: Waiting between attempts gives the service time to recover.
     code: retry/policy#backoff
     lines:
       - text: "delay = backoff(base, retry number)"

@@ -138,6 +138,7 @@ rules:
       - text: "wait until its interval has passed"
       - text: "send the next job"
   - title: All workers share one job
+    reason: More workers shorten only the parallel part of a job, so the rest limits the speedup.
     code: scale/schedule#phases
     lines:
       - text: "W1 runs the serial part; others wait"

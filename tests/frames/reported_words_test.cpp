@@ -35,7 +35,7 @@ std::string wordsOf(const Frame& frame) {
         for (const drawing::Part& part : mark.parts)
             if (const auto* text = std::get_if<drawing::Text>(&part.shape))
                 words += text->words + '|';
-    words += frame.rule.title + '|';
+    words += frame.rule.title + '|' + frame.rule.reason + '|';
     for (const session::RuleView::Line& line : frame.rule.lines)
         words += line.text + '|';
     return words;
@@ -91,8 +91,9 @@ TEST(ReportedWords, AmdahlsLawHasNoRuleAboutMessages) {
 }
 
 TEST(ReportedWords, OnlyBroadcastsIncrementTheVectorInCausalDelivery) {
-    EXPECT_THAT(screensOf(scenario("clocks", "causal-delivery"), 15),
-                somewhere("on a broadcast: vector[self] += 1"));
+    EXPECT_THAT(
+        screensOf(scenario("clocks", "causal-delivery"), 15),
+        AllOf(somewhere("on a broadcast: vector[self] += 1"), nowhere("entry at every event")));
 }
 
 TEST(ReportedWords, TheExampleNodeRunsTheRuleOfItsWorkload) {
@@ -147,8 +148,9 @@ burst 100)";
 }
 
 TEST(ReportedWords, AClientDoesNotBackOffWhileALowerLayerDoes) {
-    EXPECT_THAT(lastScreenOf("topic retry\nlayers 3\nattempts 3\ndown\ncall\nstep"),
-                AllOf(HasSubstr("no response yet"), Not(HasSubstr("backing off"))));
+    EXPECT_THAT(
+        lastScreenOf("topic retry\nlayers 3\nattempts 3\ndown\ncall\nstep"),
+        AllOf(HasSubstr("no response yet"), Not(HasSubstr("backing off")), HasSubstr("|Callers|")));
 }
 
 TEST(ReportedWords, ABallotThatCannotWinNeedsNoMoreAcceptors) {

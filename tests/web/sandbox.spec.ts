@@ -67,6 +67,26 @@ test('a rule shows its C++ code from the first line to the last', async ({ page 
     }
 });
 
+test.describe('on a phone that is on its side', () => {
+    test.use({ ...phone, viewport: { width: 844, height: 390 } });
+
+    test('the diagram has the whole height, and the buttons are in view', async ({ page }) => {
+        await page.goto('#/sandbox/raft/first-election');
+        await expect(server(page, 'S1')).toBeVisible();
+        await expect(button(page, 'Step')).toBeInViewport({ ratio: 1 });
+        await expect(diagram(page)).toBeInViewport({ ratio: 0.99 });
+        expect((await diagram(page).boundingBox())?.height).toBeGreaterThan(300);
+    });
+
+    test('an enlarged diagram fits until it is zoomed', async ({ page }) => {
+        await page.goto('#/sandbox/raft/first-election');
+        await button(page, 'Enlarge the diagram').click();
+        await expect(diagram(page)).toBeInViewport({ ratio: 0.99 });
+        await button(page, 'Zoom in').click();
+        await expect(diagram(page)).not.toBeInViewport({ ratio: 0.99 });
+    });
+});
+
 test('Why? replays the causes of an election, and the pace can be switched', async ({ page }) => {
     await page.goto(linkTo('topic raft\nservers 3\ntimeout S1\nrun until S1.role = leader\n'));
     const narration = page.getByRole('log', { name: 'Narration' });

@@ -76,7 +76,7 @@ public:
         for (std::uint32_t i = 0; i <= clients; ++i)
             addLane(addMark(figure_, {"lane", i}, Role::decoration, Layer::links),
                     i == clients   ? serverLabel()
-                    : clients == 1 ? scene_.layerLabel(0)
+                    : clients == 1 ? callerLabel()
                                    : fmt::format("Call {}", i + 1),
                     lanes_.y + pitch * (i + 0.5));
         Mark& axis = addMark(figure_, "axis", Role::decoration, Layer::links, {0, lanes_.bottom()});
@@ -119,13 +119,16 @@ private:
         // The axis has room for the first backoff before there is one.
         const Duration minSpan =
             std::max({scene_.world.settings.base * 3 / 2, Duration(1000), scene_.minSpan});
-        const double names =
-            std::max({52.0, textWidth(scene_.layerLabel(0), size::label, Weight::bold),
-                      textWidth(serverLabel(), size::label, Weight::bold)});
+        const double names = std::max({52.0, textWidth(callerLabel(), size::label, Weight::bold),
+                                       textWidth(serverLabel(), size::label, Weight::bold)});
         const double left = area_.x + names + 26;
         scale_ = {first, std::max(last, first + minSpan), left, area_.right() - 32 - left};
     }
 
+    // With several layers, any of them may be the one that waits.
+    std::string callerLabel() const {
+        return scene_.world.settings.layers > 1 ? "Callers" : scene_.layerLabel(0);
+    }
     std::string serverLabel() const { return scene_.layerLabel(scene_.world.settings.layers); }
 
     void addLane(Mark& mark, const std::string& name, double y) const {
@@ -195,8 +198,8 @@ private:
         const double slack = std::max(0.0, lanes_.height - 190) / 2;
         const double clientY = lanes_.y + std::min(0.38 * lanes_.height, 62.0) + slack;
         const double serverY = lanes_.bottom() - 29 - slack;
-        addLane(addMark(figure_, {"lane", "client"}, Role::decoration, Layer::links),
-                scene_.layerLabel(0), clientY);
+        addLane(addMark(figure_, {"lane", "client"}, Role::decoration, Layer::links), callerLabel(),
+                clientY);
         addLane(addMark(figure_, {"lane", "server"}, Role::decoration, Layer::links), serverLabel(),
                 serverY);
         if (calls_.empty()) return;
