@@ -36,15 +36,20 @@ std::string pathData(const Path& path) {
     return data;
 }
 
-// In two halves, because one SVG arc command cannot draw a full circle.
+// In pieces, because one SVG arc command cannot draw a full circle, and rounding the ends of a
+// semicircle visibly flattens it.
 std::string pathData(const Arc& arc) {
     const double sweep = std::clamp(arc.sweep, -360.0, 360.0);
     const auto point = [&](double fraction) {
         return svgPoint(onCircle(arc.center, arc.radius, arc.start + sweep * fraction));
     };
-    const std::string half =
+    const std::string piece =
         'A' + svgPoint({arc.radius, arc.radius}) + (sweep > 0 ? " 0 0 1 " : " 0 0 0 ");
-    return 'M' + point(0) + half + point(0.5) + half + point(1);
+    const int pieces = std::abs(sweep) > 270 ? 4 : 2;
+    std::string data = 'M' + point(0);
+    for (int i = 1; i <= pieces; ++i)
+        data += piece + point(1.0 * i / pieces);
+    return data;
 }
 
 std::string boxAttributes(const Rect& rect) {
