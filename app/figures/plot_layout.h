@@ -7,10 +7,9 @@
 
 namespace lockstep::figures {
 
-// Lanes start at the fourth color, so that they do not look like the first servers.
+// Violet, navy and olive come first, so that lanes do not look like the first three servers.
 constexpr drawing::Ink seriesInk(std::size_t style) {
-    constexpr unsigned order[] = {3, 4, 5, 1, 2, 8, 0, 7, 10, 9, 6, 11};
-    if (style == 2) return drawing::Ink::request;  // the sixth is too close to the fifth
+    constexpr unsigned order[] = {5, 3, 7, 4, 8, 6, 0, 1, 2, 9, 10, 11};
     return drawing::Ink::series(order[style % drawing::Ink::seriesCount]);
 }
 drawing::Shape seriesMarker(std::size_t style, drawing::Point center, double radius);
