@@ -61,9 +61,10 @@ void addForkArrows(Composition& page, const std::vector<Fork>& forks, const Fram
             const std::string word = outcome == fork.outcomes.front() ? "either" : "or";
             const std::string shown = reworded(word, wording);
             if (shown.empty()) continue;
-            mark.label("word-" + key, shown, {to + 7, top + 10}, drawing::size::small,
-                       drawing::Weight::semibold, Ink::muted, drawing::Anchor::start);
-            page.notes.push_back({word, shown, boundsOf(mark.parts.back())});
+            const drawing::Part& label =
+                mark.label("word-" + key, shown, {to + 7, top + 10}, drawing::size::small,
+                           drawing::Weight::semibold, Ink::muted, drawing::Anchor::start);
+            page.notes.push_back({word, shown, boundsOf(label)});
         }
         top += forkHeight;
     }

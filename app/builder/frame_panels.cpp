@@ -11,7 +11,6 @@
 #include "drawing/shapes.h"
 #include "figures/aliases.h"
 #include "figures/edits.h"
-#include "figures/kit/brief_frame.h"
 #include "figures/kit/chart_panel.h"
 #include "figures/kit/marks.h"
 #include "figures/kit/sequence_answers.h"
@@ -50,7 +49,8 @@ figures::Edits editsOf(const Document& document, const Frame& frame,
     edits.hidden.insert(frame.hidden.begin(), frame.hidden.end());
     const Timeline& run = *document.run;
     if (std::any_of(panels.begin(), panels.end(), isSequencePanel)) {
-        if (document.showsOnlyCauses) edits.onlySteps = keyEventsOf(run, frame, isBrief(view));
+        if (document.showsOnlyCauses)
+            edits.onlySteps = keyEventsOf(run, frame, view.needs.abbreviations);
     } else if (document.outlinesQuorums && !decidersOf(run.events()).empty() &&
                std::count(panels.begin(), panels.end(), "cluster") > 0) {
         // The messages still in flight had no part in the decision, and would cover its quorum.
@@ -135,15 +135,9 @@ void showOnly(std::vector<PanelOption>& options, const std::vector<std::string>&
 
 }  // namespace
 
-std::vector<double> frameSizes(const figures::TopicFigures& topic, const Moment& moment) {
+figures::ReservedSpace frameSizes(const figures::TopicFigures& topic, const Moment& moment) {
     if (topic.measureFrame) return topic.measureFrame(moment);
-    return topic.measure ? topic.measure(*moment.after) : std::vector<double>();
-}
-
-void reserve(figures::ViewState& state, const std::vector<double>& sizes) {
-    state.reserved.resize(std::max(state.reserved.size(), sizes.size()));
-    for (std::size_t i = 0; i < sizes.size(); ++i)
-        state.reserved[i] = std::max(state.reserved[i], sizes[i]);
+    return topic.measure ? topic.measure(*moment.after) : figures::ReservedSpace();
 }
 
 bool hasBlanks(const Document& document, std::size_t frame) {
@@ -158,7 +152,7 @@ std::string framePanelName(const Document& document, std::string_view name) {
 
 FramePanels::FramePanels(const Document& document, const figures::TopicFigures& topic)
     : document_(document), topic_(topic) {
-    state_.isFrame = true;
+    state_.needs = figures::needsOf(figures::ShownIn::frame);
     listOptions();
     const auto specs = figures::chartsOf(document.run->topic().info(), topic.charts);
     const std::size_t firstChart = options_.size();
@@ -176,7 +170,7 @@ FramePanels::FramePanels(const Document& document, const figures::TopicFigures& 
         if (options_[firstChart + i].isShown) readCharts(specs[i], chartPanelName(specs[i]));
 }
 
-void FramePanels::abbreviate() { state_.framePanels.emplace_back(figures::briefPanelName); }
+void FramePanels::abbreviate() { state_.needs.abbreviations = true; }
 
 Moment FramePanels::momentOf(std::size_t frame) const {
     lesson::moveTo(*document_.run, document_.frames[frame].at);
@@ -190,7 +184,7 @@ void FramePanels::listOptions() {
             options_.push_back({name, figures::panelTitle(name), isShown});
     };
     for (std::size_t frame = 0; frame < document_.frames.size(); ++frame)
-        reserve(state_, frameSizes(topic_, momentOf(frame)));
+        state_.reserved.include(frameSizes(topic_, momentOf(frame)));
     for (std::size_t frame = 0; frame < document_.frames.size(); ++frame) {
         const Moment moment = momentOf(frame);
         for (const figures::Panel& panel : topic_.diagram(moment, state_).panels)
@@ -220,7 +214,7 @@ void FramePanels::readCharts(const figures::ChartSpec& spec, const std::string& 
 }
 
 figures::Diagram FramePanels::diagramOf(std::size_t frame, bool isBlank) {
-    state_.isBlank = isBlank;
+    state_.needs.blanks = isBlank;
     std::erase(state_.framePanels, figures::answerKeyPanelName);
     if (!isBlank && hasBlanks(document_, frame))
         state_.framePanels.emplace_back(figures::answerKeyPanelName);

@@ -9,8 +9,7 @@
 namespace lockstep::builder {
 
 // The space that one frame needs. Frames line up if each reserves what all of them need.
-std::vector<double> frameSizes(const figures::TopicFigures& topic, const Moment& moment);
-void reserve(figures::ViewState& state, const std::vector<double>& sizes);
+figures::ReservedSpace frameSizes(const figures::TopicFigures& topic, const Moment& moment);
 
 // The name of the panel that a frame draws for a name in a figure file or lesson.
 std::string framePanelName(const Document& document, std::string_view name);

@@ -43,7 +43,7 @@ Rect labelTextBounds(const drawing::Mark& mark, const PlacedLabel& label) {
 
 // "k4 → E" stands beside the key's dot on a ring, so it moves as one label.
 bool isOwnerLabel(const drawing::Mark& mark) {
-    return mark.id.kind() == "key" && !mark.parts.empty() && mark.parts.back().key == "owner";
+    return mark.id.kind() == "key" && mark.find("owner");
 }
 
 // A label takes its plate along. The contents of a node, cell or event stay where they are.
@@ -209,11 +209,11 @@ void removeCallout(Frame& frame, std::size_t callout) {
 void moveCallout(drawing::Mark& callout, Point by, drawing::Mark* leader,
                  const drawing::Mark* item) {
     callout.place = callout.place + by;
-    if (!item || !leader) return;
+    Part* line = leader ? leader->find("line") : nullptr;
+    if (!item || !line) return;
     const Rect box = grown(calloutBoxOf(callout), -4);  // the line ends beneath a rounded corner
     const Point tip = leaderTip(*item, clampedInto(box, boundsOf(*item).center()));
-    leader->parts.front().shape =
-        drawing::segment(clampedInto(box, tip) - leader->place, tip - leader->place);
+    line->shape = drawing::segment(clampedInto(box, tip) - leader->place, tip - leader->place);
     for (Part& part : callout.parts)
         if (auto* dot = std::get_if<drawing::Circle>(&part.shape))
             dot->center = tip - callout.place;

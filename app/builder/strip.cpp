@@ -98,7 +98,7 @@ std::vector<StripFrame> stripFrames(const std::vector<slides::Slide>& slides,
         StripFrame frame{&slide, catalog.find(info.id)};
         if (!frame.topic) continue;
         frame.view.tables = tables;
-        frame.view.state.isFrame = true;
+        frame.view.state.needs = figures::needsOf(figures::ShownIn::frame);
         frame.view.shownFacts = frame.topic->stateFacts;
         slides::applyLessonView(frame.view, slide.view, info);
         for (const StripFrame& earlier : frames) {
@@ -109,9 +109,9 @@ std::vector<StripFrame> stripFrames(const std::vector<slides::Slide>& slides,
     }
     for (StripFrame& frame : frames) {
         frame.visit();
-        const std::vector<double> sizes = frameSizes(*frame.topic, frame.moment);
+        const figures::ReservedSpace sizes = frameSizes(*frame.topic, frame.moment);
         for (StripFrame& other : frames)
-            if (other.slide->run == frame.slide->run) reserve(other.view.state, sizes);
+            if (other.slide->run == frame.slide->run) other.view.state.reserved.include(sizes);
     }
     return frames;
 }

@@ -76,7 +76,7 @@ figures::TopicFigures withHidden(figures::TopicFigures topic, const std::set<std
                     draw(figure, area);
                 };
         applyEdits(diagram, edits);
-        if (!state.isFrame && !edits->omissions.empty())
+        if (!state.needs.still && !edits->omissions.empty())
             diagram.panels.push_back(omissionsPanel(*edits));
         return diagram;
     };
@@ -125,7 +125,7 @@ bool needsFrame(const Arguments& arguments, const slides::Slide& slide) {
     PanelKinds live;
     addPanelKinds(live, topic, *slide.run, slide.at);
     const Moment moment = slide.run->moment();
-    const figures::ViewState state{.isFrame = true};
+    const figures::ViewState state{.needs = figures::needsOf(figures::ShownIn::frame)};
     std::size_t additions = 0;
     for (const figures::Panel& panel : topic.diagram(moment, state).panels) {
         if (std::find(names.begin(), names.end(), panel.name) == names.end()) continue;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include "base/precondition.h"
 
 namespace lockstep::drawing {
 
@@ -24,6 +25,26 @@ Path& Path::curveTo(Point control1, Point control2, Point to) {
 Path& Path::close() {
     steps.push_back({Verb::close, {}, {}, {}});
     return *this;
+}
+
+namespace {
+
+auto* partWithKey(auto& parts, std::string_view key) {
+    const auto found =
+        std::find_if(parts.begin(), parts.end(), [&](const Part& part) { return part.key == key; });
+    return found == parts.end() ? nullptr : &*found;
+}
+
+}  // namespace
+
+const Part* Mark::find(std::string_view key) const { return partWithKey(parts, key); }
+
+Part* Mark::find(std::string_view key) { return partWithKey(parts, key); }
+
+Part& Mark::get(std::string_view key) {
+    Part* part = find(key);
+    if (!part) failPrecondition("the mark has a part with this key", __FILE__, __LINE__);
+    return *part;
 }
 
 const Mark* findMark(const Figure& figure, std::string_view key) {

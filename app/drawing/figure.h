@@ -132,6 +132,14 @@ struct Bitmap {
     Size size;           // in its own pixels
 };
 
+// For parts that are treated as a group. A single part is found by its key.
+enum class PartRole : std::uint8_t {
+    none,
+    timerDial,  // what a countdown is drawn on, and its reading
+    cutSign,    // shows that a link is cut
+    chip,       // holds a value, which must be written on it
+};
+
 // The smallest thing drawn. Its key is unique in its mark, so that a tween finds it again.
 struct Part {
     std::string key;
@@ -144,6 +152,7 @@ struct Part {
     std::string_view reveals = {};       // the part disappears while this fact is hidden
     std::string_view standsInFor = {};   // the part appears only while this fact is hidden
     std::vector<Spoiler> spoilers = {};  // of a text only
+    PartRole role = PartRole::none;
     friend bool operator==(const Part&, const Part&) = default;
 };
 
@@ -202,6 +211,12 @@ struct Mark {
     Phrase tip;                // shown while hovering, lines separated by \n; empty: description
     std::string_view reveals;  // the mark disappears while this fact is hidden
     TextBox textBox = {};
+
+    // The part with this key, or null.
+    const Part* find(std::string_view key) const;
+    Part* find(std::string_view key);
+    // Requires that it exists.
+    Part& get(std::string_view key);
 
     Part& add(Part part);
     Part& add(std::string key, Shape shape, Style style);

@@ -102,10 +102,15 @@ double leftOf(const Part& part, double share) {
 
 bool isText(const Part& part) { return std::holds_alternative<Text>(part.shape); }
 
-const Part* findPart(const Mark& mark, const std::string& key) {
-    const auto found = std::find_if(mark.parts.begin(), mark.parts.end(),
-                                    [&](const Part& part) { return part.key == key; });
-    return found == mark.parts.end() ? nullptr : &*found;
+// Whether text changes from dark on light to light on dark, or back. Halfway through a fade, it
+// would have the color of its background.
+bool invertsText(const Mark& before, const Mark& after) {
+    const auto onSolidInk = [](const Mark& mark) {
+        return std::count_if(mark.parts.begin(), mark.parts.end(), [](const Part& part) {
+            return isText(part) && part.style.fill.ink.tone == Tone::on;
+        });
+    };
+    return onSolidInk(before) != onSolidInk(after);
 }
 
 // Whether the part is a pill around text that has just changed, or a box that was too narrow for
@@ -118,7 +123,7 @@ bool framesNewText(const Part& frame, const Part& oldFrame, const Mark& before, 
                const bool isPill = box->rect.height <= 2.5 * text->size;
                if (!isPill && textWidth(*text) <= std::get<Box>(oldFrame.shape).rect.width)
                    return false;
-               const Part* old = findPart(before, part.key);
+               const Part* old = before.find(part.key);
                return !old || !alike(old->shape, part.shape);
            });
 }
@@ -164,15 +169,16 @@ Mark tween(const Mark& before, const Mark& after, double share) {
     result.place = between(before.place, after.place, share);
     result.parts.clear();
     // A token that moves changes its shape at once, so that it never looks like two.
-    const bool fades = after.role != Role::entry || before.place == after.place;
+    const bool blends = !invertsText(before, after);
+    const bool fades = blends && (after.role != Role::entry || before.place == after.place);
     // What has gone lies underneath while it fades, so that what is new is not hidden by it.
     for (const Part& old : before.parts) {
-        const Part* next = findPart(after, old.key);
+        const Part* next = after.find(old.key);
         if (fades && !isText(old) && (!next || !alike(old.shape, next->shape)))
             result.parts.push_back(fadedPart(old, leftOf(old, share)));
     }
     for (const Part& next : after.parts) {
-        const Part* old = findPart(before, next.key);
+        const Part* old = before.find(next.key);
         if (!old || !alike(old->shape, next.shape)) {
             result.parts.push_back(isText(next) || !fades ? next : fadedPart(next, share));
             continue;
@@ -180,7 +186,7 @@ Mark tween(const Mark& before, const Mark& after, double share) {
         Part part = next;
         if (old->shape != next.shape && !framesNewText(next, *old, before, after))
             part.shape = slide(old->shape, next.shape, share);
-        part.style = slide(old->style, next.style, share);
+        if (blends) part.style = slide(old->style, next.style, share);
         result.parts.push_back(std::move(part));
     }
     return result;

@@ -23,9 +23,9 @@ struct TopicFigures {
     std::function<drawing::Figure(drawing::Size)> legend = {};
     // Charts beside the picture; without any, one for each gauge that the topic has.
     std::vector<ChartSpec> charts = {};
-    // What the places in the picture depend on, such as how long logs are: the larger, the more
-    // room it takes. Whoever plays a page measures the largest of it beforehand, and nothing moves.
-    std::function<std::vector<double>(const AnyWorld&)> measure = {};
+    // The sizes that the layout depends on, such as the length of the logs. A page reserves the
+    // largest of each in advance, so that nothing shifts.
+    std::function<ReservedSpace(const AnyWorld&)> measure = {};
     // The topic in a few shapes without a word, to be recognised on a card: 120 wide and 76 high
     // around the mark's place.
     std::function<void(drawing::Mark&)> emblem = {};
@@ -39,10 +39,10 @@ struct TopicFigures {
     std::vector<std::string> stateFacts = {};
     TopicEditor editor = {};
     std::vector<std::string> framePanels = {};  // of a new figure; by default, the essential ones
-    // Whether the panels implement ViewState::isBlank. Otherwise, a worksheet hides every fact.
+    // Whether the panels implement Needs::blanks. Otherwise, a worksheet hides every fact.
     bool drawsBlanks = false;
     // Replaces `measure` in the figure builder, so that lessons do not pay for it.
-    std::function<std::vector<double>(const Moment&)> measureFrame = {};
+    std::function<ReservedSpace(const Moment&)> measureFrame = {};
     // For a diagram that reads ViewState::animation.
     StepTimer timeStep = nullptr;
     // Whether any text depends on the clock. The diagram is then rebuilt between steps as well.

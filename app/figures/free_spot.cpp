@@ -160,7 +160,7 @@ Rect findPlaceNear(const Figure& obstacles, const Rect& anchor, Size size) {
 
 Rect findRadialPlace(const Figure& figure, const Rect& anchor, Size size) {
     const Mark* ring = findMark(figure, "ring");
-    if (!ring || ring->parts.empty() || ring->parts.front().key != "orbit") return {};
+    if (!ring || !ring->find("orbit")) return {};
     const Point out = unit(anchor.center() - boundsOf(*ring).center());
     for (const double side : {1, -1}) {
         for (const double turn : {0.0, 0.5, -0.5}) {

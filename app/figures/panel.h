@@ -8,6 +8,8 @@
 
 #include "drawing/figure.h"
 #include "figures/animation.h"
+#include "figures/needs.h"
+#include "figures/reserved_space.h"
 #include "kernel/server_id.h"
 
 namespace lockstep::figures {
@@ -94,7 +96,7 @@ struct Instant {
 // What a topic may know about how it is being viewed.
 struct ViewState {
     // The space to reserve for later steps, from TopicFigures::measure, so that nothing shifts.
-    std::vector<double> reserved = {};
+    ReservedSpace reserved = {};
     // The first column shown of a table that is too wide. With 0, the table shows its end.
     std::uint32_t firstColumn = 0;
     drawing::ItemId hovered = {};  // by the mouse or the keyboard focus
@@ -102,23 +104,13 @@ struct ViewState {
     // Where panels add their controls. Null if the diagram cannot be touched, as in an export.
     Controls* controls = nullptr;
     drawing::ItemId selected = {};  // the tab that the user has chosen in Set up
-    // A still frame of the figure builder: compact, without timers, hints or the last step's glow.
-    bool isFrame = false;
-    // A worksheet frame. It has the solution's placements, and blanks to write in. Nothing that it
-    // draws, including colors, outlines and the number of cells, depends on the answers.
-    bool isBlank = false;
+    Needs needs = {};
     // The panels that a frame shows. One that only adds to another panel needs no `draw`.
     std::vector<std::string> framePanels = {};
     // The step of the earlier frame that leads to this one, for marking what has changed since.
     std::optional<std::uint32_t> previousFrame = {};
     Spotlight spotlight = {};
-    // Nobody knows the later steps, as in the sandbox, so panels keep space for what may come.
-    bool isOpenEnded = false;
     Animation animation = {};
-    // A live run on a projector, whose headline replaces the panels that are mostly text.
-    bool isProjected = false;
-    // One of the two or three lanes of a comparison, which have little space and a shared chart.
-    bool isLane = false;
     // What an author has hidden or reworded (edits.h), or null.
     std::shared_ptr<const Edits> edits = {};
     Instant instant = {};

@@ -18,8 +18,7 @@ namespace {
 constexpr double pictureMargin = 8;
 
 bool isEditorCard(const drawing::Mark& mark) {
-    return mark.layer == drawing::Layer::backdrop && !mark.parts.empty() &&
-           mark.parts.front().key == "card";
+    return mark.layer == drawing::Layer::backdrop && mark.find("card");
 }
 
 void removeEditingMarks(drawing::Figure& figure, const Controls& controls) {
@@ -30,19 +29,19 @@ void removeEditingMarks(drawing::Figure& figure, const Controls& controls) {
         };
         for (const char* key : {"underline", "hint", "grip", "grips"})
             remove(key);
-        if (remove("chevron") && !mark.parts.empty()) {
-            auto* label = std::get_if<drawing::Text>(&mark.parts.back().shape);
+        if (remove("chevron") && mark.find("text")) {
+            auto* label = std::get_if<drawing::Text>(&mark.get("text").shape);
             if (label && label->anchor == drawing::Anchor::middle) label->at.x = 0;
         }
         // A card is mostly space for more rows, so its outline would defeat cropping.
-        if (isEditorCard(mark)) mark.parts.front().style.opacity = 0;
+        if (isEditorCard(mark)) mark.get("card").style.opacity = 0;
         const auto control = controls.items.find(mark.id.key());
         if (control == controls.items.end() || !control->second.isButton) continue;
         // A plus sign in the tab order marks an empty table cell.
         if (!control->second.tabForm) {
             mark.parts.clear();
         } else if (remove("sign")) {
-            mark.parts.front().style.opacity = 0.5;
+            mark.get("body").style.opacity = 0.5;
         }
     }
     std::erase_if(figure.marks, [&](const drawing::Mark& mark) {
@@ -83,7 +82,7 @@ TopicFigures withPanels(TopicFigures topic, const std::vector<std::string>& name
             // Panels may refer to the state, so they must get the caller's. A still
             // variant keeps its own state alive.
             const auto draw = [&](const Moment&, const ViewState& asked) {
-                return all(moment, asked.isFrame == state.isFrame ? state : asked);
+                return all(moment, asked.needs.still == state.needs.still ? state : asked);
             };
             Diagram diagram = diagramFor({{}, draw}, moment, {.panels = names, .state = state});
             if (std::none_of(diagram.panels.begin(), diagram.panels.end(), isNamed)) return diagram;

@@ -179,8 +179,8 @@ Diagram plainDiagram(const Moment& moment, const ViewState& view) {
     Diagram diagram{"Nothing has happened yet.", text::join(sentences, " "), {}};
     if (const Facts facts = factsOfAll(world); !facts.empty())
         diagram.panels.push_back(factsPanel(facts));
-    if (view.isFrame && !diagram.panels.empty()) freezePanel(diagram.panels.front(), view);
-    diagram.panels.push_back(view.isFrame ? plainFrame(moment, view) : clusterPanel(moment));
+    if (view.needs.still && !diagram.panels.empty()) freezePanel(diagram.panels.front(), view);
+    diagram.panels.push_back(view.needs.still ? plainFrame(moment, view) : clusterPanel(moment));
     return diagram;
 }
 

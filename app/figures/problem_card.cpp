@@ -59,7 +59,7 @@ void addProblemPointer(Mark& mark, const Rect& card, Point item) {
     Path tip = segment(base - Point{side, 0}, base - Point{0, side});
     tip.lineTo(base + Point{side, 0});
     mark.add("opening", Box{around(base, {2 * side - 1, 3})}, filled(Ink::panel));
-    mark.add("pointer", tip, mark.parts.front().style);
+    mark.add("pointer", tip, mark.get("card").style);
 }
 
 // One badge between neighboring cells, or one on each cell if other rows lie between them.
@@ -133,7 +133,7 @@ void addProblemCard(Figure& figure, Controls& controls, const Rect& area, double
         Mark scratch;
         if (hasPager) card = united(card, addProblemText(scratch, space, other, true));
     }
-    mark.parts.front().shape = Box{card, 9};
+    mark.get("card").shape = Box{card, 9};
     if (!items.isEmpty()) addProblemPointer(mark, card, items.center() * (1 / scale));
 
     // A small card may not have room for the whole explanation.

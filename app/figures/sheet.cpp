@@ -183,7 +183,7 @@ Figure drawCallout(const Work& work, double width, Detail detail) {
         y += height;
     }
     figure.size = {width, y + 6};
-    mark.parts.front().shape = Box{{0, 0, width, figure.size.height}, 9};
+    mark.get("box").shape = Box{{0, 0, width, figure.size.height}, 9};
     return figure;
 }
 
@@ -259,9 +259,7 @@ void pointCallout(Figure& figure, const Work& work, const Rect& area) {
              segment(start, base - along * 9), stroked(Ink::no, 1.3, Dash::dotted));
 }
 
-bool isTableCell(const Mark& mark) {
-    return !mark.parts.empty() && mark.parts.front().key == "slot";
-}
+bool isTableCell(const Mark& mark) { return mark.find("slot") != nullptr; }
 
 // A remark goes to the right of a table's cell, unless another cell is there.
 void removeCrowdedRemark(Figure& figure, const Figure& table, std::size_t item, const Rect& cell) {

@@ -120,7 +120,7 @@ Figure spaceTime(const Moment& moment, const SpaceTimeOptions& options) {
 Panel spaceTimePanel(const Moment& moment, Step first, const ViewState& view) {
     const std::string& topic = moment.after->setup().scenario.topic;
     // The clock events in a script's header are not steps, so a story would leave them out.
-    if (topic == "clocks" && view.isFrame) return clocks::spaceTimeFrame(moment, first, view);
+    if (topic == "clocks" && view.needs.still) return clocks::spaceTimeFrame(moment, first, view);
     const SequenceStyle style = storyStyle(topic);
     return sequencePanel("space-time", readStory(moment, first, style, view.edits.get()), view);
 }

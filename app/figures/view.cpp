@@ -96,7 +96,7 @@ void addStillVariant(Diagram& diagram, const std::string& name, const TopicFigur
     const auto isNamed = [&](const Panel& panel) { return panel.name == name; };
     if (std::any_of(diagram.panels.begin(), diagram.panels.end(), isNamed)) return;
     const auto state = std::make_shared<ViewState>();
-    state->isFrame = true;
+    state->needs = needsOf(ShownIn::frame);
     state->framePanels = {name.substr(0, name.find(':'))};
     state->selected = emphasizedNode(moment.after->setup(), view);
     state->edits = view.state.edits;
@@ -364,17 +364,12 @@ std::vector<std::string> panelsShown(const Diagram& diagram, const View& view) {
     return names;
 }
 
-std::vector<double> spaceNeeded(const TopicFigures& topic, const Timeline& run) {
+ReservedSpace spaceNeeded(const TopicFigures& topic, const Timeline& run) {
     // Tables only grow, so the end of a long run says enough.
     constexpr Step maxSteps = 500;
-    std::vector<double> largest;
+    ReservedSpace largest;
     if (!topic.measure) return largest;
-    const auto include = [&](const AnyWorld& world) {
-        const std::vector<double> sizes = topic.measure(world);
-        largest.resize(std::max(largest.size(), sizes.size()));
-        for (std::size_t i = 0; i < sizes.size(); ++i)
-            largest[i] = std::max(largest[i], sizes[i]);
-    };
+    const auto include = [&](const AnyWorld& world) { largest.include(topic.measure(world)); };
     include(run.start());
     include(run.world());
     if (const Step last = run.stepCount(); last > 0) {

@@ -59,7 +59,7 @@ std::string panelTitle(std::string_view name);
 std::vector<std::string> panelsShown(const Diagram& diagram, const View& view);
 
 // The space that a run's current branch needs, for ViewState::reserved.
-std::vector<double> spaceNeeded(const TopicFigures& topic, const Timeline& run);
+ReservedSpace spaceNeeded(const TopicFigures& topic, const Timeline& run);
 
 // The window enlarges diagrams until their smallest text has this size, in pixels.
 inline constexpr double screenTextSize = 13;

@@ -136,7 +136,7 @@ private:
         topic_ = figures_.find(run_->topic().info().id);
         if (!topic_) return;
         linkedItems_ = linkedItems(lesson_.pages[page_]);
-        reserved_.clear();
+        reserved_ = {};
         if (topic_->measure) {
             const auto whole = lesson::openPage(lesson_, page_, catalog_, known);
             lesson::playBlocks(lesson_.pages[page_], *whole);
@@ -283,7 +283,7 @@ private:
     std::size_t page_ = 0;
     std::shared_ptr<Timeline> run_;
     const figures::TopicFigures* topic_ = nullptr;
-    std::vector<double> reserved_;
+    figures::ReservedSpace reserved_;
     std::vector<Reference> linkedItems_;
     struct Missing {
         std::string message;

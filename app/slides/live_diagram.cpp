@@ -115,8 +115,7 @@ figures::TopicFigures withLiveLayout(figures::TopicFigures topic, const Timeline
         if (!future->stepClock()) break;
 
     figures::ViewState planned{figures::spaceNeeded(topic, future ? *future : run)};
-    planned.isOpenEnded = true;
-    planned.isProjected = true;
+    planned.needs = figures::needsOf(figures::ShownIn::projector);
     const auto layout = std::make_shared<LiveLayout>(size);
     layout->include(topic.diagram(run.moment(), planned));
     for (Step sample = 0; future && sample <= samples; ++sample) {
@@ -129,8 +128,7 @@ figures::TopicFigures withLiveLayout(figures::TopicFigures topic, const Timeline
                         const Moment& moment, const figures::ViewState& given) {
         const auto state = std::make_shared<figures::ViewState>(given);
         state->reserved = reserved;
-        state->isOpenEnded = true;
-        state->isProjected = true;
+        if (!given.needs.still) state->needs = figures::needsOf(figures::ShownIn::projector);
         figures::Diagram diagram = describe(moment, *state);
         layout->apply(diagram);
         // Panels may refer to the state, so they keep it alive.

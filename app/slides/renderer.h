@@ -67,7 +67,7 @@ private:
     Layout layout_;
     ImageDecoder decode_;
     PageLayout pages_;
-    std::map<const Timeline*, std::vector<double>> reserved_;
+    std::map<const Timeline*, figures::ReservedSpace> reserved_;
     drawing::Rect painted_;  // by any of the slides
 };
 

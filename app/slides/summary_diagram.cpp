@@ -21,7 +21,7 @@ drawing::Figure summaryDiagram(const lesson::Course& course, const Catalog& cata
     const Moment moment = run->moment();
     figures::View view;
     view.panels = view.state.framePanels = course.diagram.panels;
-    view.state.isFrame = true;
+    view.state.needs = figures::needsOf(figures::ShownIn::frame);
     const figures::Diagram diagram = diagramFor(*topic, moment, view);
     drawing::Figure figure;
     figure.time = run->time().count();

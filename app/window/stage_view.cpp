@@ -342,7 +342,8 @@ void StageView::openMenu(const QString& markId, std::optional<drawing::Point> at
 figures::ViewState StageView::viewState() const {
     figures::ViewState state{roomOfPage(), tableFirst_, pointed_,
                              session_.focusServer().toStdString()};
-    state.isOpenEnded = state.reserved.empty() && !presentationRoom_;
+    if (state.reserved.empty() && !presentationRoom_)
+        state.needs = figures::needsOf(figures::ShownIn::sandbox);
     if (editorView_) return state;
     state.spotlight = session_.playback().spotlight(session_.lesson().view());
     if (!session_.isSettingUp())
@@ -359,12 +360,12 @@ slides::Slide StageView::slide() const {
 }
 
 // The most that any step of the page needs: logs grow into room that is there.
-const std::vector<double>& StageView::roomOfPage() const {
+const figures::ReservedSpace& StageView::roomOfPage() const {
     const figures::TopicFigures* topic = figures_.find(session_.topic().id);
     const auto page = topic && topic->measure ? session_.lesson().pageAhead() : nullptr;
     if (page == measured_) return room_;
     measured_ = page;
-    room_ = page ? figures::spaceNeeded(*topic, *page) : std::vector<double>();
+    room_ = page ? figures::spaceNeeded(*topic, *page) : figures::ReservedSpace();
     return room_;
 }
 

@@ -108,7 +108,7 @@ private:
     void rebuild(bool tween);
     void pointAt(const QStringList& markIds);
     bool isTaken(const QString& markId) const;
-    const std::vector<double>& roomOfPage() const;
+    const figures::ReservedSpace& roomOfPage() const;
     figures::ViewState viewState() const;
     figures::View viewFor(drawing::Size size, bool caption) const;
     figures::View viewWithChosenPanels(drawing::Size size, bool caption) const;
@@ -135,7 +135,7 @@ private:
     std::uint32_t tableFirst_ = 0;  // as ViewState has it
     drawing::ItemId pointed_;       // the same
     // The room that a lesson's page needs, and the page that it was measured on.
-    mutable std::vector<double> room_;
+    mutable figures::ReservedSpace room_;
     mutable session::LessonFlow::PlayedPage measured_;
 };
 

@@ -53,7 +53,7 @@ Figure drawAtMinimum(const figures::Panel& panel) {
 
 Figure frame(const std::string& script, const std::string& name) {
     const Document document = play(script);
-    for (const figures::Panel& panel : panelsOf(document, {.isFrame = true}))
+    for (const figures::Panel& panel : panelsOf(document, {.needs = {.still = true}}))
         if (panel.name == name) return drawAtMinimum(panel);
     return {};
 }
@@ -80,7 +80,7 @@ void expectSameBlanks(const std::string& header, const std::string& first,
     const Document one = play(header + first);
     const Document other = play(header + second);
     for (const bool isBlank : {false, true}) {
-        const figures::ViewState view{.isFrame = true, .isBlank = isBlank};
+        const figures::ViewState view{.needs = {.still = true, .blanks = isBlank}};
         const auto panels = panelsOf(one, view);
         const auto otherPanels = panelsOf(other, view);
         ASSERT_EQ(panels.size(), otherPanels.size());
@@ -103,7 +103,7 @@ TEST(ConsensusFrames, BlankFramesOfRunsWithDifferentAnswersAreIdentical) {
 
 void expectLegibleFrames(const std::string& script) {
     const Document document = play(script);
-    for (const figures::Panel& panel : panelsOf(document, {.isFrame = true})) {
+    for (const figures::Panel& panel : panelsOf(document, {.needs = {.still = true}})) {
         if (panel.name == "ballots") continue;  // see tests/sequence
         EXPECT_THAT(legibilityProblems(drawAtMinimum(panel), drawing::size::small), IsEmpty())
             << panel.name << " of\n"

@@ -25,7 +25,7 @@ std::map<std::string, Figure> panelsAfter(const std::string& script, bool isBlan
     if (!document) return {};
     lesson::moveTo(*document->run, document->frames[0].at);
     const Moment moment = document->run->moment();
-    const figures::ViewState view{.isFrame = true, .isBlank = isBlank};
+    const figures::ViewState view{.needs = {.still = true, .blanks = isBlank}};
     std::map<std::string, Figure> drawn;
     for (const figures::Panel& panel :
          all.find(document->run->topic().info().id)->diagram(moment, view).panels) {

@@ -38,7 +38,8 @@ std::vector<drawing::Mark> paintedPanel(const std::string& script, const std::st
     const std::string name = framePanelName(document, listed);
     lesson::moveTo(*document.run, document.frames.front().at);
     const Moment moment = document.run->moment();
-    const figures::ViewState view{.isFrame = true, .isBlank = isBlank, .framePanels = {name}};
+    const figures::ViewState view{.needs = {.still = true, .blanks = isBlank},
+                                  .framePanels = {name}};
     std::vector<figures::Panel> panels = figuresOfRun(document).diagram(moment, view).panels;
     panels.push_back(figures::spaceTimePanel(moment, 0, view));
     drawing::Figure figure;

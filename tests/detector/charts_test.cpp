@@ -97,11 +97,11 @@ TEST(DetectorPicture, ACrashAndAPauseLookTheSameToTheMonitor) {
 TEST(DetectorPicture, AFrameWithoutACardHasTheVerdictsAndAWorksheetKeepsThePause) {
     const Lab lab("topic detector\nservers 3\nrun 2 s\npause S3 8 s\nrun 4 s");
     figures::View view{.panels = {"cluster"},
-                       .state = {.isFrame = true, .framePanels = {"cluster"}}};
+                       .state = {.needs = {.still = true}, .framePanels = {"cluster"}}};
     const auto solved = buildFigure(drawn(), lab.timeline().moment(), view);
     EXPECT_THAT(textsIn(solved, "note/S2"), Contains("trusted"));
     EXPECT_THAT(textsIn(solved, "note/S3"), Contains("suspected"));
-    view.state.isBlank = true;
+    view.state.needs.blanks = true;
     const auto blank = buildFigure(drawn(), lab.timeline().moment(), view);
     EXPECT_THAT(textsIn(blank, "note/S3"), ::testing::IsEmpty());
     EXPECT_GT(drawing::findMark(blank, "server/S3")->parts.size(),

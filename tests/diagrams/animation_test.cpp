@@ -28,7 +28,7 @@ std::vector<std::string> topicIds(bool onlyWithTokens) {
 
 Figure animatedFigure(const Timeline& timeline, figures::Animation animation = {}) {
     figures::View view{.size = {850, 480}, .caption = false, .minScale = 1};
-    view.state.isOpenEnded = true;
+    view.state.needs = figures::needsOf(figures::ShownIn::sandbox);
     view.state.animation = std::move(animation);
     return buildFigure(*animatedCatalog().find(timeline.topic().info().id), timeline.moment(),
                        view);

@@ -20,7 +20,7 @@ using drawing::Figure;
 Figure openEndedFigure(const Timeline& timeline, std::vector<std::string> hiddenFacts = {}) {
     static const figures::FigureCatalog topics = figures::allFigures();
     figures::View view{.size = {850, 480}, .caption = false, .minScale = 1};
-    view.state.isOpenEnded = true;
+    view.state.needs = figures::needsOf(figures::ShownIn::sandbox);
     // The tables beside the generals and replicas gain rows, which resizes the cluster's panel.
     if (std::string_view(timeline.topic().info().id) == "byzantine") view.panels = {"cluster"};
     view.hiddenFacts = std::move(hiddenFacts);

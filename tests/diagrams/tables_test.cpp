@@ -126,8 +126,8 @@ TEST(Tables, AWorksheetHidesExactlyTheColumnsThatDeclareAFact) {
     const Table table{.columns = {{"given", 30}, {"asked", 30, "fact"}},
                       .rows = {{"row", "S1", {boxedCell("given", "1"), boxedCell("asked", "2")}},
                                {"empty", "S2"}}};
-    EXPECT_TRUE(findMark(drawn(table, {.isFrame = true}), "asked"));
-    const Figure blank = drawn(table, {.isFrame = true, .isBlank = true});
+    EXPECT_TRUE(findMark(drawn(table, {.needs = {.still = true}}), "asked"));
+    const Figure blank = drawn(table, {.needs = {.still = true, .blanks = true}});
     EXPECT_TRUE(findMark(blank, "given"));
     EXPECT_FALSE(findMark(blank, "asked"));
     EXPECT_EQ(objectsIn(blank, "blank/", "box"), 2) << "a row without cells has a blank too";
@@ -151,7 +151,8 @@ TEST(Tables, ALongLogDescribesOnlyTheEntriesInView) {
         return entries;
     };
     for (const bool isFrame : {false, true})
-        EXPECT_TRUE(findMark(drawn(table, {.isFrame = isFrame}), "cell/1000000")) << isFrame;
+        EXPECT_TRUE(findMark(drawn(table, {.needs = {.still = isFrame}}), "cell/1000000"))
+            << isFrame;
     EXPECT_LT(described, 20U);
 }
 

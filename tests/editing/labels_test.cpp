@@ -107,7 +107,7 @@ private:
         const Moment moment = timeline().moment();
         for (const bool isFrame : {false, true}) {
             figures::View all{{1600, 1600}};
-            all.state.isFrame = isFrame;
+            all.state.needs.still = isFrame;
             const figures::Diagram parts = topic().diagram(moment, all.state);
             read("initial caption", parts.initialCaption);
             read("heading", parts.heading);

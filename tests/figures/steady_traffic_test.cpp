@@ -114,7 +114,7 @@ TEST(SteadyTraffic, ATokenPassesAnotherWithoutTouchingItOrJumping) {
 
 TEST(SteadyTraffic, TheAddButtonHasAPlaceOfItsOwnInTheSandbox) {
     figures::View view{{900, 640}, false};
-    view.state.isOpenEnded = true;
+    view.state.needs = figures::needsOf(figures::ShownIn::sandbox);
     for (const char* topic : {"raft", "paxos", "breaker", "cap", "chord", "detector", "queue"}) {
         const ScriptedPicture picture(std::string("topic ") + topic + '\n', view);
         const Rect place = grown(boundsOf(picture.mark(figures::addButtonPlace)), -2);

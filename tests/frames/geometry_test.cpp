@@ -59,7 +59,9 @@ TEST(Collisions, TokensOnEachOtherAndBlankChips) {
     addToken(figure, 3, {44, 24});
     EXPECT_THAT(collisionsIn(figure), ElementsAre("packet/3 is on packet/2"));
     figure.marks.pop_back();
-    figure.marks.back().add("value-chip", drawing::Box{{10, -7, 15, 15}}, filled(Ink::request));
+    figure.marks.back()
+        .add("value-chip", drawing::Box{{10, -7, 15, 15}}, filled(Ink::request))
+        .role = drawing::PartRole::chip;
     EXPECT_THAT(collisionsIn(figure), ElementsAre(HasSubstr("blank chip")));
 }
 

@@ -70,7 +70,7 @@ std::string watchFigure(const std::string& text, const FrameSink& sink) {
         frame.view.caption = false;
         frame.view.collectsClaims = true;
         frame.view.state.framePanels = document->panels;
-        frame.view.state.isFrame = true;
+        frame.view.state.needs = figures::needsOf(figures::ShownIn::frame);
         for (const figures::Panel& panel :
              diagramFor(*frame.topic, run.moment(), frame.view).panels)
             if (panel.draw &&

@@ -74,7 +74,7 @@ void Viewer::rebuild() {
     view.panels = panels_;
     view.minScale = lessonView_ ? 0 : 1;
     view.collectsClaims = true;
-    view.state.isOpenEnded = !lessonView_;
+    if (!lessonView_) view.state.needs = figures::needsOf(figures::ShownIn::sandbox);
     view.state.spotlight = simulation_.playback.spotlight(page);
     view.state.instant = simulation_.playback.instant(page);
     view.state.animation = simulation_.playback.animation();

@@ -25,7 +25,7 @@ protected:
     // The servers that have moved or changed their size on the way, with the step.
     std::map<std::string, Step> moved(Timeline& run, Step from, bool keepsPlaces = true) {
         const figures::TopicFigures& topic = *figures_.find(run.topic().info().id);
-        std::vector<double> room;
+        figures::ReservedSpace room;
         if (keepsPlaces) room = spaceNeeded(topic, run);
         std::map<std::string, std::pair<drawing::Point, std::size_t>> places;
         std::map<std::string, Step> moved;

@@ -119,7 +119,7 @@ void expectFitsItsMinimum(const Panel& panel) {
 void checkFrames(const Timeline& run, bool isBlank) {
     static const FigureCatalog all = allFigures();
     const Moment moment = run.moment();
-    const ViewState view{.isFrame = true, .isBlank = isBlank};
+    const ViewState view{.needs = {.still = true, .blanks = isBlank}};
     expectFitsItsMinimum(spaceTimePanel(moment, 0, view));
     const std::string& topic = run.topic().info().id;
     expectFitsItsMinimum(all.find(topic)->diagram(moment, view).panels.front());

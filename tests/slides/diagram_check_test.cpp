@@ -67,7 +67,7 @@ TEST(PanelVariants, EveryPanelCanBeTightOrStill) {
         const auto run = lesson::playScript({"topic " + topic->info().id, {}}, catalog, faults);
         const figures::TopicFigures& drawn = *figures.find(topic->info().id);
         for (const bool isStill : {false, true}) {
-            const figures::ViewState state{.isFrame = isStill};
+            const figures::ViewState state{.needs = {.still = isStill}};
             for (const figures::Panel& panel : drawn.diagram(run->moment(), state).panels) {
                 if (!panel.draw) continue;
                 figures::View view{{100, 100}, false};

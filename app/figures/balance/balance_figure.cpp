@@ -5,7 +5,6 @@
 #include "figures/balance/editing.h"
 #include "figures/balance/scene.h"
 #include "figures/kit/legend.h"
-#include "figures/kit/reserved.h"
 #include "figures/kit/still_panel.h"
 #include "figures/kit/token_flow.h"
 
@@ -17,8 +16,8 @@ Panel framePanel(const ScenePointer& scene) {
     if (scene->size() > maxFrameServers)
         return {"servers",
                 {{Dock::center, {200, 110}, {280, 170}}},
-                view.isBlank ? blankArea("servers") : drawScene(scene, addSpread)};
-    const CardSizes sizes = withReserved(view, measureCards(*scene));
+                view.needs.blanks ? blankArea("servers") : drawScene(scene, addSpread)};
+    const CardSizes sizes = view.reserved.atLeast(measureCards(*scene));
     const auto rows = static_cast<double>(std::max<std::size_t>(2, scene->size()));
     const double fixed = 42 + sizes.nameWidth + sizes.noteWidth;
     const double tray = std::clamp(30.0 * (scene->after.asked / rows + 2), 120.0, 250.0);
@@ -29,7 +28,7 @@ Panel framePanel(const ScenePointer& scene) {
                 drawScene(scene, addServersPanel)};
     std::vector<LegendItem>& legend = panel.frame.legend;
     legend.push_back({"LB is the load balancer."});
-    if (view.isBlank) return panel;
+    if (view.needs.blanks) return panel;
     legend.push_back({"open request",
                       shapeIcon(Circle{{}, 6}, outlined(Ink::follower.soft(), Ink::follower, 1))});
     const Path link = segment({-9, 0}, {9, 0});
@@ -49,7 +48,7 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
                    "A load balancer in front of " + text::count(scene->size(), "server") +
                        ". Algorithm: " + policyName(world.settings.policy) + '.',
                    {}};
-    if (view.isLane) {
+    if (view.needs.miniature) {
         result.panels = {{"servers",
                           {{Dock::center, {372, 84}, {640, 200}}},
                           drawScene(scene, addServersPanel)}};
@@ -59,17 +58,17 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
     const auto rows = static_cast<double>(std::min<std::size_t>(scene->size(), 12));
     const Placement live{
         Dock::center, {372, std::max(270.0, 24 * rows)}, {640, std::max(340.0, 30 * rows)}};
-    result.panels.push_back(view.isFrame
+    result.panels.push_back(view.needs.still
                                 ? framePanel(scene)
                                 : Panel{"servers", {live}, drawScene(scene, addServersPanel)});
     addStripPanels(result.panels, scene, moment);
-    if (view.isFrame) result.heading = text::count(world.asked, "request");
-    if (!view.isFrame && scene->size() > maxServerRows)
+    if (view.needs.still) result.heading = text::count(world.asked, "request");
+    if (!view.needs.still && scene->size() > maxServerRows)
         result.panels.push_back({"spread",
                                  {{Dock::right, {200, 110}}},
                                  drawScene(scene, addSpread),
                                  PanelKind::optional});
-    if (!view.isFrame) addHistogramPanels(result.panels, world);
+    if (!view.needs.still) addHistogramPanels(result.panels, world);
     return result;
 }
 
@@ -82,8 +81,8 @@ Diagram setUpDiagram(const Moment& moment, const ViewState& view) {
     return result;
 }
 
-std::vector<double> measureFrame(const Moment& moment) {
-    return measurements(measureCards(Scene(moment, {.isFrame = true})));
+ReservedSpace measureFrame(const Moment& moment) {
+    return ReservedSpace::of(measureCards(Scene(moment, {.needs = {.still = true}})));
 }
 
 // Three queues, and one of them is long.

@@ -8,7 +8,6 @@
 #include "figures/balance/scene.h"
 #include "figures/kit/card.h"
 #include "figures/kit/claims.h"
-#include "figures/kit/reserved.h"
 #include "figures/kit/still_panel.h"
 
 namespace lockstep::figures::balance {
@@ -30,16 +29,17 @@ double signWidth(const Scene& scene, ServerId id) {
 std::vector<Phrase> cardNotes(const Scene& scene, ServerId id) {
     std::vector<Phrase> notes = notesOf(scene.after, id);
     const std::string exclusion = exclusionOf(scene.after, id);
-    if ((scene.view.isFrame || scene.view.isLane) && !scene.view.isBlank && !exclusion.empty())
+    if ((scene.view.needs.still || scene.view.needs.miniature) && !scene.view.needs.blanks &&
+        !exclusion.empty())
         notes.insert(notes.begin(), exclusion);
     return notes;
 }
 
 std::size_t longestQueue(const Scene& scene, std::size_t slots) {
-    auto open = static_cast<std::uint32_t>(withReserved(scene.view, measureCards(scene)).open);
+    auto open = static_cast<std::uint32_t>(scene.view.reserved.atLeast(measureCards(scene)).open);
     // The requests that fail in a crash keep their places.
     for (const auto& [index, time] : scene.plan.errors)
-        if (!scene.view.isFrame) open = std::max(open, scene.before.servers[index].conns);
+        if (!scene.view.needs.still) open = std::max(open, scene.before.servers[index].conns);
     return open - std::min<std::size_t>(open, slots);
 }
 
@@ -77,7 +77,7 @@ double clientNameWidth(const Scene& scene) {
 // row, so that wins unless its tokens are much smaller.
 void layOutQueue(Layout& layout, const Scene& scene, const Rect& tray) {
     constexpr double singleRowShare = 0.6;
-    const bool isFrame = scene.view.isFrame;
+    const bool isFrame = scene.view.needs.still;
     // Dots leave room for the pile of those that do not fit.
     const double pileWidth = isFrame ? 0 : 32;
     const double nameWidth = layout.slots == 0 && !isFrame ? clientNameWidth(scene) : 0;
@@ -179,7 +179,7 @@ void addServerCard(Figure& figure, const Scene& scene, const Layout& layout, Ser
     Mark& mark = addMark(figure, {"server", scene.name(id)}, Role::node, Layer::nodes,
                          card.corner(), describe(scene.after, id));
     const bool isNew = id.index >= scene.before.servers.size();
-    mark.lit = !scene.view.isFrame &&
+    mark.lit = !scene.view.needs.still &&
                (isNew || scene.wins(id) || scene.before.up(id) != scene.after.up(id));
     mark.add("body", Box{body, corner},
              filled(glow > 0 ? Paint(Ink::panel, Ink::lit, glow)
@@ -229,7 +229,7 @@ void addTray(Figure& figure, const Scene& scene, const Layout& layout, ServerId 
     Mark& mark = addMark(figure, {"requests", scene.name(id)}, Role::note, Layer::nodes,
                          card.corner(), "The requests at " + scene.label(id) + '.');
     mark.of = {"server", scene.name(id)};
-    if (scene.view.isBlank) return addBlank(mark, "blank", grown(tray, -2));
+    if (scene.view.needs.blanks) return addBlank(mark, "blank", grown(tray, -2));
     mark.add("area", Box{tray, 0}, {});
     const Rect queue = moved(layout.queue, layout.offsetOf(id) - card.corner());
     if (layout.hasBars) {
@@ -266,7 +266,7 @@ CardSizes measureCards(const Scene& scene) {
         for (const Phrase& note : notesOf(scene.after, id))
             most.noteWidth =
                 std::max(most.noteWidth, textWidth(note.text, size::small) + signWidth(scene, id));
-        if (scene.view.isFrame || scene.view.isLane)
+        if (scene.view.needs.still || scene.view.needs.miniature)
             most.noteWidth =
                 std::max(most.noteWidth, textWidth(exclusionOf(scene.after, id), size::small));
         most.open = std::max<double>(most.open, scene.after.server(id).conns);
@@ -276,10 +276,10 @@ CardSizes measureCards(const Scene& scene) {
 
 void layOutCards(Layout& layout, const Scene& scene) {
     const core::Settings& settings = scene.after.settings;
-    const bool isFrame = scene.view.isFrame;
+    const bool isFrame = scene.view.needs.still;
     const Rect card = layout.rectOf({});
     const CardSizes own = measureCards(scene);
-    const CardSizes sizes = isFrame ? withReserved(scene.view, own) : own;
+    const CardSizes sizes = isFrame ? scene.view.reserved.atLeast(own) : own;
     const double name = sizes.nameWidth;
     const double note = sizes.noteWidth;
     layout.nameWidth = card.height >= minHeightForNote

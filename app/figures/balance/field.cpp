@@ -7,7 +7,6 @@
 #include "figures/balance/scene.h"
 #include "figures/kit/card.h"
 #include "figures/kit/count.h"
-#include "figures/kit/reserved.h"
 
 namespace lockstep::figures::balance {
 namespace {
@@ -25,8 +24,9 @@ struct Shade {
     explicit Shade(const Scene& scene)
         : servers(scene.size()),
           scale(std::max(
-              scene.view.isLane
-                  ? static_cast<std::uint64_t>(withReserved(scene.view, CardSizes{}).open) * servers
+              scene.view.needs.miniature
+                  ? static_cast<std::uint64_t>(scene.view.reserved.atLeast(CardSizes{}).open) *
+                        servers
                   : 2 * std::uint64_t{scene.after.open},
               4 * servers)) {}
 

@@ -17,8 +17,8 @@ constexpr double footerHeight = 24;
 
 Layout layOutGraph(const Scene& scene, const Rect& area) {
     constexpr double minGraphHeight = 190;
-    const bool isFrame = scene.view.isFrame;
-    const bool isLane = scene.view.isLane;
+    const bool isFrame = scene.view.needs.still;
+    const bool isLane = scene.view.needs.miniature;
     const auto count = static_cast<double>(scene.size());
     Layout layout;
     layout.area = area;
@@ -103,7 +103,7 @@ void addBalancer(Figure& figure, const Scene& scene, const Layout& layout) {
                : "The load balancer. Algorithm: " + policyName(scene.after.settings.policy) + '.');
     addNodeBody(mark, {2 * radius, 2 * radius}, {.isDown = isDown, .width = 1.6});
     if (isDown) addCrashBadge(mark, onCircle({}, radius, 135), 7);
-    if (scene.view.isFrame) {
+    if (scene.view.needs.still) {
         mark.label("name", "LB", {}, size::small, Weight::bold, Ink::text);
         return;
     }
@@ -120,28 +120,29 @@ void addBalancer(Figure& figure, const Scene& scene, const Layout& layout) {
     // The links leave to the right of the name.
     Mark& name =
         addMark(figure, {"balancer", "name"}, Role::decoration, Layer::nodes, layout.balancer);
-    name.label("name",
-               layout.area.width >= 620 && !scene.view.isLane ? "Load balancer" : "Balancer",
-               {6, -radius - 11}, size::label, Weight::semibold, Ink::text, Anchor::end);
+    name.label(
+        "name",
+        layout.area.width >= 620 && !scene.view.needs.miniature ? "Load balancer" : "Balancer",
+        {6, -radius - 11}, size::label, Weight::semibold, Ink::text, Anchor::end);
     if (isDown) addMuted(name, "state", "crashed", {4, radius + 11}, Anchor::end);
 }
 
 void addLink(Figure& figure, const Scene& scene, const Layout& layout, ServerId id) {
     const Path path = layout.linkTo(layout.doorOf(id).y);
     const bool isSampled = samples(scene.after.settings.policy) && scene.score(id) &&
-                           (scene.winner || !scene.view.isFrame);
+                           (scene.winner || !scene.view.needs.still);
     Mark& mark =
-        addMark(figure, {scene.view.isFrame ? "route" : "link", scene.name(id)}, Role::decoration,
-                scene.wins(id) || isSampled ? Layer::links : Layer::backdrop);
+        addMark(figure, {scene.view.needs.still ? "route" : "link", scene.name(id)},
+                Role::decoration, scene.wins(id) || isSampled ? Layer::links : Layer::backdrop);
     const core::World& world = scene.believed(id);
-    const bool isOut = !scene.view.isFrame && scene.isTakenOut(id);
+    const bool isOut = !scene.view.needs.still && scene.isTakenOut(id);
     Style style = stroked(Ink::line, 1.6);
-    if (!scene.view.isBlank && !scene.usable(world, id))
+    if (!scene.view.needs.blanks && !scene.usable(world, id))
         style = exclusionOf(world, id).empty() ? stroked(Ink::muted, 1.2, Dash::dashed)
                                                : stroked(Ink::no, 1.6, Dash::dotted);
     if (isSampled && !isOut) style = stroked(scene.ink(id), 1.8, Dash::dashed);
     if (scene.wins(id) && !isOut) style = stroked(scene.ink(id), 2.6);
-    if (scene.wins(id) && !isOut && !scene.view.isFrame)
+    if (scene.wins(id) && !isOut && !scene.view.needs.still)
         mark.add("glow", path, stroked(Ink::lit, 9));
     mark.add("line", path, style);
     double flash = 0;
@@ -152,7 +153,7 @@ void addLink(Figure& figure, const Scene& scene, const Layout& layout, ServerId 
     }
     if (flash > 0 && scene.isFullSpeed())
         mark.add("flash", path, stroked(scene.ink(id), 3.4)).style.opacity = flash;
-    if (scene.wins(id) && scene.view.isFrame)
+    if (scene.wins(id) && scene.view.needs.still)
         mark.add("head", arrowHead(layout.doorOf(id) - Point{4, 0}, {1, 0}, 8, 9),
                  filled(scene.ink(id)));
 }
@@ -189,8 +190,7 @@ void addFooter(Figure& figure, const Scene& scene, const Layout& layout) {
                  {layout.workers.center().x, top + 6});
     }
     const ViewState& view = scene.view;
-    if (!view.controls || !view.isOpenEnded || view.isProjected || !view.controls->canChangeHeader)
-        return;
+    if (!view.controls || !view.needs.addButton || !view.controls->canChangeHeader) return;
     const double width = Widgets::buttonWidth("Add a server") + 14;
     const Rect rect{std::min(layout.servers.x, layout.queue.right() - width - 48), top, width,
                     footerHeight - 1};
@@ -226,16 +226,16 @@ Path Layout::linkTo(double y) const {
 
 void addServersPanel(Figure& figure, const Scene& scene, const Rect& area) {
     const Layout layout = layOutGraph(scene, area);
-    const bool isFrame = scene.view.isFrame;
+    const bool isFrame = scene.view.needs.still;
     if (!layout.hasCards() || (isCrowded(scene.after) && !isFrame)) addFlows(figure, scene, layout);
     for (std::size_t i = 0; layout.hasCards() && i < scene.size(); ++i)
         addLink(figure, scene, layout, serverAt(i));
     if (!isFrame) addClients(figure, scene, layout);
     addBalancer(figure, scene, layout);
     layout.hasCards() ? addCards(figure, scene, layout) : addTiles(figure, scene, layout);
-    if (!isFrame && !scene.view.isLane) addDecision(figure, scene, layout);
+    if (!isFrame && !scene.view.needs.miniature) addDecision(figure, scene, layout);
     const TokenCounts tokens =
-        scene.view.isBlank ? TokenCounts() : addTraffic(figure, scene, layout);
+        scene.view.needs.blanks ? TokenCounts() : addTraffic(figure, scene, layout);
     if (layout.hasCards()) addTrays(figure, scene, layout, tokens);
     if (layout.hasFooter) addFooter(figure, scene, layout);
     if (scene.view.controls) addRunControls(figure, scene, *scene.view.controls);

@@ -204,7 +204,7 @@ Scene::Scene(const Moment& moment, ViewState state)
             moving.emplace_back(&step, planOf(*step.events, after, step.isSlow));
     const MovingStep* own = view.animation.find(moment.step);
     if (own && (own->isSlow || !skipsFast)) age = own->age;
-    if (!view.isBlank) plan = planOf(events, after, !own || own->isSlow);
+    if (!view.needs.blanks) plan = planOf(events, after, !own || own->isSlow);
     for (const Hop& hop : plan.hops) {
         if (hop.kind != Hop::Kind::send || isFullSpeed()) continue;
         pick = &hop;
@@ -221,7 +221,7 @@ Scene::Scene(const Moment& moment, ViewState state)
                 winner = &hop;
     }
     // A frame of a burst is about its result, not about its last pick.
-    if (view.isFrame && after.picked != before.picked + 1) winner = nullptr;
+    if (view.needs.still && after.picked != before.picked + 1) winner = nullptr;
     isOverridden =
         moment.history && moment.step > 0 &&
         moment.history->actionAt(moment.step).verb == topicAction(core::BalanceVerb::decide).verb;

@@ -208,15 +208,16 @@ void addStripPanels(std::vector<Panel>& panels, const ScenePointer& scene, const
     const core::Settings& settings = scene->after.settings;
     // With automatic traffic, a strip would change too quickly to be read.
     const bool isAutomatic = settings.arrivals || settings.loop == core::Loop::closed;
-    const PanelKind kind = isAutomatic && !view.isFrame ? PanelKind::extra : PanelKind::optional;
+    const PanelKind kind =
+        isAutomatic && !view.needs.still ? PanelKind::extra : PanelKind::optional;
     if (isRing(settings.policy) || settings.policy == Policy::maglev) {
         const Panel lookup{"lookup",
                            {{Dock::bottom, stripSize}},
-                           view.isBlank ? blankArea("lookup") : drawScene(scene, addLookup),
+                           view.needs.blanks ? blankArea("lookup") : drawScene(scene, addLookup),
                            kind};
-        panels.push_back(view.isFrame ? stillPanel(lookup) : lookup);
+        panels.push_back(view.needs.still ? stillPanel(lookup) : lookup);
     }
-    if (view.isFrame) {
+    if (view.needs.still) {
         panels.push_back(pickTablePanel(*scene, moment));
         panels.push_back(valuesPanel("totals", "", frameTotals(scene->after), view));
         return;

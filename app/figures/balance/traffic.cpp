@@ -95,7 +95,7 @@ public:
             for (const Visit& visit : station.visits)
                 if (visit.isPresent) flow_.put(restingLook(visit, {index}), station.spotOf(&visit));
         }
-        if (scene.view.isFrame || scene.isFullSpeed()) return;
+        if (scene.view.needs.still || scene.isFullSpeed()) return;
         for (const Hop& hop : scene.plan.hops)
             if (hop.kind == Hop::Kind::plot && !isPlotted(hop))
                 flow_.put(endedLook(hop), {ended_, endedRank(hop, scene.plan)});
@@ -147,7 +147,7 @@ private:
                          {"queue", scene_.name(id)},
                          layout_.cell};
         queue.group = {"open", scene_.name(id)};
-        queue.isDotQueue = !scene_.view.isFrame && layout_.cell.height <= largestDot;
+        queue.isDotQueue = !scene_.view.needs.still && layout_.cell.height <= largestDot;
         if (layout_.slots > 0)
             queue.capacity = settings.queue.value_or(settings.service ? fadingPlaces : 0);
         station.workers = station.queue = flow_.add(queue);
@@ -243,7 +243,7 @@ private:
         look.size = {travelingToken, travelingToken};
         look.text = number;
         const auto key = keys_.find(request);
-        if (key == keys_.end() || !core::asksWho(world_.settings.policy) || scene_.view.isFrame)
+        if (key == keys_.end() || !core::asksWho(world_.settings.policy) || scene_.view.needs.still)
             return look;
         const std::string client = scene_.label(world_.setup->symbols.text(key->second));
         const double width = textWidth(client, size::small, Weight::bold) + 8;
@@ -266,7 +266,7 @@ private:
         look.size = {cell.width > cell.height && isDetailed(look.id) ? cell.width - 4 : side, side};
         if (!hasSlot && !layout_.hasNumbers) look.text = {};
         const bool isLatest = scene_.winner && scene_.winner->request == visit.request;
-        if (scene_.view.isFrame ? !isLatest : !visit.isServed && layout_.slots == 0)
+        if (scene_.view.needs.still ? !isLatest : !visit.isServed && layout_.slots == 0)
             look.fill = TokenLook::Fill::soft;
         if (hasSlot && visit.work) {
             const auto delay =
@@ -322,7 +322,7 @@ private:
 
     // A large token passes below the pill on its link, which has the reason for the pick.
     double laneBelowPill() const {
-        return scene_.view.isLane ? 0 : std::min(pillLane, layout_.pitch.height / 2);
+        return scene_.view.needs.miniature ? 0 : std::min(pillLane, layout_.pitch.height / 2);
     }
 
     static void resize(TokenLook& look, Size from, Size to, double share) {
@@ -344,7 +344,7 @@ private:
         const Point exit = layout_.balancer + Point{-lane / 2, lane};
         if (hop.kind == Hop::Kind::answer)
             return flow_.move(step, {replyLook(hop), {balancer_}, home, hop.phase, {exit}});
-        if (scene_.view.isLane) return;
+        if (scene_.view.needs.miniature) return;
         if (!isPlotted(hop)) {
             const double rank =
                 &step == &scene_.view.animation.steps.back() ? endedRank(hop, scene_.plan) : 0;
@@ -469,7 +469,7 @@ TokenCounts addTraffic(Figure& figure, const Scene& scene, const Layout& layout)
         layout.plot.isEmpty() ? PlotTargets() : addLatencyPlot(figure, scene, layout.plot);
     const Traffic traffic(scene, layout, std::move(dots));
     traffic.draw(figure);
-    if (layout.hasCards() && !scene.isFullSpeed() && !scene.view.isFrame)
+    if (layout.hasCards() && !scene.isFullSpeed() && !scene.view.needs.still)
         addVerdicts(figure, scene, layout);
     return traffic.counts();
 }

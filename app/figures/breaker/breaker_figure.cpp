@@ -38,7 +38,7 @@ Panel briefPanel(const Scene& scene, const Moment& moment) {
         nodes.back().machine.up = core::isUp(scene.world, host);
         const State state = scene.breakers[i].reading.state;
         NodeCard card = briefCard(nodes.back(), {core::stateText(state)});
-        card.ink = scene.view.isBlank ? Ink::follower : inkOf(state);
+        card.ink = scene.view.needs.blanks ? Ink::follower : inkOf(state);
         card.bodyId = {"gate", core::nameOf(scene.world, i)};
         cluster.cards.push_back(std::move(card));
     }
@@ -60,15 +60,15 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
                                                          : "This is the starting state.",
                     describe(world),
                     {graphPanel(scene), rulesPanel(scene), callsPanel(scene)}};
-    if (view.isLane) {
+    if (view.needs.miniature) {
         diagram.panels.erase(diagram.panels.begin() + 1);
         return diagram;
     }
     // Each breaker in a column shows its own state, so the state machine gives way first.
-    if (scene.many() && world.around.callers == 1 && !scene.throttles() && !view.isFrame)
+    if (scene.many() && world.around.callers == 1 && !scene.throttles() && !view.needs.still)
         std::swap(diagram.panels[1], diagram.panels[2]);
-    if (!view.isFrame) return diagram;
-    if (isBrief(view) && hasGatePerHost(scene) && !scene.throttles())
+    if (!view.needs.still) return diagram;
+    if (view.needs.abbreviations && hasGatePerHost(scene) && !scene.throttles())
         diagram.panels.front() = briefPanel(scene, moment);
     diagram.panels.push_back(tracePanel(scene));
     diagram.heading = moment.time.count() > 0 ? "at " + shortTime(moment.time)

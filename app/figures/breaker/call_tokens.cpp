@@ -17,7 +17,8 @@ public:
           wiring_(wiring),
           flow_(flow),
           landings_(landings),
-          size_(wiring.wire < 70 || wiring.lanes.size() > 3 || scene.view.isLane ? 21 : 27) {
+          size_(wiring.wire < 70 || wiring.lanes.size() > 3 || scene.view.needs.miniature ? 21
+                                                                                          : 27) {
         for (const Lane& lane : wiring.lanes) {
             const double level = (wiring.lanes.size() == 1 ? 1 : 0.6) * wiring.wire;
             const double room = std::max(level - 8, std::min(2 * size_ + 2, wiring.wire - 4));
@@ -77,7 +78,7 @@ private:
     }
 
     std::string noteOf(const Entry& entry) const {
-        const bool isCrowded = queues_.size() > (scene_.view.isLane ? 1U : 3U) ||
+        const bool isCrowded = queues_.size() > (scene_.view.needs.miniature ? 1U : 3U) ||
                                (scene_.view.animation.isFullSpeed && scene_.stride() > 1);
         const bool explains =
             wiring_.wire > 100 && entry.ends() && !entry.isCounted && !scene_.throttles();
@@ -118,7 +119,8 @@ private:
         if (wiring_.rest) return *wiring_.rest;
         const Lane& lane = wiring_.lanes[rowOf(entry.host)];
         // A lane of a comparison has no room above the wire.
-        if (scene_.view.isLane && (entry.kind == Kind::starved || entry.kind == Kind::rejected))
+        if (scene_.view.needs.miniature &&
+            (entry.kind == Kind::starved || entry.kind == Kind::rejected))
             return lane.gate.entrance() + Point{-40, queues_.size() > 1 ? 8.0 : 28.0};
         if (entry.kind == Kind::starved)
             return wiring_.caller + Point{std::max(32.0, 0.4 * wiring_.wire), -36};

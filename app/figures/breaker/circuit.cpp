@@ -28,17 +28,19 @@ struct Widths {
 };
 // Nothing travels in a frame, so its wires can be shorter.
 Widths minMiddle(const Scene& scene) {
-    return scene.view.isFrame ? Widths{134, 34} : Widths{148, 48};
+    return scene.view.needs.still ? Widths{134, 34} : Widths{148, 48};
 }
 
 std::size_t hostRows(const Scene& scene) {
     return std::min(core::hostCount(scene.world), maxHostRows);
 }
 
-bool isLowCircuit(const Scene& scene) { return scene.view.isFrame || scene.view.isLane; }
+bool isLowCircuit(const Scene& scene) {
+    return scene.view.needs.still || scene.view.needs.miniature;
+}
 
 bool hasFlatHosts(const Scene& scene) {
-    return hostRows(scene) > (scene.view.isLane || scene.needsLowRows ? 1U : 3U);
+    return hostRows(scene) > (scene.view.needs.miniature || scene.needsLowRows ? 1U : 3U);
 }
 
 // A single host is a circle, except in a frame or lane. Several are a column of boxes.
@@ -46,7 +48,8 @@ double hostWidth(const Scene& scene) {
     double name = 0;
     for (std::size_t i = 0; i < hostRows(scene); ++i)
         name = std::max(name, textWidth(scene.hostLabel(serverAt(i)), size::small, Weight::bold));
-    return hasFlatHosts(scene) ? name + 78 : std::max(name + 10, scene.view.isFrame ? 64.0 : 72.0);
+    return hasFlatHosts(scene) ? name + 78
+                               : std::max(name + 10, scene.view.needs.still ? 64.0 : 72.0);
 }
 
 // A gate whose box is at the origin.
@@ -64,13 +67,13 @@ Gate gateShape(const Scene& scene, double width) {
 
 // A frame or lane has the breaker's name inside its box.
 double nameHeight(const Scene& scene) {
-    return scene.view.isLane ? 0 : scene.view.isFrame ? 5 : 20;
+    return scene.view.needs.miniature ? 0 : scene.view.needs.still ? 5 : 20;
 }
 
 // A frame leaves the rule to its caption, unless it must say which breaker is meant.
 double ruleHeight(const Scene& scene) {
-    if (scene.view.isLane) return 0;
-    return scene.view.isFrame && !scene.many() ? 2 : 20;
+    if (scene.view.needs.miniature) return 0;
+    return scene.view.needs.still && !scene.many() ? 2 : 20;
 }
 
 double circuitHeight(const Scene& scene) {
@@ -78,7 +81,7 @@ double circuitHeight(const Scene& scene) {
     const double gate = gateShape(scene, 0).box.height;
     const double hosts = rows * (hasFlatHosts(scene) ? 26 : 44);
     const bool hasNotes = scene.world.around.threads || scene.world.around.fallback;
-    if (scene.view.isLane)
+    if (scene.view.needs.miniature)
         return std::max({gate, hosts, hasNotes && hasGatePerHost(scene) ? 134.0 : 92.0});
     if (hasGatePerHost(scene)) return std::max(160.0, rows * (gate + 6)) + ruleHeight(scene);
     return std::max({nameHeight(scene) + gate, hosts, hasNotes ? 134.0 : 0}) + ruleHeight(scene);
@@ -92,7 +95,7 @@ Size rowSize(const Scene& scene) {
 
 // Five frames fit on a slide only if the caller is above the breaker, and the host below it.
 bool canStack(const Scene& scene) {
-    return scene.view.isFrame && !scene.many() && hostRows(scene) == 1 &&
+    return scene.view.needs.still && !scene.many() && hostRows(scene) == 1 &&
            !scene.world.around.threads && !scene.world.around.fallback;
 }
 
@@ -120,8 +123,8 @@ public:
                        isStacked_ ? stackSize(scene)
                                   : Size{std::min(area.width, 720.0), circuitHeight(scene)})),
           flow_(scene.view, true),
-          radius_(scene.view.isLane ? minCallerRadius
-                                    : std::clamp(area_.width / 18, minCallerRadius, 34.0)),
+          radius_(scene.view.needs.miniature ? minCallerRadius
+                                             : std::clamp(area_.width / 18, minCallerRadius, 34.0)),
           hostWidth_(std::max(hostWidth(scene), std::min(area_.width / 7, 86.0))) {
         isStacked_ ? layOutStack() : layOutRow();
     }
@@ -134,11 +137,11 @@ public:
                 addGate(figure_, scene_, lanes_[row].gate, flow_, landings_);
             addHost(row);
         }
-        if (scene_.view.isBlank) return;
+        if (scene_.view.needs.blanks) return;
         const bool hasNotes = addCallerNotes();
         if (!isLowCircuit(scene_)) addResult();
         if (lanes_.size() == 1) addLoad();
-        if (scene_.view.isFrame ? scene_.many() : !scene_.view.isLane) addRule();
+        if (scene_.view.needs.still ? scene_.many() : !scene_.view.needs.miniature) addRule();
         Wiring wiring{caller_, lanes_, wire_, area_.y + nameHeight(scene_), hasNotes};
         if (isStacked_) wiring.rest = caller_ + Point{34, 0};
         addCalls(figure_, scene_, wiring, flow_, landings_);
@@ -148,7 +151,7 @@ private:
     void layOutRow() {
         const double left = area_.x + 2 * radius_ + 1;
         const double right = area_.right() - hostWidth_ - 1;
-        const double share = scene_.countsInARow() || scene_.view.isLane ? 0.36 : 0.5;
+        const double share = scene_.countsInARow() || scene_.view.needs.miniature ? 0.36 : 0.5;
         Gate gate =
             gateShape(scene_, std::clamp(share * (right - left), minMiddle(scene_).gate, 280.0));
         wire_ = (right - left - gate.box.width) / 2;
@@ -216,7 +219,7 @@ private:
         }
         const Path path = outboundWire(lane);
         Mark& mark = addMark(figure_, {"outbound", row}, Role::decoration, Layer::links);
-        const bool isCut = lane.gate.guard && !scene_.view.isBlank && !scene_.throttles() &&
+        const bool isCut = lane.gate.guard && !scene_.view.needs.blanks && !scene_.throttles() &&
                            isOpenLike(scene_.breakers[*lane.gate.guard].reading.state);
         const std::string_view fact = scene_.many() ? "state.BREAKER" : "state";
         if (isCut) mark.add("cut", path, stroked(Ink::line, 2, Dash::dashed)).reveals = fact;
@@ -235,7 +238,8 @@ private:
         GraphNode node{caller_ - Point{radius_, 0}, radius_,
                        labelOr(*world_.setup, "caller", callers == 1 ? "Caller" : "Callers")};
         if (callers > 1) node.state = "× " + std::to_string(callers);
-        if (threadLimit() > 0 && world_.calls.size() >= threadLimit() && !scene_.view.isBlank) {
+        if (threadLimit() > 0 && world_.calls.size() >= threadLimit() &&
+            !scene_.view.needs.blanks) {
             node.state = revealing("calls", "blocked");
             node.ink = Ink::no;
         }
@@ -281,10 +285,11 @@ private:
     bool addCallerNotes() {
         const std::size_t busy = world_.calls.size();
         // Without a limit, the boxes are only there to end manual calls.
-        const bool isManual = !world_.around.arrivals && !scene_.view.isFrame;
+        const bool isManual = !world_.around.arrivals && !scene_.view.needs.still;
         const std::size_t all = threadLimit() == 0 && isManual ? busy : threadLimit();
-        const Rect row{area_.x, caller_.y + radius_ + 6,
-                       std::min(2 * radius_ + wire_ - 8, scene_.view.isLane ? 88.0 : 140.0), 22};
+        const Rect row{
+            area_.x, caller_.y + radius_ + 6,
+            std::min(2 * radius_ + wire_ - 8, scene_.view.needs.miniature ? 88.0 : 140.0), 22};
         if (all == 0 && world_.around.fallback) {
             const auto& at = world_.answeredAt;
             const Phrase age =
@@ -304,7 +309,7 @@ private:
         Mark& mark =
             addMark(figure_, "threads", Role::note, Layer::nodes, {}, "Busy: " + note + '.');
         addMuted(mark, "note", note, {row.x, row.bottom() + 9}, Anchor::start);
-        if (!scene_.view.isLane)
+        if (!scene_.view.needs.miniature)
             addMuted(mark, "busy", "busy", {row.x, row.bottom() + 22}, Anchor::start).reveals =
                 "calls";
         const CountGrid grid({row, busy, {11, 11}, {22, 22}, CountAlign::left, threadLimit()});
@@ -338,7 +343,7 @@ private:
             return;
         }
         auto [state, look] = healthOf(scene_, host);
-        if (scene_.view.isBlank && !look.isDown)
+        if (scene_.view.needs.blanks && !look.isDown)
             std::tie(state, look) = std::pair("up", NodeLook{});
         const std::string name = scene_.hostLabel(host);
         const bool isFlat = hasFlatHosts(scene_);
@@ -442,9 +447,9 @@ bool hasGatePerHost(const Scene& scene) {
 
 Panel graphPanel(const Scene& scene) {
     const Size minimum = rowSize(scene);
-    const Size preferred{scene.view.isFrame ? minimum.width : 620, minimum.height};
+    const Size preferred{scene.view.needs.still ? minimum.width : 620, minimum.height};
     std::optional<Scene> low;
-    if (scene.view.isFrame && minimum.height > maxFrameHeight)
+    if (scene.view.needs.still && minimum.height > maxFrameHeight)
         low.emplace(scene).needsLowRows = true;
     const auto draw = [scene, low, minimum](Figure& figure, const Rect& area) {
         Circuit(figure, low && area.height < minimum.height - 1 ? *low : scene, area).draw();
@@ -456,7 +461,7 @@ Panel graphPanel(const Scene& scene) {
         panel.placements.push_back({Dock::center, stack, {stack.width, 1.4 * stack.height}});
     if (const Size rows = low ? rowSize(*low) : minimum; rows.height < minimum.height)
         panel.placements.push_back({Dock::center, rows, {rows.width, maxFrameHeight}});
-    return scene.view.isFrame ? stillPanel(panel) : panel;
+    return scene.view.needs.still ? stillPanel(panel) : panel;
 }
 
 }  // namespace lockstep::figures::breaker

@@ -41,7 +41,7 @@ public:
                                          : ItemId("gate")) {}
 
     void draw(TokenFlow& flow, Landings& landings) {
-        if (scene_.view.isBlank) {
+        if (scene_.view.needs.blanks) {
             Mark& mark = addMark(figure_, id_, Role::node, Layer::nodes);
             addBlank(mark, "body", gate_.box);
             addMuted(mark, "name", "state", {gate_.box.center().x, gate_.box.y + 9});
@@ -142,9 +142,10 @@ private:
         const core::Reading& reading = shown_.reading;
         if (state_ != State::open || reading.openedAt == core::never) return;
         const double radius = isLarge_ ? 18 : 7;
-        const double inset = scene_.view.isLane ? box.width - radius - 8 : radius + 8;
+        const double inset = scene_.view.needs.miniature ? box.width - radius - 8 : radius + 8;
         const Point center = box.corner() + Point{inset, radius + (isLarge_ ? 8 : 5)};
-        mark.add("wait-face", Circle{center, radius}, filled(Ink::panel));
+        mark.add("wait-face", Circle{center, radius}, filled(Ink::panel)).role =
+            PartRole::timerDial;
         addTimerRing(mark, "wait", center, radius,
                      {reading.openedAt.count(), reading.waitEnds.count()}, ink);
         if (!isLarge_) return;
@@ -154,7 +155,8 @@ private:
                                  : left < 6000 ? fmt::format("{:.0f} m", left / 60)
                                                : fmt::format("{:.0f} h", left / 3600);
         mark.label("wait-text", revealing("until", time, "wait"), center, size::small, Weight::bold,
-                   ink);
+                   ink)
+            .role = PartRole::timerDial;
     }
 
     // Rejected calls bounce off it.

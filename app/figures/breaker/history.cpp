@@ -8,7 +8,6 @@
 #include "figures/breaker/scene.h"
 #include "figures/chart.h"
 #include "figures/kit/axis.h"
-#include "figures/kit/brief_frame.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/table.h"
 #include "figures/kit/value_table.h"
@@ -62,7 +61,8 @@ std::vector<Column> columnsOf(const Scene& scene) {
         if (entry.changesState() && !periods.empty()) periods.back().end = &entry;
         if (entry.begins() && entry.kind != Kind::starved) {
             if (!entry.changesState() && !periods.empty()) periods.pop_back();
-            if (!scene.view.isBlank) columns.insert(columns.end(), periods.begin(), periods.end());
+            if (!scene.view.needs.blanks)
+                columns.insert(columns.end(), periods.begin(), periods.end());
             periods.clear();
         }
         if (entry.begins()) columns.push_back({&entry, &entry, i});
@@ -70,7 +70,7 @@ std::vector<Column> columnsOf(const Scene& scene) {
         for (auto call = columns.rbegin(); entry.ends() && call != columns.rend(); ++call)
             if (call->isCall() && call->begin->call == entry.call) *call = {call->begin, &entry, i};
     }
-    if (!scene.many() && !scene.view.isFrame)
+    if (!scene.many() && !scene.view.needs.still)
         columns.insert(columns.end(), idle[0].begin(), idle[0].end());
     return columns;
 }
@@ -126,14 +126,14 @@ void addColumn(Figure& figure, const Scene& scene, const Column& column, Point a
     mark.lit = scene.isNew(column.index);
     mark.label("number", "call " + std::to_string(begin.call), {0, 7}, size::small,
                Weight::semibold, Ink::text);
-    if (scene.view.isFrame) addMuted(mark, "time", time, {0, 21});
-    if (scene.view.isBlank) {
+    if (scene.view.needs.still) addMuted(mark, "time", time, {0, 21});
+    if (scene.view.needs.blanks) {
         mark.description = {};
         addBlank(mark, "result", around({0, 43}, {columnSize.width - 4, 26}));
         return addBlank(mark, "state", around({0, 73}, {columnSize.width - 4, bandHeight}));
     }
-    addSign(mark, column.end->kind, {0, scene.view.isFrame ? 44.0 : 26.0}, 8.5, begin.isProbe);
-    if (scene.view.isFrame) return;
+    addSign(mark, column.end->kind, {0, scene.view.needs.still ? 44.0 : 26.0}, 8.5, begin.isProbe);
+    if (scene.view.needs.still) return;
     mark.label("word", outcomeOf(column.end->kind).word, {0, 44}, size::small, Weight::regular,
                Ink::text);
     addMuted(mark, "more", detailOf(scene, column), {0, 57});
@@ -159,7 +159,7 @@ void addColumns(Figure& figure, const Scene& scene, const std::vector<Column>& c
             columns[i + 1].begin->stateAfter == state)
             continue;
         const double width = columnSize.width * static_cast<double>(i + 1 - start) - 2;
-        if (hasState(start) && !scene.view.isBlank) {
+        if (hasState(start) && !scene.view.needs.blanks) {
             const ItemId id = first.isCall() ? ItemId("band", first.begin->call)
                                              : ItemId("idle-band", first.index, first.begin->guard);
             Mark& mark = addMark(figure, id, Role::decoration, cornerOf(start));
@@ -367,7 +367,7 @@ void addHistory(Figure& figure, const Scene& scene, Rect area) {
 }  // namespace
 
 Panel callsPanel(const Scene& scene) {
-    if (!scene.view.isFrame) {
+    if (!scene.view.needs.still) {
         const double height =
             !scene.world.around.arrivals
                 ? columnSize.height
@@ -392,7 +392,7 @@ Panel callsPanel(const Scene& scene) {
         },
         PanelKind::optional};
     for (const Column& column : columns)
-        if (!scene.view.isBlank && column.isCall())
+        if (!scene.view.needs.blanks && column.isCall())
             panel.frame.legend.push_back(signLegend(column.end->kind));
     return panel;
 }
@@ -403,7 +403,7 @@ Panel tracePanel(const Scene& scene) {
     table.columns = {{"decision", width, "last"},
                      {"failure count", width, "failures"},
                      {"state after", width, "state"}};
-    if (isBrief(scene.view)) {
+    if (scene.view.needs.abbreviations) {
         table.columns[0].textWidth = cellTextWidth("no thread");
         table.columns[1] = {"failures", cellTextWidth("failures"), "failures"};
     }

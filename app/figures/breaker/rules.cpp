@@ -93,14 +93,14 @@ void markTransition(StateMachine& machine, const Scene& scene, const Entry& entr
     } else if (from == 2 && entry.isLate) {
         way->label = "late result";
     }
-    way->isTaken = !scene.view.isFrame;
+    way->isTaken = !scene.view.needs.still;
 }
 
 StateMachine machineOf(const Scene& scene) {
     const core::Rules& rules = scene.world.rules;
-    const bool showsRun = scene.hasStarted || !scene.view.isFrame;
-    StateMachine machine{.isCompact = !scene.view.isFrame,
-                         .activityReveals = scene.view.isFrame ? "" : "state",
+    const bool showsRun = scene.hasStarted || !scene.view.needs.still;
+    StateMachine machine{.isCompact = !scene.view.needs.still,
+                         .activityReveals = scene.view.needs.still ? "" : "state",
                          .labelsReveal = "dial.trip"};
     const std::string details[] = {"calls pass", "calls rejected",
                                    text::count(rules.probes, "probe")};
@@ -109,8 +109,8 @@ StateMachine machineOf(const Scene& scene) {
         const auto count =
             std::count_if(scene.breakers.begin(), scene.breakers.end(),
                           [&](auto& one) { return placeOf(one.reading.state) == placeOf(place); });
-        const bool isActive = count > 0 && showsRun && !scene.view.isBlank;
-        Phrase detail = scene.view.isFrame ? details[placeOf(place)] : "";
+        const bool isActive = count > 0 && showsRun && !scene.view.needs.blanks;
+        Phrase detail = scene.view.needs.still ? details[placeOf(place)] : "";
         if (scene.many()) detail = revealing("state.BREAKER", text::count(count, "breaker"), "?");
         machine.states.push_back(
             {{"state", core::stateText(place)},
@@ -140,14 +140,14 @@ StateMachine machineOf(const Scene& scene) {
     std::optional<std::size_t> change;
     for (const Shown& shown : scene.breakers)
         change = std::max(change, shown.change);
-    if (change && !scene.view.isBlank) markTransition(machine, scene, scene.log[*change]);
+    if (change && !scene.view.needs.blanks) markTransition(machine, scene, scene.log[*change]);
     return machine;
 }
 
 // Without the call graph, each breaker's item is the state that it is in.
 Panel statesPanel(const Scene& scene) {
     Panel panel = stateMachinePanel("states", machineOf(scene), scene.view, PanelKind::optional);
-    if (scene.view.isFrame) return panel;
+    if (scene.view.needs.still) return panel;
     panel.draw = [scene, draw = std::move(panel.draw)](Figure& figure, const Rect& area) {
         draw(figure, area);
         if (findMark(figure, "caller")) return;
@@ -248,10 +248,11 @@ Phrase nextRuleOf(const Scene& scene, std::size_t guard) {
 
 Panel rulesPanel(const Scene& scene) {
     if (!scene.throttles()) return statesPanel(scene);
-    return {"throttle",
-            {{Dock::bottom, throttleSize}, {Dock::right, throttleSize}},
-            scene.view.isBlank ? blankArea("throttle") : DrawPanel(drawWith(addThrottle, scene)),
-            PanelKind::optional};
+    return {
+        "throttle",
+        {{Dock::bottom, throttleSize}, {Dock::right, throttleSize}},
+        scene.view.needs.blanks ? blankArea("throttle") : DrawPanel(drawWith(addThrottle, scene)),
+        PanelKind::optional};
 }
 
 }  // namespace lockstep::figures::breaker

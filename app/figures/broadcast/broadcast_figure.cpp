@@ -6,7 +6,6 @@
 #include "figures/kit/given_editor.h"
 #include "figures/kit/legend.h"
 #include "figures/kit/owner_ink.h"
-#include "figures/kit/reserved.h"
 
 namespace lockstep::figures::broadcast {
 namespace {
@@ -167,7 +166,7 @@ void addTo(FigureCatalog& catalog) {
         double nameWidth = 0;
         for (group::BroadcastId id = count - std::min(count, 16U); id < count; ++id)
             nameWidth = std::max(nameWidth, StateValue{messageName(world, id)}.width());
-        return measurements(Reserved{static_cast<double>(count), nameWidth});
+        return ReservedSpace::of(Reserved{static_cast<double>(count), nameWidth});
     };
     topic.stateFacts = {deliveredFact, queueFact, clockFact, priorityFact, proposalFact};
     topic.editor = givenEditor(groupGivens(), groupPanel, groupChoices);

@@ -3,7 +3,6 @@
 #include "broadcast/member.h"
 #include "figures/broadcast/scene.h"
 #include "figures/kit/owner_ink.h"
-#include "figures/kit/reserved.h"
 #include "figures/kit/verdict_list.h"
 
 namespace lockstep::figures::broadcast {
@@ -82,7 +81,7 @@ Phrase priorityText(const group::World& world, group::Priority priority, bool is
 
 Panel queuesPanel(const group::World& world, const ViewState& view) {
     using Look = QueueChip::Look;
-    const Reserved reserved = withReserved(view, Reserved{});
+    const Reserved reserved = view.reserved.atLeast(Reserved{});
     ChipList log{{}, reserved.nameWidth, 1};
     double numberWidth = 0;
     for (const ServerId id : world.cluster.servers()) {
@@ -95,7 +94,7 @@ Panel queuesPanel(const group::World& world, const ViewState& view) {
         log.chipWidth = std::max(log.chipWidth, StateValue{messageName(world, id)}.width());
         return QueueChip{messageName(world, id), ownerInk(id), look, detail};
     };
-    Table table{.isCard = true, .minWidth = view.isFrame ? 252.0 : 332.0, .hasNotes = true};
+    Table table{.isCard = true, .minWidth = view.needs.still ? 252.0 : 332.0, .hasNotes = true};
     for (const ServerId id : world.cluster.servers()) {
         const group::Node& node = world.at(id);
         const std::string& name = world.setup->name(id);
@@ -130,9 +129,9 @@ Panel queuesPanel(const group::World& world, const ViewState& view) {
     const auto widthFor = [&](std::size_t most, double chipWidth) {
         return ChipList::widthFor(std::min(slots, most), chipWidth);
     };
-    const double queueWidth = std::max(130.0, widthFor(view.isFrame ? 4 : 3, queueChip)) + 10;
+    const double queueWidth = std::max(130.0, widthFor(view.needs.still ? 4 : 3, queueChip)) + 10;
     table.columns = {
-        {"DELIVERED", 0, deliveredFact, std::max(68.0, widthFor(view.isFrame ? 8 : 3, logChip)),
+        {"DELIVERED", 0, deliveredFact, std::max(68.0, widthFor(view.needs.still ? 8 : 3, logChip)),
          widthFor(6, logChip)},
         {"HOLD-BACK QUEUE", 0, queueFact, queueWidth}};
     return tablePanel("queues", std::move(table), view, PanelKind::essential);

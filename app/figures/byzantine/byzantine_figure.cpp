@@ -5,7 +5,6 @@
 #include "figures/kit/channel_traffic.h"
 #include "figures/kit/given_editor.h"
 #include "figures/kit/legend.h"
-#include "figures/kit/reserved.h"
 
 namespace lockstep::figures::byzantine {
 namespace {
@@ -38,7 +37,7 @@ Measured measureWorld(const AnyWorld& any) {
 }
 
 Extent extentOf(const Moment& moment, const ViewState& view) {
-    const Measured sizes = withReserved(view, measureWorld(*moment.after));
+    const Measured sizes = view.reserved.atLeast(measureWorld(*moment.after));
     const auto count = [](double size) { return static_cast<std::size_t>(size); };
     return {count(sizes.traitors), count(sizes.numbers), count(sizes.requests), count(sizes.view),
             sizes.valueWidth};
@@ -54,7 +53,7 @@ Diagram byzantineDiagram(const Moment& moment, const ViewState& view) {
         return {"The client has not sent a request yet.",
                 "A client and " + text::count(world.replicas.size(), "PBFT replica") + '.',
                 std::move(panels)};
-    if (world.faults() == 2 && !view.isFrame) panels.push_back(treePanel(world, view));
+    if (world.faults() == 2 && !view.needs.still) panels.push_back(treePanel(world, view));
     return {"The commander has not given an order yet.",
             "A commander and " + text::count(world.generals.size() - 1, "lieutenant") + '.',
             std::move(panels)};
@@ -150,7 +149,7 @@ Panel previewPanel(const Moment& moment, const ViewState& view) {
 void addTo(FigureCatalog& catalog) {
     TopicFigures topic{"byzantine", withAddButtonPlace(byzantineDiagram), byzantineLegend};
     topic.emblem = byzantineEmblem;
-    topic.measure = [](const AnyWorld& world) { return measurements(measureWorld(world)); };
+    topic.measure = [](const AnyWorld& world) { return ReservedSpace::of(measureWorld(world)); };
     topic.stateFacts = {traitorsFact, "order",      valueFact,    decisionFact,
                         viewFact,     roleFact,     executedFact, requestFact,
                         phaseFact,    preparesFact, commitsFact,  resultsFact};

@@ -112,7 +112,7 @@ Panel clusterPanel(const Moment& moment, const Extent& extent, const ViewState& 
     const std::size_t count = world.cluster.size();
     if (count == 3) cluster.positions = {{0.5, 0}, {0, 1}, {1, 1}};
     if (count <= 4)
-        cluster.span = {world.isPbft() || (view.isFrame && count == 3) ? 84.0 : 120.0,
+        cluster.span = {world.isPbft() || (view.needs.still && count == 3) ? 84.0 : 120.0,
                         count == 3 ? 190.0 : 230.0};
     if (count > 4 && !world.isPbft()) cluster.span = {170, count == 5 ? 290.0 : 345.0};
     if (count == 5 && world.isPbft()) {
@@ -129,7 +129,7 @@ Panel clusterPanel(const Moment& moment, const Extent& extent, const ViewState& 
             if (to == id || (!world.isPbft() && to == bft::commander)) continue;
             CardGraph::Channel channel{id.index, to.index, {}, {}, saidOn(world, id, to)};
             if (world.traitors.contains(id)) channel.status = {"", traitorsFact, Ink::no};
-            channel.isFaint = count > 4 && !view.isBlank && !isBusy(world, id, to);
+            channel.isFaint = count > 4 && !view.needs.blanks && !isBusy(world, id, to);
             cluster.channels.push_back(std::move(channel));
         }
     }

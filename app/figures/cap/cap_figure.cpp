@@ -107,16 +107,16 @@ Diagram capDiagram(const Moment& moment, const ViewState& state) {
     };
     for (Panel& panel : diagram.panels)
         if (panel.name == "history") hideWithNodes(panel, state, clientOf);
-    if (!state.isFrame) return diagram;
+    if (!state.needs.still) return diagram;
 
     diagram.initialCaption.clear();
     for (Panel& panel : diagram.panels) {
         if (isRecorded(world)) freezePanel(panel, state);
         if (panel.name == "history") {
-            panel = historyFrame(moment, state.isBlank);
+            panel = historyFrame(moment, state.needs.blanks);
             hideWithNodes(panel, state, clientOf);
         }
-        if (panel.name == "models") panel.draw = modelsPanel(world, 0, state.isBlank).draw;
+        if (panel.name == "models") panel.draw = modelsPanel(world, 0, state.needs.blanks).draw;
         // A history that the user drew is the subject, until the run continues it.
         const bool isGiven =
             isRecorded(world) || (world.history.size() > 1 && moment.after->messagesSent() == 0);
@@ -192,7 +192,7 @@ void addTo(FigureCatalog& catalog) {
     figures.legend = capLegend;
     figures.emblem = emblem;
     figures.measure = [](const AnyWorld& world) {
-        return std::vector{static_cast<double>(storedRows(world.as<core::World>()))};
+        return ReservedSpace::of(static_cast<double>(storedRows(world.as<core::World>())));
     };
     figures.stateFacts = {"SERVER.kv.KEY", "SERVER.stamp.KEY", "CLIENT.answer", "SERVER.hints",
                           "CLIENT.token"};

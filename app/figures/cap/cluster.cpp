@@ -4,10 +4,8 @@
 
 #include "cap/stand_in.h"
 #include "figures/cap/scene.h"
-#include "figures/kit/brief_frame.h"
 #include "figures/kit/card.h"
 #include "figures/kit/owner_ink.h"
-#include "figures/kit/reserved.h"
 #include "figures/kit/sequence.h"
 #include "figures/kit/still_panel.h"
 #include "kernel/label.h"
@@ -301,18 +299,19 @@ CardGraph clusterOf(const Moment& moment, const ViewState& view) {
         cluster.cards.push_back(serverCard(step, id, notes));
     std::optional<Quorum> earlier;
     for (const core::Client& client : world.clients) {
-        cluster.cards.push_back(clientCard(step, client, view.isFrame));
+        cluster.cards.push_back(clientCard(step, client, view.needs.still));
         cluster.graph.nodes[client.self.index].tier = 1;
         cluster.graph.nodes[client.self.index].isCounted = false;
         if (auto quorum = quorumOf(step, client)) cluster.quorums.push_back(std::move(*quorum));
         if (!earlier && !isLocal) earlier = lastWriteQuorum(step, client);
     }
-    if (isBrief(view)) std::for_each(cluster.cards.begin(), cluster.cards.end(), abbreviate);
+    if (view.needs.abbreviations)
+        std::for_each(cluster.cards.begin(), cluster.cards.end(), abbreviate);
     if (earlier) cluster.quorums.push_back(std::move(*earlier));
     cluster.tallySlots = isLocal ? 0 : world.replicaCount();
 
     const auto reserved =
-        static_cast<std::size_t>(withReserved(view, static_cast<double>(storedRows(world))));
+        static_cast<std::size_t>(view.reserved.atLeast(static_cast<double>(storedRows(world))));
     const std::size_t rows = std::clamp<std::size_t>(reserved, 1, maxRows);
     cluster.tiers = {{.minBody = cardBodyHeight(std::min<std::size_t>(rows, 2), notes.count()),
                       .maxBody = cardBodyHeight(rows, notes.count()) + 8},
@@ -322,7 +321,7 @@ CardGraph clusterOf(const Moment& moment, const ViewState& view) {
                       .minBody = cardBodyHeight(1, world.usesSessionTokens() ? 1 : 0),
                       .columns = isLocal ? world.servers.size() : 0}};
     // The sandbox keeps room for more keys and notes, so that the cards hold still.
-    if (view.isOpenEnded)
+    if (view.needs.spareRoom)
         cluster.tiers[0].minBody = cluster.tiers[0].maxBody =
             cardBodyHeight(2, std::max<std::size_t>(2, notes.count()));
     const double width =
@@ -342,7 +341,7 @@ CardGraph clusterOf(const Moment& moment, const ViewState& view) {
             addLastExchange(figure, graph, world, client);
     };
     cluster.legend = {
-        {notes.clocks && isBrief(view)
+        {notes.clocks && view.needs.abbreviations
              ? "Cards show each replica's data and clock, and each client's last operation."
              : "Cards show each replica's data and each client's last operation."}};
     return cluster;

@@ -54,7 +54,7 @@ double addModelChips(Figure& figure, const Draft& draft, Controls& controls, con
                                                           : ": violated"));
         const Rect chip = around({}, {rect.width, rect.height});
         addChipShape(mark, kept, chip, modelTitle(model));
-        if (kept) std::get<Text>(mark.parts.back().shape).at.x += 7;
+        if (kept) std::get<Text>(mark.get("title").shape).at.x += 7;
         if (model == draft.model && !draft.state.operations.empty())
             mark.add("open", Box{chip, 7}, stroked(Ink::text, 2.4));
         Control& control = controls[mark.id];

@@ -346,7 +346,7 @@ private:
             if (history_.at(places_[j]).client == one.client) end = std::min(end, xOf(begins_[j]));
         addBarShape(mark, lookOf(place), {0, -height / 2, right - left, height},
                     frame_ ? frameWords(place) : fittingWords(one, end - left));
-        std::get<Text>(mark.parts.back().shape).at.x = (end - left) / 2;
+        std::get<Text>(mark.get("words").shape).at.x = (end - left) / 2;
         bars_.back().bottom = at.y + height / 2;
         bars_.back().isDrawn = true;
     }

@@ -59,7 +59,7 @@ Panel fingersPanel(const RingPanel& ring, const dht::World& world, ServerId id,
             row.tag = {"stale", "stale-fingers", Ink::no};
         table.rows.push_back(std::move(row));
     }
-    if (!view.isFrame) table.foldRepeats(12);
+    if (!view.needs.still) table.foldRepeats(12);
     table.id = {"fingers", name};
     table.corner = "i";
     table.tagWidth = 30;
@@ -70,19 +70,19 @@ Panel fingersPanel(const RingPanel& ring, const dht::World& world, ServerId id,
         {"Successors",
          {node.hasJoined() ? listOf(node.successors, " ", label) : "none", "SERVER.successors"}}};
     Panel panel = tablePanel("fingers", table, view, PanelKind::optional);
-    if (view.isFrame && world.idBits() <= 7) panel.kind = PanelKind::essential;
+    if (view.needs.still && world.idBits() <= 7) panel.kind = PanelKind::essential;
     panel.draw = [=, draw = panel.draw, annotate = ring.annotate, item = table.id](
                      Figure& figure, const Rect& area) {
         if (findMark(figure, item.key())) return;
         annotate(figure, id.index, chords);
         draw(figure, area);
     };
-    if (!view.isBlank) panel.frame.legend = {{"finger", ringArrowIcon(shortcut)}};
+    if (!view.needs.blanks) panel.frame.legend = {{"finger", ringArrowIcon(shortcut)}};
     return panel;
 }
 
 Panel allFingersPanel(const dht::World& world, const ViewState& view) {
-    Table table{view.isBlank ? "FINGER TABLES" : "FINGERS (STALE ONES MARKED)"};
+    Table table{view.needs.blanks ? "FINGER TABLES" : "FINGERS (STALE ONES MARKED)"};
     table.minCellWidth = 36;
     for (std::uint32_t i = 0; i < world.idBits(); ++i)
         table.columns.push_back({'+' + idText(1U << i)});

@@ -7,7 +7,6 @@
 #include "figures/kit/add_button.h"
 #include "figures/kit/hiding.h"
 #include "figures/kit/legend.h"
-#include "figures/kit/reserved.h"
 #include "figures/kit/sequence_panel.h"
 #include "figures/kit/still_panel.h"
 
@@ -34,7 +33,7 @@ Panel stillEvents(const std::string& name, const Moment& moment, const ViewState
     sequence.earlierEvents = world.eventCount - skipped - sequence.events.size();
     editSequence(sequence, view.edits.get());
     Panel panel = stillSequencePanel(name, std::move(sequence));
-    if (view.isBlank) panel.draw = withoutFacts(std::move(panel.draw));
+    if (view.needs.blanks) panel.draw = withoutFacts(std::move(panel.draw));
     for (LegendItem& item : clockLegend(world, clocks))
         panel.frame.legend.push_back(std::move(item));
     return panel;
@@ -64,7 +63,7 @@ std::vector<Panel> framePanels(const Moment& moment, const ViewState& state) {
 
 Diagram clocksDiagram(const Moment& moment, const ViewState& state) {
     const auto& world = moment.after->as<World>();
-    if (state.isFrame) return {"", describe(world), framePanels(moment, state)};
+    if (state.needs.still) return {"", describe(world), framePanels(moment, state)};
     // Up to four processes keep room for their timestamps. Even the largest minimum fits a slide.
     const auto processes = static_cast<double>(world.processes.size());
     const Size minimum{world.eventCount > 5 ? 420.0 : 372.0,
@@ -78,7 +77,7 @@ Diagram clocksDiagram(const Moment& moment, const ViewState& state) {
     // The events come last, because they depend on which clocks are shown.
     std::vector<Panel> panels = clockPanels(world, isLog);
     for (Panel& panel : panels)
-        if (state.isLane && (panel.name == "lamport" || panel.name == "vector"))
+        if (state.needs.miniature && (panel.name == "lamport" || panel.name == "vector"))
             panel.kind = PanelKind::essential;
     panels.push_back({"events", {{Dock::center, minimum, preferred}}, draw});
     return {
@@ -90,9 +89,9 @@ Diagram clocksDiagram(const Moment& moment, const ViewState& state) {
 }
 
 // Hybrid timestamps take a line of their own, which would move the lanes if it came later.
-std::vector<double> measure(const AnyWorld& any) {
+ReservedSpace measure(const AnyWorld& any) {
     const auto& world = any.as<World>();
-    return measurements(
+    return ReservedSpace::of(
         Reserved{static_cast<double>(columnsNeeded(world)), hasPhysicalTime(world) ? 1.0 : 0.0});
 }
 

@@ -12,7 +12,6 @@
 #include "figures/kit/hiding.h"
 #include "figures/kit/node_graph.h"
 #include "figures/kit/recent.h"
-#include "figures/kit/reserved.h"
 #include "figures/kit/still_panel.h"
 
 namespace lockstep::figures::clocks {
@@ -91,7 +90,7 @@ private:
     void chooseSizes(Size area) {
         sequence.columns = std::max(
             {3.0, sequence.columns,
-             withReserved(view_, Reserved{static_cast<double>(columnsNeeded(world_))}).columns});
+             view_.reserved.atLeast(Reserved{static_cast<double>(columnsNeeded(world_))}).columns});
         const double pitch =
             (area.height - timeLabelHeight) / static_cast<double>(world_.processes.size());
         const double column = area.width / sequence.columns;
@@ -103,9 +102,9 @@ private:
         if (isShort) sequence.minScale = 0;
         if (isShort && world_.processes.size() <= 9) sequence.minPitch = 54;
         hasLabels_ = sequence.minPitch > 50 || pitch >= stampsPitch;
-        if (view_.isFrame) {
+        if (view_.needs.still) {
             sequence.eventRadius = clocks_.lamport ? 11 : 5;
-            sequence.hidesCutVerdict = view_.isBlank;
+            sequence.hidesCutVerdict = view_.needs.blanks;
             return;
         }
         if (pitch >= 112 && column >= 70) textSize_ = size::body;
@@ -126,8 +125,8 @@ private:
 
     // In a frame, a value takes the same space as its blank on the worksheet.
     SequenceText answer(const Phrase& text, Ink ink, double textSize, double blankWidth) const {
-        if (!view_.isFrame) return {text, ink, textSize};
-        return {view_.isBlank ? Phrase() : text, ink, size::label, blankWidth};
+        if (!view_.needs.still) return {text, ink, textSize};
+        return {view_.needs.blanks ? Phrase() : text, ink, size::label, blankWidth};
     }
 
     void addLane(ServerId id, const std::string& label) {
@@ -160,17 +159,18 @@ private:
         if (clocks_.lamport) {
             const Phrase value =
                 describe("lamport.EVENT", "Lamport", std::to_string(stamps.lamport));
-            event.changesState = !view_.isBlank;
-            if (sequence.eventRadius >= 10 && !view_.isBlank)
+            event.changesState = !view_.needs.blanks;
+            if (sequence.eventRadius >= 10 && !view_.needs.blanks)
                 event.state = {
                     {value, Ink::text, sequence.eventRadius > 13 ? size::heading : size::label}};
         }
         if (clocks_.vector) {
             const std::size_t count = stamps.vector.size();
-            const Phrase value = describe("vector.EVENT", "vector",
-                                          vectorText(stamps.vector, view_.isFrame ? ", " : " "));
+            const Phrase value =
+                describe("vector.EVENT", "vector",
+                         vectorText(stamps.vector, view_.needs.still ? ", " : " "));
             if (hasLabels_ &&
-                (view_.isFrame ? count <= maxFrameVector : value.text.size() <= maxLabelLength))
+                (view_.needs.still ? count <= maxFrameVector : value.text.size() <= maxLabelLength))
                 event.labels.push_back(
                     answer(value, Ink::request, textSize_, 4 + 15.5 * static_cast<double>(count)));
         }
@@ -290,7 +290,7 @@ private:
                                   eventLabel(world_, packet.body.sent) + " to " +
                                   step_.label(packet.to) + '.';
             // A frame's legend explains the dotted arrow.
-            if (hasLabels_ && !view_.isFrame && world_.cluster.packets.size() <= maxLabeled)
+            if (hasLabels_ && !view_.needs.still && world_.cluster.packets.size() <= maxLabeled)
                 message.name = transitText(packet.body.stamps);
         }
         for (const ServerId id : world_.cluster.servers()) {
@@ -346,7 +346,7 @@ void addCausalLegend(Figure& figure, const std::string& event, const Rect& row) 
     add(Causality::past, "past", "happened before ");
     add(Causality::future, "future", "happened after ");
     add(Causality::none, "concurrent", "concurrent with ");
-    mark.parts.front().shape = Box{{0, -9, x - 10, 18}, 4};
+    mark.get("ground").shape = Box{{0, -9, x - 10, 18}, 4};
     for (std::size_t i = 0; i < mark.parts.size(); ++i)
         mark.parts[i].key += std::to_string(i);
 }
@@ -385,7 +385,7 @@ void drawDiagram(Figure& figure, const Moment& moment, const ViewState& view, co
     constexpr double overviewRowHeight = 16;
     const StepOf<World> step(moment);
     const ShownClocks clocks = shownClocks(
-        figure, hasPhysicalTime(step.after) || withReserved(view, Reserved{}).hybridLines > 0);
+        figure, hasPhysicalTime(step.after) || view.reserved.atLeast(Reserved{}).hybridLines > 0);
     const auto drawIn = [&](const Rect& rect) {
         Sequence sequence = clockSequence(moment, clocks, view, {rect.width, rect.height});
         editSequence(sequence, view.edits.get());

@@ -133,7 +133,7 @@ NodeGraph swimGraph(const World& world, const Rect& area) {
     NodeGraph graph = graphOf(world, area, radius);
     graph.countedNoun = "member";
     graph.decorateLink = [isCrowded](std::size_t, std::size_t, Mark& link) {
-        if (isCrowded && link.parts.size() == 1) link.parts.front().style.opacity = 0.45;
+        if (Part* line = link.find("line"); line && isCrowded) line->style.opacity = 0.45;
     };
     for (NodeGraph::Node& node : graph.nodes)
         node.plate = node.extent = {-width / 2, radius, width, notePitch * (isCrowded ? 2 : 3)};
@@ -238,12 +238,12 @@ void drawCluster(Figure& figure, const Moment& moment, const ViewState& view, co
     const Step step(moment);
     const World& world = step.after;
     NodeGraph graph = arranged(world, area);
-    graph.isFrame = view.isFrame;
-    graph.isBlank = view.isBlank;
+    graph.isFrame = view.needs.still;
+    graph.isBlank = view.needs.blanks;
     // A frame without a detector's card has the verdicts beside the senders.
     const auto isCard = [](const std::string& name) { return name == "timeout" || name == "phi"; };
     const bool needsVerdicts =
-        view.isFrame && world.cluster.up(core::watcher) &&
+        view.needs.still && world.cluster.up(core::watcher) &&
         std::none_of(view.framePanels.begin(), view.framePanels.end(), isCard);
     if (world.isHeartbeat())
         Rows(world, area)
@@ -268,7 +268,7 @@ void drawCluster(Figure& figure, const Moment& moment, const ViewState& view, co
                       isSender && needsVerdicts
                           ? verdictNotes(step, node.server)
                           : notesOn(step, node.server, graph.nodes.size() > maxRoomyMembers),
-                      view.isBlank && (!world.isHeartbeat() || (isSender && needsVerdicts)));
+                      view.needs.blanks && (!world.isHeartbeat() || (isSender && needsVerdicts)));
         }
     });
 }
@@ -349,9 +349,9 @@ Panel clusterPanel(const Moment& moment, const ViewState& view) {
     const std::size_t count = world.cluster.size();
     Placement place{Dock::center, {172, std::max(200.0, Rows::heightAt(world, 32))}, {236, 330}};
     if (world.isLease())
-        place = {Dock::center, {410, view.isProjected ? 344.0 : 350.0}, {440, 400}};
+        place = {Dock::center, {410, view.needs.textPanels ? 350.0 : 344.0}, {440, 400}};
     if (world.isSwim()) place = {Dock::center, {400, count <= 4 ? 300.0 : 330.0}, {560, 350}};
-    if (view.isFrame && !world.isHeartbeat()) place.minimum.height = maxFrameHeight;
+    if (view.needs.still && !world.isHeartbeat()) place.minimum.height = maxFrameHeight;
     if (world.isSwim() && count > maxRoomyMembers) place.minimum = {680, 400};
     place = grownToFit(place, view, [&](const Rect& area) { return arranged(world, area).scale; });
     return {"cluster", {place}, [moment, view](Figure& figure, const Rect& area) {

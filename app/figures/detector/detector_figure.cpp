@@ -115,7 +115,7 @@ Diagram detectorDiagram(const Moment& moment, const ViewState& view) {
         if (world.isHeartbeat()) diagram.panels.push_back(monitorPanel(moment, detector, view));
     if (world.isHeartbeat() || world.isSwim()) diagram.panels.push_back(scorePanel(world, view));
     adaptToView(diagram, view);
-    if (isBrief(view)) diagram.panels.front() = briefPanel(moment, view);
+    if (view.needs.abbreviations) diagram.panels.front() = briefPanel(moment, view);
     return diagram;
 }
 

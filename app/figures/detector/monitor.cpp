@@ -162,7 +162,7 @@ private:
         const ItemId item{"verdict", step_.name(id), detectorName()};
         Mark& blank = addMark(figure_, item.child("blank"), Role::decoration, left);
         addBlank(blank, "blank", {0, -9, verdictWidth - 4, 18});
-        blank.parts.back().standsInFor = verdictFact();
+        blank.get("blank").standsInFor = verdictFact();
 
         Phrase description =
             fmt::format("{} is {} by the {} detector", step_.label(id), verdict, detectorName());
@@ -344,10 +344,10 @@ ItemId monitorCardId(core::Detector detector) {
 Panel monitorPanel(const Moment& moment, core::Detector detector, const ViewState& view) {
     const Step step(moment);
     const bool isPhi = detector == core::Detector::phi;
-    const Size preferred{view.isFrame ? 480.0 : 366.0,
+    const Size preferred{view.needs.still ? 480.0 : 366.0,
                          Rows::heightAt(step.after, step.after.cluster.size() > 5 ? 24 : 70)};
     FrameParts frame{{heartLegend("heartbeat received", filled(Ink::request))}};
-    if (!view.isBlank)
+    if (!view.needs.blanks)
         frame.legend.push_back(
             heartLegend("heartbeat missed", stroked(Ink::no, 1.2, Dash::dashed)));
     return {

@@ -79,7 +79,7 @@ Diagram eventualDiagram(const Moment& moment, const ViewState& view) {
                                                         {{Dock::bottom, {300, 84}, {300, 118}}},
                                                         drawWith(addWaves, std::cref(world)),
                                                         PanelKind::optional}});
-    if (!view.isFrame) return diagram;
+    if (!view.needs.still) return diagram;
     for (Panel& panel : diagram.panels)
         freezePanel(panel, view);
     replaceCluster(diagram, fieldPanel(moment, view));

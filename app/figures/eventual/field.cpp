@@ -43,9 +43,9 @@ public:
           step_(moment),
           world_(step_.after),
           graph_(graphOf(world_, area, 0)) {
-        graph_.isFrame = view.isFrame;
-        graph_.isBlank = view.isBlank;
-        if (!view.isFrame)
+        graph_.isFrame = view.needs.still;
+        graph_.isBlank = view.needs.blanks;
+        if (!view.needs.still)
             graph_.area = {area.x, area.y + headHeight, area.width, area.height - headHeight};
         graph_.countedNoun = "replica";
         graph_.linkKind = [](std::size_t, std::size_t) { return LinkKind::none; };
@@ -235,7 +235,7 @@ Panel fieldPanel(const Moment& moment, const ViewState& view) {
                 [moment, view](Figure& figure, const Rect& area) {
                     Field(figure, moment, view, area).draw();
                 }};
-    if (!view.isFrame) return panel;
+    if (!view.needs.still) return panel;
     panel.placements = {{Dock::center, least, {1.3 * least.width, 1.3 * least.height}}};
     panel.frame.legend = {{keyText(world, hasNumbers)}};
     return panel;

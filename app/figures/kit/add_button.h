@@ -14,7 +14,7 @@ inline constexpr const char* addButtonPlace = "add-place";
 // Does nothing outside the sandbox, or if nobody can press the button.
 inline Panel withAddButtonPlace(Panel panel, const ViewState& view) {
     constexpr double stripHeight = 26;
-    if (!view.isOpenEnded || view.isProjected || view.isLane || view.isFrame) return panel;
+    if (!view.needs.addButton) return panel;
     for (Placement& placement : panel.placements) {
         placement.minimum.height += stripHeight;
         placement.preferred.height += stripHeight;

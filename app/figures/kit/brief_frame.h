@@ -2,18 +2,9 @@
 // Brief renderings, which the figure builder asks for if a figure's text would be too small.
 #pragma once
 
-#include <algorithm>
-
 #include "figures/kit/card_graph.h"
 
 namespace lockstep::figures {
-
-// Listed in ViewState::framePanels, but not a panel of its own.
-inline constexpr const char* briefPanelName = "brief";
-
-inline bool isBrief(const ViewState& view) {
-    return std::count(view.framePanels.begin(), view.framePanels.end(), briefPanelName) > 0;
-}
 
 // Two rows of narrow cards, which are empty. Half of each partition group is in the bottom row.
 CardGraph briefCluster(NodeGraph graph, const char* legend);

@@ -124,7 +124,8 @@ void addMetricCards(Figure& figure, const std::vector<MetricCard>& cards, const 
 
 Panel metricPanel(std::string name, std::vector<MetricCard> cards, const Placement& placement,
                   const ViewState& view, PanelKind kind) {
-    if (!view.isFrame) return {std::move(name), {placement}, drawWith(addMetricCards, cards), kind};
+    if (!view.needs.still)
+        return {std::move(name), {placement}, drawWith(addMetricCards, cards), kind};
     ValueTable table;
     for (MetricCard& card : cards)
         table.rows.push_back({card.id, std::move(card.title), std::move(card.value)});

@@ -123,14 +123,14 @@ class CardGraphPainter {
 public:
     CardGraphPainter(CardGraph cluster, const Moment& moment, ViewState view)
         : cluster_(std::move(cluster)), moment_(moment), view_(std::move(view)) {
-        if (view_.isBlank) cluster_.quorums.clear();
+        if (view_.needs.blanks) cluster_.quorums.clear();
     }
 
     void operator()(Figure& figure, const Rect& area) const {
         CardLayout layout = layOutCards(cluster_, view_, area);
         NodeGraph& graph = layout.graph;
         const bool hasChannels = cluster_.tiers.empty();
-        GraphTraffic traffic = view_.isBlank ? GraphTraffic() : cardTraffic();
+        GraphTraffic traffic = view_.needs.blanks ? GraphTraffic() : cardTraffic();
         hasChannels ? hideLinks(graph) : describeLinks(graph, traffic);
         Figure members;
         traffic.labels = addQuorumMembers(members, graph, cluster_.quorums);
@@ -147,7 +147,7 @@ public:
                             names, view_);
             }
             addTallies(figure, layout);
-            if (cluster_.decorate && !view_.isBlank) cluster_.decorate(figure, graph);
+            if (cluster_.decorate && !view_.needs.blanks) cluster_.decorate(figure, graph);
             if (!layout.inset.isEmpty()) cluster_.inset.draw(figure, graph, layout.inset);
             if (!hasChannels) return;
             addChannelTraffic(figure, graph, traffic, cluster_.queues,
@@ -173,7 +173,7 @@ private:
             }
         }
         // A server's message to itself stands for one from or to a client that has no card.
-        if (view_.isFrame && !cluster_.tiers.empty())
+        if (view_.needs.still && !cluster_.tiers.empty())
             std::erase_if(traffic.messages, [](const auto& one) { return one.from == one.to; });
         return traffic;
     }
@@ -186,7 +186,7 @@ private:
         };
         graph.decorateLink = [this](std::size_t a, std::size_t b, Mark& mark) {
             for (Part& one : mark.parts)
-                if (!one.key.starts_with("cross")) one.style.opacity = 0;
+                if (one.role != PartRole::cutSign) one.style.opacity = 0;
             addActions(mark.id, a, b);
         };
     }
@@ -204,7 +204,7 @@ private:
         };
         // In a frame, links would crowd the arrows.
         const bool showsLinks =
-            !view_.isFrame || (traffic.messages.empty() && graph.nodes.size() <= 7);
+            !view_.needs.still || (traffic.messages.empty() && graph.nodes.size() <= 7);
         graph.linkKind = [&, isBracket, showsLinks, own = graph.linkKind](std::size_t a,
                                                                           std::size_t b) {
             const auto isOnLink = [&](const GraphMessage& one) {
@@ -213,7 +213,7 @@ private:
             const bool isUsed = isBracket(a, b) && std::any_of(traffic.messages.begin(),
                                                                traffic.messages.end(), isOnLink);
             if (isUsed || graph.isCut(a, b) || graph.isCut(b, a)) return LinkKind::plain;
-            if (!showsLinks || (view_.isFrame && isBracket(a, b))) return LinkKind::none;
+            if (!showsLinks || (view_.needs.still && isBracket(a, b))) return LinkKind::none;
             return own ? own(a, b) : LinkKind::plain;
         };
         graph.decorateLink = [&graph, isBracket, own = graph.decorateLink](
@@ -224,9 +224,10 @@ private:
                 stems.moveTo(ends.to).lineTo(innerEdge(graph.nodes[b], ends.to.x, 0));
                 mark.add("stems", stems, stroked(Ink::line, 1.4));
                 const bool isFaint = !graph.isFrame && !graph.isCut(a, b) && !graph.isCut(b, a);
+                const Part* line = mark.find("line");
+                const double opacity = std::min(line ? line->style.opacity : 1, isFaint ? 0.5 : 1);
                 for (Part& part : mark.parts)
-                    part.style.opacity =
-                        std::min(mark.parts.front().style.opacity, isFaint ? 0.5 : 1);
+                    part.style.opacity = opacity;
             }
             if (own) own(a, b, mark);
         };
@@ -240,7 +241,7 @@ private:
             addTally(figure, quorum, layout.graph, area, fits ? TallyForm::full : TallyForm::brief);
         }
         // Keeps buttons, which look for a free spot, out of the tallies' places.
-        for (std::size_t i = 0; view_.isOpenEnded && i < layout.tallies.size(); ++i) {
+        for (std::size_t i = 0; view_.needs.spareRoom && i < layout.tallies.size(); ++i) {
             if (layout.tallies[i].isEmpty()) continue;
             addMark(figure, {"tallies", i}, Role::decoration, Layer::table)
                 .add("space", Box{layout.tallies[i]}, filled(Ink::ground))
@@ -307,7 +308,7 @@ private:
     void addChannel(Figure& figure, const NodeGraph& graph, const CardGraph::Channel& one) const {
         const NodeGraph::Node& from = graph.nodes[one.from];
         const NodeGraph::Node& to = graph.nodes[one.to];
-        const StateValue status = view_.isBlank ? StateValue() : one.status;
+        const StateValue status = view_.needs.blanks ? StateValue() : one.status;
         Mark& mark =
             addMark(figure, {"channel", from.name + '-' + to.name}, Role::decoration, Layer::links,
                     {}, "The channel from " + from.label + " to " + to.label);
@@ -334,7 +335,7 @@ private:
     // Past the middle, where opposite channels meet and diagonals cross.
     void addChannelNote(Figure& figure, const NodeGraph& graph,
                         const CardGraph::Channel& one) const {
-        if (one.note.text.empty() || view_.isBlank || !graph.groups.empty()) return;
+        if (one.note.text.empty() || view_.needs.blanks || !graph.groups.empty()) return;
         const NodeGraph::Node& from = graph.nodes[one.from];
         const NodeGraph::Node& to = graph.nodes[one.to];
         const Flight line = lane(graph, one.from, one.to);
@@ -379,8 +380,8 @@ void addChannelArrow(Mark& mark, const Flight& route, const StateValue& status) 
 Panel cardGraphPanel(CardGraph cluster, const Moment& moment, const ViewState& view) {
     if (view.edits) removeHiddenCards(cluster, *view.edits);
     FrameParts frame;
-    if (!view.isBlank || !cluster.tiers.empty()) frame.legend = cluster.legend;
-    if (!view.isBlank) addQuorumLegend(frame.legend, cluster.quorums);
+    if (!view.needs.blanks || !cluster.tiers.empty()) frame.legend = cluster.legend;
+    if (!view.needs.blanks) addQuorumLegend(frame.legend, cluster.quorums);
     const auto isDown = [](const NodeGraph::Node& node) { return !node.machine.up; };
     if (std::any_of(cluster.graph.nodes.begin(), cluster.graph.nodes.end(), isDown))
         frame.legend.push_back({"crashed", [](Mark& mark) { addCrashBadge(mark, {}, 6); }});
@@ -395,7 +396,7 @@ Panel cardGraphPanel(CardGraph cluster, const Moment& moment, const ViewState& v
 void insertCardGraph(Diagram& diagram, std::size_t position, CardGraph cluster,
                      const Moment& moment, const ViewState& view) {
     const auto place = diagram.panels.begin() + static_cast<std::ptrdiff_t>(position);
-    if (!view.isFrame) {
+    if (!view.needs.still) {
         diagram.panels.insert(place, cardGraphPanel(std::move(cluster), moment, view));
         return;
     }

@@ -3,8 +3,6 @@
 
 #include <algorithm>
 
-#include "figures/kit/brief_frame.h"
-
 namespace lockstep::figures {
 namespace {
 
@@ -37,7 +35,7 @@ public:
     CardPlacer(const CardGraph& cluster, const ViewState& view)
         : cluster_(cluster), view_(view), layout_{cluster.graph}, graph_(layout_.graph) {
         layout_.tallies.resize(graph_.nodes.size());
-        graph_.isFrame = view.isFrame;
+        graph_.isFrame = view.needs.still;
         if (cluster.tiers.empty()) measureValues();
         for (std::size_t tier = 0; tier < cluster.tiers.size(); ++tier)
             measureBodies(tier);
@@ -55,7 +53,7 @@ public:
         for (const auto& group : divideArea(graph_, [](const auto&) { return 1.0; }))
             width += groupWidth(group) + partitionGap;
         const Size least{std::max(width, 110.0), rowsHeight() + 4 * cardsMargin + stillRowGap};
-        const double saved = isBrief(view_) ? stillRowGap - briefRowGap : 0;
+        const double saved = view_.needs.abbreviations ? stillRowGap - briefRowGap : 0;
         return {Dock::center,
                 {least.width, least.height - saved},
                 {std::max(1.15 * least.width, 170.0), least.height + 16}};
@@ -65,7 +63,7 @@ public:
         const std::size_t count = cluster_.cards.size();
         const Size card = layout_.metrics[0].size;
         Size least{std::max(320.0, 2 * card.width + 100), card.height + 20};
-        if (view_.isFrame) least.width = 2 * card.width + 80;
+        if (view_.needs.still) least.width = 2 * card.width + 80;
         if (!cluster_.tiers.empty()) least.height = card.height + 44;  // for a partition
         if (count > 2) least.height = 2 * card.height + (count == 3 ? 84 : 110);
         if (count > 4) least = {least.width + 70, 3 * card.height + 110};
@@ -74,11 +72,11 @@ public:
             least = {2 * card.width + cluster_.span.width, cluster_.span.height};
         // A partition needs more room. The live diagram shrinks instead, so that its panels stay
         // put.
-        while (view_.isFrame && isCrowded(least))
+        while (view_.needs.still && isCrowded(least))
             least = {1.06 * least.width, 1.02 * least.height};
         const double growth = count > 4 ? 1.4 : 1.3;
         const double height =
-            std::max(growth * least.height, view_.isFrame || count < 3 ? 0 : 300.0);
+            std::max(growth * least.height, view_.needs.still || count < 3 ? 0 : 300.0);
         return {Dock::center, least, {growth * least.width, height}};
     }
 
@@ -123,14 +121,15 @@ private:
         const CardGraph::Tier& limits = cluster_.tiers[tier];
         CardMetrics& metrics = layout_.metrics.at(tier);
         Size body{limits.minWidth, limits.minBody};
-        if (view_.isFrame)
-            body = {view_.isBlank ? 64 : std::min(limits.minWidth, 84.0), cardBodyHeight(1)};
-        if (isBrief(view_) && !view_.isBlank) body = {briefCardWidth, cardBodyHeight(0, 1)};
-        for (std::size_t i = 0; view_.isFrame && i < graph_.nodes.size(); ++i) {
+        if (view_.needs.still)
+            body = {view_.needs.blanks ? 64 : std::min(limits.minWidth, 84.0), cardBodyHeight(1)};
+        if (view_.needs.abbreviations && !view_.needs.blanks)
+            body = {briefCardWidth, cardBodyHeight(0, 1)};
+        for (std::size_t i = 0; view_.needs.still && i < graph_.nodes.size(); ++i) {
             if (static_cast<std::size_t>(graph_.nodes[i].tier) != tier) continue;
             const double name = textWidth(graph_.nodes[i].label, size::label, Weight::bold);
             body.width = std::max(body.width, std::min(maxCardName, name) + 12);
-            if (view_.isBlank) continue;
+            if (view_.needs.blanks) continue;
             const Size own = stillBodySize(cluster_.cards[i]);
             body = {std::max(body.width, own.width + 8), std::max(body.height, own.height)};
             metrics.hasRoleLine = metrics.hasRoleLine || !cluster_.cards[i].role.reveals.empty();
@@ -142,15 +141,15 @@ private:
     void resize(std::size_t tier, double width, double spareHeight) {
         const CardGraph::Tier& limits = cluster_.tiers[tier];
         CardMetrics& metrics = layout_.metrics.at(tier);
-        const double widest = view_.isBlank ? 138 : metrics.size.width + 6;
-        metrics.size.width = std::min(width, view_.isFrame ? widest : limits.maxWidth);
-        if (view_.isFrame && !view_.isBlank) return;
+        const double widest = view_.needs.blanks ? 138 : metrics.size.width + 6;
+        metrics.size.width = std::min(width, view_.needs.still ? widest : limits.maxWidth);
+        if (view_.needs.still && !view_.needs.blanks) return;
         metrics.size.height += std::clamp(spareHeight, 0.0, limits.maxBody - limits.minBody);
         bool hasRoles = false;
         for (std::size_t i = 0; i < graph_.nodes.size(); ++i)
             if (static_cast<std::size_t>(graph_.nodes[i].tier) == tier)
                 hasRoles = hasRoles || !cluster_.cards[i].role.wordings.empty();
-        if (view_.isFrame || !hasRoles || metrics.size.width >= narrowCard) return;
+        if (view_.needs.still || !hasRoles || metrics.size.width >= narrowCard) return;
         metrics.size.height -= metrics.headerHeight();
         metrics.hasRoleLine = true;
         metrics.size.height += metrics.headerHeight();
@@ -171,8 +170,8 @@ private:
                                                                 : graph_.nodes.size() <= 4 ? 0.3
                                                                                            : 0.2);
             resize(0,
-                   view_.isFrame ? layout_.metrics[0].size.width
-                                 : std::max(width, cluster_.tiers[0].minWidth),
+                   view_.needs.still ? layout_.metrics[0].size.width
+                                     : std::max(width, cluster_.tiers[0].minWidth),
                    area.height * (isPair                     ? 0.6
                                   : graph_.nodes.size() <= 4 ? 0.25
                                                              : 0.16) -
@@ -189,7 +188,7 @@ private:
                                                               positions[i].y * centers.height});
         }
         separateGroups(graph_);
-        if (cluster_.tallySlots > 0 && !view_.isFrame)
+        if (cluster_.tallySlots > 0 && !view_.needs.still)
             layout_.tallies.assign(graph_.nodes.size(), freeCorner());
     }
 
@@ -235,14 +234,15 @@ private:
     bool hasInset(const NodeGraph::Group& group, std::size_t tier) const {
         const auto last = std::find_if(graph_.nodes.rbegin(), graph_.nodes.rend(),
                                        [](const NodeGraph::Node& node) { return node.tier == 0; });
-        return tier == 0 && cluster_.inset.draw && !view_.isFrame &&
+        return tier == 0 && cluster_.inset.draw && !view_.needs.still &&
                last->machine.group == graph_.nodes[group.members.front()].machine.group;
     }
 
     double groupWidth(const NodeGraph::Group& group) const {
         double width = 0;
         for (const std::size_t tier : {0U, 1U}) {
-            const double gap = view_.isFrame && !isBrief(view_) ? cardGap : cardGap / 2;
+            const double gap =
+                view_.needs.still && !view_.needs.abbreviations ? cardGap : cardGap / 2;
             width = std::max(width,
                              columnsIn(group, tier) * (layout_.metrics.at(tier).size.width + gap) +
                                  (hasInset(group, tier) ? cluster_.inset.minimum.width : 0));
@@ -252,7 +252,7 @@ private:
 
     double topRowHeight() const {
         return std::max(layout_.metrics[0].size.height,
-                        view_.isFrame ? 0 : cluster_.inset.minimum.height);
+                        view_.needs.still ? 0 : cluster_.inset.minimum.height);
     }
     double rowsHeight() const {
         return topRowHeight() + layout_.metrics[1].size.height + cluster_.tiers[1].footer;
@@ -286,14 +286,16 @@ private:
             double cell = graph_.area.width;
             for (const NodeGraph::Group& group : groups)
                 if (!rowOf(group, tier).empty()) cell = std::min(cell, cellWidth(group, tier));
-            cell -= (cell > 70 || view_.isFrame) && !isBrief(view_) ? cardGap : cardGap / 2;
-            const bool hasQuorums = cluster_.tallySlots > 0 && !view_.isFrame;
+            cell -= (cell > 70 || view_.needs.still) && !view_.needs.abbreviations ? cardGap
+                                                                                   : cardGap / 2;
+            const bool hasQuorums = cluster_.tallySlots > 0 && !view_.needs.still;
             if (tier == 1 && hasQuorums)
                 tally =
                     std::min(tallySize(cluster_.tallySlots).width, cell - counterWidth - cardGap);
             if (tally < narrowestTally()) tally = 0;
             resize(tier, cell - (tally > 0 ? tally + cardGap : 0),
-                   0.6 * (area.height - rowsHeight() - (view_.isFrame ? stillRowGap : liveRowGap)));
+                   0.6 * (area.height - rowsHeight() -
+                          (view_.needs.still ? stillRowGap : liveRowGap)));
         }
         const double top = area.y + topRowHeight() - layout_.metrics[0].size.height / 2;
         const double bottom =
@@ -339,7 +341,7 @@ CardLayout layOutCards(const CardGraph& cluster, const ViewState& view, const Re
 }
 
 Placement placementOfCards(const CardGraph& cluster, const ViewState& view) {
-    if (cluster.placement && !view.isFrame) return *cluster.placement;
+    if (cluster.placement && !view.needs.still) return *cluster.placement;
     CardPlacer placer(cluster, view);
     return placer.hasRows() ? placer.rowsPlacement() : placer.ringPlacement();
 }

@@ -166,7 +166,7 @@ void addMessageToken(Mark& mark, const Phrase& label, PacketLook look, Ink ink) 
     mark.add("head", Box{rect, isSolid || look == PacketLook::yes ? 2 : rect.height / 2},
              isSolid ? outlined(ink, Ink::ground, 1) : outlined(ink.soft(), ink, 1.5));
     if (look == PacketLook::redirect)
-        mark.parts.back().style = outlined(Ink::panel, ink, 1.3, Dash::dashed);
+        mark.get("head").style = outlined(Ink::panel, ink, 1.3, Dash::dashed);
     mark.label("text", label, {}, size::small, Weight::bold, isSolid ? ink.on() : Ink::text);
 }
 

@@ -38,7 +38,7 @@ void replaceCluster(Diagram& diagram, Panel cluster) {
 }
 
 void freezePanel(Panel& panel, const ViewState& view) {
-    panel.draw = [live = panel, isBlank = view.isBlank](Figure& figure, const Rect& area) {
+    panel.draw = [live = panel, isBlank = view.needs.blanks](Figure& figure, const Rect& area) {
         if (isBlank) return addPanelOutline(figure, live, area);
         const auto first = std::ssize(figure.marks);
         live.draw(figure, area);

@@ -96,19 +96,14 @@ void addBlank(Mark& mark, const std::string& key, const Rect& rect) {
 
 void addTimerRing(Mark& mark, const std::string& key, Point center, double radius,
                   const Countdown& countdown, Ink ink) {
-    mark.add(key + "-track", Circle{center, radius}, stroked(Ink::line, 3));
+    mark.add(key + "-track", Circle{center, radius}, stroked(Ink::line, 3)).role =
+        PartRole::timerDial;
     mark.add(key, Arc{center, radius}, stroked(ink, 3)).countdown = countdown;
 }
 
 void removeMotion(Mark& mark) {
-    std::vector<std::string> timers;
-    for (const Part& part : mark.parts)
-        if (part.countdown) timers.push_back(part.key);
-    std::erase_if(mark.parts, [&](const Part& part) {
-        const auto belongsTo = [&](const std::string& timer) {
-            return part.key == timer || part.key.starts_with(timer + '-');
-        };
-        return part.key == "halo" || std::any_of(timers.begin(), timers.end(), belongsTo);
+    std::erase_if(mark.parts, [](const Part& part) {
+        return part.key == "halo" || part.countdown || part.role == PartRole::timerDial;
     });
     for (Part& part : mark.parts) {
         if (part.style.fill.ink != Ink::lit) continue;
@@ -120,7 +115,7 @@ void removeMotion(Mark& mark) {
 
 void concealState(Mark& mark, std::string_view fact) {
     Part neutral =
-        part("neutral", mark.parts.front().shape, outlined(Ink::follower.soft(), Ink::follower, 2));
+        part("neutral", mark.get("body").shape, outlined(Ink::follower.soft(), Ink::follower, 2));
     neutral.standsInFor = fact;
     for (Part& one : mark.parts)
         if (one.key != "name" && one.reveals.empty()) one.reveals = fact;

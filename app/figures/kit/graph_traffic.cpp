@@ -267,8 +267,8 @@ private:
         label.wish.anchors = placesBetween(mark, figure_.time, traffic_.until, labelSamples());
         if (!hasText) return;
         label.mark.reveals = message.reveals;
-        label.mark.parts.back().spoilers = text.spoilers;
-        if (message.ink) label.mark.parts.back().style.fill = message.ink;
+        label.mark.get("words").spoilers = text.spoilers;
+        if (message.ink) label.mark.get("words").style.fill = message.ink;
         label.flies = mark.flight.has_value();
         label.rank = label.flies ? message.rank : 0;
         label.wish.close = label.flies ? closeSpots : 0;

@@ -57,18 +57,19 @@ public:
         const double margin = rect_.width > 70 ? 4 : rect_.width > 52 ? 2.5 : 1;
         const Rect body{rect_.x + margin, top, rect_.width - 2 * margin, rect_.bottom() - 3 - top};
         if (body.height >= cardNotePitch)
-            view_.isBlank ? addBlank(mark_, "blank", body) : addBody(body);
+            view_.needs.blanks ? addBlank(mark_, "blank", body) : addBody(body);
         const Point corner{rect_.right() - 3, rect_.y + 2};
         if (!node_.machine.up) addCrashBadge(mark_, corner, 7);
-        if (card_.isLeader && !view_.isBlank) addCardStar(mark_, corner, card_.role.reveals);
-        if (card_.timer && !view_.isFrame) {
-            mark_.add("timeout-face", Circle{corner, 6}, filled(Ink::panel));
+        if (card_.isLeader && !view_.needs.blanks) addCardStar(mark_, corner, card_.role.reveals);
+        if (card_.timer && !view_.needs.still) {
+            mark_.add("timeout-face", Circle{corner, 6}, filled(Ink::panel)).role =
+                PartRole::timerDial;
             addTimerRing(mark_, "timeout", corner, 6, *card_.timer, Ink::candidate);
         }
         figure.marks.push_back(std::move(mark_));
         for (Mark& item : items_) {
             item.of = {"server", node_.name};
-            if (view_.isFrame) removeMotion(item);
+            if (view_.needs.still) removeMotion(item);
             figure.marks.push_back(std::move(item));
         }
     }
@@ -76,13 +77,13 @@ public:
 private:
     void addOutline() {
         const bool isUp = node_.machine.up;
-        mark_.lit = card_.isLit && !view_.isFrame;
-        const Ink ink = view_.isBlank ? Ink::follower : card_.ink;
+        mark_.lit = card_.isLit && !view_.needs.still;
+        const Ink ink = view_.needs.blanks ? Ink::follower : card_.ink;
         Part& body = addNodeBody(mark_, metrics_.size, {.ink = ink, .isDown = !isUp, .width = 1.5});
         body.shape = Box{rect_, 9};
         if (!isUp) return;
         body.style.fill = Ink::panel;
-        if (card_.status.ink && !view_.isBlank)
+        if (card_.status.ink && !view_.needs.blanks)
             mark_.add("status", Box{rect_, 9}, stroked(card_.status.ink, 2.6)).reveals =
                 card_.status.reveals;
         if (!card_.headline.alert.empty())
@@ -93,9 +94,10 @@ private:
     // A long name shrinks, then takes the role's place, and is shortened only as a last resort.
     void addHeader(const Names& names) {
         const bool hasValues = metrics_.valueWidth > 0;
-        const bool hasRole = !view_.isBlank && (!view_.isFrame || metrics_.hasRoleLine) &&
+        const bool hasRole = !view_.needs.blanks && (!view_.needs.still || metrics_.hasRoleLine) &&
                              !card_.role.wordings.empty();
-        const bool isCentered = !hasValues && (metrics_.hasRoleLine || view_.isFrame || !hasRole);
+        const bool isCentered =
+            !hasValues && (metrics_.hasRoleLine || view_.needs.still || !hasRole);
         const double room = hasValues ? maxCardName : rect_.width - (isCentered ? 8 : 16);
         const double nameSize =
             hasValues
@@ -130,7 +132,7 @@ private:
         const double left = rect_.x + cardPadding + 1;
         Rect cell{rect_.right() - cardPadding - metrics_.valueWidth, rect_.y + 5,
                   metrics_.valueWidth, cardRowPitch - 2};
-        addStateValue(mark_, "headline", card_.headline, cell, view_.isBlank);
+        addStateValue(mark_, "headline", card_.headline, cell, view_.needs.blanks);
         cell.y = rect_.y + metrics_.headerHeight();
         mark_.add("rule", segment({left, cell.y - 1}, {cell.right(), cell.y - 1}),
                   stroked(Ink::line, 1));
@@ -145,12 +147,12 @@ private:
             const NodeCard::Row& row = card_.rows[i];
             const std::string key = "row" + std::to_string(i);
             const Phrase label = StateValue{row.label, row.labelReveals}.phrase();
-            if (!view_.isBlank || row.labelReveals.empty())
+            if (!view_.needs.blanks || row.labelReveals.empty())
                 addMuted(mark_, key + "-label", label, {left, cell.center().y}, Anchor::start);
-            addStateValue(mark_, key, row.value, cell, view_.isBlank);
+            addStateValue(mark_, key, row.value, cell, view_.needs.blanks);
             describe(label + ": " + row.value.phrase());
         }
-        if (view_.isBlank) return cell.y;
+        if (view_.needs.blanks) return cell.y;
         mark_.description += details + '.';
         if (!card_.description.empty()) mark_.description = card_.description;
         mark_.tip = card_.tip;
@@ -192,7 +194,7 @@ private:
         const auto spare = static_cast<std::size_t>(std::max(
             0.0, (area.height - (card_.entries.empty() ? 0 : entryPitch - 2)) / cardNotePitch));
         // Only a tall card has lines to spare for wrapping.
-        const bool wraps = card_.listing == Listing::rows && !view_.isFrame && spare >= 3;
+        const bool wraps = card_.listing == Listing::rows && !view_.needs.still && spare >= 3;
         Phrase text = firstThatFits(note.wordings, (wraps ? 1.5 : 1) * area.width, size::small,
                                     Weight::semibold);
         if (text.empty() && wraps) text = note.wordings.back();
@@ -215,7 +217,7 @@ private:
         CardItem entry = card_.entries[index];
         if (entry.reveals.empty()) entry.reveals = card_.entriesFact;
         // A body that is an item lights up as a whole.
-        entry.isLit = entry.isLit && !view_.isFrame && card_.bodyId.empty();
+        entry.isLit = entry.isLit && !view_.needs.still && card_.bodyId.empty();
         const bool isItem = !entry.id.empty();
         addCardEntry(markFor(entry, owner, Role::entry, rect.center()),
                      isItem ? "text" : "entry" + std::to_string(index), entry,
@@ -245,7 +247,7 @@ private:
         const auto lines =
             static_cast<double>(std::max<std::size_t>(1, std::min(total, shown + 1)));
         const double pitch = std::min(26.0, area.height / lines);
-        const double height = std::min(pitch - 2, view_.isFrame ? 18.0 : 21.0);
+        const double height = std::min(pitch - 2, view_.needs.still ? 18.0 : 21.0);
         Point center{0, card_.listing == Listing::rows ? area.y + pitch / 2
                                                        : area.center().y - pitch * (lines - 1) / 2};
         for (std::size_t i = 0; i < shown; ++i, center.y += pitch)

@@ -20,8 +20,9 @@ constexpr double cutRadius = 8;
 constexpr std::size_t maxLinkedNodes = 64;  // no link beyond these can be cut
 
 void addCutCross(Mark& mark, Point at) {
-    mark.add("cross-disc", Circle{at, cutRadius}, outlined(Ink::no.soft(), Ink::no, 1.5));
-    mark.add("cross", crossGlyph(at, cutRadius), stroked(Ink::no, 1.8));
+    mark.add("cross-disc", Circle{at, cutRadius}, outlined(Ink::no.soft(), Ink::no, 1.5)).role =
+        PartRole::cutSign;
+    mark.add("cross", crossGlyph(at, cutRadius), stroked(Ink::no, 1.8)).role = PartRole::cutSign;
 }
 
 class GraphPainter {
@@ -229,7 +230,7 @@ private:
         // It is still there to be pointed at.
         if (graph_.hidesIdleLinks && !graph_.isFrame && !isCut && !usedLinks_.contains({a, b}) &&
             std::none_of(graph_.pointed.begin(), graph_.pointed.end(), isAtLink))
-            mark.parts.front().style.opacity = 0;
+            mark.get("line").style.opacity = 0;
         if (graph_.decorateLink) graph_.decorateLink(a, b, mark);
     }
 
@@ -279,8 +280,9 @@ Size ValueChip::size() const {
 }
 
 void addValueChip(Mark& mark, const std::string& key, const ValueChip& chip, Point center) {
-    mark.add(key + "-chip", Box{around(center, chip.size()), 4}, filled(chip.ink)).reveals =
-        chip.reveals;
+    Part& body = mark.add(key + "-chip", Box{around(center, chip.size()), 4}, filled(chip.ink));
+    body.role = PartRole::chip;
+    body.reveals = chip.reveals;
     if (chip.text.empty()) return;
     mark.label(key, chip.text, center, size::small, Weight::bold, chip.ink.on()).reveals =
         chip.reveals;
@@ -341,7 +343,8 @@ void drawGraph(Figure& figure, const NodeGraph& graph, GraphTraffic traffic,
 
 void addTimerBadge(Mark& mark, double radius, const Countdown& countdown, Ink ink) {
     const Point center = onCircle({}, radius + 1, 300);
-    mark.add("timer-face", Circle{center, 5}, outlined(Ink::panel, Ink::line, 2.4));
+    mark.add("timer-face", Circle{center, 5}, outlined(Ink::panel, Ink::line, 2.4)).role =
+        PartRole::timerDial;
     mark.add("timer", Arc{center, 5}, stroked(ink, 2.4)).countdown = countdown;
 }
 

@@ -25,7 +25,7 @@ void addTether(Mark& label, Size size, Point spot, double near) {
     const Point end = between(edge, thing, (away - near) / away);
     label.parts.insert(label.parts.begin(),
                        part("tether", segment(edge, end), stroked(Ink::muted, 1)));
-    label.parts.front().style.opacity = 0.7;
+    label.get("tether").style.opacity = 0.7;
 }
 
 // All around a thing, where only a tether tells whose label it is.
@@ -140,8 +140,8 @@ void addPacketShape(Mark& mark, PacketLook look, Ink ink, Point direction,
 std::function<void(Mark&)> packetIcon(PacketLook look, Ink ink) {
     return [=](Mark& mark) {
         addPacketShape(mark, look, ink, {1, 0});
-        mark.parts.front().shape = segment({-34, 0}, {});
-        mark.parts.front().trail = 0;
+        mark.get("trail").shape = segment({-34, 0}, {});
+        mark.get("trail").trail = 0;
     };
 }
 

@@ -87,14 +87,14 @@ Panel quorumsPanel(Quorums quorums, const ViewState& view) {
                        diameter + 2 * quorumMargin};
     const Size preferred{minimum.width + 24 * count, minimum.height + 14};
     Panel panel{"quorums", {{Dock::center, minimum, preferred}}, {}, PanelKind::extra};
-    panel.draw = [sets = std::move(quorums), preferred, count, isBlank = view.isBlank](
+    panel.draw = [sets = std::move(quorums), preferred, count, isBlank = view.needs.blanks](
                      Figure& figure, const Rect& area) {
         const double width = std::min(area.width, preferred.width);
         const double height = std::min(area.height, preferred.height) - 2 * quorumMargin;
         addQuorums(figure, sets,
                    around(area.center(), {width, std::min(height, width / count - 12)}), isBlank);
     };
-    if (view.isBlank) {
+    if (view.needs.blanks) {
         panel.frame.legend = {{"Circle the two quorums."}};
     } else if (intersect) {
         panel.frame.legend = {

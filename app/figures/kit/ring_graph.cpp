@@ -57,11 +57,11 @@ public:
         for (const auto& [position, chip] : ring_.markers)
             addMarker(figure, position, chip);
         if (hasDots_) addNames(figure, false);
-        for (std::size_t i = 0; i < ring_.nodes.size() && !view_.isBlank; ++i)
+        for (std::size_t i = 0; i < ring_.nodes.size() && !view_.needs.blanks; ++i)
             for (const RingGraph::Chip& chip : ring_.nodes[i].chips)
                 addChip(figure, chip, centerOf(i), nodeRadius_, degreesOf(i));
         addSummary(figure);
-        if (!view_.isBlank) addMessages(figure);
+        if (!view_.needs.blanks) addMessages(figure);
         if (view_.controls && ring_.menuAt) addControls();
     }
 
@@ -132,7 +132,7 @@ private:
 
     void addRingNode(Figure& figure, std::size_t index) const {
         const NodeGraph::Node& node = ring_.graph.nodes[index];
-        const StateValue status = view_.isBlank ? StateValue() : ring_.nodes[index].status;
+        const StateValue status = view_.needs.blanks ? StateValue() : ring_.nodes[index].status;
         const bool isOutside = ring_.nodes[index].isOutside;
         const char* state = !node.machine.up ? " is down."
                             : isOutside      ? " has not joined the ring."
@@ -143,7 +143,7 @@ private:
                     node.label + state);
         if (hasDots_) std::erase_if(mark.parts, [](const Part& one) { return one.key == "name"; });
         if (isOutside)
-            mark.parts.front().style = outlined(Ink::ground, Ink::muted, 1.4, Dash::dotted);
+            mark.get("body").style = outlined(Ink::ground, Ink::muted, 1.4, Dash::dotted);
         if (!status.ink || !node.machine.up) return;
         mark.description += revealing(status.reveals, ' ' + status.text);
         const Part tint =
@@ -187,7 +187,7 @@ private:
     void addNames(Figure& figure, bool withStatus) {
         const Names names(moment_.after->setup());
         for (std::size_t i = 0; i < ring_.nodes.size(); ++i) {
-            if ((ring_.nodes[i].status.ink && !view_.isBlank) != withStatus) continue;
+            if ((ring_.nodes[i].status.ink && !view_.needs.blanks) != withStatus) continue;
             const NodeGraph::Node& node = ring_.graph.nodes[i];
             const std::string name = names.shortened(node.label, 90, size::small, Weight::bold);
             const Size box{textWidth(name, size::small, Weight::bold), 10};
@@ -249,7 +249,7 @@ private:
     }
 
     void addPointer(Figure& figure, const RingArrow& arrow) {
-        if (view_.isBlank) return;
+        if (view_.needs.blanks) return;
         const Style style = ringArrowStyle(arrow.kind);
         const double start = degreesOf(arrow.from);
         const double sweep =
@@ -272,7 +272,7 @@ private:
         const auto isSame = [&](const RingArrow& other) {
             return other.from == arrow.from && other.to == arrow.to && followsCircle(other, sweep);
         };
-        if (view_.isBlank || std::none_of(ring_.arrows.begin(), ring_.arrows.end(), isSame))
+        if (view_.needs.blanks || std::none_of(ring_.arrows.begin(), ring_.arrows.end(), isSame))
             return false;
         const double degrees = degreesOf(arrow.from) + sweep / 2;
         const Size box{textWidth(arrow.label, size::small), 16};
@@ -344,7 +344,7 @@ private:
         const StateValue& line = ring_.summary;
         const std::string range = "IDs 0 to " + std::to_string(ring_.size - 1) + ", clockwise";
         const bool isShown =
-            !line.text.empty() && !view_.isBlank && line.width() <= clear.bounds.width;
+            !line.text.empty() && !view_.needs.blanks && line.width() <= clear.bounds.width;
         const Phrase text = isShown ? revealing(line.reveals, line.text, range) : range;
         const Point where{
             center.x,
@@ -369,8 +369,8 @@ private:
                           onCircle(centerOf(b), -nodeRadius_ - 5, degreesOf(b))};
         };
         const std::size_t first = figure.marks.size();
-        (view_.isFrame ? addGraphArrows : addGraphTraffic)(figure, graph,
-                                                           trafficOf(moment_, ring_.style), clear);
+        (view_.needs.still ? addGraphArrows : addGraphTraffic)(
+            figure, graph, trafficOf(moment_, ring_.style), clear);
         for (std::size_t i = first; i < figure.marks.size(); ++i)
             if (figure.marks[i].layer == Layer::labels)
                 clear.rects.push_back(boundsOf(figure.marks[i]));
@@ -403,7 +403,7 @@ RingPanel ringGraphPanel(RingGraph ring, const Moment& moment, const ViewState& 
     const double least = count > 12 ? 320 : count > 6 ? 212 : 184;
     const double preferred = std::clamp(22 * count, 370.0, 560.0);
     FrameParts frame;
-    if (!view.isBlank) frame.legend = ring.legend;
+    if (!view.needs.blanks) frame.legend = ring.legend;
     const auto painter = std::make_shared<RingPainter>(std::move(ring), moment, view);
     return {{"ring",
              {{Dock::center,

@@ -32,7 +32,7 @@ void addCut(Figure& figure, const Sequence& sequence, const SequenceLayout& layo
     if (isThroughEvents) {
         Mark& cut = figure.marks.back();
         cut.description = revealing(sequence.cutFact, cut.description.text, "A cut.");
-        cut.parts.back().reveals = sequence.cutFact;
+        cut.get("line").reveals = sequence.cutFact;
         cut.add("neutral", line, stroked(Ink::candidate, 1)).standsInFor = sequence.cutFact;
         // A thin line between two events would look like a message.
         for (Part& band : cut.parts)

@@ -259,8 +259,9 @@ Panel stillSequencePanel(std::string name, Sequence sequence) {
 Panel sequencePanel(std::string name, Sequence sequence, const ViewState& view) {
     editSequence(sequence, view.edits.get());
     const auto& shown = view.framePanels;
-    if (view.isBlank || std::find(shown.begin(), shown.end(), answerKeyPanelName) != shown.end())
-        return worksheetPanel(std::move(name), std::move(sequence), !view.isBlank);
+    if (view.needs.blanks ||
+        std::find(shown.begin(), shown.end(), answerKeyPanelName) != shown.end())
+        return worksheetPanel(std::move(name), std::move(sequence), !view.needs.blanks);
     Panel panel = stillSequencePanel(std::move(name), std::move(sequence));
     if (view.edits && view.edits->notesOmissions && !view.edits->onlySteps.empty())
         panel.frame.legend.push_back({"Only the key events are shown."});

@@ -238,9 +238,9 @@ void addServerShape(Mark& mark, const ServerGraph::Server& server, double radius
 Panel serverGraphPanel(const char* name, SharedServerGraph servers,
                        std::vector<Placement> livePlacements, const Moment& moment,
                        const ViewState& view) {
-    if (view.isFrame) return stillServerGraphPanel(name, std::move(servers), moment, view);
+    if (view.needs.still) return stillServerGraphPanel(name, std::move(servers), moment, view);
     const auto draw = [graph = std::move(servers), moment, view](Figure& figure, const Rect& area) {
-        LiveServerGraph(*graph, moment.after->setup(), area, view.isOpenEnded)
+        LiveServerGraph(*graph, moment.after->setup(), area, view.needs.spareRoom)
             .draw(figure, moment, view);
     };
     return withAddButtonPlace({name, std::move(livePlacements), draw}, view);

@@ -29,7 +29,7 @@ void addServerGraphEditor(Figure& figure, Controls& controls, const ServerGraph&
                              Layer::nodes, places[i], server.description);
         // A tint, because the widgets have dark text.
         addRoleShape(mark, server.role, radius);
-        if (server.role.isLeader) mark.parts.front().style.fill = server.role.ink.soft();
+        if (server.role.isLeader) mark.get("body").style.fill = server.role.ink.soft();
         controls[mark.id].extendMenu = std::move(edit.extendMenu);
 
         edit.name.rect = around(places[i] - Point{0, 13}, {2 * radius - 18, 22});

@@ -23,7 +23,7 @@ public:
         for (std::size_t i = 1; i < graph_.nodes.size(); ++i)
             isPartitioned_ = isPartitioned_ || graph_.isSeparated(0, i);
         graph_.isFrame = true;
-        graph_.isBlank = view.isBlank;
+        graph_.isBlank = view.needs.blanks;
         graph_.spacing = isPartitioned_ ? 16 : 22;
         // Servers that join in a later frame have their places already.
         if (!isPartitioned_)
@@ -182,7 +182,7 @@ Panel stillServerGraphPanel(const char* name, SharedServerGraph servers, const M
                             const ViewState& view) {
     const Size minimum = servers->reservedServers > 5 ? Size{400, 290} : Size{290, 230};
     const StillServerGraph still(std::move(servers), moment, view);
-    if (!view.isFrame)
+    if (!view.needs.still)
         return {
             std::string(name) + stillSuffix, {{Dock::center, minimum}}, still, PanelKind::extra};
     return {name, still.framePlacements(), still, PanelKind::essential, {still.legend()}};

@@ -226,18 +226,18 @@ Panel stateMachinePanel(std::string name, StateMachine machine, const ViewState&
         placements = {placement(118, 160)};
         placements.front().dock = Dock::bottom;
     }
-    return {
-        std::move(name), std::move(placements),
-        [machine = std::move(machine), isBlank = view.isBlank](Figure& figure, const Rect& area) {
-            const double width =
-                machine.isCompact ? std::min(area.width, maxCompactWidth) : area.width;
-            const StateRow row(machine, width - 2);
-            row.draw(figure,
-                     {area.center().x - width / 2,
-                      area.center().y + (row.depth(true) - row.depth(false)) / 2},
-                     isBlank);
-        },
-        kind};
+    return {std::move(name), std::move(placements),
+            [machine = std::move(machine), isBlank = view.needs.blanks](Figure& figure,
+                                                                        const Rect& area) {
+                const double width =
+                    machine.isCompact ? std::min(area.width, maxCompactWidth) : area.width;
+                const StateRow row(machine, width - 2);
+                row.draw(figure,
+                         {area.center().x - width / 2,
+                          area.center().y + (row.depth(true) - row.depth(false)) / 2},
+                         isBlank);
+            },
+            kind};
 }
 
 }  // namespace lockstep::figures

@@ -26,16 +26,16 @@ public:
           flow_(view, true) {}
 
     void draw(const Events& events) {
-        if (!view_.isBlank) addStationTokens(flow_, graph_, layout_, view_);
+        if (!view_.needs.blanks) addStationTokens(flow_, graph_, layout_, view_);
         counts_ = flow_.counts();
-        if (!view_.isFrame && !view_.animation.isFullSpeed) findUsedWires(events);
+        if (!view_.needs.still && !view_.animation.isFullSpeed) findUsedWires(events);
         for (const StationGraph::Group& group : graph_.groups)
             addGroup(group);
         for (const StationLayout::Wire& wire : layout_.wires)
             addWire(wire);
         for (std::size_t i = 0; i < layout_.boxes.size(); ++i)
             if (layout_.boxes[i].station) addStation(i);
-        if (view_.isBlank) return;
+        if (view_.needs.blanks) return;
         addPackets();
         addTokens();
     }
@@ -67,7 +67,7 @@ private:
         const double half = textWidth(group.title.text, size::label, Weight::semibold) / 2;
         const double x = std::max(area_.x + half, std::min(inner.center().x, area_.right() - half));
         mark.label("title", group.title, {x, top + 12}, size::label, Weight::semibold, Ink::text);
-        if (view_.isBlank) hideFactsOfLastMark();
+        if (view_.needs.blanks) hideFactsOfLastMark();
     }
 
     void hideFactsOfLastMark() {
@@ -80,7 +80,7 @@ private:
     void addWire(const StationLayout::Wire& wire) {
         using State = StationGraph::Link::State;
         if (layout_.boxes[wire.from].body.isEmpty()) return;
-        const State state = view_.isBlank ? State::open : wire.link->state;
+        const State state = view_.needs.blanks ? State::open : wire.link->state;
         const bool isUsed = used_.contains(&wire);
         const Ink ink = state == State::blocked ? Ink::no : isUsed ? Ink::request : Ink::line;
         const std::vector<Point>& points = wire.points;
@@ -95,7 +95,7 @@ private:
         const Point direction = isLoop ? Point{0, 1} : Point{1, 0};
         mark.add("head", arrowHead(points.back() - direction * 4.5, direction, 8, 8),
                  filled(ink == Ink::line ? Ink::muted : ink));
-        if (view_.isBlank) return;
+        if (view_.needs.blanks) return;
         Point middle = between(points.front(), points.back(), 0.5);
         const double offset = layout_.boxes[wire.to].token.height / 2 + 12;
         if (isLoop) middle.y = points[points.size() / 2].y + offset;
@@ -108,7 +108,7 @@ private:
 
     Note stateOf(std::size_t index) const {
         const Station& station = *layout_.boxes[index].station;
-        if (view_.isBlank && !station.isDown) return {"", Ink::follower};
+        if (view_.needs.blanks && !station.isDown) return {"", Ink::follower};
         Note state = station.state;
         if (station.count) state.text = station.count(counts_[index]);
         return state;
@@ -183,10 +183,10 @@ private:
             const double inset = station.form == Form::node ? 0.15 * box.body.width : 2;
             addCrashBadge(mark, {box.body.width / 2 - inset, inset - box.body.height / 2}, 6.5);
         }
-        if (view_.isFrame) removeMotion(mark);
+        if (view_.needs.still) removeMotion(mark);
         std::vector<Mark> marks{std::move(mark)};
         if (station.form != Form::node) marks.push_back(trayMark(box));
-        if (!view_.isBlank)
+        if (!view_.needs.blanks)
             captions.insert(captions.end(), station.captions.begin(), station.captions.end());
         addCaptions(marks, captions, box.captions);
         figure_.marks.insert(figure_.marks.end(), marks.begin(), marks.end());
@@ -270,13 +270,14 @@ private:
         // The trays are already drawn, so the flow's own marks for them are empty.
         std::erase_if(own.marks, [](const Mark& mark) { return mark.parts.empty(); });
         for (const StationLayout::Box& box : layout_.boxes) {
-            if (!box.station || box.token.width == box.token.height || view_.isFrame) continue;
+            if (!box.station || box.token.width == box.token.height || view_.needs.still) continue;
             for (const Station::Token& token : box.station->tokens) {
                 if (!token.look.work || !flow_.hasLanded(token.look.id)) continue;
                 for (Mark& mark : own.marks) {
                     if (mark.id != token.look.id) continue;
                     const Point corner{box.token.width / 2, -box.token.height / 2};
-                    mark.add("work-back", Circle{corner, 5.5}, filled(Ink::panel));
+                    mark.add("work-back", Circle{corner, 5.5}, filled(Ink::panel)).role =
+                        PartRole::timerDial;
                     mark.add("work", Arc{corner, 3.2}, stroked(token.look.ink, 2.4)).countdown =
                         token.look.work;
                 }

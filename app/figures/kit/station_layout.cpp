@@ -262,7 +262,8 @@ StationLayout::StationLayout(const StationGraph& graph, const Rect& area, const 
         const Mark* mark = findMark(figure, input.key());
         indexes[input.key()] = boxes.size();
         Box& box = boxes.emplace_back();
-        box.body = mark ? moved(boundsOf(mark->parts.front()), mark->place) : Rect{area.x, axis};
+        const Part* body = mark ? mark->find("body") : nullptr;
+        box.body = body ? moved(boundsOf(*body), mark->place) : Rect{area.x, axis};
         box.tray.area = box.body;
         box.token = boxes.front().token;
     }

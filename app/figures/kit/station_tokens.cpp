@@ -192,7 +192,7 @@ void addStationTokens(TokenFlow& flow, const StationGraph& graph, const StationL
     StationTokens tokens(flow, layout);
     for (const MovingStep& step : view.animation.steps)
         tokens.read(step, graph.hopsOf(*step.events));
-    tokens.add(view.isFrame);
+    tokens.add(view.needs.still);
 }
 
 }  // namespace lockstep::figures

@@ -37,8 +37,8 @@ DrawPanel withoutFacts(DrawPanel draw) {
 
 void adaptToView(Diagram& diagram, const ViewState& view) {
     for (Panel& panel : diagram.panels) {
-        if (view.isFrame) panel = stillPanel(std::move(panel));
-        if (view.isBlank) panel.draw = withoutFacts(std::move(panel.draw));
+        if (view.needs.still) panel = stillPanel(std::move(panel));
+        if (view.needs.blanks) panel.draw = withoutFacts(std::move(panel.draw));
     }
 }
 
@@ -46,7 +46,8 @@ Placement grownToFit(Placement placement, const ViewState& view,
                      const std::function<double(const Rect&)>& scaleIn) {
     constexpr double maxWidth = 4000;
     Size& least = placement.minimum;
-    while (view.isFrame && least.width < maxWidth && scaleIn({0, 0, least.width, least.height}) < 1)
+    while (view.needs.still && least.width < maxWidth &&
+           scaleIn({0, 0, least.width, least.height}) < 1)
         least = {1.06 * least.width, 1.04 * least.height};
     placement.preferred = {std::max(placement.preferred.width, least.width),
                            std::max(placement.preferred.height, least.height)};
@@ -73,7 +74,7 @@ Panel valuesPanel(std::string name, std::string title, ValueTable table, const V
     const auto rows = static_cast<double>(std::clamp<std::size_t>(table.rows.size(), 1, maxRows));
     const Placement placement{
         Dock::center, {width, top + minTableRow * rows}, {width + 60, top + rowHeight * rows}};
-    table.isBlank = view.isBlank;
+    table.isBlank = view.needs.blanks;
     const auto draw = [id = ItemId("title", name), title = std::move(title),
                        table = std::move(table), top, rows](Figure& figure, const Rect& area) {
         if (!title.empty())

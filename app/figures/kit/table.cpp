@@ -374,15 +374,15 @@ std::vector<LegendItem> tableLegend(const Table& table, bool isBlank) {
 
 Panel panelIn(TableStyle style, std::string name, Table table, const ViewState& view,
               PanelKind kind) {
-    const bool hasGutter = view.isFrame && style == TableStyle::plain;
+    const bool hasGutter = view.needs.still && style == TableStyle::plain;
     std::optional<std::vector<ItemId>> headings;
     if (table.id.empty()) table.id = name.c_str();
     if (view.edits) headings = editTable(table, *view.edits);
-    Panel panel{name, {}, {}, kind, {tableLegend(table, view.isBlank)}};
+    Panel panel{name, {}, {}, kind, {tableLegend(table, view.needs.blanks)}};
     TableMetrics metrics(table, style, view, hasGutter);
     const auto rendered = std::make_shared<const RenderedTable>(
-        RenderedTable{std::move(name), std::move(table), style, view.isBlank, std::move(metrics),
-                      std::move(headings)});
+        RenderedTable{std::move(name), std::move(table), style, view.needs.blanks,
+                      std::move(metrics), std::move(headings)});
     const auto dock = [&](Dock where) {
         panel.placements.push_back(
             {where, rendered->metrics.minimum(), rendered->metrics.preferred()});
@@ -426,9 +426,9 @@ Table::Cell boxedCell(ItemId id, std::string text, Ink ink, bool isPending) {
 double cellTextWidth(std::string_view text) { return textWidth(text, size::small, Weight::bold); }
 
 Panel tablePanel(std::string name, Table table, const ViewState& view, PanelKind kind) {
-    const TableStyle style = table.isCard                 ? TableStyle::card
-                             : table.log && !view.isFrame ? TableStyle::liveLog
-                                                          : TableStyle::plain;
+    const TableStyle style = table.isCard                     ? TableStyle::card
+                             : table.log && !view.needs.still ? TableStyle::liveLog
+                                                              : TableStyle::plain;
     return panelIn(style, std::move(name), std::move(table), view, kind);
 }
 

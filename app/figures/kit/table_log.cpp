@@ -113,7 +113,7 @@ void addMarkerLine(Figure& figure, const LogView& view, const std::vector<LogMar
                          revealing(fact, pieces[0].description.text));
     mark.lit = pieces[0].isLit;
     mark.add("line", path, stroked(Ink::text, 2)).reveals = fact;
-    mark.parts.back().style.opacity = pieces[0].isOnRequest ? 0 : 1;
+    mark.get("line").style.opacity = pieces[0].isOnRequest ? 0 : 1;
 }
 
 }  // namespace
@@ -271,7 +271,7 @@ void addLogMarkers(Figure& figure, const ReplicatedLog& log, const LogView& view
                                  {cell.center().x, cell.bottom() + 0.5}, marker.description);
             mark.reveals = marker.reveals;
             addMarkerShape(mark, "marker", marker.kind, {});
-            mark.parts.back().style.opacity = marker.isOnRequest ? 0 : 1;
+            mark.get("marker").style.opacity = marker.isOnRequest ? 0 : 1;
         }
     }
     if (!line.empty()) addMarkerLine(figure, view, line);

@@ -34,7 +34,7 @@ TableLayout::Column plainColumn(std::string title, double text) {
 
 TableMetrics::TableMetrics(const Table& table, TableStyle style, const ViewState& view,
                            bool hasGutter)
-    : style_(style), isOpenEnded_(view.isOpenEnded) {
+    : style_(style), isOpenEnded_(view.needs.spareRoom) {
     layout_.metrics = rowMetricsOf(table, style);
     layout_.rows =
         std::max(table.minRows, table.rows.size()) + table.details.size() + table.summary.size();

@@ -65,7 +65,7 @@ const TierGraph::Fill* TierGraph::fillOf(std::size_t voter, std::size_t column) 
 
 Panel tierGraphPanel(const char* name, SharedTierGraph tiers, const Moment& moment,
                      const ViewState& view) {
-    if (view.isFrame) return stillTierGraphPanel(name, std::move(tiers), moment, view);
+    if (view.needs.still) return stillTierGraphPanel(name, std::move(tiers), moment, view);
     const Placement placement = tierPlacement(*tiers);
     const auto draw = [graph = std::move(tiers), moment, view](Figure& figure, const Rect& area) {
         const TierLayout layout = layOutTiers(*graph, area);

@@ -22,7 +22,7 @@ public:
         graph_.spacing = 8;
         graph_.countedNoun = tiers_->tiers[1].role;
         graph_.isFrame = true;
-        graph_.isBlank = view.isBlank;
+        graph_.isBlank = view.needs.blanks;
         for (std::size_t tier = 0; tier < 3; ++tier) {
             for (const TierGraph::Node& node : tiers_->tiers[tier].nodes)
                 include(node, tier == 1);
@@ -149,7 +149,7 @@ private:
         Mark& mark =
             addNode(figure, unusedId(figure, {"server", placed.name}, tiers_->tiers[tier].role),
                     shape, description);
-        mark.parts.front().style.width = 1.4;
+        mark.get("body").style.width = 1.4;
         if (tier != 1) return addSummary(mark, node);
         const Rect box = around({}, {cellWidth_, cellHeight});
         Point at = placed.center + Point{0, placed.radius - cellHeight / 2};
@@ -193,7 +193,7 @@ private:
 Panel stillTierGraphPanel(const char* name, SharedTierGraph tiers, const Moment& moment,
                           const ViewState& view) {
     FrameParts frame{tiers->legend};
-    if (view.isBlank) frame.legend.push_back({tiers->blankLegend});
+    if (view.needs.blanks) frame.legend.push_back({tiers->blankLegend});
     for (const TierGraph::Register& one : tiers->voters()[0].registers)
         frame.gutterWidth = std::max(frame.gutterWidth, textWidth(one.key, size::small) + 6);
     const auto still = std::make_shared<StillTierGraph>(std::move(tiers), moment, view);

@@ -317,8 +317,8 @@ private:
             marks.clear();
             for (const Trip* trip : trips) {
                 Mark name = nameOf(*trip, isBrief);
-                const auto isSame = [&](const Mark& other) {
-                    return other.parts.back() == name.parts.back();
+                const auto isSame = [&](Mark& other) {
+                    return other.get("words") == name.get("words");
                 };
                 if (findMark(figure_, trip->message->id.key()) &&
                     std::none_of(marks.begin(), marks.end(), isSame))

@@ -32,10 +32,10 @@ void addVerdictRow(Mark& mark, const VerdictRow& row, const Rect& line, double l
 
 Panel verdictListPanel(const char* name, std::vector<VerdictRow> rows, const ViewState& view) {
     const auto count = static_cast<double>(rows.size());
-    const Size least{view.isFrame ? 330.0 : 350.0, 25 * count + 8};
+    const Size least{view.needs.still ? 330.0 : 350.0, 25 * count + 8};
     const Size preferred{least.width, 28 * count + 8};
-    const auto draw = [=, rows = std::move(rows), isBlank = view.isBlank](Figure& figure,
-                                                                          const Rect& area) {
+    const auto draw = [=, rows = std::move(rows), isBlank = view.needs.blanks](Figure& figure,
+                                                                               const Rect& area) {
         const Rect card = around(
             area.center(), {std::min(area.width, 480.0), std::min(area.height, preferred.height)});
         addCard(addMark(figure, name, Role::decoration, Layer::backdrop), card);

@@ -209,7 +209,7 @@ Control& Widgets::button(const Widget& widget, Response response) {
         addWidgetText(mark, widget.name, {signWidth / 2, 0}, widget.rect.width - signWidth - 8,
                       size::label, Weight::semibold, ink);
     if (adds) {
-        mark.parts.front().style.stroke = ink;
+        mark.get("body").style.stroke = ink;
         addSignGlyph(mark, {-width / 2 - 3, 0}, true, ink);
     }
     Control& control =

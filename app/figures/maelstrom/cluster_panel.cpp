@@ -6,7 +6,6 @@
 
 #include "figures/kit/brief_frame.h"
 #include "figures/kit/graph.h"
-#include "figures/kit/reserved.h"
 #include "figures/kit/still_panel.h"
 #include "figures/maelstrom/scene.h"
 #include "maelstrom/output_text.h"
@@ -271,15 +270,15 @@ Panel briefPanel(const Moment& moment, const ViewState& view) {
 }  // namespace
 
 Panel clusterPanel(const Moment& moment, const ViewState& view) {
-    if (isBrief(view)) return briefPanel(moment, view);
+    if (view.needs.abbreviations) return briefPanel(moment, view);
     const Scene scene(moment);
     const std::vector<std::string> names = servicesUsed(scene.after);
     const auto services =
-        static_cast<std::size_t>(withReserved(view, static_cast<double>(names.size())));
+        static_cast<std::size_t>(view.reserved.atLeast(static_cast<double>(names.size())));
     const auto draw = [=](Figure& figure, const Rect& area) {
         ClusterLayout layout = layOutCluster(scene, area, services);
-        layout.graph.isFrame = view.isFrame;
-        layout.graph.isBlank = view.isBlank;
+        layout.graph.isFrame = view.needs.still;
+        layout.graph.isBlank = view.needs.blanks;
         describeLinks(layout, scene.after);
         drawGraph(figure, layout.graph, clusterTraffic(moment, layout), [&] {
             addNodes(figure, scene, layout);
@@ -288,7 +287,7 @@ Panel clusterPanel(const Moment& moment, const ViewState& view) {
                 addService(figure, scene, names[i], layout.graph.nodes[layout.serviceIndex(i)]);
         });
     };
-    const Size minimum{view.isFrame ? halfSlideFrameWidth : 410,
+    const Size minimum{view.needs.still ? halfSlideFrameWidth : 410,
                        scene.after.nodes.size() <= 3 ? 240.0 : 340.0};
     const auto scaleIn = [&](const Rect& area) {
         return layOutCluster(scene, area, services).graph.scale;

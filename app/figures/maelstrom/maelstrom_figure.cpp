@@ -30,13 +30,13 @@ Diagram maelstromDiagram(const Moment& moment, const ViewState& view) {
     Diagram diagram{"The nodes have not started yet.",
                     describeCluster(scene),
                     {clusterPanel(moment, view), stepPanel(scene, view), historyPanel(scene)}};
-    if (view.isFrame) diagram.panels[1].kind = diagram.panels[2].kind = PanelKind::extra;
+    if (view.needs.still) diagram.panels[1].kind = diagram.panels[2].kind = PanelKind::extra;
     adaptToView(diagram, view);
     return diagram;
 }
 
-std::vector<double> measureServices(const AnyWorld& world) {
-    return {static_cast<double>(servicesUsed(world.as<protocol::World>()).size())};
+ReservedSpace measureServices(const AnyWorld& world) {
+    return ReservedSpace::of(static_cast<double>(servicesUsed(world.as<protocol::World>()).size()));
 }
 
 void addOverlapIcon(Mark& mark) {

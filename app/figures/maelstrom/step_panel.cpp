@@ -294,7 +294,7 @@ Panel stepPanel(const Scene& scene, const ViewState& view) {
             {{Dock::right, {minStepWidth, height + 3 * textLine}, {340, height + 10 * textLine}},
              {Dock::bottom, {minStepWidth, height}, {340, height + 6 * textLine}}},
             // Even the number of lines is an answer.
-            view.isBlank ? blankArea("step") : drawWith(drawStep, scene),
+            view.needs.blanks ? blankArea("step") : drawWith(drawStep, scene),
             world.hasFailed() ? PanelKind::essential : PanelKind::optional};
 }
 

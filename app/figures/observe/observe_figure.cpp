@@ -72,7 +72,8 @@ std::vector<Panel> simulatedPanels(const Moment& moment, shop::RequestNumber req
     const auto drawLog = [&world, request](Figure& figure, const Rect& area) {
         if (request != 0) addLog(figure, world, request, area);
     };
-    const auto drawAlerts = [&world, isBlank = view.isBlank](Figure& figure, const Rect& area) {
+    const auto drawAlerts = [&world, isBlank = view.needs.blanks](Figure& figure,
+                                                                  const Rect& area) {
         addAlerts(figure, world, isBlank, area);
     };
     if (trace.placements.empty()) trace.placements = {{Dock::center, {340, 152}, {600, 200}}};
@@ -82,7 +83,7 @@ std::vector<Panel> simulatedPanels(const Moment& moment, shop::RequestNumber req
     return {{"services",
              {{Dock::top, {372, 160}, {680, 224}}},
              drawGraph,
-             view.isFrame ? PanelKind::extra : essentialIf(!aboutClocks)},
+             view.needs.still ? PanelKind::extra : essentialIf(!aboutClocks)},
             std::move(trace),
             {"histogram",
              {{Dock::right, {240, bars}, {250, bars + 6 * buckets}},
@@ -121,14 +122,14 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
         if (item.kind() != "span" && item.kind() != "branch") return {};
         return world.setup->name(world.span(static_cast<shop::SpanNumber>(*item.number())).service);
     });
-    if (view.isFrame) trace.placements = {{Dock::center, {320, 152}, {560, 220}}};
-    trace.frame.legend = {{view.isBlank ? "shade the critical path" : "critical path",
+    if (view.needs.still) trace.placements = {{Dock::center, {320, 152}, {560, 220}}};
+    trace.frame.legend = {{view.needs.blanks ? "shade the critical path" : "critical path",
                            shapeIcon(Box{around({}, {18, 10})}, filled(Ink::accent))}};
     const bool isRecorded = step.after.isRecorded();
     Diagram result{
         isRecorded ? "No span has started yet." : "No requests yet.", descriptionOf(step.after),
         isRecorded ? recordedPanels(step, request, std::move(trace),
-                                    view.isFrame ? PanelKind::extra : PanelKind::essential)
+                                    view.needs.still ? PanelKind::extra : PanelKind::essential)
                    : simulatedPanels(moment, request, std::move(trace), view)};
     adaptToView(result, view);
     return result;

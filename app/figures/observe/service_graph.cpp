@@ -99,13 +99,13 @@ public:
         : figure_(figure),
           step_(step),
           world_(step.after),
-          request_(view.isBlank ? 0 : request),
+          request_(view.needs.blanks ? 0 : request),
           showsTiming_(showsTiming) {
         const double radius = std::clamp(
             std::min(area.width / 14, (area.height - 2 * pillSpace - 16) / 4), 27.5, 48.0);
         graph_ = graphOf(world_, area, radius);
-        graph_.isFrame = view.isFrame;
-        graph_.isBlank = view.isBlank;
+        graph_.isFrame = view.needs.still;
+        graph_.isBlank = view.needs.blanks;
         // The user can always reach the front service.
         graph_.nodes.push_back({"users",
                                 step.label("User"),
@@ -121,7 +121,7 @@ public:
             decorateCall(a, b, link);
         };
         placeServices(graph_);
-        if (!view.isBlank) readStatus();
+        if (!view.needs.blanks) readStatus();
     }
 
     void draw(const Moment& moment) {
@@ -232,7 +232,7 @@ private:
         // A cut between services that never talk would look like a cut of the calls beside it.
         if (!call) return link.parts.clear();
         const bool isAsync = call == shop::Task::What::tell;
-        if (isAsync) link.parts.front().style.dash = Dash::dashed;
+        if (Part* line = link.find("line"); line && isAsync) line->style.dash = Dash::dashed;
         link.description += ' ' + graph_.nodes[from].label + " calls " + graph_.nodes[to].label +
                             (isAsync ? " asynchronously." : ".");
         const Flight route = graph_.link(from, to);
@@ -271,7 +271,7 @@ private:
         Mark& mark =
             addNode(figure_, {"server", step_.name(id)}, node, node.name + ": " + node.state + '.');
         mark.lit = step_.before.at(id) != world_.at(id);
-        if (!isBusy && !hasEnded) mark.parts.front().style.fill = Ink::panel;
+        if (!isBusy && !hasEnded) mark.get("body").style.fill = Ink::panel;
         const double side = gridPlaces[id.index].y < 0 ? -1 : 1;
         addNote(mark, id, {0, side * (node.radius + 11)});
     }

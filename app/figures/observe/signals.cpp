@@ -123,7 +123,7 @@ void addLog(Figure& figure, const shop::World& world, shop::RequestNumber reques
     log.write("title", "Log lines, sorted by timestamp", {0, 10}, size::label, Weight::semibold,
               Ink::text);
     addBlank(log, "blank", {0, 22, area.width, 36});
-    log.parts.back().standsInFor = "log.REQUEST";
+    log.get("blank").standsInFor = "log.REQUEST";
     auto lines = shop::logOf(world, request);
     std::erase_if(lines, [](const shop::LogLine& line) { return line.isEnd; });
     const double pitch =

@@ -5,7 +5,6 @@
 
 #include "figures/kit/legend.h"
 #include "figures/kit/owner_ink.h"
-#include "figures/kit/reserved.h"
 #include "figures/kit/sequence_panel.h"
 #include "figures/kit/sequence_story.h"
 #include "figures/kit/tally_dots.h"
@@ -16,8 +15,8 @@ namespace lockstep::figures::paxos {
 namespace {
 
 Extent extentOf(const AnyWorld& world, const ViewState& view) {
-    Extent extent = withReserved(view, measure(world));
-    if (!view.isOpenEnded) return extent;
+    Extent extent = view.reserved.atLeast(measure(world));
+    if (!view.needs.spareRoom) return extent;
     // Nodes hold still for short values and for up to 99 rounds and slots.
     const auto& paxos = world.as<protocol::World>();
     const auto widthOf = [](const char* text) {
@@ -37,18 +36,18 @@ Extent extentOf(const AnyWorld& world, const ViewState& view) {
 Panel phasesPanel(const protocol::World& world, const Extent& extent,
                   const std::vector<Attempt>& attempts, const ViewState& view) {
     // A worksheet cannot name the ballots, so frames have a row for each proposer instead.
-    Panel panel = tablePanel(
-        "phases",
-        view.isFrame ? phasesByProposer(world, attempts) : recentPhases(world, extent, attempts),
-        view, view.isFrame ? PanelKind::extra : PanelKind::optional);
+    Panel panel = tablePanel("phases",
+                             view.needs.still ? phasesByProposer(world, attempts)
+                                              : recentPhases(world, extent, attempts),
+                             view, view.needs.still ? PanelKind::extra : PanelKind::optional);
     panel.placements.erase(panel.placements.begin());  // always below the cluster
-    if (view.isFrame) panel.placements[0].dock = Dock::center;
+    if (view.needs.still) panel.placements[0].dock = Dock::center;
     return panel;
 }
 
 Panel observerPanel(const Moment& moment, const Extent& extent, const ViewState& view) {
     const auto& world = moment.after->as<protocol::World>();
-    if (!view.isFrame) {
+    if (!view.needs.still) {
         // The cluster and the slot table show what is chosen, but released lessons name this bar.
         return {"observer",
                 {{Dock::bottom, {360, 26}, {360, 30}}},
@@ -75,12 +74,12 @@ Diagram paxosDiagram(const Moment& moment, const ViewState& view) {
     std::vector<Panel>& panels = diagram.panels;
     if (world.dials.multi) {
         // A new figure shows only the slots.
-        if (view.isFrame) panels[0].kind = PanelKind::optional;
+        if (view.needs.still) panels[0].kind = PanelKind::optional;
         panels.push_back(tablePanel("slots", slotTable(moment, extent), view,
-                                    view.isFrame ? PanelKind::essential : PanelKind::table));
+                                    view.needs.still ? PanelKind::essential : PanelKind::table));
     }
-    if (view.isProjected) return diagram;
-    if (view.isLane) {
+    if (!view.needs.textPanels) return diagram;
+    if (view.needs.miniature) {
         panels.push_back(tablePanel("compact", phasesByProposer(world, *attempts), view));
         panels.push_back(tablePanel("compact", recentPhases(world, extent, *attempts), view));
         panels.push_back(tablePanel("acceptors", acceptorTable(world, extent, *cluster), view,
@@ -91,11 +90,12 @@ Diagram paxosDiagram(const Moment& moment, const ViewState& view) {
     }
     panels.push_back(phasesPanel(world, extent, *attempts, view));
     panels.push_back(observerPanel(moment, extent, view));
-    panels.push_back(
-        view.isFrame ? sequencePanel("ballots",
-                                     readStory(moment, 0, sequenceStyle(), view.edits.get()), view)
-                     : ballotsPanel(moment, attempts, view));
-    if (view.isFrame) panels.back().kind = PanelKind::extra;
+    panels.push_back(view.needs.still
+                         ? sequencePanel("ballots",
+                                         readStory(moment, 0, sequenceStyle(), view.edits.get()),
+                                         view)
+                         : ballotsPanel(moment, attempts, view));
+    if (view.needs.still) panels.back().kind = PanelKind::extra;
     panels.push_back(tablePanel("acceptors", acceptorTable(world, extent, *cluster), view));
     panels.push_back(ballotQuorumsPanel(world, *attempts, view));
     const ObserverWords observer = observerWords(world);
@@ -159,7 +159,7 @@ void addTo(FigureCatalog& catalog) {
         .topic = "paxos",
         .diagram = paxosDiagram,
         .legend = legend,
-        .measure = [](const AnyWorld& world) { return measurements(measure(world)); },
+        .measure = [](const AnyWorld& world) { return ReservedSpace::of(measure(world)); },
         .emblem = emblem};
     for (const std::string_view fact :
          {chosenFact, chosenInSlotFact, phaseFact, ballotFact, valueFact, promisedFact,

@@ -31,7 +31,7 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
     if (world.runsQueue()) diagram.panels.push_back(queuePanel(moment, view));
     if (!world.runsCalls()) diagram.panels.push_back(logPanel(settled, view));
     diagram.panels.push_back(totalsPanel(settled.after->as<core::World>(), view));
-    if (view.isFrame && world.runsQueue()) diagram.panels.push_back(messagesPanel(world, view));
+    if (view.needs.still && world.runsQueue()) diagram.panels.push_back(messagesPanel(world, view));
     return diagram;
 }
 

@@ -151,12 +151,12 @@ void addSenderNotes(Station& sender, const core::World& world, const core::Answe
 Panel logPanel(const Moment& moment, const ViewState& view) {
     return {"log",
             {{Dock::bottom, {415, 44}, {415, 48}}},
-            view.isBlank ? blankArea("log") : drawWith(drawLog, moment),
+            view.needs.blanks ? blankArea("log") : drawWith(drawLog, moment),
             PanelKind::optional};
 }
 
 Panel totalsPanel(const core::World& world, const ViewState& view) {
-    if (view.isFrame) return valuesPanel("totals", "", frameTotals(world), view);
+    if (view.needs.still) return valuesPanel("totals", "", frameTotals(world), view);
     std::vector<Note> totals = world.runsCalls() ? callTotals(world) : std::vector<Note>();
     if (world.runsQueue())
         for (Note& total : messageTotals(world))

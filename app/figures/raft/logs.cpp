@@ -292,7 +292,21 @@ Table liveLogTable(const Scene& scene, bool showsIndexes, bool isOpenEnded) {
 }
 
 // Only the last entries decide how wide the cells are, so a long log is never read through.
-std::vector<double> measure(const AnyWorld& any) {
+namespace {
+
+// See Room.
+struct LogSizes {
+    double servers = 0;
+    double last = 0;
+    double cell = 0;
+    double applied = 0;
+    double name = 0;
+    double term = 0;
+    std::array<double, measuredEntries> columns = {};
+};
+
+LogSizes logSizesOf(const AnyWorld& any) {
+    constexpr double maxAppliedWidth = 150;
     const auto& world = any.as<protocol::World>();
     const Index last = longestLog(world);
     double name = 0;
@@ -309,15 +323,30 @@ std::vector<double> measure(const AnyWorld& any) {
             cell = std::max(cell, entryWidth(std::to_string(entry.term), cellText(world, entry)));
         }
     }
-    std::vector<double> numbers{static_cast<double>(world.servers.size()),
-                                static_cast<double>(last),
-                                std::min(cell, maxCellWidth),
-                                std::min(applied, 150.0),
-                                name,
-                                static_cast<double>(highestTerm(world))};
+    LogSizes sizes{.servers = static_cast<double>(world.servers.size()),
+                   .last = static_cast<double>(last),
+                   .cell = std::min(cell, maxCellWidth),
+                   .applied = std::min(applied, maxAppliedWidth),
+                   .name = name,
+                   .term = static_cast<double>(highestTerm(world))};
     for (Index index = 1; index <= std::min(last, measuredEntries); ++index)
-        numbers.push_back(columnKind(world, index));
-    return numbers;
+        sizes.columns.at(index - 1) = columnKind(world, index);
+    return sizes;
+}
+
+}  // namespace
+
+ReservedSpace measure(const AnyWorld& world) { return ReservedSpace::of(logSizesOf(world)); }
+
+Room roomFor(const AnyWorld& now, const ReservedSpace& page) {
+    const LogSizes sizes = page.atLeast(logSizesOf(now));
+    return {.servers = static_cast<std::size_t>(sizes.servers),
+            .last = static_cast<Index>(sizes.last),
+            .cell = sizes.cell,
+            .applied = sizes.applied,
+            .name = sizes.name,
+            .term = static_cast<protocol::Term>(sizes.term),
+            .columns = {sizes.columns.begin(), sizes.columns.end()}};
 }
 
 }  // namespace lockstep::figures::raft

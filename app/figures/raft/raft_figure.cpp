@@ -59,19 +59,19 @@ void addEmptyNote(Figure& figure, const Rect& area) {
 
 // In the sandbox, the logs have their space from the start, and appear with the first entry.
 Panel liveLogsPanel(const Scene& scene, const ViewState& view) {
-    if (scene.room.last == 0 && !view.isOpenEnded)
+    if (scene.room.last == 0 && !view.needs.spareRoom)
         return {"logs", {{Dock::bottom, {120, 20}}}, addEmptyNote, PanelKind::table};
     const std::string_view pointed = view.hovered.kind();
     const bool isPointedAt = pointed == "log" || pointed == "cell";
-    Panel logs = tablePanel("logs", liveLogTable(scene, isPointedAt, view.isOpenEnded), view,
+    Panel logs = tablePanel("logs", liveLogTable(scene, isPointedAt, view.needs.spareRoom), view,
                             PanelKind::table);
-    if (scene.room.last == 0 && !view.isProjected) logs.draw = addEmptyNote;
+    if (scene.room.last == 0 && view.needs.textPanels) logs.draw = addEmptyNote;
     return logs;
 }
 
 // The logs with their indexes marked. Beside the plain logs, it lists only the indexes.
 Panel indexesPanel(const Scene& scene, const ViewState& view) {
-    Panel panel = tablePanel("indexes", liveLogTable(scene, true, view.isOpenEnded), view);
+    Panel panel = tablePanel("indexes", liveLogTable(scene, true, view.needs.spareRoom), view);
     panel.draw = [scene, marked = panel.draw](Figure& figure, const Rect& area) {
         if (!findMark(figure, "log/header")) return marked(figure, area);
         stillTablePanel("indexes", progressTable(scene), {}).draw(figure, area);
@@ -105,10 +105,10 @@ Diagram raftFrame(Panel cluster, const Scene& scene, const ViewState& view) {
 Diagram raftDiagram(const Moment& moment, const ViewState& view) {
     const Scene scene{moment, view.firstColumn, roomFor(*moment.after, view.reserved)};
     const auto servers = std::make_shared<const ServerGraph>(describeCluster(moment, scene));
-    Panel cluster = serverGraphPanel("cluster", servers,
-                                     clusterPlacements(scene.room, view.isOpenEnded), moment, view);
-    if (view.isFrame) return raftFrame(cluster, scene, view);
-    if (view.isLane) {
+    Panel cluster = serverGraphPanel(
+        "cluster", servers, clusterPlacements(scene.room, view.needs.spareRoom), moment, view);
+    if (view.needs.still) return raftFrame(cluster, scene, view);
+    if (view.needs.miniature) {
         cluster.placements = {{Dock::center, {204, 330}, {420, 470}},
                               {Dock::center, {270, 218}, {420, 470}}};
         Diagram lane{quietWords(scene.after), describe(scene.after), {cluster}};
@@ -141,20 +141,6 @@ const protocol::Server* leaderOf(const protocol::World& world) {
             (!leader || server.currentTerm > leader->currentTerm))
             leader = &server;
     return leader;
-}
-
-Room roomFor(const AnyWorld& now, const std::vector<double>& page) {
-    std::vector<double> sizes = measure(now);
-    sizes.resize(std::max(sizes.size(), page.size()));
-    for (std::size_t i = 0; i < page.size(); ++i)
-        sizes[i] = std::max(sizes[i], page[i]);
-    return {.servers = static_cast<std::size_t>(sizes[0]),
-            .last = static_cast<protocol::Index>(sizes[1]),
-            .cell = sizes[2],
-            .applied = sizes[3],
-            .name = sizes[4],
-            .term = static_cast<protocol::Term>(sizes[5]),
-            .columns = std::vector<double>(sizes.begin() + 6, sizes.end())};
 }
 
 const protocol::Server& Scene::was(ServerId id) const {

@@ -26,9 +26,9 @@ struct Room {
     protocol::Term term = 0;           // the highest
     std::vector<double> columns = {};  // by index: 1 for terms alone, 2 with a command
 };
-Room roomFor(const AnyWorld& now, const std::vector<double>& page);
-// The same as numbers, for TopicFigures::measure.
-std::vector<double> measure(const AnyWorld& world);
+Room roomFor(const AnyWorld& now, const ReservedSpace& page);
+// The same for TopicFigures::measure.
+ReservedSpace measure(const AnyWorld& world);
 protocol::Term highestTerm(const protocol::World& world);
 // The newest leader that is up, or null.
 const protocol::Server* leaderOf(const protocol::World& world);

@@ -82,7 +82,7 @@ void addLoadChart(Figure& figure, const Scene& scene, const Rect& area) {
                     area.height - 36 - timeAxisHeight};
     const TimeScale scale{first, first + chartSpan, plot.x, plot.width};
     addCard(addMark(figure, "axis", Role::decoration, Layer::backdrop), area, "Load (attempts/s)");
-    if (scene.isFrame) figure.marks.back().parts.front().style = {};
+    if (scene.isFrame) figure.marks.back().get("card").style = {};
     addOutages(figure, scene, scale, plot);
 
     std::array<Series, 3> all{{{"load", "attempts", "load", Ink::request, Dash::solid},

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "figures/kit/legend.h"
-#include "figures/kit/reserved.h"
 #include "figures/kit/still_panel.h"
 #include "figures/kit/table.h"
 #include "figures/retry/scene.h"
@@ -45,24 +44,24 @@ struct Scales {
     double peak = 2;  // of the attempts in progress
 };
 
-std::vector<double> measureFrame(const Moment& moment) {
+ReservedSpace measureFrame(const Moment& moment) {
     const Scene scene = sceneOf(moment);
-    return measurements(Scales{static_cast<double>(timelineSpan(scene).count()),
-                               static_cast<double>(scene.world.peak)});
+    return ReservedSpace::of(Scales{static_cast<double>(timelineSpan(scene).count()),
+                                    static_cast<double>(scene.world.peak)});
 }
 
 Diagram retryDiagram(const Moment& moment, const ViewState& view) {
     const auto& world = moment.after->as<core::World>();
     const auto scene = std::make_shared<Scene>(sceneOf(settledMoment(moment, view)));
-    scene->isFrame = view.isFrame;
-    const Scales shared = withReserved(view, Scales{});
+    scene->isFrame = view.needs.still;
+    const Scales shared = view.reserved.atLeast(Scales{});
     scene->minSpan = Duration(static_cast<std::int64_t>(shared.span));
     scene->minPeak = static_cast<std::size_t>(shared.peak);
     Diagram diagram{"No calls have been made yet.",
                     descriptionOf(world),
                     {graphPanel(moment, view, *scene), timelinePanel(scene, view)},
                     "at " + shortTime(moment.time)};
-    if (view.isLane) {
+    if (view.needs.miniature) {
         // Steady traffic and layers show up in the queues, and a batch of calls in its timing.
         if (world.settings.arrivals || world.settings.layers > 1) {
             diagram.panels[1].name = "compact";
@@ -72,8 +71,9 @@ Diagram retryDiagram(const Moment& moment, const ViewState& view) {
         }
         return diagram;
     }
-    if (world.settings.layers > 1) diagram.panels.push_back(layerTreePanel(scene, view.isBlank));
-    if (view.isFrame) diagram.panels.push_back(attemptsPanel(*scene, view));
+    if (world.settings.layers > 1)
+        diagram.panels.push_back(layerTreePanel(scene, view.needs.blanks));
+    if (view.needs.still) diagram.panels.push_back(attemptsPanel(*scene, view));
     return diagram;
 }
 

@@ -436,15 +436,16 @@ std::vector<LegendItem> timelineLegend(const Scene& scene) {
 }  // namespace
 
 Panel timelinePanel(const SharedScene& scene, const ViewState& view) {
-    const auto draw = [scene, isBlank = view.isBlank](Figure& figure, const Rect& area) {
+    const auto draw = [scene, isBlank = view.needs.blanks](Figure& figure, const Rect& area) {
         if (isBlank) return TimelinePicture(figure, *scene, area).drawBlank();
         if (drawsRates(scene->world)) return addLoadChart(figure, *scene, area);
         TimelinePicture(figure, *scene, area).draw();
     };
-    if (view.isLane) return {"timeline", {{Dock::center, {370, 106}, {600, 215}}}, draw};
-    if (!view.isFrame) return {"timeline", {{Dock::center, {370, 180}, {600, 215}}}, draw};
+    if (view.needs.miniature) return {"timeline", {{Dock::center, {370, 106}, {600, 215}}}, draw};
+    if (!view.needs.still) return {"timeline", {{Dock::center, {370, 180}, {600, 215}}}, draw};
     Panel panel = stillPanel({"timeline", {{Dock::center, {220, 165}, {560, 215}}}, draw});
-    if (!view.isBlank && !drawsRates(scene->world)) panel.frame.legend = timelineLegend(*scene);
+    if (!view.needs.blanks && !drawsRates(scene->world))
+        panel.frame.legend = timelineLegend(*scene);
     return panel;
 }
 

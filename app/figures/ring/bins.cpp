@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "figures/kit/brief_frame.h"
 #include "figures/kit/card.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/token_flow.h"
@@ -21,8 +20,7 @@ constexpr double minChipHeight = 17;
 constexpr double staggeredWidth = 1.6;  // in slots, for texts on alternating lines
 
 bool hasAddButton(const Scene& scene) {
-    return scene.view.controls && !scene.isSetUp && scene.view.isOpenEnded &&
-           !scene.view.isProjected;
+    return scene.view.controls && !scene.isSetUp && scene.view.needs.addButton;
 }
 
 // The sandbox keeps places for the next two servers, so that the first join shifts nothing.
@@ -92,13 +90,13 @@ private:
             addBin(i);
             addServer(i);
         }
-        if (scene_.view.isFrame && !cell_) addAllBins();
+        if (scene_.view.needs.still && !cell_) addAllBins();
         if (hasAddButton(scene_)) addButton(rectOf(bins_.size()));
         const BinRow row{[this](std::size_t slot) { return xOf(slot); }, names_.texts, binWidth(),
                          top_, air_};
         if (!cell_ || !scene_.isRebalancing()) addFlows(figure_, scene_, row);
-        if (scene_.isLookup && !scene_.view.isBlank) addPick(figure_, scene_, row);
-        if (cell_ && !scene_.view.isBlank) {
+        if (scene_.isLookup && !scene_.view.needs.blanks) addPick(figure_, scene_, row);
+        if (cell_ && !scene_.view.needs.blanks) {
             drawChips(figure_, flow_, scene_, {*cell_, hasNames_, hasHashes_, hasCircle_, air_});
         } else {
             flow_.draw(figure_);
@@ -149,7 +147,7 @@ private:
 
     // The title is below the bins, clear of the flights. Returns the y at which those may begin.
     double addHeading() {
-        if (scene_.view.isFrame) return area_.y;
+        if (scene_.view.needs.still) return area_.y;
         const bool isAlone = kind_ == BinsKind::alone;
         const std::string ratio = imbalanceText(spreadOf(scene_.placement()));
         const std::string spread = "fullest: " + ratio + " × the average";
@@ -214,7 +212,7 @@ private:
         };
         names_ = fitRow(nameOf, Weight::bold);
         notes_ = fitRow([&](const Bin& bin) { return noteTexts(scene_, bin); }, Weight::regular);
-        if (!scene_.view.isBlank)
+        if (!scene_.view.needs.blanks)
             counts_ = fitRow([&](const Bin& bin) { return countTexts(bin, bin.keys, true); },
                              Weight::regular);
         const auto isEmpty = [](const std::string& text) { return text.empty(); };
@@ -228,13 +226,14 @@ private:
     }
 
     bool hasReplicas() const {
-        return kind_ != BinsKind::bars && !scene_.view.isBlank && replicasShown(scene_.world) > 1;
+        return kind_ != BinsKind::bars && !scene_.view.needs.blanks &&
+               replicasShown(scene_.world) > 1;
     }
 
     // Before the step, after the keys have flown, or at the end, with room for a chip to slide.
     double fullest() const {
         std::size_t most = 1;
-        if (scene_.view.isBlank) return 1;
+        if (scene_.view.needs.blanks) return 1;
         for (const double age : {-1.0, scene_.timing.replicate.start, Animation::over})
             for (const ChipCount& count : countChips(scene_, age))
                 most = std::max(most, count.keys + count.replicas);
@@ -287,7 +286,9 @@ private:
     // The scale changes in large steps, so that it seldom does. Frames and the sandbox leave more
     // room, so that even and uneven loads share a scale.
     double barScale() const {
-        const double headroom = scene_.view.isFrame ? 2 : scene_.view.isOpenEnded ? 2.25 : 0;
+        const double headroom = scene_.view.needs.still       ? 2
+                                : scene_.view.needs.spareRoom ? 2.25
+                                                              : 0;
         double most = headroom * scene_.sizes.keys / std::max(1.0, double(scene_.size()));
         for (const Bin& bin : bins_)
             most = std::max(most, std::max({double(bin.keys), bin.fairShare,
@@ -307,7 +308,7 @@ private:
         if (bin.index != protocol::noServer) mark.of = {"server", scene_.name(bin.server)};
         const bool isFocus = bin.gained > 0 && bin.lost == 0 && !scene_.isRebalancing() && cell_;
         mark.add("body", Box{grown(rect, 2), 6}, filled(isFocus ? Ink::lit : Ink::panel));
-        if (scene_.view.isBlank || (cell_ && !scene_.hidesOwners())) return;
+        if (scene_.view.needs.blanks || (cell_ && !scene_.hidesOwners())) return;
         const double scale = barScale() / bin.servers;
         const auto [left, landed] = shareLeftAndLanded();
         const double before = static_cast<double>(bin.keys + bin.lost - bin.gained);
@@ -335,7 +336,7 @@ private:
         Mark& mark = addMark(figure_, idOf(bin.hasLeft() ? "left" : "server", index),
                              isMember ? Role::node : Role::note, Layer::nodes, {xOf(index), 0},
                              names_.texts[index] + (bin.hasLeft() ? " has left." : "."));
-        if (isMember && !scene_.view.isBlank)
+        if (isMember && !scene_.view.needs.blanks)
             mark.description = describeServer(scene_.world, bin.index);
         mark.lit = bin.gained + bin.lost > 0 || bin.oldSlot != index || oldPitch_ != pitch_;
         // Texts on alternating lines are wider than their slots, and stay inside the panel.
@@ -357,7 +358,7 @@ private:
             mark.add("body", Box{around(middle, {std::max(21.0, width + 8), 21}), 10.5},
                      filled(ink));
         mark.label("name", name, middle, size::small, Weight::bold, hasBody ? ink.on() : ink);
-        if (scene_.view.isBlank)
+        if (scene_.view.needs.blanks)
             return addBlank(mark, "keys",
                             around({0, counts_.y}, {std::min(40.0, pitch_ - 4), textRow}));
         const auto [left, landed] = shareLeftAndLanded();
@@ -428,8 +429,8 @@ private:
 
 Panel binsPanel(const Scene& scene, const char* name, BinsKind kind) {
     const Sizes& sizes = scene.sizes;
-    const double slots = std::max(slotsFor(scene, 0) + (scene.view.isFrame ? 0.5 : 0),
-                                  scene.view.reserved.empty() || scene.view.isFrame
+    const double slots = std::max(slotsFor(scene, 0) + (scene.view.needs.still ? 0.5 : 0),
+                                  scene.view.reserved.empty() || scene.view.needs.still
                                       ? 0
                                       : std::min<double>(sizes.serversEver, maxBins));
     const double digits =
@@ -446,13 +447,14 @@ Panel binsPanel(const Scene& scene, const char* name, BinsKind kind) {
         const double chips = sizes.keys <= 4 * maxNamedKeys ? slots * (sizes.keyName + 20) : 0;
         const double rows = std::clamp(1.5 * sizes.keys / std::max(1.0, sizes.servers), 3.0, 7.0);
         const Size least{std::max(width, std::min(chips, 370.0)),
-                         1.3 * minChipHeight * rows + (scene.view.isFrame ? 72 : 124)};
+                         1.3 * minChipHeight * rows + (scene.view.needs.still ? 72 : 124)};
         panel.placements = {
             {Dock::center, least,
-             scene.view.isFrame ? Size{least.width + 60, least.height + 20} : Size{460, 320}}};
-    } else if (scene.view.isFrame) {
-        panel.placements = {
-            {Dock::center, {width, isBrief(scene.view) ? 86.0 : 110}, {width + 90, 130}}};
+             scene.view.needs.still ? Size{least.width + 60, least.height + 20} : Size{460, 320}}};
+    } else if (scene.view.needs.still) {
+        panel.placements = {{Dock::center,
+                             {width, scene.view.needs.abbreviations ? 86.0 : 110},
+                             {width + 90, 130}}};
     }
     if (!scene.summary->moves.empty() && kind != BinsKind::bars)
         panel.frame.legend = {

@@ -4,7 +4,6 @@
 #include <cmath>
 
 #include "drawing/bounds.h"
-#include "figures/kit/brief_frame.h"
 #include "figures/kit/graph.h"
 #include "figures/ring/scene.h"
 #include "figures/ring/virtual_nodes.h"
@@ -33,7 +32,7 @@ double sideWidth(const Scene& scene, bool hasOwners) {
     const std::size_t points = scene.placement().ring.size();
     const bool hasNames = sizes.serverName > maxNameInDisc || scene.isSetUp;
     double width = hasNames && points > 0 && points <= maxNamedPoints ? sizes.serverName : 8;
-    if (!scene.view.isFrame) return 26 + std::max(width, showsPositions(scene) ? 24.0 : 0);
+    if (!scene.view.needs.still) return 26 + std::max(width, showsPositions(scene) ? 24.0 : 0);
     if (sizes.keys <= maxNamedKeys)
         width = std::max(width, sizes.keyName + ownerArrow + (hasOwners ? ownerWidth(sizes) : 0));
     return frameMargin(scene) - 11 + width;
@@ -46,7 +45,7 @@ public:
           figure_(figure),
           scene_(scene),
           summary_(*scene.summary),
-          isFrame_(scene.view.isFrame),
+          isFrame_(scene.view.needs.still),
           hasTicks_(hasVirtualNodes(scene)),
           hasOwners_(area.width / 2 - sideWidth(scene, true) >= 48),
           ownerFact_(scene.hidesOwners() ? ownerFact : "") {
@@ -76,7 +75,7 @@ public:
         addPoints();
         if (scene_.keys().size() > maxDots && !isFrame_) addHistogram(figure_, scene_, *this);
         addKeys();
-        if (scene_.isLookup && !scene_.view.isBlank)
+        if (scene_.isLookup && !scene_.view.needs.blanks)
             addWalk(figure_, scene_, *this, pin_ + disc_ + 7);
         addMiddle();
         placeLabels();
@@ -135,7 +134,7 @@ private:
         const RingFace local{{}, radius};
         std::map<Symbol, Path> owned, swept, waiting;
         for (const Summary::Stretch& arc : summary_.arcs)
-            if (!scene_.view.isBlank && isListed(arc.owner))
+            if (!scene_.view.needs.blanks && isListed(arc.owner))
                 local.addBand(owned[arc.owner], arc.from, arc.to, -bandHalf_, bandHalf_);
         const double sweep = scene_.progress(scene_.timing.sweep);
         for (const Summary::Stretch& arc : summary_.movedArcs) {
@@ -151,7 +150,7 @@ private:
             return tint(scene_.ink(server), isDimmed(server, false) ? 0.16 : strength);
         };
         Mark& band = addMark(figure_, "ring", Role::decoration, Layer::links, center,
-                             scene_.view.isBlank ? Phrase() : describe(scene_.world));
+                             scene_.view.needs.blanks ? Phrase() : describe(scene_.world));
         band.add("band", Circle{{}, radius}, stroked(tint(Ink::line, 0.6), 2 * bandHalf_ - 0.5));
         addPaths(band, "arc/", owned, pale);
         addPaths(band, "old/", waiting, pale);
@@ -352,7 +351,7 @@ private:
         const bool isLit = isWanted || (move && isSwept(degrees));
         const bool hasLanded = !move || scene_.progress(scene_.timing.flight(move->order)) == 1;
         const Symbol holder = hasLanded ? scene_.symbol(owner) : move->from;
-        const bool isBlank = scene_.view.isBlank;
+        const bool isBlank = scene_.view.needs.blanks;
         Mark& mark = addMark(
             figure_, {isFrame_ ? "key-dot" : "key", key}, isFrame_ ? Role::decoration : Role::entry,
             Layer::nodes, at(degrees, out), isBlank ? Phrase() : describeKey(scene_, key, owner));
@@ -386,7 +385,7 @@ private:
     // "alice → B", on two lines in a narrow frame. A worksheet has a blank for the owner.
     void addAnswer(const std::string& key, protocol::ServerIndex owner, double degrees,
                    bool hasMoved) {
-        const bool isBlank = scene_.view.isBlank;
+        const bool isBlank = scene_.view.needs.blanks;
         const std::string name = elided(scene_.label(key), 131, size::small);
         const double nameEnd = textWidth(name, size::small) + ownerArrow;
         const bool isStacked = !hasOwners_ && 17 * (scene_.sizes.keys + 2) < clear.bounds.height;
@@ -453,15 +452,18 @@ Panel circlePanel(const Scene& scene) {
     const auto sizeFor = [&](double radius, bool hasOwners) {
         const double labels = scene.sizes.keys <= maxNamedKeys ? scene.sizes.keys : 0;
         return Size{2 * (radius + sideWidth(scene, hasOwners)),
-                    std::max(2 * (radius + (scene.view.isFrame ? frameMargin(scene) : 28)),
-                             scene.view.isFrame ? 12 * labels : 0)};
+                    std::max(2 * (radius + (scene.view.needs.still ? frameMargin(scene) : 28)),
+                             scene.view.needs.still ? 12 * labels : 0)};
     };
     Panel panel{
         "ring",
-        {scene.view.isFrame
-             ? Placement{Dock::center, sizeFor(isBrief(scene.view) ? minRadius : 50, false),
+        {scene.view.needs.still
+             ? Placement{Dock::center,
+                         sizeFor(scene.view.needs.abbreviations ? minRadius : 50, false),
                          sizeFor(80, true)}
-             : Placement{Dock::center, sizeFor(scene.view.isLane ? 72 : 80, false), {410, 400}}},
+             : Placement{Dock::center,
+                         sizeFor(scene.view.needs.miniature ? 72 : 80, false),
+                         {410, 400}}},
         [scene](Figure& figure, const Rect& area) { CirclePainter(figure, scene, area).draw(); }};
     panel.frame.legend = circleLegend(scene);
     return panel;

@@ -199,7 +199,7 @@ private:
     void addRemoveButton(const ItemId& id, const Rect& cell, const Edit& edit) {
         if (!edit.error.empty()) return;
         widgets_.plusCell({id, cell, edit.summary, {}, Widget::Frame::none}, {edit});
-        figure_.marks.back().parts.back().shape = crossGlyph({}, 7);
+        figure_.marks.back().get("sign").shape = crossGlyph({}, 7);
     }
 
     void addServerRow(protocol::ServerIndex server, const Cells& cells) {

@@ -9,7 +9,7 @@ namespace lockstep::figures::ring {
 namespace {
 
 bool keepsPlaces(const Scene& scene) {
-    return !scene.view.reserved.empty() && !scene.view.isFrame && !scene.view.isBlank &&
+    return !scene.view.reserved.empty() && !scene.view.needs.still && !scene.view.needs.blanks &&
            scene.sizes.serversEver <= maxBins;
 }
 

@@ -88,8 +88,7 @@ public:
     void addAll() {
         for (Mark& mark : figure_.marks) {
             if (mark.id.kind() == "key") addKey(mark);
-            if (mark.id.kind() != "point-name" || !controls_.canChangeHeader ||
-                mark.parts.empty() || mark.parts[0].key != "name")
+            if (mark.id.kind() != "point-name" || !controls_.canChangeHeader || !mark.find("name"))
                 continue;
             controls_[mark.id] = {"Click to rename.", Cursor::text,
                                   [edits = edits_, name = std::string(mark.id.name())](Point) {
@@ -248,8 +247,9 @@ private:
     void addPositionField(const protocol::Point& point) {
         const std::string server = edits_.name(point.server);
         const Mark* label = findMark(figure_, ItemId("point-name", server, point.number).key());
-        if (!label || label->parts.empty() || label->parts.back().key != "position") return;
-        const Rect number = boundsOf(label->parts.back());
+        const Part* written = label ? label->find("position") : nullptr;
+        if (!written) return;
+        const Rect number = boundsOf(*written);
         const std::string title = "Position of " + scene_.label(point.server);
         const Point center = label->place + number.center();
         Mark& mark = addMark(figure_, {"point-position", server, point.number}, Role::entry,

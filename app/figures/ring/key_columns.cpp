@@ -262,7 +262,7 @@ bool fitsKeyColumns(const Scene& scene, const ServerRows& rows) {
         return summary.binOf(move.second.from) < summary.bins.size();
     };
     const auto isOwner = [](const Summary::Replica& one) { return one.wasOwner && one.isOwner; };
-    return scene.world.dials.scheme == protocol::Scheme::mod && !scene.view.isFrame &&
+    return scene.world.dials.scheme == protocol::Scheme::mod && !scene.view.needs.still &&
            !scene.isSetUp && scene.sizes.keys <= maxNamedKeys && scene.size() <= maxBins &&
            scene.world.dials.replicas == 1 && rowPitch(rows) >= minRowPitch &&
            spareWidth(scene, rows.area) >= countPitch &&

@@ -164,7 +164,7 @@ void addFlows(Figure& figure, const Scene& scene, const BinRow& row) {
     for (const FlowCount& one : counts) {
         Mark& mark = figure.marks[one.mark];
         addPill(mark, "count", one.text, one.pill.center(), one.ink);
-        claimMember(figure, mark.id, {"moved"}, mark.parts.back().key);
+        claimMember(figure, mark.id, {"moved"}, "count-text");
         if (&one == counts.data()) claimSize(figure, mark.id, {"moved"}, summary.moved);
     }
 }

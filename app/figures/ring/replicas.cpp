@@ -58,14 +58,14 @@ MotionPhase phaseOf(const Scene& scene, const Replica& replica) {
 TokenLook lookOf(const Scene& scene, const Chips& chips, const std::string& key, Symbol server,
                  bool isOwner) {
     const double gap = chips.hasNames ? 3 : chips.cell.width / 6;
-    TokenLook look{.id = {chips.hasCircle || scene.view.isFrame ? "stored" : "key", key},
+    TokenLook look{.id = {chips.hasCircle || scene.view.needs.still ? "stored" : "key", key},
                    .text = chips.hasHashes  ? keyCaption(scene, key)
                            : chips.hasNames ? scene.label(key)
                                             : "",
                    .ink = scene.ink(server),
                    .fill = isOwner ? TokenLook::Fill::soft : TokenLook::Fill::hollow,
                    .size = {chips.cell.width - gap, chips.cell.height - gap}};
-    if (!scene.view.isFrame && (chips.hasCircle || !isOwner)) look.of = {"key", key};
+    if (!scene.view.needs.still && (chips.hasCircle || !isOwner)) look.of = {"key", key};
     if (isOwner) {
         look.description = describeKey(scene, key, memberNamed(scene.world, server));
         if (scene.hidesOwners()) look.reveals = ownerFact;
@@ -178,9 +178,8 @@ void drawChips(Figure& figure, TokenFlow& flow, const Scene& scene, const Chips&
     }
     flow.draw(figure);
     // A chip that slides within its bin needs no target.
-    std::erase_if(figure.marks, [](const Mark& mark) {
-        return mark.parts.size() == 1 && mark.parts[0].key == "target";
-    });
+    std::erase_if(figure.marks,
+                  [](const Mark& mark) { return mark.parts.size() == 1 && mark.find("target"); });
     for (Mark& mark : figure.marks) {
         if (mark.reveals != replicasFact) continue;
         for (Part& part : mark.parts) {

@@ -3,10 +3,8 @@
 
 #include <cmath>
 
-#include "figures/kit/brief_frame.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/legend.h"
-#include "figures/kit/reserved.h"
 #include "figures/kit/token_flow.h"
 #include "figures/ring/scene.h"
 
@@ -17,7 +15,7 @@ constexpr std::size_t maxKeysWithoutCircle = 60;
 
 bool hasCircle(const Scene& scene) {
     const protocol::Scheme scheme = scene.world.dials.scheme;
-    if (usesRing(scheme) || scene.view.isFrame) return usesRing(scheme);
+    if (usesRing(scheme) || scene.view.needs.still) return usesRing(scheme);
     // Hashes that were typed are small, so they would all be at the start of a large table.
     const bool isBunched = !scene.keys().pins.empty() && scene.placement().table.size() > maxDots;
     return (scheme == protocol::Scheme::maglev && !isBunched) ||
@@ -63,19 +61,19 @@ Panel ownerRowsPanel(const Scene& scene) {
 
 Diagram diagram(const Moment& moment, const ViewState& view) {
     const Scene scene = sceneOf(moment, view);
-    const bool hasChips = hasCircle(scene) && !view.isFrame;
+    const bool hasChips = hasCircle(scene) && !view.needs.still;
     Panel shares = binsPanel(scene, "shares", hasChips ? BinsKind::besideRing : BinsKind::bars);
     Diagram result{"Each key belongs to one server.", describe(scene.world), {ringPanel(scene)}};
-    if (!view.isFrame) {
+    if (!view.needs.still) {
         if (!hasChips) shares.kind = PanelKind::extra;
         result.initialCaption += " Add a server and see which keys move.";
-        if (!view.isLane && (!view.isProjected || !hasChips))
+        if (!view.needs.miniature && (view.needs.textPanels || !hasChips))
             result.panels.push_back(detailsPanel(scene, hasChips ? Dock::right : Dock::bottom));
         result.panels.push_back(shares);
         return result;
     }
     Panel owners = binsPanel(scene, "owners", BinsKind::alone);
-    if (isBrief(view) && !view.isBlank && scene.keys().size() <= 4 * maxNamedKeys &&
+    if (view.needs.abbreviations && !view.needs.blanks && scene.keys().size() <= 4 * maxNamedKeys &&
         replicasShown(scene.world) == 1) {
         Panel rows = ownerRowsPanel(scene);
         owners.placements = rows.placements;
@@ -161,7 +159,7 @@ void addTo(FigureCatalog& catalog) {
                  .diagram = diagram,
                  .legend = legend,
                  .charts = charts(),
-                 .measure = [](const AnyWorld& world) { return measurements(sizesOf(world)); },
+                 .measure = [](const AnyWorld& world) { return ReservedSpace::of(sizesOf(world)); },
                  .emblem = emblem,
                  .pace = 0.02,
                  .stateFacts = {"keys.SERVER", "lookups.SERVER"},

@@ -8,7 +8,6 @@
 #include <set>
 #include <utility>
 
-#include "figures/kit/reserved.h"
 #include "figures/kit/still_panel.h"
 #include "kernel/network_events.h"
 #include "ring/events.h"
@@ -53,7 +52,7 @@ void joinAtTheTop(std::vector<Summary::Stretch>& all) {
     all.erase(all.size() == count ? all.begin() : all.end() - 1);
 }
 
-bool keepsGaps(const Scene& scene) { return !scene.view.isFrame && !scene.view.isBlank; }
+bool keepsGaps(const Scene& scene) { return !scene.view.needs.still && !scene.view.needs.blanks; }
 
 class Summarizer {
 public:
@@ -322,10 +321,10 @@ void compareWith(const World& before, Scene& scene) {
     const World& world = scene.world;
     const bool hasOtherKeys = world.change->kind == protocol::ChangeKind::otherKeys;
     // Frames with other settings are alternatives, so their many moves mean nothing.
-    const bool isAlternative = scene.view.isFrame && scene.keys().size() > maxNamedKeys &&
+    const bool isAlternative = scene.view.needs.still && scene.keys().size() > maxNamedKeys &&
                                world.change->kind == protocol::ChangeKind::adjusted;
     scene.isChange = world.changes > before.changes + (hasOtherKeys ? 1 : 0) &&
-                     !scene.view.isBlank && !isAlternative;
+                     !scene.view.needs.blanks && !isAlternative;
     const bool hasSamePlacement = before.placement.value == world.placement.value;
     scene.summary = summaryOf(scene.isChange || hasSamePlacement ? before : world, scene);
 }
@@ -411,10 +410,10 @@ Sizes sizesOf(const AnyWorld& any) {
 Scene sceneOf(const Moment& moment, const ViewState& view, bool isSetUp) {
     const auto& world = moment.after->as<World>();
     const auto& before = moment.before ? moment.before->as<World>() : world;
-    Scene scene{world, view, withReserved(view, sizesOf(*moment.after)), isSetUp};
+    Scene scene{world, view, view.reserved.atLeast(sizesOf(*moment.after)), isSetUp};
     scene.isLookup = before.lookups != world.lookups ||
                      (before.trace != world.trace && world.trace.key != Symbol::none);
-    if (scene.isLookup && !view.isBlank) scene.stops = protocol::stopsSoFar(world);
+    if (scene.isLookup && !view.needs.blanks) scene.stops = protocol::stopsSoFar(world);
     if (world.trace.stops > 0) scene.oldStops = world.trace.stops - 1;
     for (std::size_t i = 0; !view.selectedServer.empty() && i < world.members.size(); ++i)
         if (scene.name(world.members[i].name) == view.selectedServer)

@@ -160,19 +160,19 @@ ValueTable lastChangeTable(const Scene& scene) {
     };
     const bool isResize = change.kind == ChangeKind::added || change.kind == ChangeKind::removed;
     std::string share = shareOf(change.moved.size());
-    if (!scene.view.isFrame && (isResize || change.kind == ChangeKind::reweighted))
+    if (!scene.view.needs.still && (isResize || change.kind == ChangeKind::reweighted))
         share += ", expected " + text::percent(static_cast<double>(change.expectedShare.part) /
                                                static_cast<double>(change.expectedShare.whole));
     std::string count = text::grouped(change.moved.size());
-    if (scene.summary->movedArcCount > 0 && !change.moved.empty() && !scene.view.isFrame &&
+    if (scene.summary->movedArcCount > 0 && !change.moved.empty() && !scene.view.needs.still &&
         scene.world.dials.scheme != Scheme::bounded &&
         scene.summary->movedArcCount <= change.moved.size())
         count += "; arcs: " + text::grouped(scene.summary->movedArcCount);
     ValueTable table{{{"moved", "Keys moved", revealing("moved", count)},
                       {{"moved", "scheme"},
-                       scene.view.isFrame ? "Share of keys" : "Share",
+                       scene.view.needs.still ? "Share of keys" : "Share",
                        revealing("moved.fraction", share)}}};
-    if (isResize && scene.world.dials.scheme != Scheme::mod && !scene.view.isFrame)
+    if (isResize && scene.world.dials.scheme != Scheme::mod && !scene.view.needs.still)
         table.rows.push_back(
             {{"moved", "mod"}, "With mod N", revealing("moved.mod", shareOf(change.movedByMod))});
     return table;
@@ -264,11 +264,11 @@ void addHeadline(Figure& figure, const Scene& scene, const Rect& area) {
 
 Panel detailsPanel(const Scene& scene, Dock dock) {
     const protocol::ChangeKind kind = scene.world.change->kind;
-    if (scene.view.isFrame && !scene.isLookup)
+    if (scene.view.needs.still && !scene.isLookup)
         return valuesPanel("details", "Last change", lastChangeTable(scene), scene.view);
     const auto draw = [scene, kind](Figure& figure, const Rect& whole) {
         const Rect area = around(whole.center(), {std::min(whole.width, 360.0), whole.height});
-        if (scene.view.isBlank) return blankArea("details")(figure, area);
+        if (scene.view.needs.blanks) return blankArea("details")(figure, area);
         if (scene.isLookup) return addRoute(figure, scene, area);
         if (kind == protocol::ChangeKind::none || kind == protocol::ChangeKind::otherKeys ||
             scene.isRebalancing())
@@ -281,8 +281,8 @@ Panel detailsPanel(const Scene& scene, Dock dock) {
         for (std::size_t i = 0; i < table.rows.size(); ++i)
             figure.marks[first + i].reveals = table.rows[i].value.spoilers[0].fact;
     };
-    const Size least{scene.view.isFrame ? 150.0 : 172.0,
-                     scene.view.isFrame || scene.world.dials.replicas > 1 ? 96.0 : 64.0};
+    const Size least{scene.view.needs.still ? 150.0 : 172.0,
+                     scene.view.needs.still || scene.world.dials.replicas > 1 ? 96.0 : 64.0};
     return {"details", {{dock, least, {240, least.height + 8}}}, draw, PanelKind::optional};
 }
 
@@ -319,7 +319,7 @@ bool showsPositions(const Scene& scene) {
     const std::size_t points = placement.ring.size();
     const bool isNumbers = isNumbered(placement.plan.points);
     if (points == 0 || points > maxPoints) return false;
-    if (scene.view.isFrame) return isNumbers;
+    if (scene.view.needs.still) return isNumbers;
     return scene.isSetUp || isLaidOutByHand(placement) ||
            (points <= textbookSize &&
             (isNumbers || (points == scene.size() && scene.sizes.keys <= textbookSize)));
@@ -329,7 +329,7 @@ std::string keyCaption(const Scene& scene, const std::string& key) {
     const auto pin = scene.keys().pins.find(key);
     const bool hasRing = usesRing(scene.world.dials.scheme);
     if (pin == scene.keys().pins.end() ||
-        (hasRing && (!showsPositions(scene) || scene.view.isFrame)))
+        (hasRing && (!showsPositions(scene) || scene.view.needs.still)))
         return scene.label(key);
     return scene.label(key) + " (" +
            (hasRing ? positionText(pin->second, scene.placement().plan.points)
@@ -384,7 +384,7 @@ std::vector<std::string> countTexts(const Summary::Bin& bin, std::size_t keys, b
 }
 
 std::vector<std::string> noteTexts(const Scene& scene, const Summary::Bin& bin) {
-    if (bin.index == protocol::noServer || scene.view.isBlank) return {"", ""};
+    if (bin.index == protocol::noServer || scene.view.needs.blanks) return {"", ""};
     const protocol::Member& member = scene.world.members[bin.index];
     const std::string index = std::to_string(bin.index);
     const std::string weight = std::to_string(member.weight);

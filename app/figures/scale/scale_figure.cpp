@@ -41,8 +41,9 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
     if (!hasJobs) return diagram;
     diagram.panels.push_back({"timeline",
                               {{Dock::center, {372, 104}, {590, 156}}},
-                              view.isBlank ? blankArea("timeline")
-                                           : drawWith(addJobTimeline, settledMoment(moment, view)),
+                              view.needs.blanks
+                                  ? blankArea("timeline")
+                                  : drawWith(addJobTimeline, settledMoment(moment, view)),
                               PanelKind::optional});
     return diagram;
 }

@@ -357,13 +357,13 @@ Style idleStyle() { return outlined(Ink::lit, Ink::muted, 1.2, Dash::dashed); }
 
 Panel splitJobPanel(const World& world, const ViewState& view) {
     // A worksheet shows the workers before the job starts.
-    const DrawPanel draw = [&world, isBlank = view.isBlank](Figure& figure, const Rect& area) {
+    const DrawPanel draw = [&world, isBlank = view.needs.blanks](Figure& figure, const Rect& area) {
         SplitTimeline(figure, world, isBlank ? core::SplitJob() : world.split, area).draw();
     };
     const Panel panel{"workers",
-                      {{Dock::center, {372, view.isFrame ? 260.0 : 310.0}, {700, 430}}},
-                      view.isBlank ? withoutFacts(draw) : draw};
-    return view.isFrame ? stillPanel(panel) : panel;
+                      {{Dock::center, {372, view.needs.still ? 260.0 : 310.0}, {700, 430}}},
+                      view.needs.blanks ? withoutFacts(draw) : draw};
+    return view.needs.still ? stillPanel(panel) : panel;
 }
 
 }  // namespace lockstep::figures::scale

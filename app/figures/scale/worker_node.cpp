@@ -26,7 +26,7 @@ Mark& addWorkerNode(Figure& figure, const World& world, ItemId id, const WorkerN
         if (fits(node.name, tightMargin) && worker.radius >= 9)
             mark.label("name", node.name, {}, size::small, Weight::bold, Ink::text);
     }
-    Style& body = mark.parts.front().style;
+    Style& body = mark.get("body").style;
     if (worker.isIdle) body = outlined(Ink::panel, Ink::muted, 1.6, Dash::dashed);
     body.width = std::min(body.width, worker.radius / 4);
     return mark;

@@ -249,7 +249,8 @@ void describeLinks(NodeGraph& graph, const core::World& world, ServerId decider)
         return isShown ? LinkKind::plain : LinkKind::none;
     };
     graph.decorateLink = [=](std::size_t a, std::size_t, Mark& link) {
-        if (headAt(a) != decider && link.parts.size() == 1) link.parts.front().style.opacity = 0.45;
+        if (Part* line = link.find("line"); line && headAt(a) != decider)
+            line->style.opacity = 0.45;
     };
 }
 

@@ -64,7 +64,7 @@ Panel bankPanel(const Moment& moment, const ViewState& view) {
     const bank::World& world = step.after;
     CardGraph cluster{graphOf(world, {}, 0)};
     cluster.graph.countedNoun = "node";
-    if (world.processes.size() > 4 || view.isFrame) cluster.minValueWidth = 53;
+    if (world.processes.size() > 4 || view.needs.still) cluster.minValueWidth = 53;
     cluster.queues.abbreviate = [](GraphMessage& message) {
         if (message.look == PacketLook::row) message.label = "M";
     };
@@ -99,7 +99,7 @@ Diagram bankDiagram(const Moment& moment, const ViewState& view) {
             "A bank of " + text::count(world.processes.size(), "process", "processes") +
                 ". Recorded total: " + ledger.summary.back().phrase() + '.',
             {bankPanel(moment, view), tablePanel("ledger", ledger, view, PanelKind::optional),
-             tablePanel("global-states", globalStatesTable(world, view.isBlank), view,
+             tablePanel("global-states", globalStatesTable(world, view.needs.blanks), view,
                         PanelKind::extra)}};
 }
 

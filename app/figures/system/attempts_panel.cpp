@@ -112,7 +112,7 @@ void drawAttempts(Figure& figure, const Moment& moment, const Rect& area) {
 Panel attemptsPanel(const Moment& moment, const ViewState& view) {
     return {"attempts",
             {{Dock::bottom, {410, cardTitleHeight + maxCallRows * callRowHeight + 6}}},
-            view.isBlank ? blankArea("attempts") : drawWith(drawAttempts, moment),
+            view.needs.blanks ? blankArea("attempts") : drawWith(drawAttempts, moment),
             PanelKind::optional};
 }
 

@@ -252,7 +252,7 @@ Panel requestsPanel(const Moment& moment, const ViewState& view) {
     if (hasRetry(world)) stages.push_back(retryStation(world, settled));
     if (world.settings.guarded)
         stages.insert(world.outside() ? stages.end() : stages.begin() + 1,
-                      breakerStation(settled, view.isBlank));
+                      breakerStation(settled, view.needs.blanks));
     stages.push_back(balancerStation(settled));
     const bool isCut = isOpen(breaker::shownBreaker(settled.guard).state);
     for (std::size_t i = 0; i < stages.size(); ++i) {
@@ -263,7 +263,7 @@ Panel requestsPanel(const Moment& moment, const ViewState& view) {
                  stages[i].id,
                  isCut && stages[i - 1].id == "breaker" ? LinkState::unused : LinkState::open});
         }
-        graph.columns.push_back({{stages[i]}, 6, view.isFrame ? 52.0 : 58.0});
+        graph.columns.push_back({{stages[i]}, 6, view.needs.still ? 52.0 : 58.0});
     }
     const std::size_t count = world.pool.servers.size();
     StationGraph::Column servers{.captionLines = count > 5 ? 0U : 1U,

@@ -62,12 +62,12 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
     const auto& world = moment.after->as<core::World>();
     Diagram diagram{"No calls have been made yet.",
                     descriptionOf(world),
-                    {(isBrief(view) ? briefPanel : requestsPanel)(moment, view)},
+                    {(view.needs.abbreviations ? briefPanel : requestsPanel)(moment, view)},
                     shortTime(moment.time)};
     if (world.hasShards()) {
         diagram.panels.push_back(ordersPanel(moment, view));
         // A slide has no room for both pipelines, even if its lesson names no panels.
-        if (!view.isOpenEnded && !view.isProjected && !view.isLane)
+        if (!view.needs.spareRoom && !view.needs.miniature)
             diagram.panels.back().kind = PanelKind::optional;
         diagram.panels.push_back(dashboardPanel(moment, view));
     } else if (world.clients.settings.arrivals) {

@@ -24,7 +24,7 @@ double essentialScale(const std::vector<figures::Panel>& panels, drawing::Size s
 std::vector<figures::Panel> stillAlternative(const figures::TopicFigures& topic,
                                              const Moment& moment) {
     const auto state = std::make_shared<figures::ViewState>();
-    state->isFrame = true;
+    state->needs = figures::needsOf(figures::ShownIn::frame);
     state->framePanels = topic.framePanels;
     std::vector<figures::Panel> panels = topic.diagram(moment, *state).panels;
     std::erase_if(panels, [](const figures::Panel& panel) { return !isEssentialPanel(panel); });

@@ -143,7 +143,7 @@ std::string Lanes::positionLabel(double place) const {
 void Lanes::moveTo(Cursor cursor) {
     constexpr Step maxAnimatedSteps = 50;
     cursor_ = std::min(cursor, Cursor{end_});
-    sharedScales_.clear();
+    sharedScales_ = {};
     for (Lane& lane : lanes_) {
         Timeline& run = *lane.run.timeline;
         const Step target = stepAt(run, cursor_);
@@ -247,14 +247,11 @@ bool Lanes::isMoving() const {
 }
 
 // Like the frames of a figure, lanes draw their queues and time axes to the same scale.
-const std::vector<double>& Lanes::sharedScales(const figures::TopicFigures& diagrams) {
+const figures::ReservedSpace& Lanes::sharedScales(const figures::TopicFigures& diagrams) {
     if (!sharedScales_.empty() || !diagrams.measureFrame || diagrams.measure) return sharedScales_;
     for (const Lane& lane : lanes_) {
         if (lane.run.timeline->topic().info().id != diagrams.topic) continue;
-        const std::vector<double> sizes = diagrams.measureFrame(lane.run.timeline->moment());
-        sharedScales_.resize(std::max(sharedScales_.size(), sizes.size()));
-        for (std::size_t i = 0; i < sizes.size(); ++i)
-            sharedScales_[i] = std::max(sharedScales_[i], sizes[i]);
+        sharedScales_.include(diagrams.measureFrame(lane.run.timeline->moment()));
     }
     return sharedScales_;
 }
@@ -266,7 +263,7 @@ drawing::Figure Lanes::figure(std::size_t lane, const figures::FigureCatalog& fi
     if (!topicFigures) return {};
     figures::View view{size, false};
     view.minScale = 1;
-    view.state.isLane = true;
+    view.state.needs = figures::needsOf(figures::ShownIn::comparison);
     view.state.animation = lanes_[lane].clock.animation();
     view.state.animation.isFullSpeed = true;
     if (topicFigures->topic == topic().id) view.state.reserved = sharedScales(*topicFigures);
@@ -280,7 +277,7 @@ bool Lanes::prefersColumns(const figures::FigureCatalog& figures, drawing::Size 
                            double headerHeight) const {
     const auto lowestRank = [&](double width, double height) {
         figures::View view{{std::max(1.0, width), std::max(1.0, height - headerHeight)}};
-        view.state.isLane = true;
+        view.state.needs = figures::needsOf(figures::ShownIn::comparison);
         double rank = 1;
         for (const Lane& lane : lanes_) {
             const Timeline& run = *lane.run.timeline;

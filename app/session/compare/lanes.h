@@ -88,14 +88,14 @@ private:
     double positionOf(Cursor cursor) const;
     void moveTo(Cursor cursor);
     void findFirstDifference();
-    const std::vector<double>& sharedScales(const figures::TopicFigures& diagrams);
+    const figures::ReservedSpace& sharedScales(const figures::TopicFigures& diagrams);
 
     std::vector<Lane> lanes_;
     std::vector<experiment::Measure> measures_;
     Time end_{};
     Cursor cursor_;
     const figures::FigureCatalog* animated_ = nullptr;
-    std::vector<double> sharedScales_;  // at the cursor; empty until needed
+    figures::ReservedSpace sharedScales_;  // at the cursor; empty until needed
     bool hasSearched_ = false;
     std::optional<Cursor> firstDifference_;
     std::optional<std::size_t> sampled_;

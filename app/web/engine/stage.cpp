@@ -157,7 +157,7 @@ void Stage::highlight(std::vector<std::string> items) {
 void Stage::pointAt(const std::string& item) {
     const drawing::Mark* mark = drawing::findMark(*figure_, item);
     const bool hasDetails =
-        mark && (mark->role == drawing::Role::event || mark->id.key().starts_with("server/"));
+        mark && (mark->role == drawing::Role::event || mark->id.kind() == "server");
     const drawing::ItemId id = hasDetails ? mark->id : drawing::ItemId();
     if (std::exchange(pointedItem_, id) != id) invalidate();
 }
@@ -230,10 +230,11 @@ figures::View Stage::figureView(drawing::Size pixels) const {
     if (const auto page = topicFigures().measure ? flow.pageAhead() : nullptr;
         page != measuredPage_) {
         measuredPage_ = page;
-        reserved_ = page ? figures::spaceNeeded(topicFigures(), *page) : std::vector<double>();
+        reserved_ = page ? figures::spaceNeeded(topicFigures(), *page) : figures::ReservedSpace();
     }
     view.state.reserved = reserved_;
-    view.state.isOpenEnded = reserved_.empty() && !slideArea_;
+    if (reserved_.empty() && !slideArea_)
+        view.state.needs = figures::needsOf(figures::ShownIn::sandbox);
     view.state.hovered = pointedItem_;
     if (!setUp.isOpen()) {
         view.state.spotlight = playback.spotlight(flow.view());

@@ -88,7 +88,7 @@ private:
     std::string preferredPanel_;
     const TopicInfo* pacedTopic_ = nullptr;
     mutable session::LessonFlow::PlayedPage measuredPage_;
-    mutable std::vector<double> reserved_;
+    mutable figures::ReservedSpace reserved_;
     bool hasHoverRing_ = false;
     bool isStale_ = true;
     bool slides_ = false;  // the next figure is animated from the previous one

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a diagram must provide. Whatever shows a diagram names its setting, and needsOf() resolves
+// that into needs, so that no topic asks where it is being shown.
+#pragma once
+
+#include <cstdint>
+
+namespace lockstep::figures {
+
+struct Needs {
+    // A compact picture that works on paper: arrows for messages, and no timers, hints or glow.
+    bool still = false;
+    // Blanks to write in, at the solution's placements. Nothing that is drawn, including colors,
+    // outlines and the number of cells, may depend on the answers.
+    bool blanks = false;
+    // Narrow cards instead of a large panel, because the text would be too small otherwise.
+    bool abbreviations = false;
+    // Only what shows a difference between two runs, in very little space.
+    bool miniature = false;
+    // Space for what may come, because nobody knows the later steps.
+    bool spareRoom = false;
+    // A place for the button that adds a node.
+    bool addButton = false;
+    // The panels that are mostly text. Otherwise, a headline does their job.
+    bool textPanels = true;
+};
+
+enum class ShownIn : std::uint8_t {
+    page,  // of a lesson, a lecture or an export, whose steps are known
+    sandbox,
+    projector,  // a live run
+    comparison,
+    frame,  // of the figure builder
+    worksheet,
+};
+
+constexpr Needs needsOf(ShownIn setting) {
+    switch (setting) {
+        case ShownIn::page: break;
+        case ShownIn::sandbox: return {.spareRoom = true, .addButton = true};
+        case ShownIn::projector: return {.spareRoom = true, .textPanels = false};
+        case ShownIn::comparison: return {.miniature = true};
+        case ShownIn::frame: return {.still = true};
+        case ShownIn::worksheet: return {.still = true, .blanks = true};
+    }
+    return {};
+}
+
+}  // namespace lockstep::figures
