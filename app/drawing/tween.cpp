@@ -25,6 +25,9 @@ Paint slide(const Paint& from, const Paint& to, double share) {
     if (from.ink == to.ink && (from.mix == 1 || to.mix == 1))
         return {from.mix == 1 ? to.was : from.was, to.ink, slide(from.mix, to.mix, share)};
     if (to.mix < 1) return to;
+    // Dimmed text would vanish if it started over from the background.
+    if (from.mix < 1 && from.was == Ink::ground && to)
+        return {from.was, to.ink, slide(from.mix, 1.0, share)};
     const Ink start = from.mix < 0.5 ? from.was : from.ink;
     return start == to.ink ? to : Paint(start, to.ink, share);
 }
@@ -105,12 +108,15 @@ bool isText(const Part& part) { return std::holds_alternative<Text>(part.shape);
 // Whether text changes from dark on light to light on dark, or back. Halfway through a fade, it
 // would have the color of its background.
 bool invertsText(const Mark& before, const Mark& after) {
-    const auto onSolidInk = [](const Mark& mark) {
-        return std::count_if(mark.parts.begin(), mark.parts.end(), [](const Part& part) {
-            return isText(part) && part.style.fill.ink.tone == Tone::on;
+    const auto isOnSolidInk = [](const Part* part) {
+        return part && isText(*part) && part->style.fill.ink.tone == Tone::on;
+    };
+    const auto hasOwn = [&](const Mark& one, const Mark& other) {
+        return std::any_of(one.parts.begin(), one.parts.end(), [&](const Part& part) {
+            return isOnSolidInk(&part) && !isOnSolidInk(other.find(part.key));
         });
     };
-    return onSolidInk(before) != onSolidInk(after);
+    return hasOwn(before, after) || hasOwn(after, before);
 }
 
 // Whether the part is a pill around text that has just changed, or a box that was too narrow for

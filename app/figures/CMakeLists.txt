@@ -16,7 +16,7 @@ target_sources(lockstep_figures_catalog PRIVATE kit/graph_arrows.cpp kit/graph_l
 target_sources(lockstep_figures_catalog PRIVATE kit/card_graph.cpp kit/card_layout.cpp
   kit/channel_traffic.cpp kit/frozen_panel.cpp kit/node_card.cpp kit/state_value.cpp
   kit/tally.cpp kit/hiding.cpp kit/brief_frame.cpp kit/message_spacing.cpp kit/tally_dots.cpp
-  frame_traits.cpp)
+  kit/obstacles.cpp frame_traits.cpp)
 target_link_libraries(lockstep_figures_catalog PUBLIC lockstep_drawing lockstep_kernel
   PRIVATE lockstep_table)
 

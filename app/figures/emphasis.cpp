@@ -11,6 +11,7 @@
 #include "drawing/text_width.h"
 #include "figures/aliases.h"
 #include "figures/kit/marks.h"
+#include "figures/kit/obstacles.h"
 
 namespace lockstep::figures {
 namespace {
@@ -94,30 +95,17 @@ Obstacles obstaclesIn(const Figure& figure) {
     return found;
 }
 
-bool segmentCrosses(Point from, Point to, const Rect& rect) {
-    double enter = 0;
-    double leave = 1;
-    const auto clip = [&](double start, double delta, double low, double high) {
-        if (delta == 0) return start > low && start < high;
-        enter = std::max(enter, ((delta > 0 ? low : high) - start) / delta);
-        leave = std::min(leave, ((delta > 0 ? high : low) - start) / delta);
-        return true;
-    };
-    return clip(from.x, to.x - from.x, rect.x, rect.right()) &&
-           clip(from.y, to.y - from.y, rect.y, rect.bottom()) && enter < leave;
-}
-
 // What a position spoils, expressed as extra length of the leader line.
 double penaltyOf(const Rect& box, Point start, Point end, const Obstacles& obstacles) {
     double penalty = 0;
     for (const Rect& rect : obstacles.solid)
-        if (obstacles.hasLeader && segmentCrosses(start, end, rect)) penalty += 40;
+        if (obstacles.hasLeader && crossingOf(start, end, rect)) penalty += 40;
     for (const Rect& rect : obstacles.texts)
-        if (obstacles.hasLeader && segmentCrosses(start, end, rect)) penalty += 200;
+        if (obstacles.hasLeader && crossingOf(start, end, rect)) penalty += 200;
     for (const Rect& rect : obstacles.large)
         if (overlap(rect, box) && !(contains(rect, box) && contains(rect, end))) penalty += 60;
     for (const auto& [from, to] : obstacles.lines)
-        if (segmentCrosses(from, to, box)) penalty += 50;
+        if (crossingOf(from, to, box)) penalty += 50;
     return penalty;
 }
 

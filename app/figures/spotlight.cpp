@@ -56,6 +56,10 @@ Spotlight spotlightOn(const Moment& moment) {
     for (const Event& event : *moment.events)
         if (event.kind->weight == lockstep::Weight::milestone)
             addServersIn(event, spotlight.servers);
+    // Without messages, one step can involve several servers, as a request's retry does.
+    if (!spotlight.servers.empty() && moment.after->messagesSent() == 0)
+        for (const Event& event : *moment.events)
+            addServersIn(event, spotlight.servers);
     // A milestone may rest on a quorum that another event of its step has completed.
     const ServerSet deciders = decidersOf(*moment.events);
     for (const ServerId decider : deciders)

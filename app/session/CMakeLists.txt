@@ -16,7 +16,7 @@ add_library(lockstep_session STATIC
     diagram/partition_form.cpp
     diagram/partition_gestures.cpp
     diagram/popup_host.cpp
-    diagram/scene_builder.cpp
+    diagram/reflow.cpp diagram/scene_builder.cpp
     lesson/lesson_controller.cpp
     lesson/lesson_flow.cpp
     lesson/lesson_report.cpp

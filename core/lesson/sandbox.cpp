@@ -73,7 +73,9 @@ Sandbox::Rule readRule(Fields& fields, Faults& faults) {
                              line.placeOf("text"),
                              line.code("when", false),
                              readReferences(line, "flaws"),
-                             {line.textIfAny("if"), line.placeOf("if")}};
+                             {line.textIfAny("if"), line.placeOf("if")},
+                             line.textIfAny("with"),
+                             line.textIfAny("without")};
                      }),
             fields.code("when", false),
             fields.textIfAny("reason")};

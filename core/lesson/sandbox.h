@@ -73,6 +73,9 @@ struct Sandbox {
         // If given, an event runs this line only if this held before its step.
         // It can name the event's fields: "{server}.term < {term}".
         Reference condition = {};
+        // If given, an event runs this line only with, or without, this field.
+        std::string withField = {};
+        std::string withoutField = {};
     };
     struct Rule {
         std::string title;

@@ -32,8 +32,11 @@ std::vector<Exemption> exemptionsOf(const AnyWorld& before,
     return exemptions;
 }
 
-std::vector<std::string> toSentences(const std::vector<Exemption>& exemptions,
-                                     const TopicInfo& topic) {
+namespace {
+
+std::vector<std::string> sentencesOf(const std::vector<Exemption>& exemptions,
+                                     const TopicInfo& topic,
+                                     bool namesStepZero) {
     std::vector<std::string> sentences;
     std::vector<Exemption> rest = exemptions;
     while (!rest.empty()) {
@@ -51,13 +54,20 @@ std::vector<std::string> toSentences(const std::vector<Exemption>& exemptions,
                   "{reason}."
                 : "{invariants} do not apply at step {step}, because {reason}.";
         sentences.push_back(text::message(
-            first.step == 0 ? here : atStep,
+            first.step == 0 && !namesStepZero ? here : atStep,
             {{"invariants", titlesOf({rest.begin(), others}, topic)},
              {"step", first.step},
              {"reason", first.why}}));
         rest.erase(rest.begin(), others);
     }
     return sentences;
+}
+
+}  // namespace
+
+std::vector<std::string> toSentences(const std::vector<Exemption>& exemptions,
+                                     const TopicInfo& topic) {
+    return sentencesOf(exemptions, topic, false);
 }
 
 void RunExemptions::note(const Timeline& timeline) {
@@ -75,13 +85,17 @@ void RunExemptions::note(const Timeline& timeline) {
 std::vector<std::string> RunExemptions::sentences(
     const TopicInfo& topic) const {
     std::vector<Exemption> told = now_;
+    std::vector<Exemption> atStart;
     for (const Exemption& past : all_) {
         const bool still = std::any_of(
             now_.begin(), now_.end(),
             [&](const Exemption& one) { return one.claim == past.claim; });
-        if (!still) told.push_back(past);
+        if (!still) (past.step == 0 ? atStart : told).push_back(past);
     }
-    return toSentences(told, topic);
+    std::vector<std::string> all = toSentences(told, topic);
+    for (std::string& sentence : sentencesOf(atStart, topic, true))
+        all.push_back(std::move(sentence));
+    return all;
 }
 
 }  // namespace lockstep::script

@@ -270,8 +270,6 @@ rules:
       - text: "pool = the healthy servers"
         events: [balance.burst]
       - text: "  skip backups if a primary is in it"
-        events: [balance.backup, balance.primary]
-        values: "{server}"
       - text: "if pool is empty: reject it"
         events: [balance.rejected, balance.crashed]
         values: "request {request}"
@@ -303,7 +301,11 @@ rules:
       - text: "  two choices: less busy of 2 random"
         events: [balance.picked]
         values: ["{scores} → {server}", "request {request} → {server}"]
-        when: dial.policy = two-choices
+        when: dial.policy = two-choices and dial.choices = 2
+      - text: "  sample servers; take fewest open"
+        events: [balance.picked]
+        values: ["{scores} → {server}", "request {request} → {server}"]
+        when: dial.policy = two-choices and dial.choices != 2
       - text: "  Peak EWMA: min latency × (open + 1)"
         events: [balance.picked]
         values: ["{scores} → {server}", "request {request} → {server}"]
@@ -315,7 +317,11 @@ rules:
       - text: "  ring hash: next after hash(client)"
         events: [balance.picked]
         values: "request {request} → {server}"
-        when: dial.policy = ring-hash or dial.policy = bounded-hash
+        when: dial.policy = ring-hash
+      - text: "  bounded: next on the ring with room"
+        events: [balance.picked]
+        values: "request {request} → {server}"
+        when: dial.policy = bounded-hash
       - text: "  Maglev: table[hash(client)]"
         events: [balance.picked]
         values: "request {request} → {server}"
@@ -393,6 +399,9 @@ rules:
         values: "server {server}"
       - text: "add: join, with slow start if set"
         events: [balance.up, balance.added]
+        values: "server {server}"
+      - text: "make it a backup or a primary"
+        events: [balance.backup, balance.primary]
         values: "server {server}"
 milestones:
   - {event: balance.picked, label: "Request {request}", headline: "Request {request} goes to server {server}."}

@@ -241,12 +241,13 @@ rules:
         events: [breaker.no_thread]
         values: "pool size {threads}"
       - text: "otherwise ask the breaker"
-  - title: Breaker is closed
+  - title: While closed or disabled
     code: breaker/breaker#let-through
-    reason: A closed breaker only watches the results, so healthy traffic is unaffected.
+    reason: Until the breaker opens, it has no effect on the calls.
     lines:
       - text: "let the call through"
         events: [breaker.call_passed]
+        with: breaker
         values: "call {call}"
   - title: A call finishes
     code: breaker/breaker#record
@@ -284,19 +285,25 @@ rules:
         if: "state.{guard} = closed"
         values: ["{failures} of {calls} failed", "{slow} of {calls} slow", "{failures} in a row", "no successful test"]
       - text: "  open, and start the wait"
-  - title: Breaker is open
+  - title: While open
     code: breaker/breaker#let-through
     reason: Failing fast frees the caller and gives the dependency time to recover.
     lines:
       - text: "until the wait is over: reject calls"
         events: [breaker.call_refused]
+        with: rest
         values: "call {call}"
         flaws: [forgets-opening]
       - text: "then become half-open"
         events: [breaker.half_opened]
+        with: wait
         values: "wait = {wait}"
         flaws: [closes-by-itself]
-  - title: Breaker is half-open
+      - text: "if forced open: reject every call"
+        events: [breaker.call_refused]
+        when: state = forced-open
+        values: "call {call}"
+  - title: While half-open
     code: breaker/breaker#judge-probes
     reason: A few probes test the dependency without overwhelming it again.
     lines:
@@ -304,12 +311,15 @@ rules:
         events: [breaker.probe_passed]
         values: "probe {number} of {probes}"
       - text: "reject all other calls"
+        events: [breaker.call_refused]
+        with: probes
+        values: "call {call}"
         flaws: [open-door]
       - text: "if the probes go well: close"
         events: [breaker.closed]
       - text: "otherwise open again"
         events: [breaker.opened]
-        if: "state.{guard} = half-open"
+        if: "state.{guard} != closed"
   - title: A call fails or is rejected
     code: breaker/calls#fall-back
     reason: A stale response is often more useful than an error.
@@ -326,6 +336,10 @@ rules:
       - text: "reject the call with probability p"
         events: [breaker.throttled]
         values: "p = {percent}%"
+      - text: "otherwise let it through"
+        events: [breaker.call_passed]
+        without: breaker
+        values: "call {call}"
 milestones:
   - {event: breaker.opened, with: slow, label: Opens, headline: ["{breaker} opens: {slow} of {calls} calls were slow.", "{breaker} opens."]}
   - {event: breaker.opened, with: calls, label: Opens, headline: ["{breaker} opens: {failures} of {calls} calls failed.", "{breaker} opens."]}
@@ -351,6 +365,9 @@ milestones:
   - {event: breaker.no_thread, label: No free thread}
   - {event: breaker.throttled, label: "Call {call} throttled"}
 sentences:
+  - {events: breaker.call_failed, with: host, afterward: "Call {call} fails."}
+  - {events: breaker.turned_away, afterward: "Call {call} fails."}
+  - {events: breaker.no_thread, afterward: "Call {call} found no free thread."}
   - {events: breaker.opened, while: "state.{guard} = open"}
   - {events: breaker.half_opened, while: "count(state.* = half-open) >= 1"}
   - {events: breaker.closed, if: "count(state.* = closed) >= 1"}

@@ -304,7 +304,7 @@ rules:
     when: dial.protocol = pbft
     lines:
       - text: "once all lower numbers are executed:"
-      - text: "  execute and reply to the client"
+      - text: "  unless a no-op or repeat: execute"
         events: [byzantine.executed]
         values: "{request} at {number}"
   - title: The client receives a reply
@@ -329,7 +329,7 @@ rules:
         values: "wants view {view}"
       - text: "  multicast all prepared certificates"
         events: [byzantine.view_change]
-  - title: The new primary
+  - title: Starting a new view
     code: byzantine/view_change#new-view
     when: dial.protocol = pbft
     lines:

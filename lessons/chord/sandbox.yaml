@@ -179,7 +179,7 @@ rules:
       - text: "start a query at this node, n"
         events: [chord.lookup_started]
         values: "key {key}"
-      - text: "give up if it goes in circles"
+      - text: "give up on a loop or a lost answer"
         events: [chord.lookup_failed]
       - text: "the owner answers n directly"
         events: [chord.answered]
@@ -291,10 +291,10 @@ rules:
         events: [chord.timed_out]
         values: "{other}"
       - text: "if x was the successor:"
-      - text: "  use the next successor in the list"
+      - text: "  use the next node that it knows:"
         events: [chord.failed_over]
         flaws: [one-successor]
-      - text: "  or else the nearest finger"
+      - text: "    a listed successor, or a finger"
         events: [chord.failed_over]
       - text: "route any waiting queries again"
 milestones:
@@ -312,7 +312,7 @@ milestones:
   - {event: chord.merged, label: One ring}
   - {event: chord.manual_stabilize, label: "{node} stabilizes", headline: "{node} asks {successor} for its predecessor."}
 sentences:
-  - {events: chord.joining, if: "{node}.status = joining"}
+  - {events: chord.joining, if: "{node}.status = joining or {node}.status = member"}
   - {events: chord.joined, if: "{node}.successor = {successor}"}
   - {events: chord.new_successor, if: "{node}.successor = {successor}"}
   - {events: chord.split, if: "rings = {count}"}

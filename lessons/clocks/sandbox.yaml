@@ -133,7 +133,6 @@ rules:
     code: clocks/stamps#hybrid
     lines:
       - text: "time = max(time, msg, physical clock)"
-        events: [clocks.clock_set]
       - text: "if only the physical clock is ahead:"
       - text: "  counter = 0"
       - text: "else: counter = max for this time + 1"

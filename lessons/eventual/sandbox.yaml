@@ -164,6 +164,7 @@ rules:
         values: "{receiver} merges from {sender}"
       - text: "if nothing is new: no change"
         events: [eventual.known]
+        with: receiver
   - title: Merging counters
     code: eventual/merge#merge-counters
     lines:

@@ -131,6 +131,7 @@ rules:
     lines:
       - text: b = a ballot above any it has seen
         events: [paxos.proposed]
+        if: dial.multi = off
         values: "for {value}"
       - text: "  (ordered by round, then proposer)"
         flaws: [shared-ballots, id-first-ballots]
@@ -165,6 +166,7 @@ rules:
         values: "{value}"
       - text: send Accept(b, v) to all acceptors
         events: [paxos.issued]
+        without: slot
         values: "({ballot}, {value})"
         flaws: [promises-choose]
   - title: 2b. Acceptor receives Accept(b, v)
@@ -203,7 +205,7 @@ rules:
         values: "{least} to {most}"
   - title: Any server receives Accepted(b, v)
     code: paxos/learner#learn
-    reason: One acceptance proves nothing, because only a quorum can choose a value.
+    reason: A value is chosen only when a quorum has accepted it in the same ballot.
     lines:
       - text: count acceptors for b
         events: [paxos.accept_counted, paxos.vote_counted]
@@ -225,13 +227,20 @@ rules:
     code: paxos/proposer#lead
     reason: With a stable leader, each command takes one round trip instead of two.
     lines:
-      - text: run phase 1 once for all slots
+      - text: "on a command: add it to the queue"
+        events: [paxos.proposed]
+        if: dial.multi = on
+        values: "{value}"
+      - text: run phase 1 once for all open slots
         events: [paxos.leading, paxos.command_queued]
         values: "ballot {ballot}"
       - text: fill gaps with no-ops
         events: [paxos.gap_filled]
         values: slot {slot}
-      - text: run phase 2 for each new command
+      - text: "run phase 2 for each slot"
+        events: [paxos.issued]
+        with: slot
+        values: "{value} in slot {slot}"
   - title: Reconfiguration
     code: paxos/reconfiguration#window
     reason: The delay lets the leader know a slot's acceptors before it proposes there.
@@ -240,10 +249,12 @@ rules:
         events: [paxos.reconfigured]
         values: "{slot} + {alpha} = {first}"
       - text: get promises from the new members
-        events: [paxos.members_prepared]
+        events: [paxos.members_prepared, paxos.slot_held]
+        with: members
         values: "{members}"
       - text: propose only up to executed + α
         events: [paxos.slot_held]
+        with: gap
         values: "slot {slot} waits"
         flaws: [ignores-alpha]
 milestones:

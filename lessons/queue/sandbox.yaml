@@ -176,7 +176,7 @@ rules:
       - text: process it, even if it is a duplicate
         events: [queue.done, queue.done_again]
         values: "message {message}"
-      - text: "on success: ack (queue deletes it)"
+      - text: "ack it, so that the queue deletes it"
         events: [queue.acknowledged]
         values: "message {message}"
         flaws: [acknowledges-first]
@@ -198,7 +198,7 @@ rules:
   - title: Service receives a call
     code: queue/calls#call
     lines:
-      - text: "if down or queue is full: fail"
+      - text: "if down, full or request is bad: fail"
         events: [queue.call_failed]
       - text: "if no thread is free: queue the call"
         events: [queue.call_waits]
@@ -235,6 +235,7 @@ milestones:
   - {event: queue.taken, label: "Message {message} taken"}
   - {event: queue.poisoned, label: Poison message}
 sentences:
+  - {events: queue.blocked, afterward: "Message {message} found the queue full."}
   - {events: queue.dead, if: "dead >= 1"}
 causes:
   - {events: queue.out_of_order, after: queue.taken}

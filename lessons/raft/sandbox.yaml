@@ -164,12 +164,23 @@ rules:
         values: "{candidate}, term {term}"
       - text: "else: deny the vote"
         events: [raft.vote_denied]
+        with: term
         values: ["voted for {voted}", "asked {asked}, in term {term}", "{candidate}"]
+  - title: Server trusts its leader
+    when: dial.sticky = on or dial.reads = lease
+    reason: While the leader is active, a vote request can only disrupt the cluster.
+    lines:
+      - text: "if a leader may still be active:"
+      - text: "  ignore RequestVote"
+        events: [raft.vote_denied]
+        without: term
+        values: "{candidate}"
   - title: Server receives PreVote
     when: dial.prevote = on
     reason: A server that cannot win an election should not disrupt the current leader.
     lines:
-      - text: "if no leader was heard recently"
+      - text: "if the proposed term is higher,"
+      - text: "    no leader was heard recently,"
       - text: "    and log is up to date: say yes"
         events: [raft.pre_vote_granted]
         values: "{candidate}"
@@ -208,6 +219,7 @@ rules:
     lines:
       - text: "if the term is current: reset timer"
         events: [raft.heartbeat_heard]
+        if: "{server}.role != leader"
         values: "from {leader}"
       - text: "  and if a candidate: step down"
         events: [raft.stepped_down]
@@ -217,6 +229,8 @@ rules:
         events: [raft.append_refused]
         values: ["term {old} < {term}", "index {index}"]
         flaws: [skips-consistency-check]
+      - text: "  (also a snapshot from an old term)"
+        when: count(*.snapshot != none) >= 1
       - text: delete only conflicting entries
         events: [raft.entries_deleted]
         values: from {index}
@@ -273,7 +287,7 @@ rules:
         flaws: [leaves-at-once]
   - title: All servers
     code: raft/raft#stable-storage
-    reason: Other servers rely on each reply, so a crash must not undo it.
+    reason: Raft relies on durable replies, commands that run once, and majorities that overlap.
     lines:
       - text: "save term, vote, log before replying"
         flaws: [answers-before-disk]

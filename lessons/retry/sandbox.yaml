@@ -255,7 +255,6 @@ rules:
     code: retry/dependency#take
     lines:
       - text: "if down: return an error"
-        events: [retry.dependency_down]
       - text: "if the queue is full: return an error"
         events: [retry.dropped]
       - text: "otherwise queue it"
@@ -265,7 +264,9 @@ rules:
       - text: "if key is stored: return saved result"
         events: [retry.recognized]
       - text: "else execute it and store the key"
-        events: [retry.done_again, retry.reply_lost, retry.crashed]
+        events: [retry.done_again, retry.reply_lost]
+      - text: "  (a crash can interrupt this)"
+        events: [retry.crashed]
       - text: "even if the client has timed out"
         events: [retry.wasted]
   - title: Client gets the result

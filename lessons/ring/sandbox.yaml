@@ -173,6 +173,7 @@ settings:
 rules:
   - title: Build the ring
     code: ring/hash_ring#build-ring
+    when: dial.scheme = ring or dial.scheme = bounded
     reason: More points per server divide the ring more evenly.
     lines:
       - text: "for each server and virtual node i:"
@@ -194,9 +195,15 @@ rules:
         events: [ring.key_hashed]
         values: ["{key} → {position}", "{key} → {percent}%", "{key} → {hash}", "{key}"]
       - text: "ring: first point at or after h"
+        without: passed
         events: [ring.searched]
         values: ["{server} at {position}", "{server} at {percent}%", "{server}"]
         when: dial.scheme = ring or dial.scheme = bounded
+      - text: "  skip servers that are full"
+        events: [ring.searched]
+        with: passed
+        values: "{passed} skipped"
+        when: dial.scheme = bounded
       - text: "mod N: server number h mod N"
         events: [ring.searched]
         values: "h mod {servers} = {rest}"
@@ -213,9 +220,13 @@ rules:
     reason: Replicas must be on different servers to survive a crash.
     lines:
       - text: "continue clockwise"
-      - text: "skip full or already chosen servers"
+        when: dial.scheme = ring or dial.scheme = bounded
+      - text: "continue in the scheme's order"
+        when: dial.scheme != ring and dial.scheme != bounded
+      - text: "skip servers that have a replica"
         events: [ring.points_passed]
-        values: ["{count} skipped", "{points} skipped"]
+        with: count
+        values: "{count} skipped"
       - text: "the next server stores a replica"
         events: [ring.replica_found, ring.replicas_found]
         values: ["{server}", "{found} of {replicas}"]
@@ -250,16 +261,26 @@ rules:
         values: "{server}"
   - title: A weight changes
     code: ring/change#reweigh
-    reason: A server with more points owns more of the ring, on average.
+    reason: In a scheme that uses weights, a heavier server owns more keys, on average.
     lines:
       - text: "points = weight * virtual nodes"
         events: [ring.weight_changed]
         values: "weight {weight}"
+        when: dial.scheme = ring or dial.scheme = bounded
+      - text: "record its new weight"
+        events: [ring.weight_changed]
+        values: "weight {weight}"
+        when: dial.scheme != ring and dial.scheme != bounded
   - title: After any change
     code: ring/change#expected-moves
     reason: Adding an Nth server moves about 1/N of the keys on a ring, but most keys with mod N.
     lines:
       - text: "find each key's owner again"
+        when: dial.scheme = ring or dial.scheme = bounded
+      - text: "find every key's new owner"
+        events: [ring.rebalanced]
+        values: "{moved} of {keys} move"
+        when: dial.scheme != ring and dial.scheme != bounded
       - text: "move the keys whose owner changed"
         events: [ring.keys_moved]
         values: "{moved} of {keys}"

@@ -135,7 +135,9 @@ rules:
       - text: "on ASK: resend to target, keep table"
         events: [shard.ask_followed]
       - text: "on timeout: refresh table, resend"
-        events: [shard.timed_out, shard.directory_sent, shard.directory_read]
+        events: [shard.timed_out]
+      - text: "to refresh: copy the router's table"
+        events: [shard.directory_sent, shard.directory_read]
   - title: Shard receives a request
     code: shard/serve#serve-request
     lines:
@@ -171,6 +173,10 @@ rules:
         events: [shard.scan_counted]
       - text: merge the rows
         events: [shard.scan_ended]
+        with: rows
+      - text: "if a shard does not respond: give up"
+        events: [shard.scan_ended]
+        without: rows
   - title: Two-phase commit
     code: shard/transaction#decide-commit
     lines:
@@ -178,7 +184,9 @@ rules:
         events: [shard.pair_began]
         flaws: [half-write]
       - text: "participant: lock the row and vote"
-        events: [shard.prepared, shard.vote_no, shard.vote_counted]
+        events: [shard.prepared, shard.vote_no]
+      - text: "coordinator: wait for both votes"
+        events: [shard.vote_counted]
       - text: "if both vote yes: log and send COMMIT"
         events: [shard.commit_decided]
       - text: "else: send ABORT"
@@ -237,6 +245,7 @@ milestones:
   - {event: shard.stepped_down, label: "{server} steps down"}
   - {event: shard.requested, label: ["{kind} {key}", Request]}
 sentences:
+  - {events: shard.busy, afterward: "{shard} tells the client to try again."}
   - {events: shard.added, if: "shards contains {shard}"}
   - {events: shard.blocked, if: "blocked contains {shard}"}
   - {events: shard.promoted, if: "role.{server} = primary"}

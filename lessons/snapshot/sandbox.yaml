@@ -157,8 +157,9 @@ rules:
     code: snapshot/observer#fifo
     lines:
       - text: deliver messages in the order sent
-        events: [snapshot.overtaken]
         flaws: [reordering]
+      - text: "a channel that is not FIFO may not"
+        events: [snapshot.overtaken]
   - title: Termination
     code: snapshot/observer#complete
     lines:

@@ -387,6 +387,7 @@ rules:
       - text: "if too many failures: open"
         events: [breaker.opened]
       - text: "after the wait: allow probes"
+        with: wait
         events: [breaker.half_opened]
         flaws: [forgets-opening]
       - text: "  reject calls over the probe limit"
@@ -423,6 +424,7 @@ milestones:
   - {event: system.evening, label: Shift begins}
   - {event: system.morning, label: Shift ends}
 sentences:
+  - {events: breaker.opened, if: "state = open"}
   - {events: balance.picked, say: "Call {call} goes to {server}, as request {request}."}
 causes:
   - {events: breaker.opened, after: [retry.failed, retry.timed_out, breaker.half_opened], count: failures, since: [breaker.closed, breaker.reset], unless: breaker.outcome_ignored}

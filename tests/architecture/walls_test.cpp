@@ -338,6 +338,18 @@ bool namesTopic(const std::string& line, const std::string& topic) {
     return false;
 }
 
+TEST(Walls, DiagramsKnowWhatIsNeededButNotWhereTheyAreShown) {
+    Complaints wrong;
+    for (const SourceFile& file : sourceTree()) {
+        const bool resolvesNeeds =
+            file.path == "app/figures/needs.h" || file.path == "app/figures/view.cpp";
+        if (file.isUnder("app/figures") && file.isCpp() && !resolvesNeeds &&
+            file.text.find("ShownIn::") != std::string::npos)
+            wrong.add(file.path, "asks where it is shown; read ViewState::needs instead");
+    }
+    EXPECT_TRUE(wrong.empty()) << wrong;
+}
+
 TEST(Walls, WindowAndCommandLineKnowNoTopicByName) {
     const std::set<std::string> names = topics();
     Complaints wrong;

@@ -17,7 +17,7 @@ public:
     SandboxWalk(const std::string& topic, std::uint64_t seed);
 
     void advance();
-    const Timeline& timeline() const { return lab_->timeline(); }
+    Timeline& timeline() const { return lab_->timeline(); }
     // Reproduces the current state.
     const std::string& script() const { return script_; }
 

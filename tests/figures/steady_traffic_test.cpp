@@ -103,7 +103,7 @@ TEST(SteadyTraffic, ATokenPassesAnotherWithoutTouchingItOrJumping) {
     constexpr drawing::Size size{20, 20};
     Point last{-30, 0};
     for (int x = -30; x <= 30; ++x) {
-        const Point at = figures::stepAround({{1.0 * x, 0}, size}, {1, 0}, {{{}, size}});
+        const Point at = figures::stepAround({{1.0 * x, 0}, size}, {1, 0}, {{{}, size}}, {});
         EXPECT_GE(distance(at, {}), size.width - 1e-6);
         EXPECT_GE(at.y, 0) << "it passes on the right";
         EXPECT_LT(distance(at, last), 3);

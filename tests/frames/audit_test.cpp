@@ -19,13 +19,6 @@ void expectNoFaults(const Sources& sources) {
     EXPECT_GT(frames, 0U);
 }
 
-std::vector<std::string> topicIds() {
-    std::vector<std::string> ids;
-    for (const auto& topic : topics().topics())
-        ids.push_back(topic->info().id);
-    return ids;
-}
-
 class FrameAudit : public ::testing::TestWithParam<std::string> {};
 
 TEST_P(FrameAudit, FindsNothingInASample) {

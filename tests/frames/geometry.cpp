@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include <utility>
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
 #include "drawing/shapes.h"
@@ -129,15 +130,62 @@ void checkText(const Scene& scene, const Painted& text, std::vector<std::string>
 }
 
 void checkChips(const Mark& mark, std::vector<std::string>& found) {
-    constexpr std::string_view suffix = "-chip";
     for (const Part& chip : mark.parts) {
-        const auto isText = [&](const Part& part) {
-            return part.key + std::string(suffix) == chip.key;
+        const auto isOnChip = [&](const Part& part) {
+            const auto* text = std::get_if<drawing::Text>(&part.shape);
+            return text && !text->words.empty() && contains(boundsOf(chip), text->at);
         };
-        if (chip.key.ends_with(suffix) &&
-            std::none_of(mark.parts.begin(), mark.parts.end(), isText))
+        if (chip.role == drawing::PartRole::chip &&
+            std::none_of(mark.parts.begin(), mark.parts.end(), isOnChip))
             found.push_back(mark.id.key() + " has a blank chip");
     }
+}
+
+// A tag's bounds include its tether, if it has one.
+void checkTag(const drawing::Figure& figure, const Mark& tag, std::vector<std::string>& found) {
+    constexpr double maxGapInLines = 3;
+    const auto text = std::find_if(tag.parts.begin(), tag.parts.end(), [](const Part& part) {
+        return std::holds_alternative<drawing::Text>(part.shape);
+    });
+    if (tag.of.empty() || tag.layer != Layer::labels || text == tag.parts.end()) return;
+    const double maxGap = maxGapInLines * std::get<drawing::Text>(text->shape).size;
+    // A name that repeats its message's symbol is a legend, and may be anywhere.
+    if (tag.find("head") || tag.find("cross")) return;
+    const Mark* tie = findMark(figure, tag.id.child("tie").key());
+    const Rect reach = grown(united(boundsOf(tag), tie ? boundsOf(*tie) : Rect()), maxGap);
+    const auto isNearby = [&](const Mark& mark) {
+        const bool isOwnNode = mark.role == drawing::Role::node && mark.id.name() == tag.of.name();
+        return &mark != &tag && (mark.id == tag.of || mark.of == tag.of || isOwnNode) &&
+               overlap(reach, boundsOf(mark));
+    };
+    if (findMark(figure, tag.of.key()) &&
+        std::none_of(figure.marks.begin(), figure.marks.end(), isNearby))
+        found.push_back(tag.id.key() + " is detached from " + tag.of.key());
+}
+
+// Two straight links may cross or meet, but neither may run along the other.
+bool coincide(const Painted& a, const Painted& b) {
+    constexpr double maxShared = 0.5;
+    constexpr int samples = 10;
+    const auto& own = std::get<drawing::Path>(a.part->shape).steps;
+    const auto& other = std::get<drawing::Path>(b.part->shape).steps;
+    if (own.size() != 2 || other.size() != 2) return false;
+    int shared = 0;
+    for (int i = 0; i < samples; ++i) {
+        const Point point = a.mark->place + between(own[0].to, own[1].to, (i + 0.5) / samples);
+        if (distanceToSegment(point - b.mark->place, other[0].to, other[1].to) < graze) ++shared;
+    }
+    return shared > maxShared * samples;
+}
+
+void checkLinks(const Scene& scene, std::vector<std::string>& found) {
+    const auto isLink = [](const Painted& line) {
+        return line.mark->role == drawing::Role::link || line.mark->id.kind() == "channel";
+    };
+    for (const Painted& one : scene.lines)
+        for (const Painted& other : scene.lines)
+            if (one.mark != other.mark && isLink(one) && isLink(other) && coincide(one, other))
+                found.push_back(one.mark->id.key() + " runs along " + other.mark->id.key());
 }
 
 }  // namespace
@@ -154,21 +202,40 @@ std::vector<std::string> collisionsIn(const drawing::Figure& figure) {
                 touch(one, other))
                 found.push_back(one.mark->id.key() + " is on " + other.mark->id.key());
     }
-    for (const Mark& mark : figure.marks)
+    checkLinks(scene, found);
+    for (const Mark& mark : figure.marks) {
         checkChips(mark, found);
+        checkTag(figure, mark, found);
+    }
     std::sort(found.begin(), found.end());
     found.erase(std::unique(found.begin(), found.end()), found.end());
     return found;
 }
 
 void GeometryWatch::check(const Frame& frame, Findings& findings) {
+    // Without time between two frames, the user has moved to another step.
+    const bool isCut = frame.seconds <= std::exchange(seconds_, frame.seconds);
+    const bool slides = frame.view.state.animation.steps.empty();
+    if (isCut) {
+        since_.clear();
+        jumps_ = {};
+    }
+    for (std::string& jump : jumps_.next(frame.figure, slides))
+        findings.push_back({Check::geometry, std::move(jump)});
+    if (drawing::Figure shown = at(frame.figure, frame.time.count()); shown.marks != shown_.marks) {
+        if (slides)
+            for (std::string& faint : faintTextBetween(shown_, shown))
+                findings.push_back({Check::geometry, std::move(faint)});
+        collisions_ = collisionsIn(shown);
+        shown_ = std::move(shown);
+    }
     std::map<std::string, double> current;
-    for (std::string& collision : collisionsIn(at(frame.figure, frame.time.count()))) {
+    for (const std::string& collision : collisions_) {
         const auto known = since_.find(collision);
         const double since = known == since_.end() ? frame.seconds : known->second;
         if (frame.isAtRest || frame.seconds - since > maxMovingSeconds)
             findings.push_back({Check::geometry, collision});
-        current.emplace(std::move(collision), since);
+        current.emplace(collision, since);
     }
     since_ = std::move(current);
 }

@@ -8,11 +8,12 @@
 #include <vector>
 
 #include "frames/frame.h"
+#include "frames/motion_checks.h"
 
 namespace lockstep::frames {
 
 // Of a figure in which nothing moves: text under other text, a token, a button or a line, a token
-// under another token, and chips without text.
+// under another token, links that coincide, chips without text, and tags far from their owners.
 std::vector<std::string> collisionsIn(const drawing::Figure& figure);
 
 // Takes the frames of one source in order.
@@ -22,6 +23,10 @@ public:
 
 private:
     std::map<std::string, double> since_;  // when each current collision was first seen
+    JumpWatch jumps_;
+    drawing::Figure shown_;                // in the previous frame
+    std::vector<std::string> collisions_;  // of that figure
+    double seconds_ = 0;
 };
 
 }  // namespace lockstep::frames

@@ -83,6 +83,58 @@ TEST(Collisions, AMovingFrameMayHaveOneOnlyBriefly) {
     EXPECT_EQ(findings.size(), 2U);
 }
 
+TEST(Collisions, LinksMayCrossButNotCoincide) {
+    Figure figure;
+    figures::addEdge(figure, "long", {{0, 0}, {200, 0}}).role = Role::link;
+    figures::addEdge(figure, "across", {{50, -50}, {50, 50}}).role = Role::link;
+    EXPECT_THAT(collisionsIn(figure), IsEmpty());
+    figures::addEdge(figure, "short", {{20, 0}, {80, 0}}).role = Role::link;
+    EXPECT_THAT(collisionsIn(figure), ElementsAre("short runs along long"));
+}
+
+TEST(Collisions, ATagStaysWithItsOwner) {
+    Figure figure;
+    addToken(figure, 1, {0, 0});
+    figure.marks.push_back(figures::labelFor({"packet", 1}, "Vote").mark);
+    figure.marks.back().place = {0, 22};
+    EXPECT_THAT(collisionsIn(figure), IsEmpty());
+    figure.marks.back().place = {0, 90};
+    EXPECT_THAT(collisionsIn(figure), ElementsAre("packet/1/label is detached from packet/1"));
+}
+
+std::size_t jumpsAlong(std::initializer_list<double> places, bool slides) {
+    JumpWatch watch;
+    std::size_t jumps = 0;
+    for (const double x : places) {
+        Figure figure;
+        figures::addMark(figure, "node", Role::node, {x, 0});
+        jumps += watch.next(figure, slides).size();
+    }
+    return jumps;
+}
+
+TEST(Collisions, AnItemAtRestMaySlideButNotJump) {
+    EXPECT_EQ(jumpsAlong({0, 0, 40, 40}, false), 1U);
+    EXPECT_EQ(jumpsAlong({0, 0, 40, 40}, true), 0U);
+    EXPECT_EQ(jumpsAlong({0, 0, 20, 40, 40}, false), 0U);
+}
+
+Figure nodeIn(Ink fill, Ink text) {
+    Figure figure;
+    drawing::Mark& mark = figures::addMark(figure, "node", Role::node, {0, 0});
+    mark.add("body", drawing::Circle{{}, 20}, filled(fill));
+    mark.label("name", "S1", {}, drawing::size::body, drawing::Weight::bold, text);
+    return figure;
+}
+
+TEST(Collisions, TextStaysLegibleWhileANodeBecomesSolid) {
+    const Figure follower = nodeIn(Ink::follower.soft(), Ink::text);
+    EXPECT_THAT(faintTextBetween(follower, nodeIn(Ink::leader, Ink::leader.on())), IsEmpty());
+    // This ink is as light, but does not say that it is on a solid one.
+    EXPECT_THAT(faintTextBetween(follower, nodeIn(Ink::leader, Ink::panel)),
+                ElementsAre(HasSubstr("faint")));
+}
+
 void expectNoCollisions(const Sources& sources) {
     for (const Source& source : sources) {
         auditGeometry(source, [&](const Frame* frame, const Finding& finding) {
@@ -91,15 +143,14 @@ void expectNoCollisions(const Sources& sources) {
     }
 }
 
-// The topics that have none so far. `tests/run --frames collisions` lists those of the others.
-class CollisionFree : public ::testing::TestWithParam<const char*> {};
+class CollisionFree : public ::testing::TestWithParam<std::string> {};
 
 TEST_P(CollisionFree, AtAnySize) { expectNoCollisions(sizedScenariosOf(GetParam(), 25)); }
 
-INSTANTIATE_TEST_SUITE_P(Topics, CollisionFree,
-                         ::testing::Values("paxos", "breaker", "ring", "broadcast", "clocks",
-                                           "eventual", "maelstrom", "shard"),
-                         [](const auto& topic) { return std::string(topic.param); });
+TEST_P(CollisionFree, InRandomRuns) { expectNoCollisions(randomRunsOf(GetParam(), 1, 6)); }
+
+INSTANTIATE_TEST_SUITE_P(Topics, CollisionFree, ::testing::ValuesIn(topicIds()),
+                         [](const auto& topic) { return topic.param; });
 
 }  // namespace
 }  // namespace lockstep::frames

@@ -19,9 +19,9 @@ Sources sourcesNamed(std::span<char* const> names, bool isGeometry) {
     constexpr double secondsPerSize = 25;
     Sources sources;
     const auto addTopic = [&](const std::string& topic) {
-        const Sources own =
-            isGeometry ? sizedScenariosOf(topic, secondsPerSize) : everythingOf(topic);
-        sources.insert(sources.end(), own.begin(), own.end());
+        for (const Sources& own : {isGeometry ? sizedScenariosOf(topic, secondsPerSize) : Sources(),
+                                   everythingOf(topic)})
+            sources.insert(sources.end(), own.begin(), own.end());
     };
     for (const std::string name : names)
         topics().find(name) ? addTopic(name) : sources.push_back(fileSource(name));

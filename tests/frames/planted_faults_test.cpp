@@ -155,7 +155,7 @@ TEST(PlantedFaults, TheTripRuleIsShownForAFailedProbe) {
             checkRuleAgainstCode(frame, findings);
         });
     ASSERT_FALSE(findings.empty());
-    EXPECT_THAT(findings.front().text, ::testing::HasSubstr("Breaker is half-open"));
+    EXPECT_THAT(findings.front().text, ::testing::HasSubstr("While half-open"));
 }
 
 // The findings about the Rules panel's words, once each highlighted rule is changed.

@@ -256,6 +256,54 @@ TEST(ReportedWords, AHealedNetworkPromisesNothingAboutAServerThatIsDown) {
                 AllOf(HasSubstr("healed"), Not(HasSubstr("reach"))));
 }
 
+TEST(ReportedWords, APreVoteIsNeitherAVoteNorATimeout) {
+    EXPECT_THAT(
+        lastScreenOf("topic raft\nservers 3\nprevote on\ntimeout S1\nrun until S1.role = candidate",
+                     {"space-time"}),
+        AllOf(HasSubstr("pre-vote|"), Not(HasSubstr(" vote|")), Not(HasSubstr("|vote|")),
+              Not(HasSubstr("timeout expired"))));
+}
+
+TEST(ReportedWords, AProposerCountsRepliesRatherThanAcceptances) {
+    EXPECT_THAT(
+        screensOf("topic paxos\nquorum1 3\nquorum2 1\npropose P1 x", 40),
+        AllOf(somewhere("0 of 3 counted"), nowhere("0 of 3 accepted"), nowhere("proves nothing")));
+}
+
+TEST(ReportedWords, AnOutbidMultiPaxosLeaderIsStale) {
+    const std::string script = "topic paxos\nmulti on\npropose P1 a\nrun 90 ms\n";
+    EXPECT_THAT(lastScreenOf(script), Not(HasSubstr("stale")));
+    EXPECT_THAT(lastScreenOf(script + "partition P1 | P2 A1 A2 A3 L1\npropose P2 b\nrun 90 ms"),
+                HasSubstr("|stale leader|"));
+}
+
+TEST(ReportedWords, ALeaderThatRemovesItselfIsSeenToStepDown) {
+    EXPECT_THAT(screensOf("topic raft\nservers 3\ngiven S1 role=leader term=1 log=1 "
+                          "commit=1\ngiven S2 log=1\ngiven S3 log=1\nremove S1",
+                          30),
+                somewhere("|S1 steps down.|"));
+}
+
+TEST(ReportedWords, TheRulesOfARingAreNotShownForModN) {
+    EXPECT_THAT(lastScreenOf("topic ring\nkeys 12\nlookup k1\nscheme mod"),
+                AllOf(HasSubstr("new owner"), Not(HasSubstr("points"))));
+}
+
+TEST(ReportedWords, KeysDoNotMoveWithoutAServer) {
+    EXPECT_THAT(lastScreenOf("topic ring\nservers a\nkeys 6\nremove a"),
+                AllOf(HasSubstr("no servers"), Not(HasSubstr("keys moved"))));
+}
+
+TEST(ReportedWords, ACachedResponseIsNotRenewedBeforeItsCallReturns) {
+    const std::string script = "topic breaker\nfallback on\nsucceed\nrun 3 s\nsucceed";
+    std::string atDeparture;
+    scriptSource("words", script, 20).watch([&](const Frame& frame) {
+        if (atDeparture.empty() && findMark(frame.figure, "request/2"))
+            atDeparture = wordsOf(frame);
+    });
+    EXPECT_THAT(atDeparture, HasSubstr("|3 s old|"));
+}
+
 TEST(ReportedWords, TheSystemWarnsThatItIgnoresLatency) {
     std::vector<Fault> errors;
     const auto run = lesson::playScript({"topic system\nlatency 50 ms", {}}, topics(), errors);

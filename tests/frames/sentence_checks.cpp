@@ -76,6 +76,8 @@ void checkSentence(const session::Narration& line, const Frame& frame, Findings&
     const std::string plain =
         session::rewordedSentence(*line.event, {}, run.setup(), session::SentenceTime::afterward);
     if (!plain.empty() && plain != line.what) report("keeps its reason after its step");
+    if (line.what.find(" because ") != std::string::npos && !truth.condition)
+        report("gives a reason after its step, without a condition for it");
     bool isReplaced = false;
     if (const Step last = lastShownStep(frame); last > line.step)
         run.visitSteps(line.step + 1, last, [&](Step, auto&, auto&, const Events& events) {

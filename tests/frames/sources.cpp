@@ -119,9 +119,20 @@ std::string watchVideo(const std::string& script, Step steps, const FrameSink& s
     return {};
 }
 
+std::optional<Action> randomPartition(const Timeline& run, Random& random) {
+    std::vector<std::vector<ServerId>> sides(2);
+    for (const ServerId server : serversInUse(run.world(), run.topic().info()))
+        sides[random.below(2)].push_back(server);
+    if (sides[0].empty() || sides[1].empty()) return std::nullopt;
+    return partition(sides, run.setup());
+}
+
 std::optional<Action> randomAction(const Timeline& run, Random& random) {
     const AnyWorld& world = run.world();
     const TopicInfo& topic = run.topic().info();
+    constexpr std::uint64_t actionsPerPartition = 6;
+    if (topic.network && random.below(actionsPerPartition) == 0)
+        return randomPartition(run, random);
     std::vector<Offer> offers = offersAtWorld(world, topic);
     const auto add = [&](const std::vector<Offer>& more) {
         offers.insert(offers.end(), more.begin(), more.end());

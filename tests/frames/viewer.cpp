@@ -22,6 +22,13 @@ const Catalog& topics() {
     return catalog;
 }
 
+std::vector<std::string> topicIds() {
+    std::vector<std::string> ids;
+    for (const auto& topic : topics().topics())
+        ids.push_back(topic->info().id);
+    return ids;
+}
+
 const figures::TopicFigures& diagramsOf(const Timeline& run) {
     static const figures::FigureCatalog catalog = figures::allFigures();
     return *catalog.find(run.topic().info().id);
@@ -81,6 +88,10 @@ void Viewer::rebuild() {
     slides::applyLessonView(view, page, frame_.run->topic().info());
     frame_.view = view;
     frame_.figure = *simulation_.diagram.build(*frame_.topic, std::move(view));
+    // This simulation has no lesson, which would rule out adding nodes.
+    if (lessonView_)
+        std::erase_if(frame_.figure.marks,
+                      [](const drawing::Mark& mark) { return mark.id.kind() == "add-node"; });
     if (!frame_.figure.claims)
         frame_.figure.claims = std::make_shared<std::vector<drawing::Claim>>();
 }

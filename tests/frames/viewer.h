@@ -14,6 +14,7 @@
 namespace lockstep::frames {
 
 const Catalog& topics();
+std::vector<std::string> topicIds();
 const figures::TopicFigures& diagramsOf(const Timeline& run);
 
 // The sandbox's diagram in a window of 1366 by 768.

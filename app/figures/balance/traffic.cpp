@@ -468,9 +468,9 @@ TokenCounts addTraffic(Figure& figure, const Scene& scene, const Layout& layout)
     PlotTargets dots =
         layout.plot.isEmpty() ? PlotTargets() : addLatencyPlot(figure, scene, layout.plot);
     const Traffic traffic(scene, layout, std::move(dots));
-    traffic.draw(figure);
     if (layout.hasCards() && !scene.isFullSpeed() && !scene.view.needs.still)
         addVerdicts(figure, scene, layout);
+    traffic.draw(figure);
     return traffic.counts();
 }
 

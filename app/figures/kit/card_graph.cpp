@@ -73,6 +73,31 @@ Point innerEdge(const NodeGraph::Node& node, double x, double beyond) {
     return {x, node.center.y + (node.tier == 0 ? 1 : -1) * (node.plate.bottom() + beyond)};
 }
 
+// Each bracket of a live graph has a level of its own, as far as the gap between the rows allows.
+double bracketDepth(const NodeGraph& graph, std::size_t a, std::size_t b) {
+    constexpr std::size_t nestedSpans = 3;
+    constexpr double margin = 8;
+    constexpr double nestedPitch = 9;
+    const double depth = margin + nestedPitch * static_cast<double>(std::min(b - a, nestedSpans));
+    if (graph.isFrame || b - a < nestedSpans) return depth;
+    const NodeGraph::Node& own = graph.nodes[a];
+    double gap = graph.area.height;
+    double level = 0;
+    double levels = 0;
+    for (std::size_t i = 0; i < graph.nodes.size(); ++i) {
+        if (graph.nodes[i].tier != own.tier) {
+            gap = std::abs(innerEdge(graph.nodes[i], 0, margin).y - innerEdge(own, 0, 0).y);
+            continue;
+        }
+        for (std::size_t j = i + nestedSpans;
+             j < graph.nodes.size() && graph.nodes[j].tier == own.tier; ++j) {
+            ++levels;
+            if (std::pair(j - i, i) < std::pair(b - a, a)) ++level;
+        }
+    }
+    return depth + level * std::clamp((gap - depth) / std::max(1.0, levels), 0.0, nestedPitch);
+}
+
 // A link within a row is a bracket, which encloses those of the cards in between.
 Flight rowLink(const NodeGraph& graph, std::size_t a, std::size_t b) {
     const NodeGraph::Node& from = graph.nodes[a];
@@ -90,8 +115,9 @@ Flight rowLink(const NodeGraph& graph, std::size_t a, std::size_t b) {
     const auto level = static_cast<double>(std::min<std::size_t>(b - a, 3));
     const double shift =
         std::copysign(from.plate.width * (0.4 - 0.1 * level), to.center.x - from.center.x);
-    return {innerEdge(from, from.center.x + shift, 8 + 9 * level),
-            innerEdge(to, to.center.x - shift, 8 + 9 * level)};
+    const double depth = bracketDepth(graph, a, b);
+    return {innerEdge(from, from.center.x + shift, depth),
+            innerEdge(to, to.center.x - shift, depth)};
 }
 
 // Cards that are counted, or that the topic refers to by index, leave a gap instead.

@@ -5,9 +5,13 @@
 #include <map>
 
 #include "figures/kit/graph_traffic.h"
+#include "figures/kit/message_spacing.h"
+#include "figures/kit/obstacles.h"
 
 namespace lockstep::figures {
 namespace {
+
+constexpr double minTravel = 6;
 
 Size messageTokenSize(const Phrase& label) {
     return {textWidth(label.text, size::small, Weight::bold) + 9, 17};
@@ -173,7 +177,8 @@ void addMessageToken(Mark& mark, const Phrase& label, PacketLook look, Ink ink) 
 void addChannelTraffic(Figure& figure, const NodeGraph& graph, const GraphTraffic& traffic,
                        const QueueOptions& options,
                        FunctionRef<Flight(std::size_t, std::size_t)> laneOf) {
-    constexpr double minTravel = 6;
+    MessageSpace space(restingTextIn(figure, graph.area));
+    std::vector<Rect> swept;
     std::map<std::pair<std::size_t, std::size_t>, std::vector<GraphMessage>> channels;
     std::vector<Rect> takenNow;
     for (const NodeGraph::Node& node : graph.nodes)
@@ -213,24 +218,32 @@ void addChannelTraffic(Figure& figure, const NodeGraph& graph, const GraphTraffi
         omitted += queue.omitted();
         const std::vector<Point> now = queue.placesAt(figure.time, takenNow);
         const std::vector<Point> next = queue.placesAt(traffic.until, takenNext);
+        const double length = distance(lane.from, lane.to);
+        RouteStretch limit{length - minTravel, length};
         for (std::size_t i = 0; i < now.size(); ++i) {
-            if (coversEarlier(takenNow, takenNow.size() - now.size() + i)) {
-                if (queue.messages()[i].id.kind() == "packet") ++omitted;
-                continue;
+            const GraphMessage& message = queue.messages()[i];
+            Traveler token{lane, grown(around({}, messageTokenSize(message.label)), 0.25)};
+            const auto stretch = space.reserve(
+                token, {distance(lane.from, now[i]), distance(lane.from, next[i])}, limit);
+            if (graph.isFrame && !coversEarlier(takenNow, takenNow.size() - now.size() + i)) {
+                addTokenMark(figure, message, now[i]);
+            } else if (!graph.isFrame && stretch) {
+                if (options.isFifo) limit = *stretch;
+                token.route.due = message.due;
+                token.route = retimed(token, *stretch, figure.time, traffic.until);
+                Mark& mark = addTokenMark(figure, message, token.route.from);
+                mark.lit = message.isNew;
+                mark.flight = token.route;
+                addSweptRects(swept, token, figure.time, traffic.until);
+            } else if (message.id.kind() == "packet") {
+                ++omitted;
             }
-            Mark& mark = addTokenMark(figure, queue.messages()[i], now[i]);
-            if (graph.isFrame) continue;
-            mark.lit = queue.messages()[i].isNew;
-            mark.flight = {now[i], next[i], figure.time, traffic.until};
-            if (distance(now[i], next[i]) >= minTravel) continue;
-            // The token waits for the next step.
-            mark.flight = {now[i], lane.to, traffic.until,
-                           std::max(queue.messages()[i].due, traffic.until + 1)};
         }
     }
     KeepClear clear;
     clear.bounds = graph.area;
     clear.rects = std::move(takenNow);
+    clear.rects.insert(clear.rects.end(), swept.begin(), swept.end());
     if (omitted > 0) addOmittedMessages(figure, graph, omitted, clear);
 }
 

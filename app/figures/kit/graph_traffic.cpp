@@ -6,9 +6,11 @@
 #include <set>
 #include <tuple>
 
+#include "drawing/bounds.h"
 #include "drawing/motion.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/message_spacing.h"
+#include "figures/kit/obstacles.h"
 
 namespace lockstep::figures {
 namespace {
@@ -19,7 +21,7 @@ constexpr double messageRadius = 9;
 constexpr std::size_t maxMessageLabels = 16;  // more would hide the graph
 constexpr std::size_t maxTrails = 60;
 constexpr double trailLength = 20;
-constexpr std::size_t maxSpacedMessages = 48;
+constexpr std::size_t maxSpacedMessages = 96;
 constexpr std::size_t closeSpots = 12;
 
 // Three rounds of positions around an item. Those behind a moving item come first.
@@ -111,6 +113,15 @@ void customizeShape(Mark& mark, const GraphMessage& message) {
         message.reveals;
 }
 
+// Heads may touch at their rims.
+Rect bodyOf(const GraphMessage& message, Point along) {
+    Mark mark;
+    addPacketShape(mark, message.look, Ink::text, along);
+    Part& head = mark.get("head");
+    if (message.head) head.shape = *message.head;
+    return grown(boundsOf(head), -0.5);
+}
+
 class TrafficPainter {
 public:
     TrafficPainter(Figure& figure, const NodeGraph& graph, GraphTraffic traffic, KeepClear clear)
@@ -121,6 +132,8 @@ public:
         for (Label& label : traffic_.labels)
             keepInGroup(label.wish);
         omitExcess();
+        const std::vector<Traveler> travelers = spacedRoutes();
+        countOmitted(travelers);
         for (GraphMessage& message : traffic_.messages) {
             if (traffic_.messages.size() > maxTrails) message.hasTrail = false;
             // The label goes with the message that travels longest.
@@ -128,7 +141,6 @@ public:
             if (!carrier || (message.due > carrier->due && !message.sharesLabelAtReceiver))
                 carrier = &message;
         }
-        const std::vector<Traveler> travelers = spacedRoutes();
         auto traveler = travelers.begin();
         for (const GraphMessage& message : traffic_.messages) {
             if (message.state == MessageState::lost) {
@@ -165,27 +177,47 @@ private:
 
     void omitExcess() {
         std::size_t drawn = 0;
-        std::size_t omitted = traffic_.omitted;
         std::erase_if(traffic_.messages, [&](const GraphMessage& message) {
             const bool isKnown = std::max(message.from, message.to) < graph_.nodes.size();
             if (isKnown && ++drawn <= traffic_.maxDrawn) return false;
-            if (message.state == MessageState::inFlight) ++omitted;
+            if (message.state == MessageState::inFlight) ++traffic_.omitted;
             return true;
         });
-        if (omitted > 0) addOmittedMessages(figure_, graph_, omitted, clear_);
     }
 
-    // Of the messages in flight, in their order.
-    std::vector<Traveler> spacedRoutes() const {
+    void countOmitted(const std::vector<Traveler>& travelers) {
+        if (traffic_.omitted == 0) return;
+        KeepClear clear = clear_;
+        for (std::size_t i = 0; i < std::min(travelers.size(), maxSpacedMessages); ++i)
+            addSweptRects(clear.rects, travelers[i], figure_.time, traffic_.until);
+        addOmittedMessages(figure_, graph_, traffic_.omitted, clear);
+        clear_.rects.push_back(clear.rects.back());
+    }
+
+    // Of the messages in flight, in their order. One that finds no room is only counted.
+    std::vector<Traveler> spacedRoutes() {
         std::vector<Traveler> travelers;
         for (const GraphMessage& message : traffic_.messages) {
-            const double width = message.look == PacketLook::row ? 22 : 2 * messageRadius - 3;
-            if (message.state == MessageState::inFlight)
-                travelers.push_back(
-                    {routeOf(graph_, message), around({}, {width, 2 * messageRadius - 3})});
+            if (message.state != MessageState::inFlight) continue;
+            const Flight route = routeOf(graph_, message);
+            travelers.push_back({route, bodyOf(message, unit(route.to - route.from))});
         }
-        if (travelers.size() <= maxSpacedMessages)
-            keepApart(travelers, figure_.time, traffic_.until);
+        if (travelers.empty() || travelers.size() > maxSpacedMessages) return travelers;
+        // Specks hide nothing, and have to cross a field of nodes in a straight line.
+        const auto isSpeck = [](const Traveler& one) { return one.body.width < 5; };
+        if (std::all_of(travelers.begin(), travelers.end(), isSpeck)) return travelers;
+        std::vector<Rect> text = restingTextIn(figure_, graph_.area);
+        for (Traveler& one : travelers)
+            one.route = besideObstacles(one, text);
+        keepApart(travelers, figure_.time, traffic_.until, std::move(text));
+        std::vector<GraphMessage> drawn;
+        auto traveler = travelers.begin();
+        for (GraphMessage& message : traffic_.messages)
+            if (message.state != MessageState::inFlight || !(traveler++)->isCovered)
+                drawn.push_back(std::move(message));
+        traffic_.messages = std::move(drawn);
+        traffic_.omitted +=
+            std::erase_if(travelers, [](const Traveler& one) { return one.isCovered; });
         return travelers;
     }
 

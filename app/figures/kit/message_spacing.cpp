@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "drawing/motion.h"
+#include "figures/kit/obstacles.h"
 
 namespace lockstep::figures {
 namespace {
@@ -42,38 +43,95 @@ std::optional<double> freePosition(double wanted, double least, double most, con
     return std::nullopt;
 }
 
-// A message's way from now until the next step.
-struct Passage {
-    Rect body;
-    Point from;
-    Point to;
+bool hitsAny(const std::vector<Rect>& obstacles, const Rect& body, Point from, Point to) {
+    return std::any_of(obstacles.begin(), obstacles.end(), [&](const Rect& rect) {
+        return crossingOf(from, to, positionsTouching(rect, body)).has_value();
+    });
+}
 
-    Rect at(double share) const { return moved(body, between(from, to, share)); }
-    bool meets(const Passage& other) const {
-        constexpr int samples = 12;
-        if (!overlap(united(at(0), at(1)), united(other.at(0), other.at(1)))) return false;
-        for (int i = 1; i <= samples; ++i)
-            if (overlap(at(1.0 * i / samples), other.at(1.0 * i / samples))) return true;
-        return false;
-    }
-};
+}  // namespace
 
-// From `first` now to the end of the route, passing `next` at the time of the next step.
-Flight retimed(const Traveler& one, double first, double next, drawing::Time now,
-               drawing::Time until) {
+Flight retimed(const Traveler& one, RouteStretch stretch, drawing::Time now, drawing::Time until) {
+    const auto [first, next] = stretch;
     constexpr double standingStill = 0.5;
     Flight flight{pointOnRoute(one, first), one.route.to, until,
                   std::max(one.route.due, until + 1)};
-    if (next - first < standingStill) return flight;
+    if (next - first < standingStill || until <= now) return flight;
     const double share = (next - first) / (lengthOfRoute(one) - first);
     flight.sent = now;
     flight.due = now + std::llround(static_cast<double>(until - now) / share);
     return flight;
 }
 
-}  // namespace
+std::optional<RouteStretch> MessageSpace::reserve(const Traveler& one, RouteStretch wanted,
+                                                  RouteStretch limit) {
+    const Point along = unit(one.route.to - one.route.from);
+    const auto pointAt = [&](double covered) { return one.route.from + along * covered; };
+    const auto passesObstacles = [&](double now, double next) {
+        return !hitsAny(obstacles_, one.body, pointAt(now), pointAt(next));
+    };
+    // Both move at an even speed, so one also moves in a straight line as seen from the other.
+    const auto isClear = [&](double now, double next) {
+        const auto isMet = [&](const Passage& other) {
+            return crossingOf(pointAt(now) - other.from, pointAt(next) - other.to,
+                              positionsTouching(other.body, one.body))
+                .has_value();
+        };
+        return std::none_of(taken_.begin(), taken_.end(), isMet) && passesObstacles(now, next);
+    };
+    const auto take = [&](double now, double next) {
+        taken_.push_back({one.body, pointAt(now), pointAt(next)});
+        return RouteStretch{now, next};
+    };
+    const bool travels = wanted.next > wanted.now;
+    // An obstacle never gives way, so the message skips it in order to reach its receiver.
+    const double goal = freePosition(wanted.next, 0, limit.next, [&](double at) {
+                            return passesObstacles(at, at);
+                        }).value_or(wanted.next);
+    const auto start = freePosition(wanted.now, 0, limit.now, [&](double at) {
+        const auto isTaken = [&](const Passage& other) {
+            return overlap(moved(one.body, pointAt(at)), moved(other.body, other.from));
+        };
+        return std::none_of(taken_.begin(), taken_.end(), isTaken) &&
+               passesObstacles(at, std::max(at, goal));
+    });
+    if (start && travels) {
+        const auto end =
+            freePosition(goal, *start, limit.next, [&](double at) { return isClear(*start, at); });
+        if (end) return take(*start, *end);
+    }
+    // Another message will pass through that place, so this one starts elsewhere, or waits there.
+    for (const bool waits : {!travels, true}) {
+        const auto endOf = [&](double at) { return waits ? at : std::max(at, goal); };
+        const auto other = freePosition(wanted.now, 0, limit.now,
+                                        [&](double at) { return isClear(at, endOf(at)); });
+        if (other) return take(*other, endOf(*other));
+    }
+    return std::nullopt;
+}
 
-void keepApart(std::vector<Traveler>& travelers, drawing::Time now, drawing::Time until) {
+Flight besideObstacles(const Traveler& one, const std::vector<Rect>& obstacles) {
+    const Flight& route = one.route;
+    const Point along = unit(route.to - route.from);
+    for (const double shift : {0, 3, -3, 6, -6, 9, -9, -13, -18}) {
+        const Point side = Point{-along.y, along.x} * shift;
+        if (!hitsAny(obstacles, grown(one.body, travelerGap), route.from + side, route.to + side))
+            return {route.from + side, route.to + side, route.sent, route.due};
+    }
+    return route;
+}
+
+void addSweptRects(std::vector<Rect>& rects, const Traveler& one, drawing::Time now,
+                   drawing::Time until) {
+    const Point from = placeAt(one.route, now);
+    const Point to = placeAt(one.route, until);
+    const int pieces = 1 + static_cast<int>(2 * distance(from, to) / one.body.height);
+    for (int i = 0; i <= pieces; ++i)
+        rects.push_back(moved(one.body, between(from, to, 1.0 * i / pieces)));
+}
+
+void keepApart(std::vector<Traveler>& travelers, drawing::Time now, drawing::Time until,
+               std::vector<Rect> obstacles) {
     std::vector<std::size_t> order(travelers.size());
     std::iota(order.begin(), order.end(), std::size_t{0});
     std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) {
@@ -88,7 +146,7 @@ void keepApart(std::vector<Traveler>& travelers, drawing::Time now, drawing::Tim
                     least[*one], least[*behind] + spaceBehind(travelers[*one], travelers[*behind]));
         }
     }
-    std::vector<Passage> taken;
+    MessageSpace space(std::move(obstacles));
     for (const std::size_t index : order) {
         Traveler& one = travelers[index];
         const auto coveredAt = [&](drawing::Time time) {
@@ -96,34 +154,12 @@ void keepApart(std::vector<Traveler>& travelers, drawing::Time now, drawing::Tim
         };
         const double last = std::max(0.0, lengthOfRoute(one) - lastStretch);
         const double wanted = std::min(last, std::max(least[index], coveredAt(now)));
-        const Rect body = grown(one.body, travelerGap / 2);
-        const auto isFreeAt = [&](double share) {
-            return [&, share](double covered) {
-                const Rect own = moved(body, pointOnRoute(one, covered));
-                return std::none_of(taken.begin(), taken.end(), [&](const Passage& other) {
-                    return overlap(own, other.at(share));
-                });
-            };
-        };
-        const auto first = freePosition(wanted, 0, last, isFreeAt(0));
-        one.isCovered = !first;
-        if (!first) continue;
-        const auto passageTo = [&](double covered) {
-            return Passage{body, pointOnRoute(one, *first), pointOnRoute(one, covered)};
-        };
-        const auto isClearTo = [&](double covered) {
-            const Passage own = passageTo(covered);
-            return std::none_of(taken.begin(), taken.end(),
-                                [&](const Passage& other) { return own.meets(other); });
-        };
-        // Where routes cross, it gives way if it can.
-        const double goal = until > now ? std::max(least[index], coveredAt(until)) : *first;
-        auto clear = freePosition(goal, *first, lengthOfRoute(one), isClearTo);
-        if (!clear) clear = freePosition(goal, *first, lengthOfRoute(one), isFreeAt(1));
-        const double next = until > now ? clear.value_or(*first) : *first;
-        taken.push_back(passageTo(next));
-        if (*first != coveredAt(now) || next != coveredAt(until))
-            one.route = retimed(one, *first, next, now, until);
+        const double goal = until > now ? std::max(least[index], coveredAt(until)) : wanted;
+        const auto stretch = space.reserve({one.route, grown(one.body, travelerGap / 2)},
+                                           {wanted, goal}, {last, lengthOfRoute(one)});
+        one.isCovered = !stretch;
+        if (stretch && (stretch->now != coveredAt(now) || stretch->next != coveredAt(until)))
+            one.route = retimed(one, *stretch, now, until);
     }
 }
 

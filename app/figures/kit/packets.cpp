@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "figures/kit/obstacles.h"
 #include "kernel/label.h"
 #include "kernel/network_events.h"
 
@@ -26,6 +27,14 @@ void addTether(Mark& label, Size size, Point spot, double near) {
     label.parts.insert(label.parts.begin(),
                        part("tether", segment(edge, end), stroked(Ink::muted, 1)));
     label.get("tether").style.opacity = 0.7;
+}
+
+// A label that stays behind is tied to its message by a trail that reaches back to the start.
+void extendTrail(Figure& figure, const ItemId& message) {
+    for (Mark& mark : figure.marks) {
+        Part* trail = mark.id == message ? mark.find("trail") : nullptr;
+        if (trail && mark.flight) trail->trail = distance(mark.flight->from, mark.flight->to);
+    }
 }
 
 // All around a thing, where only a tether tells whose label it is.
@@ -73,9 +82,16 @@ void placeFurtherOff(std::vector<Label>& labels, std::vector<LabelWish> wishes,
             if (round >= travelling)
                 wishes[i].anchors.assign(first.anchors.size(), first.anchors.front());
             std::vector<Point>& own = wishes[i].spots;
-            if (own.size() != first.spots.size()) continue;
+            own = first.spots;
             const std::vector<Point> far = farSpots(wishes[i].size);
             own.insert(own.end(), far.begin(), far.end());
+            if (round < travelling) continue;
+            std::erase_if(own, [&](Point spot) {
+                const Rect plate = around(first.anchors.front() + spot, first.size);
+                return crossingOf(first.anchors.front(), first.anchors.back(),
+                                  grown(plate, first.ownRadius))
+                    .has_value();
+            });
         }
         std::stable_partition(order.begin(), order.end(),
                               [&](std::size_t i) { return isMissing(i) == (round > 0); });
@@ -228,6 +244,8 @@ void addLabels(Figure& figure, std::vector<Label> labels, const KeepClear& clear
                 Flight{mark.place, wish.anchors.back() + spots[i]->last, figure.time, rules.until};
             if (rules.tether > 0 && spots[i]->first == spots[i]->last)
                 addTether(mark, wish.size, spots[i]->first, rules.tether);
+            if (nearSpots[i] != spots[i] && wish.anchors.front() == wish.anchors.back())
+                extendTrail(figure, mark.of);
         }
         // A long tether passes below the other labels.
         figure.marks.insert(nearSpots[i] ? figure.marks.end() : figure.marks.begin() + lowest,

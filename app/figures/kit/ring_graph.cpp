@@ -70,6 +70,9 @@ public:
         addMark(figure, {"focus", ring_.graph.nodes[node].name}, Role::decoration, Layer::links,
                 centerOf(node))
             .add("outline", Circle{{}, nodeRadius_ + 2.5}, stroked(Ink::text, 1.2));
+        // Live messages keep clear of these labels too, so they are placed again afterward.
+        std::erase_if(figure.marks,
+                      [&](const Mark& mark) { return liveMessages_.contains(mark.id.key()); });
         for (RingArrow arrow : arrows) {
             if (labelsSameArc(figure, arrow)) continue;
             // A label would interrupt a hop along the same chord, or bury a very short chord.
@@ -82,6 +85,7 @@ public:
                 arrow.label.clear();
             addPointer(figure, arrow);
         }
+        if (!liveMessages_.empty()) addMessages(figure);
     }
 
 private:
@@ -371,9 +375,13 @@ private:
         const std::size_t first = figure.marks.size();
         (view_.needs.still ? addGraphArrows : addGraphTraffic)(
             figure, graph, trafficOf(moment_, ring_.style), clear);
-        for (std::size_t i = first; i < figure.marks.size(); ++i)
-            if (figure.marks[i].layer == Layer::labels)
+        for (std::size_t i = first; i < figure.marks.size(); ++i) {
+            if (!view_.needs.still) {
+                liveMessages_.insert(figure.marks[i].id.key());
+            } else if (figure.marks[i].layer == Layer::labels) {
                 clear.rects.push_back(boundsOf(figure.marks[i]));
+            }
+        }
     }
 
     void addControls() const {
@@ -391,6 +399,7 @@ private:
     Moment moment_;
     ViewState view_;
     RingScale scale_;
+    std::set<std::string> liveMessages_;  // the keys of their marks
     double nodeRadius_ = 0;
     double margin_ = 0;
     bool hasDots_ = false;  // the names do not fit inside the nodes

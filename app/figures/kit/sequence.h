@@ -42,6 +42,10 @@ struct SequenceLane {
     // Replaces the standard head.
     std::function<void(Figure&, Point center, double radius)> drawHead = {};
     int group = 0;  // see groupLanes()
+    // Its tint after the last event in the list. See SequenceEvent::tint.
+    Ink tint = {};
+    EventNumber tintedSince = 0;
+    std::string_view tintFact = {};
 };
 
 struct SequenceEvent {

@@ -451,7 +451,7 @@ SequenceLayout layOutSequence(const Sequence& sequence, Size size) {
     }
     const auto showing = [&](std::size_t count, double minScale) {
         return shrinkToFit(sequence, sequence.showsFirst ? all.first(count) : all.last(count), size,
-                           normalEventSpacing, minScale);
+                           hasColumns ? normalEventSpacing : minEventSpacing, minScale);
     };
     std::size_t fitting = std::min<std::size_t>(1, all.size());
     for (std::size_t tooMany = all.size(); fitting + 1 < tooMany;) {

@@ -29,6 +29,8 @@ void blankStates(Sequence& sequence) {
     std::vector<bool> hasState(sequence.lanes.size());
     for (const SequenceEvent& event : sequence.events)
         if (!event.isGiven && !event.state.empty()) hasState[event.lane] = true;
+    for (SequenceLane& lane : sequence.lanes)
+        lane.tint = {};
     std::vector<bool> isReplyNext(sequence.lanes.size());
     for (std::size_t i = sequence.events.size(); i-- > 0;) {
         SequenceEvent& event = sequence.events[i];

@@ -31,7 +31,7 @@ public:
 
     void start(const AnyWorld& world) {
         world.visitMessages([&](const MessageView& view) { addMessage(view, world, 0, nullptr); });
-        noteDownLanes(world);
+        noteLaneStates(world);
     }
 
     void read(Step step, const AnyWorld& before, const AnyWorld& after, const Events& events,
@@ -96,7 +96,7 @@ public:
                 event.description += " " + line.text;
         }
         sequence_.events.push_back(std::move(event));
-        noteDownLanes(after);
+        noteLaneStates(after);
     }
 
     Sequence finish(const Moment& moment) && {
@@ -181,9 +181,16 @@ private:
         sequence_.tintLegend = style_.tintLegend;
     }
 
-    void noteDownLanes(const AnyWorld& world) {
-        for (std::size_t i = 0; i < std::min(servers_, world.serverCount()); ++i)
-            sequence_.lanes[i].isDown = !world.up(serverAt(i));
+    void noteLaneStates(const AnyWorld& world) {
+        for (std::size_t i = 0; i < std::min(servers_, world.serverCount()); ++i) {
+            SequenceLane& lane = sequence_.lanes[i];
+            lane.isDown = !world.up(serverAt(i));
+            const Ink tint = style_.tint && !lane.isDown ? style_.tint(world, serverAt(i)) : Ink();
+            if (tint != lane.tint && !sequence_.events.empty())
+                lane.tintedSince = sequence_.events.back().number;
+            lane.tint = tint;
+            lane.tintFact = style_.tintFact;
+        }
     }
 
     std::size_t laneOfParty(const std::string& party) {

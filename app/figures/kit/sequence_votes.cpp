@@ -63,6 +63,16 @@ void addLaneTint(Figure& figure, const Sequence& sequence, const SequenceLayout&
         extendTo(node.center.x);
         ink = event.tint;
     }
+    // A lane without events keeps the tint that it got before the part that is shown.
+    const SequenceLane& own = sequence.lanes[lane];
+    const auto isEarlier = [&](const SequenceLayout::Node& node) {
+        return node.event && node.event->number < own.tintedSince;
+    };
+    if (isFirst && !sequence.tintLegend.empty() &&
+        std::none_of(layout.nodes.begin(), layout.nodes.end(), isEarlier)) {
+        ink = own.tint;
+        mark.reveals = own.tintFact;
+    }
     extendTo(layout.right - 3);
     if (!mark.parts.empty()) figure.marks.push_back(std::move(mark));
 }

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "figures/kit/graph_traffic.h"
+#include "figures/kit/obstacles.h"
 #include "figures/kit/server_graph.h"
 
 namespace lockstep::figures {
@@ -16,21 +17,6 @@ constexpr double captionPitch = 14;
 constexpr double laneClearance = 17;
 constexpr double tokenClearance = 10;
 constexpr double lineClearance = 2;
-
-bool crossesRect(const Flight& line, const Rect& rect) {
-    double enters = 0;
-    double leaves = 1;
-    const auto clip = [&](double from, double to, double low, double high) {
-        if (from == to) return from > low && from < high;
-        const double a = (low - from) / (to - from);
-        const double b = (high - from) / (to - from);
-        enters = std::max(enters, std::min(a, b));
-        leaves = std::min(leaves, std::max(a, b));
-        return enters < leaves;
-    };
-    return clip(line.from.x, line.to.x, rect.x, rect.right()) &&
-           clip(line.from.y, line.to.y, rect.y, rect.bottom());
-}
 
 // While the role's word would give away a stale leader, it is an ordinary one.
 Phrase captionOf(const ServerGraph::Server& server, std::string_view roleFact) {
@@ -117,7 +103,7 @@ private:
         };
         const auto isCovered = [&](const Rect& other) { return overlap(grown(rect, 3), other); };
         const auto isCrossed = [&](const Flight& link) {
-            return crossesRect(link, grown(rect, clearance));
+            return crossingOf(link.from, link.to, grown(rect, clearance)).has_value();
         };
         return contains(grown(graph_.boxOf(index), graph_.groups.empty() ? 3 : -1), rect) &&
                std::none_of(graph_.nodes.begin(), graph_.nodes.end(), isNear) &&
@@ -150,6 +136,12 @@ private:
         const auto spot = size.height > 0 ? findSpot(index, size, clearance) : std::nullopt;
         if (!spot) return false;
         taken_.push_back(*spot);
+        if (clearance < 0) {  // a link may pass under it
+            Mark& plate =
+                addMark(figure_, {"caption-plate", index}, Role::decoration, Layer::nodes);
+            plate.add("plate", Box{*spot, 4},
+                      filled(graph_.groups.empty() ? Ink::ground : Ink::panel));
+        }
         if (quorum)
             addTally(figure_, *quorum, graph_,
                      {spot->x, spot->bottom() - tallyHeight, spot->width, tallyHeight}, form);

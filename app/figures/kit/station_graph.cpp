@@ -8,6 +8,7 @@
 
 #include "figures/controls.h"
 #include "figures/kit/add_button.h"
+#include "figures/kit/obstacles.h"
 #include "figures/kit/station_layout.h"
 #include "figures/kit/widgets.h"
 
@@ -36,6 +37,7 @@ public:
         for (std::size_t i = 0; i < layout_.boxes.size(); ++i)
             if (layout_.boxes[i].station) addStation(i);
         if (view_.needs.blanks) return;
+        keepWiresOffCaptions();
         addPackets();
         addTokens();
     }
@@ -92,6 +94,7 @@ private:
             "line", path,
             stroked(ink, isUsed ? 2.2 : 1.8, state == State::open ? Dash::solid : Dash::dashed));
         const bool isLoop = points.back().x < points.front().x;
+        if (points.size() > 2 && !isLoop) bentWires_.push_back(figure_.marks.size() - 1);
         const Point direction = isLoop ? Point{0, 1} : Point{1, 0};
         mark.add("head", arrowHead(points.back() - direction * 4.5, direction, 8, 8),
                  filled(ink == Ink::line ? Ink::muted : ink));
@@ -104,6 +107,12 @@ private:
             const Point at = middle + Point{0, label == &wire.link->above ? -offset : offset};
             addPillNote(figure_, label->id, at, label->note, label->note.text + '.');
         }
+    }
+
+    void keepWiresOffCaptions() {
+        const std::vector<Rect> text = restingTextIn(figure_, area_);
+        for (const std::size_t index : bentWires_)
+            interruptAtText(figure_.marks[index], text);
     }
 
     Note stateOf(std::size_t index) const {
@@ -265,15 +274,18 @@ private:
     }
 
     void addTokens() {
-        Figure own;
-        flow_.draw(own);
+        const auto first = std::ssize(figure_.marks);
+        flow_.draw(figure_);
+        std::vector<Mark>& marks = figure_.marks;
         // The trays are already drawn, so the flow's own marks for them are empty.
-        std::erase_if(own.marks, [](const Mark& mark) { return mark.parts.empty(); });
+        marks.erase(std::remove_if(marks.begin() + first, marks.end(),
+                                   [](const Mark& mark) { return mark.parts.empty(); }),
+                    marks.end());
         for (const StationLayout::Box& box : layout_.boxes) {
             if (!box.station || box.token.width == box.token.height || view_.needs.still) continue;
             for (const Station::Token& token : box.station->tokens) {
                 if (!token.look.work || !flow_.hasLanded(token.look.id)) continue;
-                for (Mark& mark : own.marks) {
+                for (Mark& mark : std::span(marks).subspan(first)) {
                     if (mark.id != token.look.id) continue;
                     const Point corner{box.token.width / 2, -box.token.height / 2};
                     mark.add("work-back", Circle{corner, 5.5}, filled(Ink::panel)).role =
@@ -283,8 +295,6 @@ private:
                 }
             }
         }
-        figure_.marks.insert(figure_.marks.end(), std::make_move_iterator(own.marks.begin()),
-                             std::make_move_iterator(own.marks.end()));
     }
 
     Figure& figure_;
@@ -295,6 +305,7 @@ private:
     TokenFlow flow_;
     std::vector<std::size_t> counts_;  // of the tokens at each station
     std::set<const StationLayout::Wire*> used_;
+    std::vector<std::size_t> bentWires_;  // the indexes of their marks
 };
 
 }  // namespace

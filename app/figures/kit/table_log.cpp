@@ -98,6 +98,9 @@ void addOriginArrow(Mark& band, double x, double gap) {
 void addMarkerLine(Figure& figure, const LogView& view, const std::vector<LogMarker>& pieces) {
     const TableLayout& layout = view.layout;
     const std::string_view fact = pieces[0].reveals;
+    const auto sideOfView = [&](const LogMarker& piece) {
+        return piece.index + 1 < view.first ? -1 : piece.index > view.last ? 1 : 0;
+    };
     Path path;
     double x = 0;
     for (std::size_t i = 0; i < pieces.size(); ++i) {
@@ -105,7 +108,15 @@ void addMarkerLine(Figure& figure, const LogView& view, const std::vector<LogMar
         const Rect cell = view.cell(pieces[i].row, std::max(index, view.first));
         x = index < view.first ? cell.x - layout.gap / 2 : cell.right() + layout.gap / 2;
         const double top = cell.center().y - layout.rowPitch / 2;
-        const bool isJoined = i > 0 && pieces[i - 1].row + 1 == pieces[i].row;
+        if (const double side = sideOfView(pieces[i]); side != 0) {
+            // It is in a column that is not shown, so an arrowhead points there.
+            constexpr double reach = 4;
+            const double y = cell.center().y;
+            path.moveTo({x, y - reach}).lineTo({x + side * reach, y}).lineTo({x, y + reach});
+            continue;
+        }
+        const bool isJoined =
+            i > 0 && pieces[i - 1].row + 1 == pieces[i].row && sideOfView(pieces[i - 1]) == 0;
         (isJoined ? path.lineTo({x, top}) : path.moveTo({x, top}))
             .lineTo({x, top + layout.rowPitch});
     }

@@ -157,8 +157,9 @@ TableLayout::Page TableMetrics::pageOf(TableLayout& layout, double width) const 
     }
     if (needed > width) layout.columns.resize(logColumns_);
     TableLayout::Page page = layout.pageAt(width, latestFirst_, usedColumns_);
-    // A log that is not shown whole keeps a place for its next entry.
-    if (page.begin > 0)
+    // A log that is not shown whole keeps a place for its next entry, if it has one to spare.
+    constexpr std::size_t minEntries = 4;
+    if (page.begin > 0 && std::min(page.end, logColumns_) > page.begin + minEntries)
         page = layout.pageAt(width, latestFirst_, std::min(usedColumns_ + 1, logColumns_));
     page.end = std::min(page.end, logColumns_);
     // Entries do not shrink for the sake of a place that stays empty.

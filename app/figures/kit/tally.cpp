@@ -54,6 +54,10 @@ Label quorumTitle(const Quorum& quorum, const NodeGraph& graph) {
         markAt(quorum.id.child("title"), Role::note, Layer::labels, {}, quorum.description);
     label.mark.reveals = quorum.reveals;
     const Point left{-label.wish.size.width / 2, 0};
+    label.mark
+        .add("plate", Box{around({}, label.wish.size), 4},
+             filled(graph.groups.empty() ? Ink::ground : Ink::panel))
+        .reveals = quorum.membersFact;
     addMemberBadge(label.mark, "badge", left + Point{7, 0}, quorum.ink).reveals =
         quorum.membersFact;
     label.mark

@@ -2,17 +2,22 @@
 #include "figures/kit/token_flow.h"
 
 #include <algorithm>
+#include <deque>
 
 #include "base/precondition.h"
 #include "figures/controls.h"
 #include "figures/kit/claims.h"
+#include "figures/kit/obstacles.h"
 #include "figures/kit/token_spacing.h"
 
 namespace lockstep::figures {
 namespace {
 
-// With more tokens on the way, trails would only blur, and there is no room to give way.
+// With more tokens on the way, trails would only blur. With even more, nothing can give way.
 constexpr std::size_t maxTrails = 40;
+constexpr std::ptrdiff_t maxGivingWay = 120;
+constexpr std::ptrdiff_t maxLargeTokens = 8;
+constexpr double largestPlainToken = 15;
 
 std::vector<Point> wayOf(const TokenFlow::Move& move, Point from, Point to) {
     constexpr int arcPieces = 24;
@@ -63,10 +68,22 @@ Path trailOnWay(const std::vector<Point>& way, double along, double length, doub
     return polygon(corners);
 }
 
-// A badge sticks out at the upper right.
+// In a crowd, tokens travel as dots. A failure is hollow, because a dot has no room for a badge.
+TokenLook dotOf(TokenLook look) {
+    constexpr double dotSize = 9;
+    if (look.badge == TokenLook::Badge::cross) look.fill = TokenLook::Fill::hollow;
+    look.badge = TokenLook::Badge::none;
+    look.size = {dotSize, dotSize};
+    look.note = {};
+    look.ring = {};
+    look.work.reset();
+    return look;
+}
+
+// A badge or a ring sticks out.
 TokenBody bodyOf(const TokenLook& look, Point center) {
     constexpr double badgeReach = 10;
-    const double extra = look.badge == TokenLook::Badge::none ? 0 : badgeReach;
+    const double extra = look.badge == TokenLook::Badge::none && !look.ring ? 0 : badgeReach;
     return {center, {look.size.width + extra, look.size.height + extra}};
 }
 
@@ -93,6 +110,7 @@ struct TokenFlow::Position {
     double fromIndex = 0;
     double toIndex = 0;
     bool isInPile = false;
+    bool hasRoomForNote = true;
     bool comesToRest = false;  // at the end of this leg
     Point center = {};
     std::vector<Point> way = {};
@@ -202,33 +220,44 @@ void TokenFlow::lineUp(std::vector<Position>& positions) const {
         }
         const auto cells = static_cast<double>(place.cells());
         if (last <= cells - 0.5 && place.unlisted == 0) continue;
+        // The count is larger than a small cell.
+        const Rect pile = place.pileBox(lines[i].size() + place.unlisted);
+        const auto isUnderPile = [&](double index) {
+            return place.cell.height < pile.height &&
+                   overlap(grown(pile, -2), around(place.center(index), place.cell));
+        };
         const double lastShown = cells - (place.isDotQueue ? 0.5 : 1.5);
         for (const Entry& entry : lines[i])
-            if (entry.resting) entry.resting->isInPile = *entry.index > lastShown;
+            if (entry.resting)
+                entry.resting->isInPile = *entry.index > lastShown || isUnderPile(*entry.index);
     }
 }
 
-void TokenFlow::locate(std::vector<Position>& positions) const {
+void TokenFlow::locate(std::vector<Position>& positions, const std::vector<Rect>& text) const {
     for (Position& one : positions) {
         one.center = places_[one.to.place].center(one.toIndex);
         if (!one.leg) continue;
         one.way = wayOf(one.leg->move, places_[one.from.place].center(one.fromIndex), one.center);
         one.length = lengthOfWay(one.way);
-        one.along = one.length * one.progress;
+        one.along = distanceCovered(one.way, one.look->size, one.progress,
+                                    one.leg->move.phase.seconds, text);
         one.center = pointOnWay(one.way, one.along);
     }
 }
 
 // Tokens at rest stay where they are. Of two that move, the one with the higher number gives way.
-void TokenFlow::giveWay(std::vector<Position>& positions) const {
+void TokenFlow::giveWay(std::vector<Position>& positions, const std::vector<Rect>& text) const {
     constexpr double landing = 3;  // over this distance, a token leaves or rejoins its own way
     std::vector<TokenBody> taken;
     std::vector<Position*> moving;
     std::vector<std::size_t> piled(places_.size());
     for (Position& one : positions) {
-        if (one.leg) moving.push_back(&one);
+        // A leg that ends where it starts only keeps a token in its place for a while.
+        const bool travels =
+            one.leg && (one.length > 0 || places_[one.to.place].kind == TokenPlace::Kind::point);
+        if (travels) moving.push_back(&one);
         if (one.isInPile) ++piled[one.to.place];
-        if (!one.leg && !one.isInPile) taken.push_back(bodyOf(*one.look, one.center));
+        if (!travels && !one.isInPile) taken.push_back(bodyOf(*one.look, one.center));
     }
     for (PlaceIndex i = 0; i < places_.size(); ++i) {
         if (piled[i] + places_[i].unlisted == 0) continue;
@@ -243,11 +272,17 @@ void TokenFlow::giveWay(std::vector<Position>& positions) const {
     for (Position* one : moving) {
         const Point ahead =
             pointOnWay(one->way, one->along + 6) - pointOnWay(one->way, one->along - 6);
-        const Point clear = stepAround(bodyOf(*one->look, one->center), unit(ahead), taken);
+        const Point clear = stepAround(bodyOf(*one->look, one->center), unit(ahead), taken, text);
         const double left = one->comesToRest ? one->length - one->along : landing;
         const bool wasAtRest = places_[one->from.place].kind != TokenPlace::Kind::point;
         const double gone = wasAtRest ? one->along : landing;
         one->center = between(one->center, clear, std::min({landing, left, gone}) / landing);
+        const Rect note = moved(noteRectOf(*one->look), one->center);
+        const auto isUnderNote = [&](const TokenBody& other) {
+            return overlap(note, around(other.center, other.size));
+        };
+        one->hasRoomForNote =
+            one->look->note.empty() || std::none_of(taken.begin(), taken.end(), isUnderNote);
         taken.push_back(bodyOf(*one->look, one->center));
     }
 }
@@ -307,6 +342,7 @@ void TokenFlow::drawToken(Figure& figure, const Position& position, bool hasTrai
             .style.opacity = 0.16;
     }
     const bool isFollowed = look.id == followed_;
+    if (!position.hasRoomForNote) look.note = {};
     if (isFollowed) look.ring = Ink::text;
     addTokenParts(mark, look);
     if (!controls_) {
@@ -329,8 +365,20 @@ void TokenFlow::draw(Figure& figure) const {
     const auto moving = std::stable_partition(positions.begin(), positions.end(),
                                               [](const Position& one) { return !one.leg; });
     const bool hasTrails = static_cast<std::size_t>(positions.end() - moving) <= maxTrails;
-    locate(positions);
-    if (hasTrails && moving != positions.end()) giveWay(positions);
+    // A chip that flies in an arc has a lane of its own.
+    const auto needsRoom = [&](const Position& one) {
+        return one.look->size.height > largestPlainToken && !one.leg->move.over &&
+               one.look->id != followed_;
+    };
+    std::deque<TokenLook> dots;
+    if (std::count_if(moving, positions.end(), needsRoom) > maxLargeTokens) {
+        for (auto one = moving; one != positions.end(); ++one)
+            if (needsRoom(*one)) one->look = &dots.emplace_back(dotOf(*one->look));
+    }
+    const bool givesWay = moving != positions.end() && positions.end() - moving <= maxGivingWay;
+    const std::vector<Rect> text = givesWay ? restingTextIn(figure) : std::vector<Rect>();
+    locate(positions, text);
+    if (givesWay) giveWay(positions, text);
     for (const Position& position : positions)
         if (!position.isInPile) drawToken(figure, position, hasTrails);
 }

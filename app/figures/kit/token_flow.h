@@ -32,6 +32,8 @@ struct TokenLook {
     std::string_view reveals = {};  // it disappears while this fact is hidden
 };
 void addTokenParts(Mark& mark, const TokenLook& look);
+// Relative to the token's center.
+Rect noteRectOf(const TokenLook& look);
 
 struct TokenPlace {
     enum class Kind : std::uint8_t {
@@ -95,6 +97,7 @@ public:
     std::vector<std::size_t> counts() const;
     bool hasLanded(const ItemId& token) const;
 
+    // Tokens keep off the text that is already in the figure, or hurry across it.
     void draw(Figure& figure) const;
 
 private:
@@ -111,8 +114,8 @@ private:
     Journey& journeyOf(const ItemId& token);
     std::optional<Position> positionOf(const Journey& journey) const;
     void lineUp(std::vector<Position>& positions) const;
-    void locate(std::vector<Position>& positions) const;
-    void giveWay(std::vector<Position>& positions) const;
+    void locate(std::vector<Position>& positions, const std::vector<Rect>& text) const;
+    void giveWay(std::vector<Position>& positions, const std::vector<Rect>& text) const;
     void drawPlace(Figure& figure, PlaceIndex index, const std::vector<Position>& positions) const;
     void drawToken(Figure& figure, const Position& position, bool hasTrail) const;
 

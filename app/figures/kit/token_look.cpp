@@ -56,13 +56,13 @@ Point cellCenter(const TokenPlace& place, std::size_t index) {
     std::size_t columns = cellsAlong(area.width, place.cell.width);
     if (place.kind == TokenPlace::Kind::slots) columns = std::min(columns, place.cells());
     const std::size_t rows = (place.cells() + columns - 1) / columns;
-    // Dots and a bin's chips wind back and forth, so that each only ever slides to the next cell.
+    // Queues and bins wind back and forth, so that a token only ever slides to the next cell.
     const auto winding = [](std::size_t i, std::size_t length) {
         return i / length % 2 == 0 ? i % length : length - 1 - i % length;
     };
     std::size_t row = index / columns;
     std::size_t column =
-        place.kind == TokenPlace::Kind::bin ? winding(index, columns) : index % columns;
+        place.kind == TokenPlace::Kind::slots ? index % columns : winding(index, columns);
     if (place.isDotQueue) {
         row = winding(index, rows);
         column = index / rows;
@@ -77,6 +77,11 @@ Point cellCenter(const TokenPlace& place, std::size_t index) {
 }
 
 }  // namespace
+
+Rect noteRectOf(const TokenLook& look) {
+    return around({0, look.size.height / 2 + (look.ring ? 13 : 8)},
+                  {textWidth(look.note.text, size::small), size::small});
+}
 
 void addTokenParts(Mark& mark, const TokenLook& look) {
     const std::size_t first = mark.parts.size();
@@ -94,8 +99,7 @@ void addTokenParts(Mark& mark, const TokenLook& look) {
     }
     addTokenText(mark, look, isSolid ? look.ink.on() : look.ink, fill);
     if (look.badge != TokenLook::Badge::none) addTokenBadge(mark, look);
-    if (!look.note.empty())
-        addMuted(mark, "note", look.note, {0, look.size.height / 2 + (look.ring ? 13 : 8)});
+    if (!look.note.empty()) addMuted(mark, "note", look.note, noteRectOf(look).center());
     for (std::size_t i = first; look.isDimmed && i < mark.parts.size(); ++i)
         dim(mark.parts[i].style);
 }
@@ -119,8 +123,11 @@ Point TokenPlace::center(double index) const {
     if (kind == Kind::point) return area.center();
     index = std::clamp(index, 0.0, static_cast<double>(cells() - 1));
     const auto whole = static_cast<std::size_t>(index);
-    return between(cellCenter(*this, whole), cellCenter(*this, whole + 1),
-                   index - static_cast<double>(whole));
+    double share = index - static_cast<double>(whole);
+    // Neighbors overlap as they turn into the next row, so such a queue closes up in half the time.
+    if (kind == Kind::queue && !isDotQueue && cellsAlong(area.height, cell.height) > 1)
+        share = std::clamp(2 * share - 0.5, 0.0, 1.0);
+    return between(cellCenter(*this, whole), cellCenter(*this, whole + 1), share);
 }
 
 }  // namespace lockstep::figures

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include "figures/kit/obstacles.h"
 
 namespace lockstep::figures {
 namespace {
@@ -28,9 +29,78 @@ Point pushedOut(const TokenBody& token, Point side, const TokenBody& other) {
     return other.center + Point{offset.x * reach.width, offset.y * reach.height} * (1 / length);
 }
 
+bool touches(const TokenBody& a, const TokenBody& b) {
+    constexpr double graze = 1;
+    const double dx = std::abs(a.center.x - b.center.x);
+    const double dy = std::abs(a.center.y - b.center.y);
+    const Size reach{(a.size.width + b.size.width) / 2 - graze,
+                     (a.size.height + b.size.height) / 2 - graze};
+    return dx < reach.width && dy < reach.height &&
+           (!isDisc(a) || !isDisc(b) || dx * dx + dy * dy < reach.width * reach.width);
+}
+
+// For a token that is wedged in. It stays there if there is no gap nearby.
+Point nearestGap(const TokenBody& token, Point side, const std::vector<TokenBody>& others,
+                 const std::vector<Rect>& text) {
+    constexpr int pitch = 3;
+    constexpr int maxDistance = 42;
+    constexpr int turnDegrees = 30;
+    const auto isOffTokens = [&](Point center) {
+        return std::none_of(others.begin(), others.end(), [&](const TokenBody& other) {
+            return touches({center, token.size}, other);
+        });
+    };
+    if (isOffTokens(token.center)) return token.center;
+    for (int away = pitch; away <= maxDistance; away += pitch) {
+        for (int degrees = 0; degrees < 360; degrees += turnDegrees) {
+            const Point turn = onCircle({}, away, degrees);
+            const Point center = token.center - side * turn.y + Point{-side.y, side.x} * turn.x;
+            const auto isCovered = [&](const Rect& rect) {
+                return overlap(around(center, token.size), rect);
+            };
+            if (isOffTokens(center) && std::none_of(text.begin(), text.end(), isCovered))
+                return center;
+        }
+    }
+    return token.center;
+}
+
 }  // namespace
 
-Point stepAround(TokenBody token, Point heading, const std::vector<TokenBody>& others) {
+double distanceCovered(const std::vector<Point>& way, Size token, double progress, double seconds,
+                       const std::vector<Rect>& text) {
+    constexpr double hurriedSpeed = 1100;
+    constexpr double maxSpeedUp = 10;
+    std::vector<std::pair<double, double>> covering;  // from one distance to another
+    double length = 0;
+    for (std::size_t i = 1; i < way.size(); ++i) {
+        const double piece = distance(way[i - 1], way[i]);
+        for (const Rect& rect : text) {
+            if (const auto crossing =
+                    crossingOf(way[i - 1], way[i], positionsTouching(rect, around({}, token))))
+                covering.emplace_back(length + piece * crossing->enters,
+                                      length + piece * crossing->leaves);
+        }
+        length += piece;
+    }
+    if (covering.empty() || length <= 0) return length * progress;
+    std::sort(covering.begin(), covering.end());
+    const double speedUp = std::clamp(hurriedSpeed * seconds / length, 1.0, maxSpeedUp);
+    double reached = 0;
+    double effort = length;  // the length of a clear way that takes as long
+    for (auto& [from, to] : covering) {
+        from = std::max(from, reached);
+        reached = to = std::max(to, reached);
+        effort -= (to - from) * (1 - 1 / speedUp);
+    }
+    double covered = effort * progress;
+    for (const auto& [from, to] : covering)
+        covered += std::clamp(covered - from, 0.0, (to - from) / speedUp) * (speedUp - 1);
+    return std::min(covered, length);
+}
+
+Point stepAround(TokenBody token, Point heading, const std::vector<TokenBody>& others,
+                 const std::vector<Rect>& text) {
     constexpr int maxRounds = 4;        // getting clear of one token may push it onto another
     constexpr double maxDetour = 1.25;  // in heights; in a crowd, it stays near its own way
     const Point side{-heading.y, heading.x};
@@ -43,7 +113,14 @@ Point stepAround(TokenBody token, Point heading, const std::vector<TokenBody>& o
     }
     const double detour = distance(own, token.center);
     const double limit = maxDetour * token.size.height;
-    return detour <= limit ? token.center : between(own, token.center, limit / detour);
+    double share = detour <= limit ? 1 : limit / detour;
+    for (const Rect& rect : text) {
+        if (const auto crossing =
+                crossingOf(own, token.center, positionsTouching(rect, around({}, token.size))))
+            share = std::min(share, crossing->enters);
+    }
+    return nearestGap({between(own, token.center, share), token.size},
+                      side == Point() ? Point{0, 1} : side, others, text);
 }
 
 }  // namespace lockstep::figures

@@ -14,8 +14,15 @@ struct TokenBody {
     Size size;
 };
 
-// The position near the token's own that is clear of the others. It changes smoothly as the token
-// moves, and two tokens that meet head-on pass on the right.
-Point stepAround(TokenBody token, Point heading, const std::vector<TokenBody>& others);
+// The distance that a token has covered at some progress from 0 to 1 through `seconds`. It hurries
+// wherever it covers text.
+double distanceCovered(const std::vector<Point>& way, Size token, double progress, double seconds,
+                       const std::vector<Rect>& text);
+
+// The position near the token's own that is clear of the others. Unless it is wedged in, that
+// changes smoothly as the token moves, and two tokens that meet head-on pass on the right. It never
+// steps onto text.
+Point stepAround(TokenBody token, Point heading, const std::vector<TokenBody>& others,
+                 const std::vector<Rect>& text);
 
 }  // namespace lockstep::figures

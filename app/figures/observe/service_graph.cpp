@@ -248,7 +248,7 @@ private:
         const ItemId id = ItemId::link(step_.name(from), step_.name(to));
         if (task.what == shop::Task::What::tell) {
             addMark(figure_, id.child("kind"), Role::decoration, between(route.from, route.to, 0.5))
-                .label("kind", "async", {0, 16}, size::small, Weight::regular, Ink::text);
+                .label("kind", "async", {0, -12}, size::small, Weight::regular, Ink::text);
         }
         // The thick edge would cover the cross on a cut link.
         const bool isCut = graph_.isCut(from.index, to.index) || graph_.isCut(to.index, from.index);

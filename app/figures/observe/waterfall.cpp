@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "figures/kit/card.h"
+#include "figures/kit/obstacles.h"
 #include "figures/observe/scene.h"
 #include "kernel/characters.h"
 #include "observe/trace.h"
@@ -83,6 +84,7 @@ public:
         addRow(0);
         for (std::size_t i = 1; i < shown; ++i)
             addRow(skipped_ + i);
+        interruptAtText(figure_, "now");
     }
 
 private:

@@ -163,11 +163,23 @@ private:
         }
     }
 
+    // Whether too few acceptors would still accept its proposals.
+    bool isOutbid(const protocol::Proposer& proposer) const {
+        const auto isWilling = [&](const protocol::Acceptor& one) {
+            return one.promised <= proposer.ballot;
+        };
+        return world_.flaws.bits() == 0 &&
+               std::count_if(world_.acceptors.begin(), world_.acceptors.end(), isWilling) <
+                   world_.quorum2();
+    }
+
     void describeBallot(Node& node, const protocol::Proposer& proposer) const {
         const bool isPreparing = proposer.phase == protocol::Phase::preparing;
         node.state = revealing(ballotFact, ballotLabel(world_, proposer.ballot), "?");
         node.status = revealing(phaseFact, isPreparing ? "preparing" : "leader", "?");
         if (!isLog_) return describeValue(node, proposer);
+        if (!isPreparing && isOutbid(proposer))
+            node.status = revealing(promisedFact, "stale ") + node.status;
         const std::string slot = std::to_string(proposer.known.executed + 1);
         node.note = proposer.phase != protocol::Phase::accepting
                         ? executedText(proposer.known)
@@ -219,17 +231,15 @@ private:
 
     TierGraph::Count countOf(const Node& node, Reply reply, ServerSet voters, int count) const {
         const int needed = quorumSize(world_, reply);
-        const std::string noun = reply == Reply::promise ? " promised" : " accepted";
+        // More acceptors may have accepted than this node has heard from.
+        const std::string noun = reply == Reply::promise ? " promised" : " counted";
         const Phrase number = revealing(countFact(reply), std::to_string(count), "?");
         const std::string total = " of " + std::to_string(world_.memberCount());
         Wording text{
             number + revealing(quorumFact(reply),
                                total + (reply == Reply::promise ? " promises" : noun), noun),
             number + noun};
-        // A node stops counting once it has a quorum, so more acceptors may have accepted.
-        if (reply == Reply::acceptance && count >= needed)
-            text = {number + revealing(quorumFact(reply), total + " counted", noun),
-                    number + revealing(quorumFact(reply), " counted", noun)};
+
         return {.voters = acceptorsIn(world_, voters),
                 .heard = count,
                 .needed = needed,

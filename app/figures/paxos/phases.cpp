@@ -53,7 +53,7 @@ PhaseStep stepOf(const protocol::World& world, const Attempt& attempt, Rung rung
     const std::string verb = sent == Progress::active ? "Send" : "Sent";
     if (isPhaseOne)
         return {sent,
-                {world.dials.multi ? verb + " for all slots" : verb + ' ' + ballot,
+                {world.dials.multi ? verb + " for open slots" : verb + ' ' + ballot,
                  verb + ' ' + ballot, verb}};
     const std::string value = valueWords(world, attempt.value);
     return {sent,

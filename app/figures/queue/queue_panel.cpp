@@ -246,7 +246,7 @@ public:
             // A duplicate is not counted, so it does not get in.
             Hop::Stop end{"processed",
                           is(core::events.done) ? Hop::Part::inside : Hop::Part::entry};
-            if (!hasDoneNode(world_)) end = {consumerId(world_, id), Hop::Part::exit};
+            if (!hasDoneNode(world_)) end = {consumerId(world_, id), Hop::Part::entry};
             hops.push_back({withOutcome(deliveryLook(world_, message(), id), is(core::events.done)),
                             {consumerId(world_, id)},
                             end});

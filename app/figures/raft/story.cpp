@@ -34,7 +34,7 @@ void styleStoryMessage(SequenceMessage& message, const MessageView& view, const 
     if (const auto* request = std::get_if<protocol::RequestVote>(&body)) {
         message.name = request->preVote ? "PreVote" : "RequestVote";
     } else if (const auto* vote = std::get_if<protocol::VoteReply>(&body)) {
-        reply(vote->granted, "vote", "deny");
+        reply(vote->granted, vote->preVote ? "pre-vote" : "vote", "deny");
     } else if (const auto* append = std::get_if<protocol::AppendEntries>(&body)) {
         message.isHeartbeat = append->entries.empty();
         message.name = message.isHeartbeat ? "Heartbeat" : "AppendEntries";

@@ -40,14 +40,15 @@ CallTokens tokensOf(const core::World& world) {
             !drawsRates(world)};
 }
 
-Note callerState(const Scene& scene) {
+// `made` includes the calls that are still traveling.
+Note callerState(const Scene& scene, std::uint64_t made) {
     const core::World& world = scene.world;
     const core::Settings& settings = world.settings;
     const CallView* latest = scene.latest();
     if (!scene.hasOneClient()) {
         if (world.retries.empty() || settings.hedge)
-            return {text::count(world.made - world.succeeded - world.gaveUp, "call") + " open",
-                    Ink::text, "open"};
+            return {text::count(made - world.succeeded - world.gaveUp, "call") + " open", Ink::text,
+                    "open"};
         return {text::grouped(world.retries.size()) + " backing off", Ink::candidate, "retries"};
     }
     if (!latest) return {"no calls yet", Ink::muted, "open"};
@@ -61,14 +62,14 @@ Note callerState(const Scene& scene) {
             Ink::candidate, "delays"};
 }
 
-void addClientNotes(Station& client, const Scene& scene) {
+void addClientNotes(Station& client, const Scene& scene, std::uint64_t made) {
     const core::World& world = scene.world;
     const core::Settings& settings = world.settings;
     const auto tokens = [](std::int64_t millionths) {
         return text::decimal(static_cast<double>(millionths) / core::token, 1);
     };
     // With several layers, the tokens that are left matter more than the status.
-    if (settings.layers == 1) client.captions.push_back({callerState(scene), "status"});
+    if (settings.layers == 1) client.captions.push_back({callerState(scene, made), "status"});
     if (settings.budget)
         client.note("retry tokens left: " + tokens(world.allowance.budget), Ink::text,
                     "budget-left", "limit");
@@ -76,7 +77,7 @@ void addClientNotes(Station& client, const Scene& scene) {
         client.note(fmt::format("throttle: {} of {} tokens", tokens(world.allowance.throttle),
                                 *settings.throttle),
                     Ink::text, "tokens", settings.budget ? "throttle" : "limit");
-    if (settings.layers > 1) client.captions.push_back({callerState(scene), "status"});
+    if (settings.layers > 1) client.captions.push_back({callerState(scene, made), "status"});
     if (settings.arrivals && settings.timeout)
         client.note("timeout: " + shortTime(*settings.timeout));
     if (world.made > 1 && world.succeeded + world.gaveUp > 0)
@@ -88,7 +89,7 @@ void addClientNotes(Station& client, const Scene& scene) {
                     "policy");
 }
 
-Station callerStation(const Scene& scene, std::uint32_t layer) {
+Station callerStation(const Scene& scene, std::uint32_t layer, std::uint64_t made) {
     const core::Settings& settings = scene.world.settings;
     Station caller{layerId(scene.world, layer), Station::Form::card, scene.layerLabel(layer)};
     caller.cells =
@@ -102,7 +103,7 @@ Station callerStation(const Scene& scene, std::uint32_t layer) {
         caller.state.text =
             text::decimal(static_cast<double>(*settings.arrivals) / 1e6, 1) + " calls/s";
     if (settings.layers == 1) {
-        addClientNotes(caller, scene);
+        addClientNotes(caller, scene, made);
         return caller;
     }
     caller.note("up to " + text::count(settings.attempts, "try", "tries"));
@@ -112,7 +113,7 @@ Station callerStation(const Scene& scene, std::uint32_t layer) {
         caller.note(text::count(sent, "attempt") + " sent", Ink::request, "attempts",
                     {"sent", layer + 1});
     }
-    if (layer == 0) addClientNotes(caller, scene);
+    if (layer == 0) addClientNotes(caller, scene, made);
     return caller;
 }
 
@@ -134,7 +135,7 @@ Note serviceState(const core::World& world, const Scene& scene) {
     return {"up", Ink::leader, "dependency"};
 }
 
-void addServiceNotes(Station& service, const Scene& scene) {
+void addServiceNotes(Station& service, const Scene& scene, std::uint64_t sent) {
     const core::World& world = scene.world;
     const core::Settings& settings = world.settings;
     if (settings.service) {
@@ -149,7 +150,8 @@ void addServiceNotes(Station& service, const Scene& scene) {
         service.note("capacity: " + text::decimal(capacity, 1) + " attempts/s", Ink::muted, {},
                      "received");
     } else {
-        service.note(text::count(world.tried, "attempt") + (service.isDown ? " sent" : " received"),
+        service.note(text::count(sent, "attempt") +
+                         (service.isDown || sent > world.tried ? " sent" : " received"),
                      Ink::text, "attempts", "received");
     }
     const Ink ink = world.doneAgain > 0 ? Ink::no : Ink::text;
@@ -203,7 +205,7 @@ Station serviceStation(const core::World& world, const Scene& scene) {
             service.tokens.push_back({tokens.lookOf(attempt), attempt.call});
         }
     }
-    addServiceNotes(service, scene);
+    addServiceNotes(service, scene, world.tried);
     return service;
 }
 
@@ -255,7 +257,7 @@ Panel graphPanel(const Moment& moment, const ViewState& view, const Scene& scene
     const std::size_t rows = drawsRates(world) || world.settings.clients > 5 ? 2 : 1;
     for (std::uint32_t layer = 0; layer <= layers; ++layer) {
         Station station =
-            layer < layers ? callerStation(scene, layer) : serviceStation(world, scene);
+            layer < layers ? callerStation(scene, layer, world.made) : serviceStation(world, scene);
         if (layer < layers) tokensOf(world).addBackoffs(station);
         const double width = layers == 1 ? 121 : layer == layers ? 96 : 72;
         if (layer > 0)

@@ -7,6 +7,7 @@
 #include <cmath>
 
 #include "figures/kit/legend.h"
+#include "figures/kit/obstacles.h"
 #include "figures/kit/still_panel.h"
 #include "figures/retry/scene.h"
 
@@ -66,6 +67,7 @@ public:
             addRows();
             addHistogram();
         }
+        interruptAtText(figure_, "now");
     }
 
     Duration span() const { return scale_.last - scale_.first; }

@@ -119,7 +119,8 @@ private:
 
     // A new bin appears once the others have closed a gap and made room for it.
     bool isWaiting(std::size_t bin) const {
-        return summary_.closesGap && !bins_[bin].oldSlot &&
+        return (summary_.closesGap || bins_.back().server == Symbol::none) &&
+               bins_[bin].server != Symbol::none && !bins_[bin].oldSlot &&
                scene_.progress(scene_.timing.arrive) < 1;
     }
 

@@ -105,10 +105,13 @@ private:
             const std::optional<Point>& spot = centers[i];
             if (!spot) continue;
             const Rect box = around(*spot, labels_[i].size);
-            const Point from = at(labels_[i].degrees);
+            // A label that found room only outside the ring is tied to its place inside.
+            const bool isMovedOut = labels_[i].gap < 0 && distance(*spot, center) > radius;
+            const Point from = at(labels_[i].degrees, isMovedOut ? labels_[i].gap / 2 : 0);
             const Point to{std::clamp(from.x, box.x, box.right()),
                            std::clamp(from.y, box.y, box.bottom())};
-            if (distance(from, to) > std::abs(labels_[i].gap) + 8 && !labelMarks_[i].parts.empty())
+            if ((isMovedOut || distance(from, to) > std::abs(labels_[i].gap) + 8) &&
+                !labelMarks_[i].parts.empty())
                 addMark(figure_, labelMarks_[i].id.child("tie"), Role::decoration, Layer::backdrop)
                     .add("line", segment(from, to), stroked(Ink::muted, 0.7));
             labelMarks_[i].place = *spot;

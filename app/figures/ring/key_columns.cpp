@@ -123,7 +123,7 @@ private:
         Mark& box = addMark(figure_, {"box", name}, Role::note, Layer::backdrop, {}, label + '.');
         box.add("body", Box{band, 8}, {});
         if (!bin.hasLeft()) box.of = {"server", name};
-        Mark& counts = addMark(figure_, {"counts", name}, Role::decoration, Layer::labels);
+        Mark& counts = addMark(figure_, {"counts", name}, Role::decoration, Layer::table);
         counts.of = bin.hasLeft() ? ItemId() : ItemId("server", name);
         addCounts(counts, band.center().y, bin, countChips(scene_, scene_.step.age)[index].keys);
 

@@ -187,7 +187,7 @@ void drawChips(Figure& figure, TokenFlow& flow, const Scene& scene, const Chips&
             if (part.key != "body") continue;
             if (mark.lit) part.style.fill = Ink::lit;
             if (!mark.lit) part.style.width = 1;
-            if (!mark.lit) part.style.dash = Dash::dashed;
+            part.style.dash = Dash::dashed;
         }
     }
 }

@@ -79,8 +79,15 @@ void addArcLetters(Figure& figure, const Scene& scene, const RingFace& face,
             degreesOf(points[i == 0 ? points.size() - 1 : i - 1].position) - (i == 0 ? 360 : 0);
         if (end - start < face.degreesFor(std::max(size::small, scene.sizes.serverName) + padding))
             continue;
-        mark.label(std::to_string(i), scene.label(points[i].server), face.at((start + end) / 2),
-                   size::small, Weight::bold, Ink::text);
+        double middle = (start + end) / 2;
+        if (scene.isLookup) {  // its arrow crosses the band at the key
+            const double key = degreesOfKey(scene.placement(), scene.name(scene.world.lookedUp));
+            const double away = std::remainder(middle - key, 360);
+            const double gap = face.degreesFor(padding);
+            if (std::abs(away) < gap) middle += std::copysign(gap, away) - away;
+        }
+        mark.label(std::to_string(i), scene.label(points[i].server), face.at(middle), size::small,
+                   Weight::bold, Ink::text);
     }
 }
 

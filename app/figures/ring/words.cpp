@@ -204,6 +204,7 @@ Headline headlineOf(const Scene& scene) {
                 {walks ? "lookup" : hashLine(scene, scene.stopsReached() >= 2), "lookup"}};
     }
     if (!scene.isChange || scene.progress(scene.timing.sweep) == 0) return {keys, {servers}};
+    if (scene.size() == 0) return {keys, {"no servers"}};
     const std::size_t moved = scene.summary->moved;
     const auto hidden = [&](const std::string& title, const char* subtitle, const char* shorter) {
         return Headline{revealing("moved", title, keys),

@@ -71,6 +71,9 @@ void Plot::name(const ItemId& id, Point value, const std::string& name, Ink ink)
     Point place = at(value.x, value.y) - Point{12, 10};
     place = {std::max(place.x, plot_.x + width + 4), std::max(place.y, plot_.y + 7)};
     Mark& mark = add(id.child("name"), Role::decoration, Layer::labels, place);
+    const double plate = textWidth(name, size::small, Weight::semibold);
+    mark.add("plate", Box{around({-plate / 2, 0}, {plate + 2, size::small}), 3},
+             filled(Ink::ground));
     mark.label("name", name, {}, size::small, Weight::semibold, ink, Anchor::end);
 }
 

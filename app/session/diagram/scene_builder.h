@@ -4,6 +4,7 @@
 
 #include "figures/view.h"
 #include "session/diagram/diagram_scene.h"
+#include "session/diagram/reflow.h"
 
 namespace lockstep::session {
 
@@ -31,6 +32,8 @@ private:
     Simulation& simulation_;
     std::shared_ptr<const figures::TopicFigures> topic_;
     figures::View view_;
+    ScenePointer shown_;
+    Reflow reflow_;
     bool needsStrip_ = false;  // for the problem card, as of the last figure
     // The button stays where it is until something else needs the space.
     drawing::Rect button_;

@@ -85,6 +85,10 @@ std::vector<const Event*> decisionsOf(const Events& events, const AnyWorld& afte
         if (!isDecisionEvent(*main)) return {other};
         return {other, main};
     }
+    // A leader commits the entry that removes it, and then steps down.
+    const Event* last = &events.back();
+    if (last->kind != main->kind && last->kind->glyph == Glyph::warning && !main->deciders.empty())
+        return {main, last};
     return {main};
 }
 

@@ -23,6 +23,8 @@ bool breaksLine(std::size_t flaw, const lesson::Sandbox::Line& line, const Timel
 bool ranLine(const Event& event, const lesson::Sandbox::Line& line, const AnyWorld& before) {
     const auto isThisEvent = [&](const lesson::Reference& id) { return id.name == event.kind->id; };
     if (std::none_of(line.events.begin(), line.events.end(), isThisEvent)) return false;
+    if (!line.withField.empty() && !event.find(line.withField)) return false;
+    if (!line.withoutField.empty() && event.find(line.withoutField)) return false;
     if (line.condition.name.empty()) return true;
     const auto condition = fillCondition(line.condition.name, event, before.setup());
     return condition && holdsIn(*condition, before);

@@ -169,9 +169,10 @@ void SettingsPanel::refresh() {
     const QSignalBlocker quiet(servers_);
     // Setting even the same range would lay out the whole side panel again.
     const TopicInfo& topic = session_.topic();
-    if (servers_->minimum() != topic.fewestServers || servers_->maximum() != topic.mostServers)
-        servers_->setRange(topic.fewestServers, topic.mostServers);
     const auto serverCount = session_.sandbox().serverCount();
+    const int fewest = std::min<int>(topic.fewestServers, serverCount);  // all may have left
+    if (servers_->minimum() != fewest || servers_->maximum() != topic.mostServers)
+        servers_->setRange(fewest, topic.mostServers);
     if (servers_->value() != serverCount) servers_->setValue(serverCount);
     serversRow_->setVisible(list_.serverCount != SettingGroup::hidden &&
                             (compact.hasServerCount || showsAdvanced));

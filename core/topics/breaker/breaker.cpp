@@ -186,11 +186,11 @@ void judgeWindow(Breaker& breaker, const Circumstances& by) {
     const std::uint32_t needed = callsNeeded(by.rules);
     if (tally.calls < needed) {
         if (tally.failures == 0 && tally.slow == 0) return;
-        by.say(
-            events.belowMinimum,
-            "{breaker} stays closed because its window holds too few calls. It "
-            "has {calls} of the {needed} that it needs to evaluate a rate.",
-            by.who, tally.calls, needed);
+        by.say(events.belowMinimum,
+               "{breaker} stays closed because its window holds too few calls. "
+               "This result made {calls} of the {needed} needed to evaluate a "
+               "rate.",
+               by.who, tally.calls, needed);
         return;
     }
     opensByRate(breaker, tally, by);

@@ -138,8 +138,8 @@ void receive(Learner& learner, const Learn& learn, ServerId acceptor,
                 counted.voters.size(), out.quorum2());
     } else {
         out.say(events.voteKnown,
-                "{learner} hears from {acceptor} about ballot {ballot}. The "
-                "message contains no new information.",
+                "{learner} hears from {acceptor} about ballot {ballot}. It has "
+                "already counted this acceptance or learned a value.",
                 learner, acceptor, proposal.ballot);
     }
 }

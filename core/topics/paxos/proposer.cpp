@@ -32,8 +32,8 @@ Symbol valueToPropose(const Proposer& proposer, Outbox& out) {
         return wrong;
     }
     out.say(events.valueAdopted,
-            "{proposer} adopts {value}. It was accepted in {ballot}, the "
-            "highest ballot reported, so it may already be chosen [§2.2].",
+            "{proposer} adopts {value}. The highest ballot reported, {ballot}, "
+            "has {value}, which may already be chosen [§2.2].",
             proposer, highest.value, highest.ballot,
             proposer.wish == highest.value ? Symbol::none : proposer.wish);
     return highest.value;
@@ -409,8 +409,8 @@ void hear(Proposer& proposer, const Proposal& proposal, ServerId acceptor,
         hearVote(known, proposal, acceptor, out.quorum2());
     if (!news) {
         out.say(events.voteKnown,
-                "{proposer} hears from {acceptor} about slot {slot}. The "
-                "message contains no new information.",
+                "{proposer} hears from {acceptor} about slot {slot}. It has "
+                "already counted this acceptance or learned a value.",
                 proposer, acceptor, proposal.slot);
         return;
     }

@@ -123,6 +123,13 @@ void sayElectionStarted(const Server& node, bool transfer, Outbox& out) {
              "random timeout on every tick, so long timeouts are rare. A "
              "correct server would pick one only when it resets its timer."},
             node.id, node.currentTerm);
+    } else if (out.dials.preVote) {
+        out.say(
+            events.electionStarted,
+            "{server} starts an election for term {term}. It has passed the "
+            "pre-vote, so it becomes a candidate, votes for itself, and sends "
+            "RequestVote to the other servers [dissertation 9.6].",
+            node.id, node.currentTerm);
     } else {
         out.say(events.electionStarted,
                 "{server} starts an election for term {term}. Its election "

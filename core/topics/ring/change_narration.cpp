@@ -198,7 +198,7 @@ void reportReweighted(const World& world, const Playing& playing) {
     // rule: ring/change#reweigh
     say(playing, events.keysMoved,
         "The change moves {moved} of {keys} keys. The new weight changes the "
-        "server's fair share by about {expected}.",
+        "server's fair share, in whole keys, by {expected}.",
         std::uint64_t{change.moved.size()}, change.keyCount, change.expected);
     reportCollisions(world, memberNamed(world, change.server), playing);
     reportStayed(world, playing);

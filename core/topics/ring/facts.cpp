@@ -258,7 +258,10 @@ FactTable<World> facts() {
          "Standard deviation of keys per server, divided by the mean.",
          unequal<deviationOf>},
         {"lookups", number, "", "Number of lookups.", field<&World::lookups>},
-        {"trace", list, "", "The steps of the last lookup so far.", traceOf},
+        {"trace", list, "",
+         "The steps so far for the last key looked up, with the current "
+         "servers.",
+         traceOf},
     });
     facts.addOf(
         whole<hasSmallTable>,

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/diagram/reflow.h"
+
+#include <algorithm>
+#include <functional>
+#include <utility>
+
+#include "drawing/tween.h"
+
+namespace lockstep::session {
+namespace {
+
+bool isTraveling(const drawing::Mark& mark) { return mark.flight || mark.find("trail"); }
+
+bool isNodeMark(const drawing::Mark* mark) {
+    return mark->role == drawing::Role::node ||
+           (mark->role == drawing::Role::note && mark->layer == drawing::Layer::nodes);
+}
+
+}  // namespace
+
+std::vector<const drawing::Mark*> Reflow::notePlaces(const drawing::Figure& figure, bool isMoving) {
+    constexpr double maxNodeDrift = 1;
+    constexpr double maxTokenDrift = 6;  // it may have begun to move by itself
+    std::vector<const drawing::Mark*> shifted;
+    std::map<std::string, Place> places;
+    for (const drawing::Mark& mark : figure.marks) {
+        const bool isToken =
+            mark.role == drawing::Role::entry && mark.layer == drawing::Layer::packets;
+        if ((!isToken && !isNodeMark(&mark)) || isTraveling(mark)) continue;
+        const auto old = places_.find(mark.id.key());
+        const double way = old == places_.end() ? 0 : distance(old->second.point, mark.place);
+        if (way > (isToken ? maxTokenDrift : maxNodeDrift) && old->second.isResting)
+            shifted.push_back(&mark);
+        places[mark.id.key()] = {mark.place, !isMoving || (old != places_.end() && way == 0)};
+    }
+    places_ = std::move(places);
+    return shifted;
+}
+
+void Reflow::apply(drawing::Figure& figure, const drawing::Figure& shown,
+                   const figures::Animation& animation) {
+    constexpr double seconds = 0.25;
+    constexpr std::size_t maxMarks = 300;  // matching more would cost frames
+    if (figure.size != shown.size || figure.marks.size() > maxMarks) *this = {};
+    if (figure.marks.size() > maxMarks) return;
+    const std::vector<figures::MovingStep>& steps = animation.steps;
+    std::vector<const drawing::Mark*> shifted = notePlaces(figure, !steps.empty());
+    // Within a step, and in queues that close up at full speed, the topic does the moving.
+    const Step newest = steps.empty() ? 0 : steps.back().step;
+    if (std::exchange(step_, newest) == newest) shifted.clear();
+    if (animation.isFullSpeed) std::erase_if(shifted, std::not_fn(isNodeMark));
+    if (steps.empty()) return slides_.clear();
+    // A node takes its links and labels along.
+    const bool isNewLayout = std::any_of(shifted.begin(), shifted.end(), isNodeMark);
+    for (const drawing::Mark& old : shown.marks) {
+        const auto isSame = [&](const drawing::Mark* mark) { return mark->id == old.id; };
+        if (isNewLayout || std::any_of(shifted.begin(), shifted.end(), isSame))
+            slides_[old.id.key()] = {old, newest};
+    }
+    const auto shareOf = [&](const Slide& slide) {
+        for (const figures::MovingStep& step : steps)
+            if (step.step == slide.step) return figures::MotionPhase{0, seconds}.progress(step.age);
+        return 1.0;
+    };
+    std::erase_if(slides_, [&](const auto& entry) { return shareOf(entry.second) >= 1; });
+    for (drawing::Mark& mark : figure.marks) {
+        const auto slide = slides_.find(mark.id.key());
+        if (slide != slides_.end() && !isTraveling(mark))
+            mark = tween(slide->second.from, mark, shareOf(slide->second));
+    }
+}
+
+}  // namespace lockstep::session
