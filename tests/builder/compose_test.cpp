@@ -143,6 +143,10 @@ TEST(Compose, FramesGiveUpDetailToStayLegible) {
         {"size: slide", 2,
          "topic maelstrom\nservers 3\nworkload g-counter\nrun 1 ms\npartition n0 n1 | n2"},
         {"size: half-slide", 2, "topic cap\nmode local\npartition S1 C1 | S2 S3 C2"},
+        {"size: slide", 3, "topic cap\nmode quorum\noffset S1 500 ms\nwrite C1 price=10"},
+        {"size: half-slide", 2, "topic scale\nworkers 3\narrivals 27"},
+        {"size: slide", 3,
+         "topic shard\ndirectory range\nput lemon 3\nput plum 4\nput tomato 5\nslow S2 x4"},
         {"size: slide", 3, "topic breaker\nservers a b c\nscope host\ntrip consecutive 3"},
         {"size: slide", 4, "topic ring\nservers a b c\nvnodes 1\nkeys 100\nadd e"},
         {"size: slide\npanels: [owners]", 4, "topic ring\nservers a b c d e\nkeys 20"}};

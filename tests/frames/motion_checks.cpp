@@ -83,9 +83,10 @@ std::vector<std::string> JumpWatch::next(const drawing::Figure& figure, bool sli
         if (known == tracks_.end()) continue;
         const double way = distance(known->second.place, mark.place);
         track.isResting = way < maxDrift;
-        track.hasJumped = known->second.isResting && way > minJump && !slides;
-        if (known->second.hasJumped && track.isResting)
-            found.push_back(mark.id.key() + " has jumped");
+        track.jump = known->second.isResting && !slides ? way : 0;
+        if (known->second.jump > minJump && track.isResting)
+            found.push_back(mark.id.key() + " has jumped by " +
+                            std::to_string(std::lround(known->second.jump)));
     }
     tracks_ = std::move(tracks);
     return found;

@@ -24,7 +24,7 @@ private:
     struct Track {
         drawing::Point place;
         bool isResting = false;
-        bool hasJumped = false;
+        double jump = 0;  // in the last frame
     };
     std::map<std::string, Track> tracks_;
 };

@@ -45,7 +45,7 @@ std::string rulePairsOf(const std::string& topic) {
         for (run.seek(run.stepCount() - std::min(run.stepCount(), maxSteps)); run.forward();)
             addPairsOfStep(pairs, run, content);
     }
-    std::string text;
+    std::string text = "# Each rule | line of " + topic + ", and the sentences that light it.\n";
     for (const auto& [line, sentences] : pairs) {
         const lesson::Sandbox::Rule& rule = content.rules[line.first];
         text += rule.title + " | " + rule.lines[line.second].text + '\n';

@@ -281,37 +281,9 @@ private:
         mark.label("wait", wait, {0, 14}, size::small, Weight::medium, Ink::text, Anchor::start);
     }
 
-    // A call holds its thread until the picture shows its result.
-    std::vector<core::CallNumber> callsWithThreads() const {
-        std::vector<core::CallNumber> calls;
-        const core::CallLog& log = scene_.log;
-        for (std::size_t i = log.end() - scene_.motions.size(); i < log.end(); ++i)
-            if (log[i].ends() && scene_.isPending(i)) calls.push_back(log[i].call);
-        for (const core::Call& call : world_.calls)
-            calls.push_back(call.number);
-        std::sort(calls.begin(), calls.end());
-        if (threadLimit() > 0)
-            calls.resize(
-                std::min(calls.size(), std::max<std::size_t>(threadLimit(), world_.calls.size())));
-        return calls;
-    }
-
-    // The time of the last response that the picture has shown.
-    std::optional<lockstep::Time> cachedAt() const {
-        const core::CallLog& log = scene_.log;
-        bool isOnItsWay = false;
-        for (std::size_t i = log.end(); i-- > log.first();) {
-            if (log[i].kind != Kind::succeeded && log[i].kind != Kind::slow) continue;
-            if (!scene_.isPending(i)) return log[i].at;
-            isOnItsWay = true;
-        }
-        if (isOnItsWay) return std::nullopt;
-        return world_.answeredAt;
-    }
-
     // One box for each thread, or else the fallback's cache. Returns whether there is either.
     bool addCallerNotes() {
-        const std::vector<core::CallNumber> calls = callsWithThreads();
+        const std::vector<core::CallNumber> calls = scene_.callsWithThreads(threadLimit());
         const std::size_t busy = calls.size();
         // Without a limit, the boxes are only there to end manual calls.
         const bool isManual = !world_.around.arrivals && !scene_.view.needs.still;
@@ -321,7 +293,7 @@ private:
             area_.x, caller_.y + radius_ + 6,
             std::min(2 * radius_ + wire_ - 8, scene_.view.needs.miniature ? 88.0 : 140.0), 22};
         if (all == 0 && world_.around.fallback) {
-            const auto at = cachedAt();
+            const auto at = scene_.cachedAt();
             const Phrase age =
                 revealing("age", at ? shortTime(scene_.now - *at) + " old" : "none", "?");
             Mark& mark =

@@ -168,6 +168,28 @@ const Motion* Scene::motionOf(std::size_t entry) const {
     return entry < first ? nullptr : &motions[entry - first];
 }
 
+std::vector<core::CallNumber> Scene::callsWithThreads(std::size_t limit) const {
+    std::vector<core::CallNumber> calls;
+    for (std::size_t i = log.end() - motions.size(); i < log.end(); ++i)
+        if (log[i].ends() && isPending(i)) calls.push_back(log[i].call);
+    for (const core::Call& call : world.calls)
+        calls.push_back(call.number);
+    std::sort(calls.begin(), calls.end());
+    if (limit > 0) calls.resize(std::min(calls.size(), std::max(limit, world.calls.size())));
+    return calls;
+}
+
+std::optional<lockstep::Time> Scene::cachedAt() const {
+    bool isOnItsWay = false;
+    for (std::size_t i = log.end(); i-- > log.first();) {
+        if (log[i].kind != Kind::succeeded && log[i].kind != Kind::slow) continue;
+        if (!isPending(i)) return log[i].at;
+        isOnItsWay = true;
+    }
+    if (isOnItsWay) return std::nullopt;
+    return world.answeredAt;
+}
+
 bool Scene::isPending(std::size_t entry) const {
     const Motion* motion = motionOf(entry);
     if (!motion || view.animation.steps[motion->step].age >= motion->toBreaker.end()) return false;

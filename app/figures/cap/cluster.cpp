@@ -275,11 +275,13 @@ void addLastExchange(Figure& figure, const NodeGraph& graph, const core::World& 
                 node.label + ": " + text + '.', Layer::labels);
 }
 
-// Keeps the second wording, which is the usual short one.
+// An entry keeps its second wording, which is the usual short one, and a note its shortest.
 void abbreviate(NodeCard& card) {
-    for (std::vector<CardItem>* items : {&card.entries, &card.notes})
-        for (CardItem& item : *items)
-            if (item.wordings.size() > 1) item.wordings.erase(item.wordings.begin());
+    for (CardItem& item : card.entries)
+        if (item.wordings.size() > 1) item.wordings.erase(item.wordings.begin());
+    for (CardItem& item : card.notes)
+        if (item.wordings.size() > 1)
+            item.wordings.erase(item.wordings.begin(), item.wordings.end() - 1);
 }
 
 }  // namespace

@@ -113,6 +113,22 @@ void customizeShape(Mark& mark, const GraphMessage& message) {
         message.reveals;
 }
 
+std::string omittedText(std::size_t count) { return text::count(count, "more message"); }
+
+std::optional<Point> placeOfCount(const NodeGraph& graph, std::size_t count,
+                                  const KeepClear& clear) {
+    constexpr int steps = 16;
+    LabelWish wish = labelFor({}, omittedText(count)).wish;
+    wish.anchors = {graph.area.corner()};
+    for (int row = steps; row > 0; --row)
+        for (int column = steps; column > 0; --column)
+            wish.spots.push_back(
+                {graph.area.width * column / steps, graph.area.height * row / steps});
+    const auto spot = placeLabels({wish}, clear).front();
+    if (!spot) return std::nullopt;
+    return graph.area.corner() + spot->first;
+}
+
 // Heads may touch at their rims.
 Rect bodyOf(const GraphMessage& message, Point along) {
     Mark mark;
@@ -185,16 +201,24 @@ private:
         });
     }
 
-    void countOmitted(const std::vector<Traveler>& travelers) {
-        if (traffic_.omitted == 0) return;
+    KeepClear withRoutes(const std::vector<Traveler>& travelers) const {
         KeepClear clear = clear_;
         for (std::size_t i = 0; i < std::min(travelers.size(), maxSpacedMessages); ++i)
-            addSweptRects(clear.rects, travelers[i], figure_.time, traffic_.until);
-        addOmittedMessages(figure_, graph_, traffic_.omitted, clear);
-        clear_.rects.push_back(clear.rects.back());
+            if (!travelers[i].isCovered)
+                addSweptRects(clear.rects, travelers[i], figure_.time, traffic_.until);
+        return clear;
     }
 
-    // Of the messages in flight, in their order. One that finds no room is only counted.
+    void countOmitted(const std::vector<Traveler>& travelers) {
+        if (traffic_.omitted == 0) return;
+        KeepClear clear = withRoutes(travelers);
+        if (!placeOfCount(graph_, traffic_.omitted, clear)) clear = clear_;
+        addOmittedMessages(figure_, graph_, traffic_.omitted, clear);
+        clear_.rects.push_back(grown(clear.rects.back(), 1));
+    }
+
+    // Of the messages in flight, in their order. One that finds no room is only counted, provided
+    // that the count does.
     std::vector<Traveler> spacedRoutes() {
         std::vector<Traveler> travelers;
         for (const GraphMessage& message : traffic_.messages) {
@@ -210,14 +234,19 @@ private:
         for (Traveler& one : travelers)
             one.route = besideObstacles(one, text);
         keepApart(travelers, figure_.time, traffic_.until, std::move(text));
+        const auto isCovered = [](const Traveler& one) { return one.isCovered; };
+        const auto covered =
+            static_cast<std::size_t>(std::count_if(travelers.begin(), travelers.end(), isCovered));
+        if (covered == 0 ||
+            !placeOfCount(graph_, traffic_.omitted + covered, withRoutes(travelers)))
+            return travelers;
         std::vector<GraphMessage> drawn;
         auto traveler = travelers.begin();
         for (GraphMessage& message : traffic_.messages)
             if (message.state != MessageState::inFlight || !(traveler++)->isCovered)
                 drawn.push_back(std::move(message));
         traffic_.messages = std::move(drawn);
-        traffic_.omitted +=
-            std::erase_if(travelers, [](const Traveler& one) { return one.isCovered; });
+        traffic_.omitted += std::erase_if(travelers, isCovered);
         return travelers;
     }
 
@@ -359,21 +388,13 @@ void addEndedMessages(GraphTraffic& traffic, const Moment& moment, const Message
 
 void addOmittedMessages(Figure& figure, const NodeGraph& graph, std::size_t omitted,
                         KeepClear& clear) {
-    const std::string count = text::count(omitted, "more message");
+    const std::string count = omittedText(omitted);
     Label label = labelFor({}, count);
     label.mark.id = {"omitted", "messages", omitted};
     label.mark.description = count + " in flight.";
-    label.wish.anchors = {graph.area.corner()};
-    constexpr int steps = 16;
-    for (int row = steps; row > 0; --row) {
-        for (int column = steps; column > 0; --column)
-            label.wish.spots.push_back(
-                {graph.area.width * column / steps, graph.area.height * row / steps});
-    }
     // Unlike other labels, the count is shown even if it has to cover something.
     const Point corner{label.wish.size.width / 2, label.wish.size.height / 2};
-    const auto spot = placeLabels({label.wish}, clear).front();
-    label.mark.place = graph.area.corner() + (spot ? spot->first : corner);
+    label.mark.place = placeOfCount(graph, omitted, clear).value_or(graph.area.corner() + corner);
     clear.rects.push_back(around(label.mark.place, label.wish.size));
     figure.marks.push_back(std::move(label.mark));
 }

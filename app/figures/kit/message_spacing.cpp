@@ -113,9 +113,12 @@ std::optional<RouteStretch> MessageSpace::reserve(const Traveler& one, RouteStre
 Flight besideObstacles(const Traveler& one, const std::vector<Rect>& obstacles) {
     const Flight& route = one.route;
     const Point along = unit(route.to - route.from);
-    for (const double shift : {0, 3, -3, 6, -6, 9, -9, -13, -18}) {
+    // Text at either end only shortens the route.
+    const Point from = between(route.from, route.to, 0.25);
+    const Point to = between(route.from, route.to, 0.75);
+    for (const double shift : {0, 3, -3, 6, -6, 9, 13}) {
         const Point side = Point{-along.y, along.x} * shift;
-        if (!hitsAny(obstacles, grown(one.body, travelerGap), route.from + side, route.to + side))
+        if (!hitsAny(obstacles, grown(one.body, travelerGap), from + side, to + side))
             return {route.from + side, route.to + side, route.sent, route.due};
     }
     return route;

@@ -2,17 +2,13 @@
 // Turns the layout of a sequence diagram into marks.
 #include <algorithm>
 #include <cmath>
-#include <limits>
 #include <set>
 
-#include "drawing/bounds.h"
-#include "drawing/motion.h"
 #include "drawing/transform.h"
 #include "figures/kit/graph.h"
-#include "figures/kit/message_spacing.h"
 #include "figures/kit/node_graph.h"
-#include "figures/kit/obstacles.h"
 #include "figures/kit/packets.h"
+#include "figures/kit/sequence_arrows.h"
 #include "figures/kit/sequence_layout.h"
 #include "figures/kit/sequence_votes.h"
 
@@ -23,29 +19,6 @@ Ink causalInk(Causality causality, Ink otherwise) {
     if (causality == Causality::none) return otherwise;
     return causality == Causality::past ? Ink::candidate : Ink::leader;
 }
-
-// An arrow's path, which may bulge to one side.
-struct ArrowCurve {
-    Point from;
-    Point to;
-    Point bulge = {};
-    Point twist = {};  // makes an S that is steepest in the middle
-
-    Point at(double t) const {
-        return between(from, to, t) + (bulge + twist * (1 - 2 * t)) * (3 * t * (1 - t));
-    }
-    Point direction() const { return unit(to - at(0.95)); }
-    Path path(double shortenedBy) const {
-        const Point end = to - direction() * shortenedBy;
-        if (bulge == Point{} && twist == Point{}) return segment(from, end);
-        return Path().moveTo(from).curveTo(between(from, to, 1.0 / 3) + bulge + twist,
-                                           between(from, to, 2.0 / 3) + bulge - twist, end);
-    }
-    std::optional<Point> crossing(double y) const {
-        if ((y - from.y) * (y - to.y) >= 0) return std::nullopt;
-        return at((y - from.y) / (to.y - from.y));
-    }
-};
 
 class SequencePainter {
 public:
@@ -74,9 +47,7 @@ public:
                 addLabel(node, label);
         }
         addSequenceHeader(figure_, sequence_, layout_);
-        spaceHeads(page.time);
-        for (Mark& mark : figure_.marks)
-            if (mark.id.kind() == "partition") interruptAtText(mark, restingTextIn(figure_));
+        keepOffSequenceText(figure_, movingHeads_, page.time);
         return std::move(figure_);
     }
 
@@ -98,35 +69,6 @@ private:
                            &line == lines.data() ? Weight::semibold : Weight::medium, line.ink);
             }
             y += height;
-        }
-    }
-
-    // Until the next message arrives, the moving arrowheads keep off the labels and each other.
-    void spaceHeads(drawing::Time now) {
-        constexpr std::size_t maxSpaced = 48;
-        std::vector<Traveler> heads;
-        drawing::Time until = std::numeric_limits<drawing::Time>::max();
-        for (const auto& [index, sender] : movingHeads_) {
-            const Mark& head = figure_.marks[index];
-            const Flight flight = head.flight.value_or(Flight());
-            heads.push_back({flight, moved(boundsOf(head), head.place * -1)});
-            until = std::min(until, std::max(now, flight.due));
-        }
-        if (heads.empty() || heads.size() > maxSpaced) return;
-        MessageSpace space(restingTextIn(figure_));
-        for (std::size_t i = 0; i < heads.size(); ++i) {
-            Traveler& head = heads[i];
-            const Point sender = movingHeads_[i].second;
-            const RouteStretch wanted{distance(sender, placeAt(head.route, now)),
-                                      distance(sender, placeAt(head.route, until))};
-            head.route.from = sender;
-            const double length = distance(sender, head.route.to);
-            const auto stretch = space.reserve(head, wanted, {length, length});
-            if (!stretch || (stretch->now == wanted.now && stretch->next == wanted.next)) continue;
-            Mark& mark = figure_.marks[movingHeads_[i].first];
-            const Flight flight = retimed(head, *stretch, now, until);
-            mark.flight = flight;
-            mark.place = flight.from;
         }
     }
 
@@ -398,7 +340,7 @@ private:
             Mark& packet = figure_.marks.emplace_back(
                 packetMark(message.packet, flight, message.sentAt == sequence_.eventCount));
             if (!isMoving) packet.flight.reset();
-            if (isMoving) movingHeads_.emplace_back(figure_.marks.size() - 1, curve.from);
+            if (isMoving) movingHeads_.push_back({figure_.marks.size() - 1, curve.from});
             packet.description = message.description;
             packet.add("head", arrowHead({}, direction, 13, 11), filled(ink));
         }
@@ -485,8 +427,7 @@ private:
 
     const Sequence& sequence_;
     const SequenceLayout& layout_;
-    // The index of each mark, and the start of its arrow.
-    std::vector<std::pair<std::size_t, Point>> movingHeads_;
+    std::vector<MovingHead> movingHeads_;
     Figure figure_;
     Mark crossings_ = markAt("crossings", Role::decoration, Layer::backdrop);
     std::set<std::string> labelIds_;

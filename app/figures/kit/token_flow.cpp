@@ -68,6 +68,17 @@ Path trailOnWay(const std::vector<Point>& way, double along, double length, doub
     return polygon(corners);
 }
 
+// The share of its cell that a leaving token still takes. Neighbors overlap as they turn into the
+// next row of a queue, so such a queue closes up quickly even after a slow move.
+double roomLeftBy(const TokenFlow::Move& move, const TokenPlace& place) {
+    constexpr double closingSeconds = 0.22;
+    const bool hasTurns =
+        place.kind == TokenPlace::Kind::queue && place.area.height > 1.5 * place.cell.height;
+    const double half = move.phase.seconds / 2;
+    if (!hasTurns || half <= closingSeconds) return std::min(1.0, 2 - 2 * move.phase.progress(0));
+    return std::clamp(1 + (move.phase.start + half) / closingSeconds, 0.0, 1.0);
+}
+
 // In a crowd, tokens travel as dots. A failure is hollow, because a dot has no room for a badge.
 TokenLook dotOf(TokenLook look) {
     constexpr double dotSize = 9;
@@ -203,8 +214,9 @@ void TokenFlow::lineUp(std::vector<Position>& positions) const {
         lines[one.to.place].push_back(
             {one.to.rank, std::min(1.0, 2 * one.progress), &one.toIndex, one.leg ? nullptr : &one});
         if (one.leg) {
-            lines[one.from.place].push_back(
-                {one.from.rank, std::min(1.0, 2 - 2 * one.progress), &one.fromIndex, nullptr});
+            lines[one.from.place].push_back({one.from.rank,
+                                             roomLeftBy(one.leg->move, places_[one.from.place]),
+                                             &one.fromIndex, nullptr});
         }
     }
     for (PlaceIndex i = 0; i < lines.size(); ++i) {

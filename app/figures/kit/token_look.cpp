@@ -123,11 +123,8 @@ Point TokenPlace::center(double index) const {
     if (kind == Kind::point) return area.center();
     index = std::clamp(index, 0.0, static_cast<double>(cells() - 1));
     const auto whole = static_cast<std::size_t>(index);
-    double share = index - static_cast<double>(whole);
-    // Neighbors overlap as they turn into the next row, so such a queue closes up in half the time.
-    if (kind == Kind::queue && !isDotQueue && cellsAlong(area.height, cell.height) > 1)
-        share = std::clamp(2 * share - 0.5, 0.0, 1.0);
-    return between(cellCenter(*this, whole), cellCenter(*this, whole + 1), share);
+    return between(cellCenter(*this, whole), cellCenter(*this, whole + 1),
+                   index - static_cast<double>(whole));
 }
 
 }  // namespace lockstep::figures

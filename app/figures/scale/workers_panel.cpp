@@ -193,7 +193,9 @@ Panel workersPanel(const Moment& moment, const ViewState& view) {
         graph.links.push_back({worker.id.child("out"), worker.id, "done"});
     }
     const std::size_t shown = rows == 0 ? workers.stations[0].slots : rows;
-    graph.groups.push_back({"workers", workersTitle(settled, shown), graph.columns.size()});
+    // The title only sums up what the rows say.
+    if (!view.needs.abbreviations || rows < workersPresent(world))
+        graph.groups.push_back({"workers", workersTitle(settled, shown), graph.columns.size()});
     workers.stations.back().note((isErlang(world) ? "mean " : "") +
                                      shortTime(world.settings.service) +
                                      (isErlang(world) ? "" : " per job"),

@@ -254,6 +254,21 @@ void describeLinks(NodeGraph& graph, const core::World& world, ServerId decider)
     };
 }
 
+// Lines of text need less room than boxes, which only matter for a moving or locked row.
+void removePlainBoxes(NodeCard& card) {
+    const auto isPlain = [](const CardItem& item) {
+        return !item.isPending && item.ink != Ink::candidate;
+    };
+    constexpr std::size_t maxLines = 5;
+    if (card.entries.size() > maxLines ||
+        !std::all_of(card.entries.begin(), card.entries.end(), isPlain))
+        return;
+    for (CardItem& item : card.entries)
+        if (!item.ink || item.ink == Ink::muted) item.ink = Ink::text;
+    card.notes.insert(card.notes.begin(), card.entries.begin(), card.entries.end());
+    card.entries.clear();
+}
+
 Status routerStatus(const core::World& world, const Focus& focus) {
     if (focus.operation != Focus::Operation::transaction || world.has(core::Flaw::halfWrite))
         return {{"routing table", "routes"}};
@@ -278,7 +293,7 @@ CardItem rowItem(RowLook look, Ink ink, Phrase text) {
             .aside = words[static_cast<std::size_t>(look)]};
 }
 
-CardGraph clusterOf(const Moment& moment) {
+CardGraph clusterOf(const Moment& moment, const ViewState& view) {
     const StepOf<core::World> step(moment);
     const core::World& world = step.after;
     const Focus focus = focusOf(moment);
@@ -308,6 +323,8 @@ CardGraph clusterOf(const Moment& moment) {
         if (shard.gone) cluster.graph.nodes.back().machine.up = false;
     }
     describeLinks(cluster.graph, world, focus.decider);
+    if (view.needs.abbreviations && !view.needs.blanks)
+        std::for_each(cluster.cards.begin(), cluster.cards.end(), removePlainBoxes);
 
     const auto servers = static_cast<double>(world.shards.size());
     const double column = std::min(world.dials.replicas > 1 ? 45.0 : 100.0, 700 / servers);

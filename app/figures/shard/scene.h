@@ -23,7 +23,7 @@ struct Focus {
 };
 Focus focusOf(const Moment& moment);
 
-CardGraph clusterOf(const Moment& moment);
+CardGraph clusterOf(const Moment& moment, const ViewState& view);
 void addDecision(Figure& figure, const StepOf<core::World>& step, const Focus& focus,
                  const NodeGraph& graph, const Rect& card);
 

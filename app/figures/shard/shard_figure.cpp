@@ -49,7 +49,7 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
                      {{Dock::bottom, {300, 28}}},
                      drawWith(addLoad, std::cref(world)),
                      PanelKind::optional}}};
-    insertCardGraph(result, 0, clusterOf(moment), moment, view);
+    insertCardGraph(result, 0, clusterOf(moment, view), moment, view);
     return result;
 }
 

@@ -40,7 +40,7 @@ std::vector<const drawing::Mark*> Reflow::notePlaces(const drawing::Figure& figu
 
 void Reflow::apply(drawing::Figure& figure, const drawing::Figure& shown,
                    const figures::Animation& animation) {
-    constexpr double seconds = 0.25;
+    constexpr double seconds = 0.2;
     constexpr std::size_t maxMarks = 300;  // matching more would cost frames
     if (figure.size != shown.size || figure.marks.size() > maxMarks) *this = {};
     if (figure.marks.size() > maxMarks) return;

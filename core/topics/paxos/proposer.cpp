@@ -32,8 +32,8 @@ Symbol valueToPropose(const Proposer& proposer, Outbox& out) {
         return wrong;
     }
     out.say(events.valueAdopted,
-            "{proposer} adopts {value}. The highest ballot reported, {ballot}, "
-            "has {value}, which may already be chosen [§2.2].",
+            "{proposer} adopts {value}. {value} was accepted in {ballot}, the "
+            "highest ballot reported, so it may already be chosen [§2.2].",
             proposer, highest.value, highest.ballot,
             proposer.wish == highest.value ? Symbol::none : proposer.wish);
     return highest.value;
