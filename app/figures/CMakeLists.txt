@@ -15,10 +15,17 @@ target_sources(lockstep_figures_catalog PRIVATE kit/graph_arrows.cpp kit/graph_l
   kit/graph_traffic.cpp kit/node_graph.cpp kit/sequence_answers.cpp)
 target_sources(lockstep_figures_catalog PRIVATE kit/card_graph.cpp kit/card_layout.cpp
   kit/channel_traffic.cpp kit/frozen_panel.cpp kit/node_card.cpp kit/state_value.cpp
-  kit/tally.cpp kit/hiding.cpp kit/brief_frame.cpp kit/message_spacing.cpp kit/tally_dots.cpp
-  kit/obstacles.cpp frame_traits.cpp)
+  kit/tally.cpp kit/hiding.cpp kit/brief_frame.cpp kit/tally_dots.cpp
+  frame_traits.cpp)
 target_link_libraries(lockstep_figures_catalog PUBLIC lockstep_drawing lockstep_kernel
-  PRIVATE lockstep_table)
+  lockstep_figures_spacing PRIVATE lockstep_table)
+
+# These searches run at every frame.
+add_library(lockstep_figures_spacing STATIC kit/message_spacing.cpp kit/obstacles.cpp
+  kit/token_spacing.cpp)
+lockstep_level_options(optimized 2)
+target_compile_options(lockstep_figures_spacing PRIVATE ${optimized})
+target_link_libraries(lockstep_figures_spacing PUBLIC lockstep_drawing lockstep_kernel)
 
 # What the controllers draw on top of a figure.
 add_library(lockstep_figures_overlays STATIC drag_marks.cpp free_spot.cpp problem_card.cpp)
@@ -44,8 +51,7 @@ target_sources(lockstep_figures_tables PRIVATE kit/server_graph.cpp
   kit/server_graph_editor.cpp kit/server_graph_captions.cpp kit/server_graph_still.cpp kit/tier_graph.cpp
   kit/tier_graph_editor.cpp kit/tier_graph_layout.cpp kit/tier_graph_nodes.cpp kit/tier_graph_still.cpp
   kit/tier_graph_traffic.cpp)
-target_sources(lockstep_figures_tables PRIVATE kit/token_flow.cpp kit/token_look.cpp
-  kit/token_spacing.cpp)
+target_sources(lockstep_figures_tables PRIVATE kit/token_flow.cpp kit/token_look.cpp)
 target_sources(lockstep_figures_tables PRIVATE kit/station_graph.cpp kit/station_layout.cpp
     kit/station_tokens.cpp)
 target_link_libraries(lockstep_figures_tables PUBLIC lockstep_figures_catalog)

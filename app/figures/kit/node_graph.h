@@ -55,7 +55,7 @@ struct NodeGraph {
     // Then only the links that are in use or cut are drawn, and those of what the user points at.
     bool hidesIdleLinks = false;
     std::vector<ItemId> pointed = {};
-    // See ViewState. A frame has an arrow for each message, and only the links that are cut or that
+    // See Needs. A frame has an arrow for each message, and only the links that are cut or that
     // `linkKind` asks for. A blank frame has no messages or labels.
     bool isFrame = false;
     bool isBlank = false;

@@ -2,7 +2,7 @@
 #include "figures/kit/token_flow.h"
 
 #include <algorithm>
-#include <deque>
+#include <cmath>
 
 #include "base/precondition.h"
 #include "figures/controls.h"
@@ -70,10 +70,10 @@ Path trailOnWay(const std::vector<Point>& way, double along, double length, doub
 
 // The share of its cell that a leaving token still takes. Neighbors overlap as they turn into the
 // next row of a queue, so such a queue closes up quickly even after a slow move.
-double roomLeftBy(const TokenFlow::Move& move, const TokenPlace& place) {
+double roomLeftBy(const TokenFlow::Move& move, const TokenPlace& place, std::size_t tokens) {
     constexpr double closingSeconds = 0.22;
-    const bool hasTurns =
-        place.kind == TokenPlace::Kind::queue && place.area.height > 1.5 * place.cell.height;
+    const bool hasTurns = place.kind == TokenPlace::Kind::queue && !place.isDotQueue &&
+                          place.center(0).y != place.center(static_cast<double>(tokens)).y;
     const double half = move.phase.seconds / 2;
     if (!hasTurns || half <= closingSeconds) return std::min(1.0, 2 - 2 * move.phase.progress(0));
     return std::clamp(1 + (move.phase.start + half) / closingSeconds, 0.0, 1.0);
@@ -209,14 +209,18 @@ void TokenFlow::lineUp(std::vector<Position>& positions) const {
         double* index;
         Position* resting;
     };
+    std::vector<std::size_t> tokens(places_.size());
+    for (const Position& one : positions)
+        ++tokens[one.to.place];
     std::vector<std::vector<Entry>> lines(places_.size());
     for (Position& one : positions) {
         lines[one.to.place].push_back(
             {one.to.rank, std::min(1.0, 2 * one.progress), &one.toIndex, one.leg ? nullptr : &one});
         if (one.leg) {
-            lines[one.from.place].push_back({one.from.rank,
-                                             roomLeftBy(one.leg->move, places_[one.from.place]),
-                                             &one.fromIndex, nullptr});
+            lines[one.from.place].push_back(
+                {one.from.rank,
+                 roomLeftBy(one.leg->move, places_[one.from.place], tokens[one.from.place]),
+                 &one.fromIndex, nullptr});
         }
     }
     for (PlaceIndex i = 0; i < lines.size(); ++i) {
@@ -235,8 +239,7 @@ void TokenFlow::lineUp(std::vector<Position>& positions) const {
         // The count is larger than a small cell.
         const Rect pile = place.pileBox(lines[i].size() + place.unlisted);
         const auto isUnderPile = [&](double index) {
-            return place.cell.height < pile.height &&
-                   overlap(grown(pile, -2), around(place.center(index), place.cell));
+            return overlap(grown(pile, -4), around(place.center(index), place.cell));
         };
         const double lastShown = cells - (place.isDotQueue ? 0.5 : 1.5);
         for (const Entry& entry : lines[i])
@@ -366,6 +369,21 @@ void TokenFlow::drawToken(Figure& figure, const Position& position, bool hasTrai
     control.click = [id = look.id](Point) { return Response{.followed = id}; };
 }
 
+// `dots` keeps the new looks alive.
+void TokenFlow::shrinkCrowd(std::vector<Position>& positions, std::deque<TokenLook>& dots) const {
+    const auto needsRoom = [&](const Position& one) {
+        if (one.look->size.height <= largestPlainToken || one.look->id == followed_) return false;
+        if (one.leg) return !one.leg->move.over;  // an arc is a lane of its own
+        // It is turning into the next row.
+        const TokenPlace& place = places_[one.to.place];
+        return place.kind == TokenPlace::Kind::queue &&
+               place.center(std::floor(one.toIndex)).y != place.center(std::ceil(one.toIndex)).y;
+    };
+    if (std::count_if(positions.begin(), positions.end(), needsRoom) <= maxLargeTokens) return;
+    for (Position& one : positions)
+        if (needsRoom(one)) one.look = &dots.emplace_back(dotOf(*one.look));
+}
+
 void TokenFlow::draw(Figure& figure) const {
     std::vector<Position> positions;
     for (const Journey& journey : journeys_)
@@ -377,16 +395,8 @@ void TokenFlow::draw(Figure& figure) const {
     const auto moving = std::stable_partition(positions.begin(), positions.end(),
                                               [](const Position& one) { return !one.leg; });
     const bool hasTrails = static_cast<std::size_t>(positions.end() - moving) <= maxTrails;
-    // A chip that flies in an arc has a lane of its own.
-    const auto needsRoom = [&](const Position& one) {
-        return one.look->size.height > largestPlainToken && !one.leg->move.over &&
-               one.look->id != followed_;
-    };
     std::deque<TokenLook> dots;
-    if (std::count_if(moving, positions.end(), needsRoom) > maxLargeTokens) {
-        for (auto one = moving; one != positions.end(); ++one)
-            if (needsRoom(*one)) one->look = &dots.emplace_back(dotOf(*one->look));
-    }
+    shrinkCrowd(positions, dots);
     const bool givesWay = moving != positions.end() && positions.end() - moving <= maxGivingWay;
     const std::vector<Rect> text = givesWay ? restingTextIn(figure) : std::vector<Rect>();
     locate(positions, text);

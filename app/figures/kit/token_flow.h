@@ -3,6 +3,7 @@
 // token is now, and how the steps that are still moving brought it there. The flow draws it once.
 #pragma once
 
+#include <deque>
 #include <map>
 #include <optional>
 #include <vector>
@@ -114,6 +115,7 @@ private:
     Journey& journeyOf(const ItemId& token);
     std::optional<Position> positionOf(const Journey& journey) const;
     void lineUp(std::vector<Position>& positions) const;
+    void shrinkCrowd(std::vector<Position>& positions, std::deque<TokenLook>& dots) const;
     void locate(std::vector<Position>& positions, const std::vector<Rect>& text) const;
     void giveWay(std::vector<Position>& positions, const std::vector<Rect>& text) const;
     void drawPlace(Figure& figure, PlaceIndex index, const std::vector<Position>& positions) const;

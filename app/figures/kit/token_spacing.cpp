@@ -2,11 +2,14 @@
 #include "figures/kit/token_spacing.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include "figures/kit/obstacles.h"
 
 namespace lockstep::figures {
 namespace {
+
+constexpr int maxGapDistance = 42;
 
 bool isDisc(const TokenBody& body) { return body.size.width == body.size.height; }
 
@@ -40,21 +43,29 @@ bool touches(const TokenBody& a, const TokenBody& b) {
 }
 
 // For a token that is wedged in. It stays there if there is no gap nearby.
-Point nearestGap(const TokenBody& token, Point side, const std::vector<TokenBody>& others,
+Point nearestGap(const TokenBody& token, Point side, std::vector<TokenBody> others,
                  const std::vector<Rect>& text) {
     constexpr int pitch = 3;
-    constexpr int maxDistance = 42;
+
     constexpr int turnDegrees = 30;
     const auto isOffTokens = [&](Point center) {
-        return std::none_of(others.begin(), others.end(), [&](const TokenBody& other) {
-            return touches({center, token.size}, other);
-        });
+        const auto blocker =
+            std::find_if(others.begin(), others.end(), [&](const TokenBody& other) {
+                return touches({center, token.size}, other);
+            });
+        if (blocker == others.end()) return true;
+        std::iter_swap(others.begin(), blocker);  // it probably blocks the next position too
+        return false;
     };
     if (isOffTokens(token.center)) return token.center;
-    for (int away = pitch; away <= maxDistance; away += pitch) {
-        for (int degrees = 0; degrees < 360; degrees += turnDegrees) {
-            const Point turn = onCircle({}, away, degrees);
-            const Point center = token.center - side * turn.y + Point{-side.y, side.x} * turn.x;
+    std::array<Point, 360 / turnDegrees> ways;
+    for (std::size_t i = 0; i < ways.size(); ++i) {
+        const Point turn = onCircle({}, 1, static_cast<double>(i * turnDegrees));
+        ways.at(i) = Point{-side.y, side.x} * turn.x - side * turn.y;
+    }
+    for (int away = pitch; away <= maxGapDistance; away += pitch) {
+        for (const Point way : ways) {
+            const Point center = token.center + way * away;
             const auto isCovered = [&](const Rect& rect) {
                 return overlap(around(center, token.size), rect);
             };
@@ -105,14 +116,26 @@ Point stepAround(TokenBody token, Point heading, const std::vector<TokenBody>& o
     constexpr double maxDetour = 1.25;  // in heights; in a crowd, it stays near its own way
     const Point side{-heading.y, heading.x};
     const Point own = token.center;
+    const double limit = maxDetour * token.size.height;
+    const auto isWithin = [&](const TokenBody& other, double gap) {
+        return std::abs(other.center.x - own.x) < (other.size.width + token.size.width) / 2 + gap &&
+               std::abs(other.center.y - own.y) < (other.size.height + token.size.height) / 2 + gap;
+    };
+    std::vector<TokenBody> nearby;
+    bool isBlocked = false;
+    for (const TokenBody& other : others) {
+        if (other.size.height <= 0 || !isWithin(other, limit + maxGapDistance)) continue;
+        nearby.push_back(other);
+        isBlocked = isBlocked || isWithin(other, 0);
+    }
+    if (!isBlocked) return own;
     for (int round = 0; round < maxRounds; ++round) {
         const Point before = token.center;
-        for (const TokenBody& other : others)
-            if (other.size.height > 0) token.center = pushedOut(token, side, other);
+        for (const TokenBody& other : nearby)
+            token.center = pushedOut(token, side, other);
         if (token.center == before) break;
     }
     const double detour = distance(own, token.center);
-    const double limit = maxDetour * token.size.height;
     double share = detour <= limit ? 1 : limit / detour;
     for (const Rect& rect : text) {
         if (const auto crossing =
@@ -120,7 +143,7 @@ Point stepAround(TokenBody token, Point heading, const std::vector<TokenBody>& o
             share = std::min(share, crossing->enters);
     }
     return nearestGap({between(own, token.center, share), token.size},
-                      side == Point() ? Point{0, 1} : side, others, text);
+                      side == Point() ? Point{0, 1} : side, std::move(nearby), text);
 }
 
 }  // namespace lockstep::figures

@@ -40,16 +40,21 @@ CallTokens tokensOf(const core::World& world) {
             !drawsRates(world)};
 }
 
-// `made` includes the calls that are still traveling.
-Note callerState(const Scene& scene, std::uint64_t made) {
+// While a step's calls travel, the scene has the world before it.
+Note callerState(const Scene& scene, const core::World& after) {
     const core::World& world = scene.world;
     const core::Settings& settings = world.settings;
     const CallView* latest = scene.latest();
     if (!scene.hasOneClient()) {
-        if (world.retries.empty() || settings.hedge)
-            return {text::count(made - world.succeeded - world.gaveUp, "call") + " open", Ink::text,
-                    "open"};
-        return {text::grouped(world.retries.size()) + " backing off", Ink::candidate, "retries"};
+        std::size_t waiting = 0;
+        world.retries.visit([&](const auto& entry) {
+            const Timer* timer = after.retries.find(entry.number);
+            if (timer && timer->due == world.retries.find(entry.number)->due) ++waiting;
+        });
+        if (waiting == 0 || settings.hedge)
+            return {text::count(after.made - world.succeeded - world.gaveUp, "call") + " open",
+                    Ink::text, "open"};
+        return {text::grouped(waiting) + " backing off", Ink::candidate, "retries"};
     }
     if (!latest) return {"no calls yet", Ink::muted, "open"};
     if (latest->succeeded) return {"call succeeded", Ink::yes, "goodput"};
@@ -62,14 +67,14 @@ Note callerState(const Scene& scene, std::uint64_t made) {
             Ink::candidate, "delays"};
 }
 
-void addClientNotes(Station& client, const Scene& scene, std::uint64_t made) {
+void addClientNotes(Station& client, const Scene& scene, const core::World& after) {
     const core::World& world = scene.world;
     const core::Settings& settings = world.settings;
     const auto tokens = [](std::int64_t millionths) {
         return text::decimal(static_cast<double>(millionths) / core::token, 1);
     };
     // With several layers, the tokens that are left matter more than the status.
-    if (settings.layers == 1) client.captions.push_back({callerState(scene, made), "status"});
+    if (settings.layers == 1) client.captions.push_back({callerState(scene, after), "status"});
     if (settings.budget)
         client.note("retry tokens left: " + tokens(world.allowance.budget), Ink::text,
                     "budget-left", "limit");
@@ -77,7 +82,7 @@ void addClientNotes(Station& client, const Scene& scene, std::uint64_t made) {
         client.note(fmt::format("throttle: {} of {} tokens", tokens(world.allowance.throttle),
                                 *settings.throttle),
                     Ink::text, "tokens", settings.budget ? "throttle" : "limit");
-    if (settings.layers > 1) client.captions.push_back({callerState(scene, made), "status"});
+    if (settings.layers > 1) client.captions.push_back({callerState(scene, after), "status"});
     if (settings.arrivals && settings.timeout)
         client.note("timeout: " + shortTime(*settings.timeout));
     if (world.made > 1 && world.succeeded + world.gaveUp > 0)
@@ -89,7 +94,7 @@ void addClientNotes(Station& client, const Scene& scene, std::uint64_t made) {
                     "policy");
 }
 
-Station callerStation(const Scene& scene, std::uint32_t layer, std::uint64_t made) {
+Station callerStation(const Scene& scene, std::uint32_t layer, const core::World& after) {
     const core::Settings& settings = scene.world.settings;
     Station caller{layerId(scene.world, layer), Station::Form::card, scene.layerLabel(layer)};
     caller.cells =
@@ -103,7 +108,7 @@ Station callerStation(const Scene& scene, std::uint32_t layer, std::uint64_t mad
         caller.state.text =
             text::decimal(static_cast<double>(*settings.arrivals) / 1e6, 1) + " calls/s";
     if (settings.layers == 1) {
-        addClientNotes(caller, scene, made);
+        addClientNotes(caller, scene, after);
         return caller;
     }
     caller.note("up to " + text::count(settings.attempts, "try", "tries"));
@@ -113,7 +118,7 @@ Station callerStation(const Scene& scene, std::uint32_t layer, std::uint64_t mad
         caller.note(text::count(sent, "attempt") + " sent", Ink::request, "attempts",
                     {"sent", layer + 1});
     }
-    if (layer == 0) addClientNotes(caller, scene, made);
+    if (layer == 0) addClientNotes(caller, scene, after);
     return caller;
 }
 
@@ -257,7 +262,7 @@ Panel graphPanel(const Moment& moment, const ViewState& view, const Scene& scene
     const std::size_t rows = drawsRates(world) || world.settings.clients > 5 ? 2 : 1;
     for (std::uint32_t layer = 0; layer <= layers; ++layer) {
         Station station =
-            layer < layers ? callerStation(scene, layer, world.made) : serviceStation(world, scene);
+            layer < layers ? callerStation(scene, layer, world) : serviceStation(world, scene);
         if (layer < layers) tokensOf(world).addBackoffs(station);
         const double width = layers == 1 ? 121 : layer == layers ? 96 : 72;
         if (layer > 0)

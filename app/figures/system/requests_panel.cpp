@@ -239,13 +239,25 @@ Hops requestHops(const Events& events, const core::World& world) {
     return hops;
 }
 
+namespace {
+
+// Heavy traffic soon needs wider tokens, so it gets them from the start.
+std::int64_t highestCall(const core::World& world, const ViewState& view) {
+    constexpr std::int64_t seconds = 10;
+    const std::int64_t perSecond = world.clients.settings.arrivals.value_or(0) / 1'000'000;
+    return std::max<std::int64_t>(world.clients.made,
+                                  view.needs.spareRoom ? perSecond * seconds : 0);
+}
+
+}  // namespace
+
 Panel requestsPanel(const Moment& moment, const ViewState& view) {
     constexpr std::size_t maxServerRows = 8;
     const auto& world = moment.after->as<core::World>();
     const auto& settled = settledMoment(moment, view).after->as<core::World>();
     StationGraph graph{
         .hopsOf = [&world](const Events& events) { return requestHops(events, world); },
-        .widestToken = std::to_string(world.clients.made)};
+        .widestToken = std::to_string(highestCall(world, view))};
     graph.canAddServer = !world.hasShards();
     if (world.night.began) graph.title = {{core::timeOfNight(world)}, "clock"};
     std::vector<Station> stages{clientStation(settled)};
