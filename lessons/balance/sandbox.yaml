@@ -423,6 +423,7 @@ milestones:
   - {event: balance.backup, label: "{server} is a backup"}
   - {event: balance.primary, label: "{server} is a primary", headline: "Server {server} becomes a primary server."}
 sentences:
+  - {events: balance.finished, afterward: "Request {request} finished at {server}."}
   - {events: balance.picked, afterward: "Request {request} goes to {server}."}
   - {events: [balance.disabled, balance.found_down, balance.ejected], while: "health.{server} != up"}
   - {events: balance.hung, if: "state.{server} != well"}

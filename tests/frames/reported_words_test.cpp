@@ -304,6 +304,21 @@ TEST(ReportedWords, ACachedResponseIsNotRenewedBeforeItsCallReturns) {
     EXPECT_THAT(atDeparture, HasSubstr("|3 s old|"));
 }
 
+TEST(ReportedWords, AHealthCheckDoesNotFailBeforeItArrives) {
+    const char* script =
+        "topic balance\nservers 6\narrivals 15\nservice 300 ms\nhealth-check 500 ms\nmax-fails "
+        "0\nhang S2\nrun 4 s";
+    bool hasFailed = false;
+    std::set<bool> whenCounted;
+    scriptSource("words", script, 30).watch([&](const Frame& frame) {
+        for (const drawing::Mark& mark : frame.figure.marks)
+            hasFailed = hasFailed || (mark.id.kind() == "probe" && mark.find("badge-rim"));
+        if (wordsOf(frame).find("1/3 checks failed") != std::string::npos)
+            whenCounted.insert(hasFailed);
+    });
+    EXPECT_EQ(whenCounted, std::set{true});
+}
+
 TEST(ReportedWords, TheSystemWarnsThatItIgnoresLatency) {
     std::vector<Fault> errors;
     const auto run = lesson::playScript({"topic system\nlatency 50 ms", {}}, topics(), errors);

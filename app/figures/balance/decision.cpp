@@ -83,7 +83,7 @@ public:
         // A server can drop out of the pool between the previous step and this pick.
         if (isDeciding_ && !wins && !score && !hasErrors && !scene_.usable(world_, id))
             return skipped(world_, id, false);
-        if (server.checksInARow > 0 && !wins && (!scene_.pick || policy_ == Policy::roundRobin))
+        if (checksShown(server) > 0 && !wins && (!scene_.pick || policy_ == Policy::roundRobin))
             return checks(server);
         if (scene_.isFullSpeed() || (scene_.pick && !isDeciding_ && !isOnlyPick_)) return {};
         if (samples(policy_) && isDeciding_ && !score) return {};
@@ -160,15 +160,25 @@ private:
     Reason skipped(const core::World& world, ServerId id, bool wasPassed) const {
         const std::string why = exclusionOf(world, id);
         if (why.empty()) return {{"standby"}, "health.SERVER", Ink::muted};
-        if (world.server(id).checkedDown && world.server(id).checksInARow > 0)
+        if (world.server(id).checkedDown && checksShown(world.server(id)) > 0)
             return checks(world.server(id));
         return {{wasPassed ? why + ": skip" : why, why, "down"}, "health.SERVER", Ink::no};
+    }
+
+    // Without the checks of earlier steps that have yet to reach their server.
+    std::int64_t checksShown(const core::Server& server) const {
+        std::int64_t count = server.checksInARow;
+        for (const auto& [step, plan] : scene_.moving) {
+            const bool isEarlier = step->age > scene_.age || scene_.plan.probes.seconds == 0;
+            if (isEarlier && step->age < plan.probes.end()) --count;
+        }
+        return count;
     }
 
     // Progress toward the threshold at which health checks change the server's status.
     Reason checks(const core::Server& server) const {
         const core::Settings& settings = world_.settings;
-        const std::string count = fmt::format("{}/{}", server.checksInARow,
+        const std::string count = fmt::format("{}/{}", checksShown(server),
                                               server.checkedDown ? settings.rise : settings.fall);
         const char* const verb = server.checkedDown ? " passed" : " failed";
         return {{count + " checks" + verb, count + verb}, "health.SERVER", Ink::candidate};
