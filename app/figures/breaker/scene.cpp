@@ -170,11 +170,12 @@ const Motion* Scene::motionOf(std::size_t entry) const {
 
 std::vector<core::CallNumber> Scene::callsWithThreads(std::size_t limit) const {
     std::vector<core::CallNumber> calls;
-    for (std::size_t i = log.end() - motions.size(); i < log.end(); ++i)
-        if (log[i].ends() && isPending(i)) calls.push_back(log[i].call);
+    calls.reserve(world.calls.size());
     for (const core::Call& call : world.calls)
         calls.push_back(call.number);
-    std::sort(calls.begin(), calls.end());
+    for (std::size_t i = log.end() - motions.size(); i < log.end(); ++i)
+        if (log[i].ends() && isPending(i)) calls.push_back(log[i].call);
+
     if (limit > 0) calls.resize(std::min(calls.size(), std::max(limit, world.calls.size())));
     return calls;
 }

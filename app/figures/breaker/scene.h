@@ -58,7 +58,7 @@ struct Scene {
     // At full speed, one call in this many gets a token.
     std::uint32_t stride() const;
     bool isSampled(core::CallNumber call) const;
-    // A call holds its thread until the picture shows its result. A limit of 0 means none.
+    // The world's calls, and then those whose result is not shown yet. A limit of 0 means none.
     std::vector<core::CallNumber> callsWithThreads(std::size_t limit) const;
     // The time of the last response that the picture has shown.
     std::optional<lockstep::Time> cachedAt() const;

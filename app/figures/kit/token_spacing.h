@@ -19,8 +19,8 @@ struct TokenBody {
 double distanceCovered(const std::vector<Point>& way, Size token, double progress, double seconds,
                        const std::vector<Rect>& text);
 
-// The position near the token's own that is clear of the others. Unless it is wedged in, that
-// changes smoothly as the token moves, and two tokens that meet head-on pass on the right. It never
+// The position near the token's own that is clear of the others. It changes smoothly as the token
+// moves, unless the token is wedged in. Two tokens that meet head-on pass on the right, and neither
 // steps onto text.
 Point stepAround(TokenBody token, Point heading, const std::vector<TokenBody>& others,
                  const std::vector<Rect>& text);

@@ -197,7 +197,7 @@ private:
     }
 
     void addRemoveButton(const ItemId& id, const Rect& cell, const Edit& edit) {
-        if (!edit.error.empty()) return;
+        if (!edit.error.empty() || cell.isEmpty()) return;
         widgets_.plusCell({id, cell, edit.summary, {}, Widget::Frame::none}, {edit});
         figure_.marks.back().get("sign").shape = crossGlyph({}, 7);
     }
