@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "drawing/bounds.h"
+#include "drawing/item_children.h"
 
 namespace lockstep::builder {
 namespace {
@@ -28,18 +29,12 @@ bool hasKindInFrame(const drawing::Mark& mark, std::initializer_list<std::string
 }
 
 bool isCalloutPiece(const drawing::Mark& mark) {
-    return mark.id.name().ends_with("/callout") || mark.id.name().ends_with("/leader");
+    return isChildNamed(mark.id, "callout") || isChildNamed(mark.id, "leader");
 }
 
 bool isEmphasisPiece(const drawing::Mark& mark) {
-    const std::string_view key = mark.id.name();
-    return isCalloutPiece(mark) || key.ends_with("/highlight") || key.ends_with("/number");
-}
-
-const drawing::Part* partWithKey(const drawing::Mark& mark, std::string_view key) {
-    for (const drawing::Part& part : mark.parts)
-        if (part.key == key) return &part;
-    return nullptr;
+    return isCalloutPiece(mark) || isChildNamed(mark.id, "highlight") ||
+           isChildNamed(mark.id, "number");
 }
 
 // An either/or arrow belongs to the frame that it points at, and a gap in a lane to the message
@@ -140,7 +135,7 @@ private:
             if (isEmphasisPiece(mark)) continue;
             if (hasKindInFrame(mark, {"line"})) laneStarts_.push_back(mark.place);
             if (hasKindInFrame(mark, {"phases"})) rounds_[i] = ++last_;
-            const bool isLoss = !laneStarts_.empty() && partWithKey(mark, "loss");  // beside a lane
+            const bool isLoss = !laneStarts_.empty() && mark.find("loss");  // beside a lane
             if (mark.role == drawing::Role::event && (isLoss || isOnLane(mark.place)))
                 events_.push_back({i});
         }
@@ -150,7 +145,7 @@ private:
         LaneEvent* nearest = nullptr;
         for (LaneEvent& event : events_) {
             const double gap = distanceTo(marks_[event.mark], point);
-            if (gap >= reach || partWithKey(marks_[event.mark], "across")) continue;
+            if (gap >= reach || marks_[event.mark].find("across")) continue;
             reach = gap;
             nearest = &event;
         }
@@ -161,7 +156,7 @@ private:
         constexpr double reachInLineWidths = 9;  // a line stops short, to leave room for its head
         for (std::size_t i = 0; i < marks_.size() && !events_.empty(); ++i) {
             const drawing::Mark& mark = marks_[i];
-            const drawing::Part* way = partWithKey(mark, "way");
+            const drawing::Part* way = mark.find("way");
             const auto* path = way ? std::get_if<drawing::Path>(&way->shape) : nullptr;
             if (!path || path->steps.empty()) continue;
             const double reach = reachInLineWidths * way->style.width;
@@ -178,7 +173,7 @@ private:
     std::size_t roundAfter(const LaneEvent& earlier, const LaneEvent& event) const {
         const drawing::Mark& first = marks_[earlier.mark];
         const drawing::Mark& second = marks_[event.mark];
-        if (partWithKey(first, "across") || partWithKey(second, "across")) return earlier.round + 1;
+        if (first.find("across") || second.find("across")) return earlier.round + 1;
         const bool isSameLane = nearestLane(first.place) == nearestLane(second.place);
         if (!isSameLane && first.place.x >= second.place.x - 1) return 0;
         if (!event.sender) return earlier.round + 1;
@@ -194,7 +189,7 @@ private:
             for (const LaneEvent* earlier = events_.data(); earlier != &event; ++earlier)
                 event.round = std::max(event.round, roundAfter(*earlier, event));
             setRound(event.mark, event.round);
-            if (partWithKey(marks_[event.mark], "across")) networkChange_ = event.round;
+            if (marks_[event.mark].find("across")) networkChange_ = event.round;
         }
     }
 
@@ -218,8 +213,8 @@ private:
             for (std::size_t i = event.mark + 1; i < marks_.size(); ++i) {
                 const drawing::Mark& label = marks_[i];
                 if (isEmphasisPiece(label) || label.parts.empty()) continue;
-                if (label.layer != drawing::Layer::table || !partWithKey(label, "text0")) break;
-                const drawing::Part* plate = partWithKey(label, "plate");
+                if (label.layer != drawing::Layer::table || !label.find("text0")) break;
+                const drawing::Part* plate = label.find("plate");
                 if (plate && plate->style.fill.ink != drawing::Ink::ground) {
                     rounds_[i] = firstArrowFrom(event);
                 } else if (&event != &events_.back() || hasKindInFrame(label, {"labels"})) {
@@ -253,7 +248,7 @@ std::vector<BuildRank> ranksInOneFrame(const BuildMarks& marks) {
     for (std::size_t i = 0; i < marks.size(); ++i) {
         const std::size_t click = (rounds.roundOf(i) * maxSequenceClicks + total - 1) / total;
         ranks.emplace_back(click, isCalloutPiece(marks[i]) ? callout : 0);
-        if (marks[i].id.name().ends_with("/callout")) ++callout;  // its leader line comes first
+        if (isChildNamed(marks[i].id, "callout")) ++callout;  // its leader line comes first
     }
     return ranks;
 }

@@ -35,9 +35,10 @@ TargetDrag::TargetDrag(const BuilderController& controller, const Target& target
 }
 
 drawing::Figure TargetDrag::foreground() const {
-    drawing::Figure figure{background_.size, background_.time, {}, {}, {leader_, moving_}};
-    moveCallout(figure.marks.back(), distance_, &figure.marks.front(), item_ ? &*item_ : nullptr);
-    return figure;
+    drawing::Mark leader = leader_;
+    drawing::Mark moving = moving_;
+    moveCallout(moving, distance_, &leader, item_ ? &*item_ : nullptr);
+    return {background_.size, background_.time, {}, {}, {std::move(leader), std::move(moving)}};
 }
 
 void TargetDrag::setDistance(drawing::Point distance) {

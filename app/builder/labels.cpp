@@ -71,6 +71,7 @@ std::vector<PlacedLabel> labelsOfMark(const drawing::Mark& mark, const Frame& fr
     std::vector<const Part*> texts;
     for (const Part& part : mark.parts)
         if (isTextPart(part)) texts.push_back(&part);
+    // Saved figures name their labels by this grouping, so it has to follow the keys.
     const bool isOneText =
         frame.labels.contains(mark.id.key()) || texts.size() == 1 || isOwnerLabel(mark) ||
         std::all_of(texts.begin(), texts.end(), [](const Part* part) {

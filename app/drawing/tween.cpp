@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include "drawing/bounds.h"
 #include "drawing/motion.h"
 #include "drawing/text_width.h"
 
@@ -105,7 +106,7 @@ double leftOf(const Part& part, double share) {
 
 bool isText(const Part& part) { return std::holds_alternative<Text>(part.shape); }
 
-// Whether text changes from dark on light to light on dark, or back. Halfway through a fade, it
+// Whether text may change from dark on light to light on dark, or back. Halfway through a fade, it
 // would have the color of its background.
 bool invertsText(const Mark& before, const Mark& after) {
     const auto isOnSolidInk = [](const Part* part) {
@@ -113,7 +114,8 @@ bool invertsText(const Mark& before, const Mark& after) {
     };
     const auto hasOwn = [&](const Mark& one, const Mark& other) {
         return std::any_of(one.parts.begin(), one.parts.end(), [&](const Part& part) {
-            return isOnSolidInk(&part) && !isOnSolidInk(other.find(part.key));
+            const Part* same = other.find(part.key);
+            return isOnSolidInk(&part) && (!same || same->style.fill.ink != part.style.fill.ink);
         });
     };
     return hasOwn(before, after) || hasOwn(after, before);
@@ -132,6 +134,60 @@ bool framesNewText(const Part& frame, const Part& oldFrame, const Mark& before, 
                const Part* old = before.find(part.key);
                return !old || !alike(old->shape, part.shape);
            });
+}
+
+bool isSolidShape(const Part& part) {
+    const Ink ink = part.style.fill.ink;
+    return !isText(part) && ink && ink.tone == Tone::full && ink != Ink::lit && ink != Ink::panel &&
+           ink != Ink::ground;
+}
+
+bool isNewText(const Part& part, const Mark& before) {
+    if (!isText(part)) return false;
+    const Part* old = before.find(part.key);
+    return !old || !alike(old->shape, part.shape);
+}
+
+// New text has its final color at once, which may not show on the color that its shape had.
+bool fadesUnderNewText(const Part& from, const Part& to, const Mark& before, const Mark& after) {
+    if (isText(to) || (from.style.fill == to.style.fill && from.style.opacity == to.style.opacity))
+        return false;
+    return std::any_of(after.parts.begin(), after.parts.end(), [&](const Part& text) {
+        return (isSolidShape(from) || text.style.fill.mix < 1) && isNewText(text, before) &&
+               contains(boundsOf(to), boundsOf(text).center());
+    });
+}
+
+// Whether a solid shape would be under text for only a part of its slide or fade.
+// `from` or `to` is null if it appears or disappears.
+bool passesUnderText(const Part* from, const Part* to, const Mark& before, const Mark& after) {
+    const Part& solid = to ? *to : *from;
+    if (!isSolidShape(solid)) return false;
+    const Rect start = from ? boundsOf(*from) : Rect();
+    const Rect end = to ? boundsOf(*to) : Rect();
+    return std::any_of(after.parts.begin(), after.parts.end(), [&](const Part& text) {
+        if (!isText(text)) return false;
+        if (from && to && !isNewText(text, before)) return false;  // it slides along
+        const Point center = boundsOf(text).center();
+        return contains(united(start, end), center) &&
+               !(contains(start, center) && contains(end, center));
+    });
+}
+
+// Such a mark changes its look at once.
+bool disturbsText(const Mark& before, const Mark& after) {
+    const auto changes = [&](const Part& next) {
+        const Part* old = before.find(next.key);
+        if (old && fadesUnderNewText(*old, next, before, after)) return true;
+        if (old && old->shape == next.shape) return false;
+        return passesUnderText(old && alike(old->shape, next.shape) ? old : nullptr, &next, before,
+                               after);
+    };
+    const auto leaves = [&](const Part& old) {
+        return !after.find(old.key) && passesUnderText(&old, nullptr, before, after);
+    };
+    return std::any_of(after.parts.begin(), after.parts.end(), changes) ||
+           std::any_of(before.parts.begin(), before.parts.end(), leaves);
 }
 
 }  // namespace
@@ -173,6 +229,7 @@ Mark appearing(const Mark& mark, Time time, double share) {
 Mark tween(const Mark& before, const Mark& after, double share) {
     Mark result = after;
     result.place = between(before.place, after.place, share);
+    if (disturbsText(before, after)) return result;
     result.parts.clear();
     // A token that moves changes its shape at once, so that it never looks like two.
     const bool blends = !invertsText(before, after);

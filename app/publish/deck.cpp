@@ -7,6 +7,7 @@
 #include "drawing/transform.h"
 #include "figures/picture.h"
 #include "lesson/link.h"
+#include "session/diagram/reflow.h"
 #include "session/playback/caption_lines.h"
 #include "slides/way.h"
 
@@ -92,11 +93,18 @@ bool addWay(const Deck::Sink& add, const Slide& from, const Slide& to, const ses
             Renderer& renderer, Format format) {
     // Web slides show a question at once, as the projector does. A video tells the whole story.
     if (format == Format::html && to.view.isAsking) return true;
+    session::Reflow reflow;
+    drawing::Figure shown;
     // A web page stores every sample, so it gets fewer than a video.
     for (const slides::Passage& passage :
          wayBetween(from, to, pace, format == Format::html ? 20 : 30)) {
         const Slide slide = slideOf(passage, from, to);
-        if (!add({renderer.draw(slide).front(),
+        drawing::Figure figure = renderer.draw(slide).front();
+        if (pace.timeStep) {
+            reflow.apply(figure, shown, passage.animation);
+            shown = figure;
+        }
+        if (!add({std::move(figure),
                   slide.title,
                   {},
                   false,

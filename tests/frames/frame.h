@@ -29,6 +29,8 @@ struct Frame {
     std::optional<std::string> timelineLabel = {};
     bool marksMilestone = false;  // the timeline shows this step's milestone as reached
     std::optional<std::string> slideText = {};  // in a video, what is written beside the diagram
+    std::optional<drawing::Figure> page = {};   // of a saved figure: all of its frames, as exported
+    mutable bool hasCollision = false;  // set by the check, so that the next frame follows sooner
 };
 
 enum class Check : std::uint8_t {

@@ -21,7 +21,7 @@ using drawing::Part;
 using drawing::Point;
 using drawing::Rect;
 
-constexpr double maxMovingSeconds = 0.15;
+constexpr double maxMovingSeconds = 0.149;
 constexpr double faintest = 0.2;  // opacity below which a part is only a tint
 constexpr double graze = 1.5;     // an overlap this shallow hides nothing
 
@@ -213,6 +213,11 @@ std::vector<std::string> collisionsIn(const drawing::Figure& figure) {
 }
 
 void GeometryWatch::check(const Frame& frame, Findings& findings) {
+    if (frame.page) {
+        for (std::string& collision : collisionsIn(*frame.page))
+            findings.push_back({Check::geometry, std::move(collision)});
+        return;
+    }
     // Without time between two frames, the user has moved to another step.
     const bool isCut = frame.seconds <= std::exchange(seconds_, frame.seconds);
     const bool slides = frame.view.state.animation.steps.empty();
@@ -238,6 +243,7 @@ void GeometryWatch::check(const Frame& frame, Findings& findings) {
         current.emplace(collision, since);
     }
     since_ = std::move(current);
+    frame.hasCollision = !since_.empty();
 }
 
 }  // namespace lockstep::frames

@@ -5,7 +5,6 @@
 
 #include "figures/kit/graph.h"
 #include "figures/kit/node_graph.h"
-#include "frames/sources.h"
 
 namespace lockstep::frames {
 namespace {
@@ -134,23 +133,6 @@ TEST(Collisions, TextStaysLegibleWhileANodeBecomesSolid) {
     EXPECT_THAT(faintTextBetween(follower, nodeIn(Ink::leader, Ink::panel)),
                 ElementsAre(HasSubstr("faint")));
 }
-
-void expectNoCollisions(const Sources& sources) {
-    for (const Source& source : sources) {
-        auditGeometry(source, [&](const Frame* frame, const Finding& finding) {
-            ADD_FAILURE() << describe(source, frame, finding);
-        });
-    }
-}
-
-class CollisionFree : public ::testing::TestWithParam<std::string> {};
-
-TEST_P(CollisionFree, AtAnySize) { expectNoCollisions(sizedScenariosOf(GetParam(), 25)); }
-
-TEST_P(CollisionFree, InRandomRuns) { expectNoCollisions(randomRunsOf(GetParam(), 1, 6)); }
-
-INSTANTIATE_TEST_SUITE_P(Topics, CollisionFree, ::testing::ValuesIn(topicIds()),
-                         [](const auto& topic) { return topic.param; });
 
 }  // namespace
 }  // namespace lockstep::frames

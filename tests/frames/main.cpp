@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// audit_frames FOLDER [collisions] [FILE or TOPIC...] prints each fault, and saves its picture in
-// FOLDER. With "collisions", it looks for those instead of false statements.
+// audit_frames FOLDER [FILE or TOPIC...] prints each fault, and saves its picture in FOLDER.
 #include <filesystem>
 #include <iostream>
 #include <span>
@@ -15,13 +14,11 @@
 namespace lockstep::frames {
 namespace {
 
-Sources sourcesNamed(std::span<char* const> names, bool isGeometry) {
-    constexpr double secondsPerSize = 25;
+Sources sourcesNamed(std::span<char* const> names) {
     Sources sources;
     const auto addTopic = [&](const std::string& topic) {
-        for (const Sources& own : {isGeometry ? sizedScenariosOf(topic, secondsPerSize) : Sources(),
-                                   everythingOf(topic)})
-            sources.insert(sources.end(), own.begin(), own.end());
+        const Sources own = everythingOf(topic);
+        sources.insert(sources.end(), own.begin(), own.end());
     };
     for (const std::string name : names)
         topics().find(name) ? addTopic(name) : sources.push_back(fileSource(name));
@@ -47,10 +44,9 @@ int run(const std::filesystem::path& folder, std::span<char* const> names) {
     std::filesystem::create_directories(folder);
     std::size_t faults = 0;
     std::size_t frames = 0;
-    const bool isGeometry = !names.empty() && std::string_view(names.front()) == "collisions";
-    const auto watch = isGeometry ? auditGeometry : audit;
-    for (const Source& source : sourcesNamed(names.subspan(isGeometry ? 1 : 0), isGeometry)) {
-        frames += watch(source, [&](const Frame* frame, const Finding& finding) {
+
+    for (const Source& source : sourcesNamed(names)) {
+        frames += audit(source, [&](const Frame* frame, const Finding& finding) {
             const std::filesystem::path picture = folder / (std::to_string(++faults) + ".svg");
             std::cout << describe(source, frame, finding);
             if (frame && !io::writeFile(picture.string(), pictureOf(*frame)))
@@ -67,7 +63,7 @@ int run(const std::filesystem::path& folder, std::span<char* const> names) {
 
 int main(int count, char** arguments) {
     if (count < 2) {
-        std::cerr << "usage: audit_frames FOLDER [collisions] [FILE or TOPIC...]\n";
+        std::cerr << "usage: audit_frames FOLDER [FILE or TOPIC...]\n";
         return 2;
     }
     lockstep::checksPreconditions = true;

@@ -9,6 +9,7 @@
 #include <set>
 #include <utility>
 
+#include "builder/compose.h"
 #include "builder/document_file.h"
 #include "builder/gallery.h"
 #include "frames/geometry.h"
@@ -20,6 +21,7 @@
 #include "lesson/run.h"
 #include "lesson/sandbox.h"
 #include "script/text.h"
+#include "session/diagram/reflow.h"
 #include "session/study/skill_book.h"
 #include "slides/way.h"
 
@@ -51,7 +53,10 @@ std::string watchLesson(const lesson::Lesson& lesson, const FrameSink& sink) {
         for (const bool isOnTheWay : {true, false}) {
             if (isOnTheWay && (!plays || from->at.step >= stop.at.step)) continue;
             lesson::moveTo(*stop.run, isOnTheWay ? from->at : stop.at);
-            Viewer viewer(stop.run, sink, stop.view);
+            lesson::View view = stop.view;
+            // As in PageScreens and slideOnTheWay(), callouts appear when the run has arrived.
+            if (isOnTheWay) view.emphasis.callouts.clear();
+            Viewer viewer(stop.run, sink, view);
             viewer.setSize(size);
             isOnTheWay ? viewer.playTo(stop.at.step) : viewer.look();
         }
@@ -64,6 +69,7 @@ std::string watchFigure(const std::string& text, const FrameSink& sink) {
     const auto document = builder::readDocument(text, topics(), errors);
     if (!document) return firstError(errors);
     Timeline& run = *document->run;
+    const drawing::Figure page = compose(*document, diagramsOf(run)).figure;
     for (const builder::Frame& shown : document->frames) {
         lesson::moveTo(run, shown.at);
         Frame frame{.run = &run, .topic = &diagramsOf(run), .time = run.time()};
@@ -79,6 +85,7 @@ std::string watchFigure(const std::string& text, const FrameSink& sink) {
         frame.figure = buildFigure(*frame.topic, run.moment(), frame.view);
         if (!shown.caption) frame.narration = session::narrate(run, Citations::omit);
         frame.narration.step = run.step();
+        frame.page = page;
         sink(frame);
     }
     return {};
@@ -102,6 +109,7 @@ std::string watchVideo(const std::string& script, Step steps, const FrameSink& s
                              .timeStep = frame.topic->timeStep,
                              .followsClock = frame.topic->followsClock};
     for (std::size_t next = 1; next < all.size(); ++next) {
+        session::Reflow reflow;
         for (const slides::Passage& passage :
              wayBetween(all[next - 1], all[next], pace, samplesPerSecond)) {
             const slides::Slide slide = slideOf(passage, all[next - 1], all[next]);
@@ -109,7 +117,9 @@ std::string watchVideo(const std::string& script, Step steps, const FrameSink& s
             frame.view.caption = false;
             frame.view.collectsClaims = true;
             frame.view.state = slide.state;
-            frame.figure = buildFigure(*frame.topic, run->moment(), frame.view);
+            const drawing::Figure shown =
+                std::exchange(frame.figure, buildFigure(*frame.topic, run->moment(), frame.view));
+            if (pace.timeStep) reflow.apply(frame.figure, shown, passage.animation);
             frame.narration = passage.caption;
             frame.slideText = slides::plainText(slide.blocks);
             sink(frame);
@@ -295,7 +305,7 @@ Sources problemsOf(const std::string& topic) {
 
 Sources everythingOf(const std::string& topic) {
     constexpr std::size_t randomRuns = 6;
-    Sources all = scenariosOf(topic, scenarioSeconds);
+    Sources all = sizedScenariosOf(topic, scenarioSeconds);
     for (const Sources& more : {randomRunsOf(topic, 1, randomRuns), videosOf(topic),
                                 lessonsOf(topic), figuresOf(topic), problemsOf(topic)})
         all.insert(all.end(), more.begin(), more.end());
@@ -318,37 +328,20 @@ Source fileSource(const std::string& path) {
             }};
 }
 
-namespace {
-
-std::size_t auditWith(const std::function<Findings(const Frame&)>& check, const Source& source,
-                      const std::function<void(const Frame*, const Finding&)>& report) {
+std::size_t audit(const Source& source,
+                  const std::function<void(const Frame*, const Finding&)>& report) {
     std::set<std::string> reported;
+    GeometryWatch geometry;
     std::size_t frames = 0;
     const std::string error = source.watch([&](const Frame& frame) {
         ++frames;
-        for (const Finding& finding : check(frame))
+        Findings findings = checkFrame(frame);
+        geometry.check(frame, findings);
+        for (const Finding& finding : findings)
             if (reported.insert(withoutDigits(finding.text)).second) report(&frame, finding);
     });
     if (!error.empty()) report(nullptr, {Check::sentence, error});
     return frames;
-}
-
-}  // namespace
-
-std::size_t audit(const Source& source,
-                  const std::function<void(const Frame*, const Finding&)>& report) {
-    return auditWith(checkFrame, source, report);
-}
-
-std::size_t auditGeometry(const Source& source,
-                          const std::function<void(const Frame*, const Finding&)>& report) {
-    GeometryWatch watch;
-    const auto check = [&](const Frame& frame) {
-        Findings findings;
-        watch.check(frame, findings);
-        return findings;
-    };
-    return auditWith(check, source, report);
 }
 
 std::string describe(const Source& source, const Frame* frame, const Finding& finding) {

@@ -41,9 +41,7 @@ Source scriptSource(std::string name, std::string script, double seconds,
 // Calls `report` for the first frame of each distinct fault. Returns the number of frames.
 std::size_t audit(const Source& source,
                   const std::function<void(const Frame*, const Finding&)>& report);
-// The same for collisions (geometry.h).
-std::size_t auditGeometry(const Source& source,
-                          const std::function<void(const Frame*, const Finding&)>& report);
+
 // "scenario/raft/split-vote, 3.2 s, step 14: sentence: …"
 std::string describe(const Source& source, const Frame* frame, const Finding& finding);
 

@@ -11,6 +11,7 @@ namespace lockstep::frames {
 namespace {
 
 constexpr double frameSeconds = 0.1;
+constexpr std::size_t heavyTrafficSteps = 60;
 constexpr double maxMotionSeconds = 20;
 constexpr double maxRecordingSeconds = 60;
 constexpr double timelineWidth = 900;
@@ -69,8 +70,11 @@ void Viewer::step() {
 
 void Viewer::watchWhile(double seconds, const std::function<bool()>& continues) {
     for (const double end = frame_.seconds + seconds; frame_.seconds < end && continues();) {
-        simulation_.playback.tick(frameSeconds);
-        frame_.seconds += frameSeconds;
+        // In heavy traffic, a whole move can take less than a frame, and would pass for a jump.
+        const bool isHeavy = frame_.view.state.animation.steps.size() > heavyTrafficSteps;
+        const double tick = frameSeconds / (isHeavy ? 4 : frame_.hasCollision ? 2 : 1);
+        simulation_.playback.tick(tick);
+        frame_.seconds += tick;
         look();
     }
 }

@@ -301,7 +301,7 @@ void layOutCards(Layout& layout, const Scene& scene) {
     layout.longest = longestQueue(scene, layout.slots);
     layOutQueue(layout, scene, tray);
     const bool isWide = tray.width >= 3 * wideCountWidth && !isFrame;
-    if (isTall || (layout.hasNumbers && !isWide)) return;
+    if (isTall || (layout.hasNumbers && isFrame)) return;
     // A low card has its count before the queue.
     const std::size_t most = std::max(layout.longest + layout.slots, isFrame ? 0 : maxTokens);
     const auto digits = static_cast<double>(std::to_string(most).size());

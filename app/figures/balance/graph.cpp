@@ -234,9 +234,11 @@ void addServersPanel(Figure& figure, const Scene& scene, const Rect& area) {
     addBalancer(figure, scene, layout);
     layout.hasCards() ? addCards(figure, scene, layout) : addTiles(figure, scene, layout);
     if (!isFrame && !scene.view.needs.miniature) addDecision(figure, scene, layout);
-    const TokenCounts tokens =
-        scene.view.needs.blanks ? TokenCounts() : addTraffic(figure, scene, layout);
-    if (layout.hasCards()) addTrays(figure, scene, layout, tokens);
+    if (!scene.view.needs.blanks) {
+        addTraffic(figure, scene, layout);
+    } else if (layout.hasCards()) {
+        addTrays(figure, scene, layout, {});
+    }
     if (layout.hasFooter) addFooter(figure, scene, layout);
     if (scene.view.controls) addRunControls(figure, scene, *scene.view.controls);
 }

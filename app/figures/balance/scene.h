@@ -127,7 +127,7 @@ struct TokenCount {
     std::uint32_t waiting = 0;
 };
 using TokenCounts = std::vector<TokenCount>;
-TokenCounts addTraffic(Figure& figure, const Scene& scene, const Layout& layout);
+void addTraffic(Figure& figure, const Scene& scene, const Layout& layout);
 // A paused picture shows at the servers which health checks and which attempts have just failed.
 void addVerdicts(Figure& figure, const Scene& scene, const Layout& layout);
 // The counts on the cards.

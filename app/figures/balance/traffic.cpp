@@ -464,14 +464,14 @@ private:
 
 }  // namespace
 
-TokenCounts addTraffic(Figure& figure, const Scene& scene, const Layout& layout) {
+void addTraffic(Figure& figure, const Scene& scene, const Layout& layout) {
     PlotTargets dots =
         layout.plot.isEmpty() ? PlotTargets() : addLatencyPlot(figure, scene, layout.plot);
     const Traffic traffic(scene, layout, std::move(dots));
     if (layout.hasCards() && !scene.isFullSpeed() && !scene.view.needs.still)
         addVerdicts(figure, scene, layout);
+    if (layout.hasCards()) addTrays(figure, scene, layout, traffic.counts());
     traffic.draw(figure);
-    return traffic.counts();
 }
 
 }  // namespace lockstep::figures::balance

@@ -230,7 +230,16 @@ private:
         mark.of = arrow.message.id;
         mark.reveals = arrow.message.reveals;
         mark.label("words", text, {}, size::small, Weight::semibold, arrow.message.ink);
+        const std::size_t index = figure_.marks.size();
         place(std::move(mark), box, centers);
+        if (figure_.marks.size() == index) return;
+        // A label that several arrows share belongs to the nearest.
+        Mark& label = figure_.marks[index];
+        const auto isNearer = [&](const MessageArrow* a, const MessageArrow* b) {
+            return distanceToSegment(label.place, a->from, a->to) <
+                   distanceToSegment(label.place, b->from, b->to);
+        };
+        label.of = (*std::min_element(fan.begin(), fan.end(), isNearer))->message.id;
     }
 
     Figure& figure_;

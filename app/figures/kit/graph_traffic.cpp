@@ -226,10 +226,14 @@ private:
             const Flight route = routeOf(graph_, message);
             travelers.push_back({route, bodyOf(message, unit(route.to - route.from))});
         }
-        if (travelers.empty() || travelers.size() > maxSpacedMessages) return travelers;
+
         // Specks hide nothing, and have to cross a field of nodes in a straight line.
         const auto isSpeck = [](const Traveler& one) { return one.body.width < 5; };
-        if (std::all_of(travelers.begin(), travelers.end(), isSpeck)) return travelers;
+        if (std::all_of(travelers.begin(), travelers.end(), isSpeck)) {
+            spreadSpecks(travelers, figure_.time);
+            return travelers;
+        }
+        if (travelers.size() > maxSpacedMessages) return travelers;
         std::vector<Rect> text = restingTextIn(figure_, graph_.area);
         for (Traveler& one : travelers)
             one.route = besideObstacles(one, text);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <numeric>
 #include <optional>
 
@@ -122,6 +123,25 @@ Flight besideObstacles(const Traveler& one, const std::vector<Rect>& obstacles) 
             return {route.from + side, route.to + side, route.sent, route.due};
     }
     return route;
+}
+
+void spreadSpecks(std::vector<Traveler>& specks, drawing::Time now) {
+    constexpr int maxShifts = 4;
+    std::multimap<double, Point> taken;  // by x
+    for (Traveler& one : specks) {
+        const double width = one.body.width;
+        const auto isTaken = [&](Point place) {
+            return std::any_of(
+                taken.lower_bound(place.x - width), taken.upper_bound(place.x + width),
+                [&](const auto& other) { return distance(place, other.second) < width; });
+        };
+        for (int i = 0; i < maxShifts && isTaken(placeAt(one.route, now)); ++i) {
+            one.route.from.x += width;
+            one.route.to.x += width;
+        }
+        const Point place = placeAt(one.route, now);
+        taken.emplace(place.x, place);
+    }
 }
 
 void addSweptRects(std::vector<Rect>& rects, const Traveler& one, drawing::Time now,

@@ -53,6 +53,9 @@ Flight besideObstacles(const Traveler& one, const std::vector<Rect>& obstacles);
 void keepApart(std::vector<Traveler>& travelers, drawing::Time now, drawing::Time until,
                std::vector<Rect> obstacles = {});
 
+// For a swarm of specks, which are too many to hold back. Shifts those that start on another.
+void spreadSpecks(std::vector<Traveler>& specks, drawing::Time now);
+
 // Adds the places that a message passes until then, for labels to avoid.
 void addSweptRects(std::vector<Rect>& rects, const Traveler& one, drawing::Time now,
                    drawing::Time until);

@@ -101,14 +101,20 @@ SequenceExtent SequenceLayout::extent(Point corner, double columns) const {
 Point SequenceLayout::undecidedEnd(const Arrow& arrow) const {
     const std::size_t lane = arrow.message->to;
     double x = nodes[arrow.to.value_or(0)].center.x;
-    double gap = 14;
+    constexpr double headSpacing = 15;
+    const double towardSender = laneY[arrow.message->from] - laneY[lane];
+    std::size_t later = 0;
     for (const Arrow& other : arrows) {
         if (!other.to || other.message->endedAt > 0 || other.message->to != lane) continue;
         x = std::max(x, nodes[*other.to].center.x);
-        if (&other > &arrow) gap += 15;
+        if (&other > &arrow) ++later;
     }
-    const double towardSender = laneY[arrow.message->from] - laneY[lane];
-    return {x, laneY[lane] + std::copysign(std::min(gap, 0.55 * pitch), towardSender)};
+    // A full stack continues on its left.
+    const auto perStack = static_cast<std::size_t>(std::max(1.0, (0.55 * pitch + 1) / headSpacing));
+    const std::size_t stack = later / perStack;
+    const double gap = headSpacing * static_cast<double>(later % perStack + 1) - 1;
+    return {x - headSpacing * static_cast<double>(stack),
+            laneY[lane] + std::copysign(std::min(gap, 0.55 * pitch), towardSender)};
 }
 
 void SequenceLayout::claimMerged(Figure& figure, const Mark& mark, const Label& label) const {
@@ -124,6 +130,19 @@ void SequenceLayout::claimMerged(Figure& figure, const Mark& mark, const Label& 
         if (one.isRejection == label.message->isRejection && one.status == label.message->status)
             claimMember(figure, mark.id, mark.id);
     }
+}
+
+std::size_t wholeExchanges(const Sequence& sequence, std::size_t fitting) {
+    if (sequence.columns > 0) return fitting;
+    for (std::size_t count = fitting; 2 * count > fitting; --count) {
+        const EventNumber first = sequence.events[sequence.events.size() - count].number;
+        if (sequence.focus > 0 && first > sequence.focus) break;
+        const auto crosses = [first](const SequenceMessage& one) {
+            return one.sentAt < first && one.endedAt >= first;
+        };
+        if (std::none_of(sequence.messages.begin(), sequence.messages.end(), crosses)) return count;
+    }
+    return fitting;
 }
 
 bool shareLabel(const SequenceMessage& a, const SequenceMessage& b) {

@@ -48,6 +48,20 @@ struct SequenceLane {
     std::string_view tintFact = {};
 };
 
+// A stretch of the story, such as a term, which a still picture sums up below its lanes.
+struct SequencePhase {
+    std::string title;
+    Phrase text = {};
+    bool isFinal = false;  // no later text replaces this one
+};
+
+// The lanes are in these groups from one step until another. Step 0 is outside the listed events.
+struct SequencePartition {
+    std::vector<std::uint8_t> groups;
+    Step from = 0;
+    Step until = 0;
+};
+
 struct SequenceEvent {
     enum class Kind : std::uint8_t {
         normal,
@@ -55,7 +69,7 @@ struct SequenceEvent {
         global,   // concerns all lanes, as a partition does
         planned,  // has not happened
     };
-    enum class Answer : std::uint8_t { none, granted, denied };
+    enum class Answer : std::uint8_t { none, granted, denied, campaigns, wins };
     ItemId id;
     EventNumber number = 0;
     std::size_t lane = 0;
@@ -76,12 +90,16 @@ struct SequenceEvent {
     Phrase request = {};
     Phrase response = {};
     bool isOnCut = false;  // see Sequence::cutThroughEvents()
-    // To a request for a vote or a promise. Its symbol replaces the state, except on a worksheet.
+    // Its part in a vote. The symbol replaces the state, except on a worksheet.
     Answer answer = Answer::none;
     // The color of whoever has the lane's vote or promise, before and after this event.
     Ink tintBefore = {};
     Ink tint = {};
     std::string_view answerFact = {};  // hides the symbol and the tint
+    SequenceLines caption = {};        // says what the symbol means
+    Phrase reason = {};          // follows the symbol if there is room: "already voted for S1"
+    SequencePhase opens = {};    // unless an earlier event has opened it
+    SequencePhase decides = {};  // its text replaces the one that it opened with
 };
 
 struct SequenceMessage {
@@ -116,6 +134,7 @@ struct StillLanes {
     double top = 0;  // above the first lane
     double bottom = 0;
     bool isCompact = false;
+    bool hasPhases = false;  // below the bottom margin
 };
 
 struct Sequence {
@@ -125,6 +144,7 @@ struct Sequence {
     std::vector<SequenceMessage> messages;
     EventNumber eventCount = 0;        // in the whole run
     std::size_t unlistedMessages = 0;  // in flight
+    std::vector<SequencePartition> partitions;
 
     // The diagram shrinks as far as this scale if all listed events then fit. Otherwise it shows
     // the last or the first ones, and counts the others.

@@ -36,6 +36,7 @@ SequenceLayout layOutLanes(const Sequence& sequence, Size space, double scale) {
     if (const auto& still = sequence.still) {
         y = still->top;
         layout.isCompact = still->isCompact;
+        if (still->hasPhases) layout.size.height -= SequenceLayout::phasesHeight;
         layout.pitch = gaps > 0 ? (layout.size.height - y - still->bottom) / gaps : maxPitch;
     }
     double name = 0;
@@ -108,6 +109,7 @@ private:
         Node node{event, lane, isLoss, false, {0, layout_.laneY[lane]}, {width, width}};
         if (event && event->answer != SequenceEvent::Answer::none) {
             node.size = {SequenceLayout::answerWidth, SequenceLayout::answerWidth};
+            if (!event->caption.empty()) node.labels.push_back({layout_.fitted(event->caption)});
         } else if (event && !event->state.empty()) {
             const Size text = sizeOfLines(layout_.fitted(event->state));
             node.isBox = sequence_.eventRadius == 0 || text.width > width + 5;
@@ -147,10 +149,9 @@ private:
 
     Label labelOf(const SequenceMessage& message, std::size_t count, bool isAtSender) const {
         if (message.isBlank) return {{blankText()}, &message, isAtSender};
-        const bool isFilled = isAtSender && message.status != SequenceMessage::Status::planned;
-        const Ink ink = isFilled ? message.ink.on() : message.ink;
-        SequenceLines lines = messageLines(message, count, ink, sequence_.still && !isAtSender);
-        return {layout_.fitted(std::move(lines)), &message, isAtSender, {}, isFilled};
+        SequenceLines lines =
+            messageLines(message, count, message.ink, sequence_.still && !isAtSender);
+        return {layout_.fitted(std::move(lines)), &message, isAtSender};
     }
 
     // A broadcast has one label at its sender. Other messages are labeled where they end, and
@@ -169,6 +170,9 @@ private:
                 return shareLabel(messageOf(arrow), messageOf(requests[0]));
             };
             if (!requests.empty() && std::all_of(requests.begin(), requests.end(), isSame)) {
+                // The name of a candidate's request says what its caption would.
+                if (node.event && node.event->answer == SequenceEvent::Answer::campaigns)
+                    node.labels.clear();
                 node.labels.push_back(labelOf(messageOf(requests[0]), 1, true));
                 for (const std::size_t arrow : requests)
                     isLabeled[arrow] = true;
@@ -189,7 +193,8 @@ private:
                                    message.status == SequenceMessage::Status::inFlight;
             if (!message.name.empty() && !isPassing) group.push_back(&node);
             // The label then says how many messages it took to change the state.
-            if (sequence_.still && node.isBox) labelGroup(group);
+            if (sequence_.still && (node.isBox || (node.event && !node.event->caption.empty())))
+                labelGroup(group);
         }
         for (std::vector<Node*>& group : groups)
             labelGroup(group);
@@ -458,7 +463,7 @@ SequenceLayout layOutSequence(const Sequence& sequence, Size size) {
         const std::size_t count = (fitting + tooMany) / 2;
         (showing(count, 1).overflow <= 0 ? fitting : tooMany) = count;
     }
-    return showing(fitting, 0);
+    return showing(sequence.showsFirst ? fitting : wholeExchanges(sequence, fitting), 0);
 }
 
 SequenceLayout layOutAllEvents(const Sequence& sequence, Size size, double spacing) {

@@ -11,6 +11,7 @@ struct SequenceLayout {
     static constexpr double headerHeight = 18;
     static constexpr double lineGap = 2;
     static constexpr double answerWidth = 16;
+    static constexpr double phasesHeight = 22;
     static constexpr double badgeWidth = 14;  // of a rejection
 
     struct Label {
@@ -18,7 +19,7 @@ struct SequenceLayout {
         const SequenceMessage* message = nullptr;  // the first of those that share it
         bool isAtSender = false;
         std::vector<std::size_t> arrivals = {};  // the arrows that it counts
-        bool isFilled = false;
+
         Rect rect = {};  // relative to its node
     };
     // An event, or the end of a message that has no event there.
@@ -90,6 +91,9 @@ double sequenceWidth(const Sequence& sequence, Size size);
 
 // Draws the direction of time, the counts of what is left out, and the cut.
 void addSequenceHeader(Figure& figure, const Sequence& sequence, const SequenceLayout& layout);
+
+// How many of the last `fitting` events to show, so that few arrows come from beyond the edge.
+std::size_t wholeExchanges(const Sequence& sequence, std::size_t fitting);
 
 // Whether one label can stand for both messages.
 bool shareLabel(const SequenceMessage& a, const SequenceMessage& b);

@@ -10,6 +10,7 @@
 #include "figures/kit/packets.h"
 #include "figures/kit/sequence_arrows.h"
 #include "figures/kit/sequence_layout.h"
+#include "figures/kit/sequence_notes.h"
 #include "figures/kit/sequence_votes.h"
 
 namespace lockstep::figures {
@@ -47,6 +48,7 @@ public:
                 addLabel(node, label);
         }
         addSequenceHeader(figure_, sequence_, layout_);
+        addSequenceNotes(figure_, sequence_, layout_);
         keepOffSequenceText(figure_, movingHeads_, page.time);
         return std::move(figure_);
     }
@@ -344,7 +346,8 @@ private:
             packet.description = message.description;
             packet.add("head", arrowHead({}, direction, 13, 11), filled(ink));
         }
-        if (!isMoving && layout_.pitch > 24) breakLines(message, curve);
+        if (!isMoving && layout_.pitch > 24 && sequence_.tintLegend.empty())
+            breakLines(message, curve);
     }
 
     // The newest event sent it, and it has no flight that would draw the eye.
@@ -411,9 +414,7 @@ private:
                     node.center + label.rect.center(), message ? message->description : "");
         mark.lit = message && isJustSent(*message);
         const Rect rect = around({}, {label.rect.width, label.rect.height});
-        if (message && label.isFilled) {
-            mark.add("plate", Box{rect, 5}, filled(message->ink));
-        } else if (!sequence_.still || sequence_.cut.empty()) {
+        if (!sequence_.still || sequence_.cut.empty()) {
             mark.add("plate", Box{grown(rect, -1), 0}, filled(Ink::ground)).style.opacity = 0.85;
         }
         const bool hasBadge = message && message->isRejection;

@@ -43,6 +43,7 @@ void blankStates(Sequence& sequence) {
         if (event.kind == SequenceEvent::Kind::normal) isReplyNext[event.lane] = isReply;
         event.answer = SequenceEvent::Answer::none;
         event.tint = event.tintBefore = {};
+        event.opens = {};
         if (event.isGiven) continue;
         std::erase_if(event.labels, [](const auto& one) { return !one.text.spoilers.empty(); });
         event.state.assign(hasBox ? 1 : 0, blankText());
@@ -182,22 +183,41 @@ std::vector<LegendItem> sequenceLegend(const Sequence& sequence) {
     return legend;
 }
 
+bool hasPhases(const Sequence& sequence) {
+    return std::any_of(sequence.events.begin(), sequence.events.end(),
+                       [](const SequenceEvent& event) { return !event.opens.title.empty(); });
+}
+
+// The phases get only height that the lanes can spare.
+void addRoomForPhases(Sequence& sequence, Size& size, double minHeight, double maxHeight) {
+    const Size lanes{size.width, std::min(size.height, maxHeight - SequenceLayout::phasesHeight)};
+    if (!sequence.still || !hasPhases(sequence) || lanes.height < minHeight - 0.01 ||
+        layOutAllEvents(sequence, lanes, minEventSpacing).overflow > 0)
+        return;
+    sequence.still->hasPhases = true;
+    size.height = lanes.height + SequenceLayout::phasesHeight;
+}
+
 // Returns the part of the area that the diagram takes.
 Rect drawStill(Figure& figure, Sequence& sequence, const std::vector<StillShape>& shapes,
                const Rect& area) {
     constexpr double tolerance = 0.01;
     constexpr double maxStretch = 1.5;
-    const StillShape& shape =
-        *std::find_if(shapes.begin(), shapes.end() - 1, [&](const StillShape& one) {
+    const auto shapeFor = [&](double height) {
+        return std::find_if(shapes.begin(), shapes.end(), [&](const StillShape& one) {
             const Size minimum = one.placement.minimum;
-            return minimum.width <= area.width + tolerance &&
-                   minimum.height <= area.height + tolerance;
+            return minimum.width <= area.width + tolerance && minimum.height <= height + tolerance;
         });
+    };
+    auto fitting = shapeFor(area.height - (hasPhases(sequence) ? SequenceLayout::phasesHeight : 0));
+    if (fitting == shapes.end()) fitting = shapeFor(area.height);
+    const StillShape& shape = fitting == shapes.end() ? shapes.back() : *fitting;
     sequence.still = shape.lanes;
     Size size{area.width, std::min(area.height, maxStretch * shape.placement.preferred.height)};
     // Labels can change sides with the height, and only the minimum height is known to fit.
     if (layOutAllEvents(sequence, size, minEventSpacing).overflow > 0)
         size.height = shape.placement.minimum.height;
+    addRoomForPhases(sequence, size, shape.placement.minimum.height, area.height);
     drawSequence(figure, sequence, around(area.center(), size));
     return around(area.center(), size);
 }
@@ -264,7 +284,14 @@ Panel sequencePanel(std::string name, Sequence sequence, const ViewState& view) 
     if (view.needs.blanks ||
         std::find(shown.begin(), shown.end(), answerKeyPanelName) != shown.end())
         return worksheetPanel(std::move(name), std::move(sequence), !view.needs.blanks);
+    const bool reservesPhases =
+        view.needs.still && !view.needs.abbreviations && hasPhases(sequence);
     Panel panel = stillSequencePanel(std::move(name), std::move(sequence));
+    for (Placement& placement : panel.placements) {
+        if (!reservesPhases) break;
+        placement.minimum.height += SequenceLayout::phasesHeight;
+        placement.preferred.height += SequenceLayout::phasesHeight;
+    }
     if (view.edits && view.edits->notesOmissions && !view.edits->onlySteps.empty())
         panel.frame.legend.push_back({"Only the key events are shown."});
     return panel;

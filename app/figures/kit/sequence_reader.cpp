@@ -9,6 +9,7 @@
 #include "figures/kit/owner_ink.h"
 #include "figures/kit/packets.h"
 #include "kernel/network_events.h"
+#include "kernel/network_play.h"
 #include "kernel/step_words.h"
 
 namespace lockstep::figures {
@@ -32,6 +33,7 @@ public:
     void start(const AnyWorld& world) {
         world.visitMessages([&](const MessageView& view) { addMessage(view, world, 0, nullptr); });
         noteLaneStates(world);
+        notePartition(world, 0);
     }
 
     void read(Step step, const AnyWorld& before, const AnyWorld& after, const Events& events,
@@ -97,6 +99,8 @@ public:
         }
         sequence_.events.push_back(std::move(event));
         noteLaneStates(after);
+        if (action.verb == Verb::partition || action.verb == Verb::healAll)
+            notePartition(after, step);
     }
 
     Sequence finish(const Moment& moment) && {
@@ -179,6 +183,16 @@ private:
         event.tint = tintIn(after);
         event.answerFact = style_.tintFact;
         sequence_.tintLegend = style_.tintLegend;
+    }
+
+    void notePartition(const AnyWorld& world, Step step) {
+        std::vector<SequencePartition>& all = sequence_.partitions;
+        if (!all.empty() && all.back().until == 0) all.back().until = step;
+        world.visitFacts(Glob("partition"), [&](std::string_view, const Value& groups) {
+            if (groups.text().find('|') == std::string::npos) return;
+            all.push_back({simulate::partitionGroups(setup_, groups.text()), step});
+            all.back().groups.resize(world.serverCount());
+        });
     }
 
     void noteLaneStates(const AnyWorld& world) {

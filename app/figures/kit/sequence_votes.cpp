@@ -20,7 +20,12 @@ Style laneTint(Ink ink) {
 }
 
 void addAnswerShape(Mark& mark, Answer answer, Ink ink, double radius) {
-    if (answer == Answer::granted) {
+    if (answer == Answer::campaigns) {
+        mark.add("candidate", hexagon({}, radius + 1), outlined(ink.soft(), ink, 1.6));
+    } else if (answer == Answer::wins) {
+        mark.add("leader", Circle{{}, radius + 1}, filled(ink));
+        mark.add("star", star({}, radius - 1.5), filled(ink.on()));
+    } else if (answer == Answer::granted) {
         mark.add("granted", Circle{{}, radius}, filled(ink));
         mark.add("check", checkGlyph({}, radius), stroked(ink.on(), 1.8));
     } else {
@@ -33,13 +38,16 @@ void addAnswerShape(Mark& mark, Answer answer, Ink ink, double radius) {
 
 void addAnswerSymbol(Mark& mark, const SequenceEvent& event) {
     const std::size_t first = mark.parts.size();
+    const bool hasOwnFact = !event.caption.empty() && !event.caption.front().text.spoilers.empty();
+    const std::string_view fact =
+        hasOwnFact ? event.caption.front().text.spoilers.back().fact : event.answerFact;
     addAnswerShape(mark, event.answer, event.ink, SequenceLayout::answerWidth / 2);
     for (std::size_t i = first; i < mark.parts.size(); ++i)
-        mark.parts[i].reveals = event.answerFact;
+        mark.parts[i].reveals = fact;
     mark.add("unknown", Circle{{}, SequenceLayout::answerWidth / 2},
              outlined(Ink::panel, Ink::muted, 1.2))
-        .standsInFor = event.answerFact;
-    addMuted(mark, "question", "?", {}).standsInFor = event.answerFact;
+        .standsInFor = fact;
+    addMuted(mark, "question", "?", {}).standsInFor = fact;
 }
 
 void addLaneTint(Figure& figure, const Sequence& sequence, const SequenceLayout& layout,

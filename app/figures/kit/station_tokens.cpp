@@ -112,6 +112,12 @@ private:
         return {flow_.add(Point{x, body.center().y})};
     }
 
+    // Past the station's name, so that a token does not slow down on it.
+    TokenFlow::Spot discardSpot(std::size_t index) {
+        const StationLayout::Box& box = layout_.boxes[index];
+        return {flow_.add(Point{box.body.right() + box.token.width / 2, box.body.center().y})};
+    }
+
     // A token's note would run through it.
     bool hasCaptionBelow(std::size_t from, std::size_t to) const {
         const auto wires = layout_.route(std::min(from, to), std::max(from, to));
@@ -149,10 +155,14 @@ private:
                                      [](Size a, Size b) { return a.height < b.height; });
             if (!legs[i].step->isSlow || journeys_.size() > maxNotes || hasCaptionBelow(*from, *to))
                 hop.look.note = {};
+            const bool isDiscarded = isLast && from == to && hop.from.part == Hop::Part::inside &&
+                                     hop.to.part == Hop::Part::exit;
+            const TokenFlow::Spot end = isHome        ? rest->second
+                                        : isDiscarded ? discardSpot(*to)
+                                                      : spotOf(hop.to, *to, rank);
             flow_.move(*legs[i].step,
-                       {std::move(hop.look), spotOf(hop.from, *from, legs[i].order - far),
-                        isHome ? rest->second : spotOf(hop.to, *to, rank), legs[i].phase,
-                        pointsBetween(*from, *to)});
+                       {std::move(hop.look), spotOf(hop.from, *from, legs[i].order - far), end,
+                        legs[i].phase, pointsBetween(*from, *to)});
         }
     }
 

@@ -9,6 +9,7 @@
 #include "drawing/transform.h"
 #include "figures/kit/graph_traffic.h"
 #include "figures/kit/message_spacing.h"
+#include "figures/kit/obstacles.h"
 #include "figures/kit/tier_graph_layout.h"
 
 namespace lockstep::figures {
@@ -64,11 +65,16 @@ public:
             for (std::size_t voter = 0; voter < layout_.rows.size(); ++voter)
                 addLink(outer, voter);
         addMessages();
-        for (const std::size_t side : {0U, 1U})
-            addNames(side);
+        const bool hasNotes = addNotes();
+        for (const std::size_t side : {0U, 1U}) {
+            // Names stay on their own side of a partition, unless the notes are there.
+            const bool splits = layout_.bands.size() > 1 && !hasNotes;
+            const std::size_t firstBelow = layout_.bands.size() - (splits ? 1 : 0);
+            addNames(side, firstBelow, false);
+            if (splits) addNames(side, firstBelow, true);
+        }
         for (std::size_t voter = 0; voter < layout_.rows.size(); ++voter)
             addRemark(voter);
-        addNotes();
     }
 
 private:
@@ -79,6 +85,9 @@ private:
     }
     const TierLayout::Side& sideOf(const Trip& trip) const {
         return layout_.sides.at(layout_.outer[trip.outer].side);
+    }
+    std::size_t bandOfSender(const Trip& trip) const {
+        return trip.isRequest ? layout_.outer[trip.outer].band : layout_.rows[trip.voter].band;
     }
     bool isSeparated(std::size_t outer, std::size_t voter) const {
         return layout_.outer[outer].band != layout_.rows[voter].band;
@@ -281,19 +290,29 @@ private:
     }
 
     // Lines the marks up from the registers outward, on two lines. Returns false if some are left.
-    bool lineUp(std::vector<Mark>& marks, std::size_t side, double y, double pitch) const {
+    bool lineUp(std::vector<Mark>& marks, std::size_t side, bool isBelow) const {
+        const double pitch = isBelow ? tierLineHeight : -tierLineHeight;
+        const double y = (isBelow ? layout_.area.bottom() : layout_.area.y) - 1.5 * pitch;
         const TierLayout::Side& lanes = layout_.sides.at(side);
         const double room =
             std::abs((side == 0 ? layout_.area.x : layout_.area.right()) - lanes.laneStart);
-        double used = 0;
+        // The quorums' names may be wider than their columns.
+        double indent = 0;
+        const Rect margin{layout_.sides[0].laneStart, layout_.area.bottom() - tierMarginHeight,
+                          layout_.sides[1].laneStart - layout_.sides[0].laneStart,
+                          tierMarginHeight};
+        for (const Rect& text : isBelow ? restingTextIn(figure_, margin) : std::vector<Rect>())
+            indent = std::max(
+                indent, side == 0 ? lanes.laneStart - text.x : text.right() - lanes.laneStart);
+        double used = indent;
         int line = 0;
         for (auto mark = marks.begin(); mark != marks.end(); ++mark) {
             const Rect box = boundsOf(*mark);
-            if (used > 0 && used + nameGap + box.width > room) {
-                used = 0;
+            if (used > indent && used + nameGap + box.width > room) {
+                used = indent;
                 ++line;
             }
-            if (line == 2 || nameGap + box.width > room) {
+            if (line == 2 || indent + nameGap + box.width > room) {
                 marks.erase(mark, marks.end());
                 return false;
             }
@@ -304,10 +323,11 @@ private:
         return true;
     }
 
-    void addNames(std::size_t side) {
+    void addNames(std::size_t side, std::size_t firstBandBelow, bool isBelow) {
         std::vector<const Trip*> trips;
         for (const Trip& trip : trips_)
-            if (layout_.outer[trip.outer].side == side && trip.message->state != State::delivered)
+            if (layout_.outer[trip.outer].side == side && trip.message->state != State::delivered &&
+                (bandOfSender(trip) >= firstBandBelow) == isBelow)
                 trips.push_back(&trip);
         std::stable_sort(trips.begin(), trips.end(), [](const Trip* a, const Trip* b) {
             return a->message->rank < b->message->rank;
@@ -324,7 +344,7 @@ private:
                     std::none_of(marks.begin(), marks.end(), isSame))
                     marks.push_back(std::move(name));
             }
-            if (lineUp(marks, side, layout_.area.y + 1.5 * tierLineHeight, -tierLineHeight)) break;
+            if (lineUp(marks, side, isBelow)) break;
         }
         figure_.marks.insert(figure_.marks.end(), marks.begin(), marks.end());
     }
@@ -356,8 +376,8 @@ private:
                    side.direction < 0 ? Anchor::end : Anchor::start);
     }
 
-    // What is slow, and what is not drawn, in the bottom corners.
-    void addNotes() {
+    // What is slow, and what is not drawn, in the bottom corners. Returns whether there is any.
+    bool addNotes() {
         std::vector<std::pair<ItemId, std::string>> notes;
         if (omitted_ > 0)
             notes.emplace_back(ItemId("omitted", "messages", omitted_),
@@ -389,6 +409,7 @@ private:
                              notes[i].second + '.'),
                      "words", notes[i].second, {}, i < 2 ? Anchor::start : Anchor::end);
         }
+        return !notes.empty();
     }
 
     Figure& figure_;

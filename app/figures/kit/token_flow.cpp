@@ -13,9 +13,9 @@
 namespace lockstep::figures {
 namespace {
 
-// With more tokens on the way, trails would only blur. With even more, nothing can give way.
+// With more tokens on the way, trails would only blur. With even more, they stay in line.
 constexpr std::size_t maxTrails = 40;
-constexpr std::ptrdiff_t maxGivingWay = 120;
+constexpr std::size_t maxGivingWay = 120;
 constexpr std::ptrdiff_t maxLargeTokens = 8;
 constexpr double largestPlainToken = 15;
 
@@ -79,12 +79,19 @@ double roomLeftBy(const TokenFlow::Move& move, const TokenPlace& place, std::siz
     return std::clamp(1 + (move.phase.start + half) / closingSeconds, 0.0, 1.0);
 }
 
+// Whether a token of a queue is on its way into the next row.
+bool isTurning(const TokenPlace& place, double index) {
+    return place.kind == TokenPlace::Kind::queue &&
+           place.center(std::floor(index)).y != place.center(std::ceil(index)).y;
+}
+
 // In a crowd, tokens travel as dots. A failure is hollow, because a dot has no room for a badge.
 TokenLook dotOf(TokenLook look) {
     constexpr double dotSize = 9;
     if (look.badge == TokenLook::Badge::cross) look.fill = TokenLook::Fill::hollow;
     look.badge = TokenLook::Badge::none;
-    look.size = {dotSize, dotSize};
+    const double side = std::min(dotSize, look.size.height);
+    look.size = {side, side};
     look.note = {};
     look.ring = {};
     look.work.reset();
@@ -95,7 +102,9 @@ TokenLook dotOf(TokenLook look) {
 TokenBody bodyOf(const TokenLook& look, Point center) {
     constexpr double badgeReach = 10;
     const double extra = look.badge == TokenLook::Badge::none && !look.ring ? 0 : badgeReach;
-    return {center, {look.size.width + extra, look.size.height + extra}};
+    return {center,
+            {look.size.width + extra, look.size.height + extra},
+            look.badge != TokenLook::Badge::none};
 }
 
 Path binOutline(const Rect& area) {
@@ -121,6 +130,8 @@ struct TokenFlow::Position {
     double fromIndex = 0;
     double toIndex = 0;
     bool isInPile = false;
+    bool isMerged = false;
+    bool isBetweenLegs = false;
     bool hasRoomForNote = true;
     bool comesToRest = false;  // at the end of this leg
     Point center = {};
@@ -170,7 +181,10 @@ std::optional<TokenFlow::Position> TokenFlow::positionOf(const Journey& journey)
         } else if (move.waiting) {
             return Position{&*move.waiting, move.from, move.from};
         } else if (previous || places_[move.from.place].kind != TokenPlace::Kind::point) {
-            return Position{previous ? &previous->move.look : &move.look, move.from, move.from};
+            return Position{.look = previous ? &previous->move.look : &move.look,
+                            .from = move.from,
+                            .to = move.from,
+                            .isBetweenLegs = true};
         } else {
             return std::nullopt;
         }
@@ -261,15 +275,27 @@ void TokenFlow::locate(std::vector<Position>& positions, const std::vector<Rect>
 }
 
 // Tokens at rest stay where they are. Of two that move, the one with the higher number gives way.
-void TokenFlow::giveWay(std::vector<Position>& positions, const std::vector<Rect>& text) const {
+// One that finds no room becomes a dot, and a dot that still finds none merges with the other.
+void TokenFlow::giveWay(std::vector<Position>& positions, const std::vector<Rect>& text,
+                        std::deque<TokenLook>& dots) const {
     constexpr double landing = 3;  // over this distance, a token leaves or rejoins its own way
     std::vector<TokenBody> taken;
     std::vector<Position*> moving;
     std::vector<std::size_t> piled(places_.size());
     for (Position& one : positions) {
         // A leg that ends where it starts only keeps a token in its place for a while.
+        const bool isAtPoint = places_[one.to.place].kind == TokenPlace::Kind::point;
+        const TokenPlace& place = places_[one.to.place];
         const bool travels =
-            one.leg && (one.length > 0 || places_[one.to.place].kind == TokenPlace::Kind::point);
+            one.leg
+                ? one.length > 0 || isAtPoint || touchesAny(bodyOf(*one.look, one.center), taken)
+                : (isAtPoint && one.isBetweenLegs) ||
+                      (!one.isInPile && !place.isDotQueue && isTurning(place, one.toIndex));
+        if (travels && !one.leg) one.way = {one.center};
+        if (!travels && !one.isInPile && !one.look->note.empty()) {
+            const Rect note = moved(noteRectOf(*one.look), one.center);
+            taken.push_back({note.center(), {note.width, note.height}});
+        }
         if (travels) moving.push_back(&one);
         if (one.isInPile) ++piled[one.to.place];
         if (!travels && !one.isInPile) taken.push_back(bodyOf(*one.look, one.center));
@@ -287,11 +313,26 @@ void TokenFlow::giveWay(std::vector<Position>& positions, const std::vector<Rect
     for (Position* one : moving) {
         const Point ahead =
             pointOnWay(one->way, one->along + 6) - pointOnWay(one->way, one->along - 6);
-        const Point clear = stepAround(bodyOf(*one->look, one->center), unit(ahead), taken, text);
+        const auto clearBody = [&] {
+            TokenBody body = bodyOf(*one->look, one->center);
+            if (moving.size() <= maxGivingWay)
+                body.center = stepAround(body, unit(ahead), taken, text);
+            return body;
+        };
+        TokenBody clear = clearBody();
+        if (clear.size.height > largestPlainToken && touchesAny(clear, taken)) {
+            one->look = &dots.emplace_back(dotOf(*one->look));
+            clear = clearBody();
+        }
         const double left = one->comesToRest ? one->length - one->along : landing;
-        const bool wasAtRest = places_[one->from.place].kind != TokenPlace::Kind::point;
+        const bool wasAtRest = one->leg && places_[one->from.place].kind != TokenPlace::Kind::point;
         const double gone = wasAtRest ? one->along : landing;
-        one->center = between(one->center, clear, std::min({landing, left, gone}) / landing);
+        one->center = between(one->center, clear.center, std::min({landing, left, gone}) / landing);
+        const ItemId& group = places_[one->to.place].group;
+        const bool isCounted = !group.empty() && group == places_[one->from.place].group;
+        one->isMerged = clear.size.height <= largestPlainToken && !isCounted &&
+                        one->look->id != followed_ && touchesAny({one->center, clear.size}, taken);
+        if (one->isMerged) continue;
         const Rect note = moved(noteRectOf(*one->look), one->center);
         const auto isUnderNote = [&](const TokenBody& other) {
             return overlap(note, around(other.center, other.size));
@@ -372,12 +413,10 @@ void TokenFlow::drawToken(Figure& figure, const Position& position, bool hasTrai
 // `dots` keeps the new looks alive.
 void TokenFlow::shrinkCrowd(std::vector<Position>& positions, std::deque<TokenLook>& dots) const {
     const auto needsRoom = [&](const Position& one) {
-        if (one.look->size.height <= largestPlainToken || one.look->id == followed_) return false;
+        if (bodyOf(*one.look, {}).size.height <= largestPlainToken || one.look->id == followed_)
+            return false;
         if (one.leg) return !one.leg->move.over;  // an arc is a lane of its own
-        // It is turning into the next row.
-        const TokenPlace& place = places_[one.to.place];
-        return place.kind == TokenPlace::Kind::queue &&
-               place.center(std::floor(one.toIndex)).y != place.center(std::ceil(one.toIndex)).y;
+        return isTurning(places_[one.to.place], one.toIndex);
     };
     if (std::count_if(positions.begin(), positions.end(), needsRoom) <= maxLargeTokens) return;
     for (Position& one : positions)
@@ -397,12 +436,15 @@ void TokenFlow::draw(Figure& figure) const {
     const bool hasTrails = static_cast<std::size_t>(positions.end() - moving) <= maxTrails;
     std::deque<TokenLook> dots;
     shrinkCrowd(positions, dots);
-    const bool givesWay = moving != positions.end() && positions.end() - moving <= maxGivingWay;
-    const std::vector<Rect> text = givesWay ? restingTextIn(figure) : std::vector<Rect>();
+    const bool givesWay = moving != positions.end();
+    const std::vector<Rect> text =
+        givesWay && static_cast<std::size_t>(positions.end() - moving) <= maxGivingWay
+            ? restingTextIn(figure)
+            : std::vector<Rect>();
     locate(positions, text);
-    if (givesWay) giveWay(positions, text);
+    if (givesWay) giveWay(positions, text, dots);
     for (const Position& position : positions)
-        if (!position.isInPile) drawToken(figure, position, hasTrails);
+        if (!position.isInPile && !position.isMerged) drawToken(figure, position, hasTrails);
 }
 
 }  // namespace lockstep::figures

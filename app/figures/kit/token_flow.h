@@ -117,7 +117,9 @@ private:
     void lineUp(std::vector<Position>& positions) const;
     void shrinkCrowd(std::vector<Position>& positions, std::deque<TokenLook>& dots) const;
     void locate(std::vector<Position>& positions, const std::vector<Rect>& text) const;
-    void giveWay(std::vector<Position>& positions, const std::vector<Rect>& text) const;
+    void giveWay(std::vector<Position>& positions, const std::vector<Rect>& text,
+                 std::deque<TokenLook>& dots) const;
+
     void drawPlace(Figure& figure, PlaceIndex index, const std::vector<Position>& positions) const;
     void drawToken(Figure& figure, const Position& position, bool hasTrail) const;
 

@@ -11,7 +11,9 @@ namespace {
 
 constexpr int maxGapDistance = 42;
 
-bool isDisc(const TokenBody& body) { return body.size.width == body.size.height; }
+bool isDisc(const TokenBody& body) {
+    return !body.hasCorner && body.size.width == body.size.height;
+}
 
 Point pushedOut(const TokenBody& token, Point side, const TokenBody& other) {
     constexpr double sidestep = 1.5;
@@ -33,7 +35,7 @@ Point pushedOut(const TokenBody& token, Point side, const TokenBody& other) {
 }
 
 bool touches(const TokenBody& a, const TokenBody& b) {
-    constexpr double graze = 1;
+    constexpr double graze = 0.25;
     const double dx = std::abs(a.center.x - b.center.x);
     const double dy = std::abs(a.center.y - b.center.y);
     const Size reach{(a.size.width + b.size.width) / 2 - graze,
@@ -51,7 +53,7 @@ Point nearestGap(const TokenBody& token, Point side, std::vector<TokenBody> othe
     const auto isOffTokens = [&](Point center) {
         const auto blocker =
             std::find_if(others.begin(), others.end(), [&](const TokenBody& other) {
-                return touches({center, token.size}, other);
+                return touches({center, token.size, token.hasCorner}, other);
             });
         if (blocker == others.end()) return true;
         std::iter_swap(others.begin(), blocker);  // it probably blocks the next position too
@@ -77,6 +79,11 @@ Point nearestGap(const TokenBody& token, Point side, std::vector<TokenBody> othe
 }
 
 }  // namespace
+
+bool touchesAny(const TokenBody& token, const std::vector<TokenBody>& others) {
+    return std::any_of(others.rbegin(), others.rend(),
+                       [&](const TokenBody& other) { return touches(token, other); });
+}
 
 double distanceCovered(const std::vector<Point>& way, Size token, double progress, double seconds,
                        const std::vector<Rect>& text) {
@@ -142,7 +149,7 @@ Point stepAround(TokenBody token, Point heading, const std::vector<TokenBody>& o
                 crossingOf(own, token.center, positionsTouching(rect, around({}, token.size))))
             share = std::min(share, crossing->enters);
     }
-    return nearestGap({between(own, token.center, share), token.size},
+    return nearestGap({between(own, token.center, share), token.size, token.hasCorner},
                       side == Point() ? Point{0, 1} : side, std::move(nearby), text);
 }
 

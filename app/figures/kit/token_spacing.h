@@ -12,7 +12,10 @@ namespace lockstep::figures {
 struct TokenBody {
     Point center;
     Size size;
+    bool hasCorner = false;  // such as a badge, so it counts as a chip
 };
+
+bool touchesAny(const TokenBody& token, const std::vector<TokenBody>& others);
 
 // The distance that a token has covered at some progress from 0 to 1 through `seconds`. It hurries
 // wherever it covers text.

@@ -54,10 +54,33 @@ SequenceLines learnerState(const protocol::World& world, const protocol::Learner
     return {{"learned"}, {revealing(learnedFact, valueWords(world, learner.learned(1)), "?")}};
 }
 
+std::string phaseTitle(const protocol::World& world, bool isAccept,
+                       const protocol::Ballot& ballot) {
+    return (isAccept ? "Accept " : "Prepare ") + ballotLabel(world, ballot);
+}
+
+// Each broadcast of a single decree opens a phase.
+void addProposerPhases(SequenceEvent& event, const protocol::World& before,
+                       const protocol::World& world) {
+    const auto* proposer = world.proposerOn(serverAt(event.lane));
+    if (!proposer || world.dials.multi) return;
+    for (const FlyingPacket& packet : world.cluster.packets) {
+        if (packet.id < before.cluster.nextMessage || !protocol::isRequest(packet.body)) continue;
+        const protocol::Ballot& ballot = protocol::ballotOf(packet.body);
+        const bool isAccept = std::holds_alternative<protocol::Accept>(packet.body);
+        event.opens = {phaseTitle(world, isAccept, ballot)};
+        if (isAccept && event.received > 0 && world.flaws == FlawSet())
+            event.decides = {phaseTitle(world, false, ballot),
+                             revealing(phaseFact, roleLabel(world, *proposer) + " gets a quorum."),
+                             true};
+    }
+}
+
 void styleEvent(SequenceEvent& event, const AnyWorld& earlier, const AnyWorld& later) {
     const auto& before = earlier.as<protocol::World>();
     const auto& world = later.as<protocol::World>();
     const ServerId server = serverAt(event.lane);
+    addProposerPhases(event, before, world);
     if (const auto* learner = world.learnerOn(server)) {
         const protocol::Learner& old = before.learners[learner->number];
         if (world.dials.multi ? old.executed != learner->executed
@@ -72,7 +95,14 @@ void styleEvent(SequenceEvent& event, const AnyWorld& earlier, const AnyWorld& l
     if (!protocol::isRequest(request)) return;
     event.changesState = *acceptor != before.acceptors[acceptor->number];
     const auto* accept = std::get_if<protocol::Accept>(&request);
+    const protocol::Ballot& ballot = protocol::ballotOf(request);
+    const std::string phase = phaseTitle(world, accept != nullptr, ballot);
     if (accept && event.changesState) {
+        if (world.chosenIn(1).size() > before.chosenIn(1).size())
+            event.decides = {
+                phase,
+                revealing(chosenFact, valueWords(world, accept->proposal.value) + " is chosen."),
+                true};
         const std::string vote = voteWords(world, acceptor->accepted[accept->proposal.slot]);
         event.state = {{"accepted"}, {revealing(acceptedFact, vote, "?"), event.ink}};
         return;
@@ -83,15 +113,18 @@ void styleEvent(SequenceEvent& event, const AnyWorld& earlier, const AnyWorld& l
     };
     const auto& packets = world.cluster.packets;
     // The reply may have been lost as it was sent.
-    const bool isDenied =
-        std::any_of(packets.begin(), packets.end(), isRejection) ||
-        (!event.changesState && world.below(protocol::ballotOf(request), acceptor->promised));
+    const bool isDenied = std::any_of(packets.begin(), packets.end(), isRejection) ||
+                          (!event.changesState && world.below(ballot, acceptor->promised));
+    const std::string promised = ballotLabel(world, acceptor->promised);
+    event.reason = isDenied ? "promised " + promised : promised;
+    if (isDenied && world.below(ballot, acceptor->promised))
+        event.decides = {phase,
+                         fmt::format("Denied: {} < {}.", ballotLabel(world, ballot), promised)};
     if (isDenied || !accept)
         event.answer = isDenied ? SequenceEvent::Answer::denied : SequenceEvent::Answer::granted;
     event.state = {
         event.changesState ? SequenceText{"promised"} : SequenceText{"keeps", Ink::muted},
-        {revealing(promisedFact, ballotLabel(world, acceptor->promised), "?"),
-         inkOf(world, acceptor->promised)}};
+        {revealing(promisedFact, promised, "?"), inkOf(world, acceptor->promised)}};
 }
 
 void styleLanes(Sequence& sequence, const AnyWorld& any) {

@@ -124,6 +124,19 @@ std::vector<LogEntry> entriesOf(const PaxosStep& step, std::size_t row, Slot fir
     return entries;
 }
 
+// The first gap, or an earlier slot that is still being proposed.
+Slot firstOpenSlot(const PaxosStep& step) {
+    constexpr Slot maxLookBack = 2;  // a delayed message must not hold the table back
+    const Slot gap = step.before.ghosts.observer.executed + 1;
+    Slot first = gap;
+    for (const auto& packet : step.before.cluster.packets) {
+        const auto* accept = std::get_if<protocol::Accept>(&packet.body);
+        if (accept && accept->proposal.slot + maxLookBack >= gap)
+            first = std::min(first, accept->proposal.slot);
+    }
+    return first;
+}
+
 }  // namespace
 
 Slot lastSlot(const protocol::World& world) {
@@ -172,7 +185,7 @@ Table slotTable(const StepOf<protocol::World>& step, const Extent& extent) {
         .last = lastSlot(world),
         .reserved = reserved,
         .columns = std::max<Slot>(4, reserved + std::max<Slot>(1, world.dials.alpha)),
-        .latestFirst = step.before.ghosts.observer.executed + 1,  // the first gap
+        .latestFirst = firstOpenSlot(step),
         .maxStillColumns = 8,
         .stillTextWidth =
             std::max(inCell(extent.valueWidth), cell - 12) + inCell(extent.ballotWidth) + 3,

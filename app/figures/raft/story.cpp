@@ -2,6 +2,7 @@
 // Raft's space-time diagram as a figure, with the paper's names and a lane for the client.
 #include <fmt/format.h>
 
+#include <set>
 #include <utility>
 
 #include "figures/kit/owner_ink.h"
@@ -33,6 +34,7 @@ void styleStoryMessage(SequenceMessage& message, const MessageView& view, const 
                                                                       : Ink::follower;
     if (const auto* request = std::get_if<protocol::RequestVote>(&body)) {
         message.name = request->preVote ? "PreVote" : "RequestVote";
+        if (!request->preVote) message.contents = storyText(termFact, termWords(request->term));
     } else if (const auto* vote = std::get_if<protocol::VoteReply>(&body)) {
         reply(vote->granted, vote->preVote ? "pre-vote" : "vote", "deny");
     } else if (const auto* append = std::get_if<protocol::AppendEntries>(&body)) {
@@ -102,14 +104,65 @@ void addStoryState(SequenceEvent& event, const StepOf<protocol::World>& step) {
     }
 }
 
+std::string termTitle(protocol::Term term) { return "Term " + std::to_string(term); }
+
+// Empty if the request was ignored, or denied because of a flaw.
+std::string denialReason(const Event& denial, const StepOf<protocol::World>& step) {
+    if (denial.find("asked"))
+        return "already in " + termWords(step.after.server(denial.where).currentTerm);
+    if (denial.find("voted")) return "voted for " + step.label(denial.server("voted"));
+    if (!denial.find("index")) return denial.find("term") ? "voted for itself" : "";
+    return step.after.flaws.has(protocol::Flaw::longestLogWins) ? "" : "has a newer log";
+}
+
+void addStoryVote(SequenceEvent& event, const Event& one, const StepOf<protocol::World>& step) {
+    using Answer = SequenceEvent::Answer;
+    const auto& kinds = protocol::events;
+    const protocol::Server& server = step.after.server(serverAt(event.lane));
+    if (one.kind == &kinds.voteGranted) {
+        event.answer = Answer::granted;
+    } else if (one.kind == &kinds.voteDenied) {
+        event.answer = Answer::denied;
+        event.reason = storyText(votesFact, denialReason(one, step));
+    } else if (one.kind == &kinds.electionStarted) {
+        event.answer = Answer::campaigns;
+        event.ink = ownerInk(event.lane);
+        event.caption = {{storyText(roleFact, "candidate"), event.ink},
+                         {storyText(termFact, termWords(server.currentTerm)), event.ink}};
+        event.opens = {termTitle(server.currentTerm)};
+    } else if (one.kind == &kinds.leaderElected) {
+        event.answer = Answer::wins;
+        event.ink = Ink::leader;
+        const std::string votes =
+            fmt::format("({} of {})", one.number("votes"), one.number("servers"));
+        event.caption = {{storyText(roleFact, "leader"), Ink::leader}};
+        if (!server.configuration.joint())
+            event.caption.push_back({storyText(votesFact, votes), Ink::leader});
+        event.decides = {termTitle(server.currentTerm),
+                         storyText(roleFact, step.label(server.id) + " wins."), true};
+    }
+}
+
+// An election has failed if no server has won it by the time that all have moved on.
+void noteFailedElections(Sequence& story, const protocol::World& world) {
+    std::set<std::string> wonOrOpen;
+    for (const protocol::Server& server : world.servers)
+        if (server.role != protocol::Role::follower)
+            wonOrOpen.insert(termTitle(server.currentTerm));
+    for (const SequenceEvent& event : story.events)
+        wonOrOpen.insert(event.decides.title);
+    for (SequenceEvent& event : story.events)
+        if (!event.opens.title.empty() && !wonOrOpen.contains(event.opens.title))
+            event.opens.text = storyText(roleFact, "No candidate wins.");
+}
+
 void styleStoryStep(SequenceEvent& event, const Moment& moment, const Action& action) {
     const StepOf<protocol::World> step(moment);
     const Setup& setup = *step.after.setup;
     const auto& kinds = protocol::events;
     addStoryState(event, step);
     for (const Event& one : step.events) {
-        if (one.kind == &kinds.voteGranted) event.answer = SequenceEvent::Answer::granted;
-        if (one.kind == &kinds.voteDenied) event.answer = SequenceEvent::Answer::denied;
+        addStoryVote(event, one, step);
         const bool isRead = one.kind == &kinds.readAsked || one.kind == &kinds.readRefused ||
                             one.kind == &kinds.readAnswered;
         const bool isWrite =
@@ -140,6 +193,7 @@ Ink voteHolder(const AnyWorld& any, ServerId id) {
 
 void styleStoryLanes(Sequence& story, const AnyWorld& any) {
     const auto& world = any.as<protocol::World>();
+    noteFailedElections(story, world);
     std::vector<bool> changesRole(story.lanes.size());
     for (const SequenceEvent& event : story.events) {
         for (const SequenceText& line : event.state)

@@ -379,7 +379,9 @@ private:
             addLabel({"key-name", key}, Role::decoration,
                      {box, degrees, std::min(scene_.isSetUp ? -keyRow : -disc_, out - size) - 3});
         label.of = {"key", key};
-        if (!isOnBand || scene_.keys().size() > maxKeysOnBand) labels_.back().gap = labelGap();
+        if (!isOnBand || scene_.keys().size() > maxKeysOnBand)
+            labels_.back().gap =
+                scene_.keys().size() > maxNamedKeys ? out - 2 * size - 3 : labelGap();
         Part& words = label.label("name", name, {}, textSize,
                                   isLit ? Weight::bold : Weight::regular, Ink::text);
         if (isDim) dim(words.style);

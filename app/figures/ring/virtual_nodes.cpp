@@ -80,12 +80,15 @@ void addArcLetters(Figure& figure, const Scene& scene, const RingFace& face,
         if (end - start < face.degreesFor(std::max(size::small, scene.sizes.serverName) + padding))
             continue;
         double middle = (start + end) / 2;
-        if (scene.isLookup) {  // its arrow crosses the band at the key
-            const double key = degreesOfKey(scene.placement(), scene.name(scene.world.lookedUp));
-            const double away = std::remainder(middle - key, 360);
+        const auto keepOff = [&](double degrees) {
+            const double away = std::remainder(middle - degrees, 360);
             const double gap = face.degreesFor(padding);
             if (std::abs(away) < gap) middle += std::copysign(gap, away) - away;
-        }
+        };
+        // A tick crosses the band at zero, and a lookup's arrow at its key.
+        keepOff(0);
+        if (scene.isLookup)
+            keepOff(degreesOfKey(scene.placement(), scene.name(scene.world.lookedUp)));
         mark.label(std::to_string(i), scene.label(points[i].server), face.at(middle), size::small,
                    Weight::bold, Ink::text);
     }

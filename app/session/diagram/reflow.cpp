@@ -2,7 +2,7 @@
 #include "session/diagram/reflow.h"
 
 #include <algorithm>
-#include <functional>
+
 #include <utility>
 
 #include "drawing/tween.h"
@@ -30,6 +30,8 @@ std::vector<const drawing::Mark*> Reflow::notePlaces(const drawing::Figure& figu
         if ((!isToken && !isNodeMark(&mark)) || isTraveling(mark)) continue;
         const auto old = places_.find(mark.id.key());
         const double way = old == places_.end() ? 0 : distance(old->second.point, mark.place);
+        // A token that keeps moving, as when its queue closes up, would lag behind its neighbors.
+        if (isToken && way > 0) slides_.erase(mark.id.key());
         if (way > (isToken ? maxTokenDrift : maxNodeDrift) && old->second.isResting)
             shifted.push_back(&mark);
         places[mark.id.key()] = {mark.place, !isMoving || (old != places_.end() && way == 0)};
@@ -41,26 +43,30 @@ std::vector<const drawing::Mark*> Reflow::notePlaces(const drawing::Figure& figu
 void Reflow::apply(drawing::Figure& figure, const drawing::Figure& shown,
                    const figures::Animation& animation) {
     constexpr double seconds = 0.2;
+
     constexpr std::size_t maxMarks = 300;  // matching more would cost frames
     if (figure.size != shown.size || figure.marks.size() > maxMarks) *this = {};
     if (figure.marks.size() > maxMarks) return;
     const std::vector<figures::MovingStep>& steps = animation.steps;
     std::vector<const drawing::Mark*> shifted = notePlaces(figure, !steps.empty());
-    // Within a step, and in queues that close up at full speed, the topic does the moving.
+    // Within a step, the topic moves its nodes itself.
     const Step newest = steps.empty() ? 0 : steps.back().step;
-    if (std::exchange(step_, newest) == newest) shifted.clear();
-    if (animation.isFullSpeed) std::erase_if(shifted, std::not_fn(isNodeMark));
+    if (std::exchange(step_, newest) == newest) std::erase_if(shifted, isNodeMark);
+
     if (steps.empty()) return slides_.clear();
+    constexpr double headStart = 0.05;  // so that no frame stands still
+    const double start = steps.back().age - headStart;
     // A node takes its links and labels along.
     const bool isNewLayout = std::any_of(shifted.begin(), shifted.end(), isNodeMark);
     for (const drawing::Mark& old : shown.marks) {
         const auto isSame = [&](const drawing::Mark* mark) { return mark->id == old.id; };
         if (isNewLayout || std::any_of(shifted.begin(), shifted.end(), isSame))
-            slides_[old.id.key()] = {old, newest};
+            slides_[old.id.key()] = {old, newest, start};
     }
     const auto shareOf = [&](const Slide& slide) {
         for (const figures::MovingStep& step : steps)
-            if (step.step == slide.step) return figures::MotionPhase{0, seconds}.progress(step.age);
+            if (step.step == slide.step)
+                return figures::MotionPhase{slide.start, seconds}.progress(step.age);
         return 1.0;
     };
     std::erase_if(slides_, [&](const auto& entry) { return shareOf(entry.second) >= 1; });

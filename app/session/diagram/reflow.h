@@ -27,6 +27,7 @@ private:
     struct Slide {
         drawing::Mark from;
         Step step = 0;
+        double start = 0;  // the age of that step
     };
 
     // Returns the marks that were at rest, and are now somewhere else.

@@ -8,6 +8,10 @@ namespace {
 
 constexpr std::size_t maxMovingSteps = 600;
 constexpr double overtakenSpeedUp = 6;
+// Beyond this many moving steps, tokens hurry. Otherwise, a fast run would have most of them on the
+// way, and its queues would look empty.
+constexpr double maxUnhurriedSteps = 60;
+constexpr double maxHurry = 2.5;
 
 }  // namespace
 
@@ -28,8 +32,12 @@ void AnimationClock::wait(double seconds) {
     constexpr double roundingError = 1e-9;
     if (seconds <= 0) return;
     untilShown_ = std::max(0.0, untilShown_ - seconds);
-    for (figures::MovingStep& step : animation_.steps)
-        step.age += step.isSlow && step.step != latest_ ? seconds * overtakenSpeedUp : seconds;
+    const double hurry =
+        std::clamp(static_cast<double>(animation_.steps.size()) / maxUnhurriedSteps, 1.0, maxHurry);
+    for (figures::MovingStep& step : animation_.steps) {
+        const double slowPace = step.step == latest_ ? 1 : overtakenSpeedUp;
+        step.age += seconds * (step.isSlow ? slowPace : hurry);
+    }
     // Steps leave in order, so that a diagram always knows what came after one that still moves.
     const auto moving = std::find_if(
         animation_.steps.begin(), animation_.steps.end(),
