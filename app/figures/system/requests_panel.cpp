@@ -202,8 +202,12 @@ void addRequests(std::vector<Station>& servers, const core::World& world) {
 
 Hops requestHops(const Events& events, const core::World& world) {
     const figures::retry::CallTokens tokens = tokensOf(world);
-    // A timeout does not say which server has the attempt.
+    // A timeout does not say which server has the attempt, but the cancellation after it does.
     Hop::Stop at{"balancer"};
+    for (const Event& event : events)
+        if (event.kind == &balance::events.gaveUp)
+            at = {serverId(world, event.server("server")), Hop::Part::inside,
+                  static_cast<double>(event.number("request"))};
     Hops hops;
     for (const Event& event : events) {
         const auto is = [&](const EventKind& kind) { return event.kind == &kind; };

@@ -42,7 +42,8 @@ std::vector<const drawing::Mark*> Reflow::notePlaces(const drawing::Figure& figu
 
 void Reflow::apply(drawing::Figure& figure, const drawing::Figure& shown,
                    const figures::Animation& animation) {
-    constexpr double seconds = 0.2;
+    constexpr double layoutSeconds = 0.25;
+    constexpr double tokenSeconds = 0.15;  // neighbors touch as they turn a corner
 
     constexpr std::size_t maxMarks = 300;  // matching more would cost frames
     if (figure.size != shown.size || figure.marks.size() > maxMarks) *this = {};
@@ -61,12 +62,12 @@ void Reflow::apply(drawing::Figure& figure, const drawing::Figure& shown,
     for (const drawing::Mark& old : shown.marks) {
         const auto isSame = [&](const drawing::Mark* mark) { return mark->id == old.id; };
         if (isNewLayout || std::any_of(shifted.begin(), shifted.end(), isSame))
-            slides_[old.id.key()] = {old, newest, start};
+            slides_[old.id.key()] = {
+                old, newest, {start, isNewLayout ? layoutSeconds : tokenSeconds}};
     }
     const auto shareOf = [&](const Slide& slide) {
         for (const figures::MovingStep& step : steps)
-            if (step.step == slide.step)
-                return figures::MotionPhase{slide.start, seconds}.progress(step.age);
+            if (step.step == slide.step) return slide.phase.progress(step.age);
         return 1.0;
     };
     std::erase_if(slides_, [&](const auto& entry) { return shareOf(entry.second) >= 1; });

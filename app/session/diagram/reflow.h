@@ -27,7 +27,7 @@ private:
     struct Slide {
         drawing::Mark from;
         Step step = 0;
-        double start = 0;  // the age of that step
+        figures::MotionPhase phase;
     };
 
     // Returns the marks that were at rest, and are now somewhere else.
