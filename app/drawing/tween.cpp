@@ -26,9 +26,10 @@ Paint slide(const Paint& from, const Paint& to, double share) {
     if (from.ink == to.ink && (from.mix == 1 || to.mix == 1))
         return {from.mix == 1 ? to.was : from.was, to.ink, slide(from.mix, to.mix, share)};
     if (to.mix < 1) return to;
-    // Dimmed text would vanish if it started over from the background.
+    // Dimmed text would vanish if it started over from the background, and its new ink may be
+    // paler.
     if (from.mix < 1 && from.was == Ink::ground && to)
-        return {from.was, to.ink, slide(from.mix, 1.0, share)};
+        return {from.was, to.ink, slide((from.mix + 1) / 2, 1.0, share)};
     const Ink start = from.mix < 0.5 ? from.was : from.ink;
     return start == to.ink ? to : Paint(start, to.ink, share);
 }

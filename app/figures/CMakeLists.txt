@@ -9,7 +9,7 @@ add_library(lockstep_figures_catalog STATIC aliases.cpp caption.cpp catalog.cpp 
   emphasis.cpp kit/graph.cpp header_edits.cpp panel_layout.cpp
   kit/marks.cpp kit/names.cpp kit/packets.cpp plain.cpp kit/table_layout.cpp kit/widgets.cpp
   kit/sequence.cpp kit/sequence_layout.cpp kit/sequence_marks.cpp kit/sequence_reader.cpp
-  kit/sequence_arrows.cpp kit/sequence_cut.cpp kit/sequence_notes.cpp kit/sequence_votes.cpp
+  kit/sequence_arrows.cpp kit/sequence_cut.cpp kit/sequence_lanes.cpp kit/sequence_notes.cpp kit/sequence_votes.cpp
   kit/sequence_header.cpp kit/sequence_panel.cpp kit/sequence_story.cpp)
 target_sources(lockstep_figures_catalog PRIVATE kit/graph_arrows.cpp kit/graph_layout.cpp
   kit/graph_traffic.cpp kit/node_graph.cpp kit/sequence_answers.cpp)
@@ -22,7 +22,7 @@ target_link_libraries(lockstep_figures_catalog PUBLIC lockstep_drawing lockstep_
 
 # These searches run at every frame.
 add_library(lockstep_figures_spacing STATIC kit/message_spacing.cpp kit/obstacles.cpp
-  kit/token_spacing.cpp)
+  kit/token_spacing.cpp kit/token_way.cpp)
 lockstep_level_options(optimized 2)
 target_compile_options(lockstep_figures_spacing PRIVATE ${optimized})
 target_link_libraries(lockstep_figures_spacing PUBLIC lockstep_drawing lockstep_kernel)

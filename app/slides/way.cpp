@@ -72,6 +72,7 @@ private:
         session::StepProgress progress = progressOf(clock_);
         progress.isBeforeSending = passage.instant.isBeforeSending;
         progress.isFirstHold = isFirstHold_;
+        if (pace_.followsClock) progress.time = passage.at.time;
         session::Narration& caption = passage.caption;
         caption = lines_.narrate(*to_.run, to_.view, Citations::omit, true, progress);
         passage.keepsTitle = caption.step == from_.at.step && !caption.what.empty();

@@ -125,7 +125,7 @@ TEST_F(DirectEditing, KeysMoveALabelAndItsMenuResetsIt) {
 TEST_F(DirectEditing, EditedTextIsSavedButStaysOffTheWorksheet) {
     open("space-time");
     type(placeOf("message/1/label"), "Secret label");
-    type(placeOf("event/1"), "Secret state");
+    type(placeOf("labels/4"), "Secret state");
     type(placeOf("reply"), "Secret legend");
     type(placeOf("server/S2"), "Bo");
     EXPECT_TRUE(shows("Secret label") && shows("Secret state") && shows("Secret legend"));

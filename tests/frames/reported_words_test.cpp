@@ -9,6 +9,7 @@
 #include "frames/sources.h"
 #include "lesson/run.h"
 #include "lesson/sandbox.h"
+#include "session/playback/milestone_text.h"
 #include "support/paths.h"
 
 namespace lockstep::frames {
@@ -317,6 +318,25 @@ TEST(ReportedWords, AHealthCheckDoesNotFailBeforeItArrives) {
             whenCounted.insert(hasFailed);
     });
     EXPECT_EQ(whenCounted, std::set{true});
+}
+
+TEST(ReportedWords, ADeletedEntryNamesItsOwnIndex) {
+    const char* script =
+        "topic raft\nservers 5\ntimeout S1\nsettle\npartition S1 S3 | S2 S4 S5\nrequest S1 "
+        "x=2\nrequest S1 y=3\nsettle\ntimeout S4\nsettle\nrequest S4 x=9\nsettle\nheal\nrun 100 ms";
+    EXPECT_THAT(screensOf(script, 120), somewhere("|was #1|"));
+}
+
+TEST(ReportedWords, TheOverlapNamesEveryAcceptorThatIsMarkedInBoth) {
+    std::vector<Fault> errors;
+    const auto run = lesson::playScript(
+        {"topic paxos\nacceptors 5\npropose P1 apple\nrun 25 ms\npropose P2 banana\nrun 22 "
+         "ms\ncrash A2\nrun 60 ms\nrestart A2\nprepare P1\nrun until P1.value = banana",
+         {}},
+        topics(), errors);
+    ASSERT_TRUE(run);
+    EXPECT_THAT(session::milestoneText(session::narrate(*run, Citations::omit), *run).headline,
+                HasSubstr("A1, A3 and A4"));
 }
 
 TEST(ReportedWords, TheSystemWarnsThatItIgnoresLatency) {

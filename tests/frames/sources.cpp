@@ -209,6 +209,7 @@ Source scriptSource(std::string name, std::string script, double seconds,
                 viewer.setSize(size);
                 viewer.play(seconds);
                 viewer.simulation().run.goToStart();
+                viewer.look();
                 for (int count = 0; count < steppedSteps && viewer.simulation().run.canStep();
                      ++count)
                     viewer.step();

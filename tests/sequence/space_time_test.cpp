@@ -3,6 +3,7 @@
 
 #include <gmock/gmock.h>
 
+#include "drawing/bounds.h"
 #include "figures/kit/sequence_story.h"
 #include "figures/raft_run.h"
 #include "figures/space_time_styles.h"
@@ -244,8 +245,9 @@ TEST(SpaceTime, ShowsStateChangesAndVotesInTheirCandidatesColors) {
     RaftRun run(3);
     run.play({"timeout S1", "deliver 1", "timeout S2"});
     const Figure figure = spaceTime(run.timeline().moment(), {});
-    EXPECT_THAT(textsOf(figure, "event"),
-                ::testing::ElementsAre("candidate", "term 1", "candidate", "term 2"));
+    EXPECT_TRUE(findMark(figure, "event/1")->find("candidate"));
+    EXPECT_TRUE(findMark(figure, "event/3")->find("candidate"));
+    EXPECT_THAT(textsOf(figure, "message"), ::testing::IsSupersetOf({"term 1", "term 2"}));
     const auto inkOf = [&](const char* id) { return findMark(figure, id)->parts[0].style.stroke; };
     EXPECT_EQ(inkOf("message/1"), inkOf("message/3"));
     EXPECT_NE(inkOf("message/1"), inkOf("message/4"));
@@ -256,6 +258,38 @@ TEST(SpaceTime, ShowsStateChangesAndVotesInTheirCandidatesColors) {
     ASSERT_EQ(tint.size(), 2U);
     EXPECT_EQ(tint[0].style.stroke.ink, inkOf("message/1").ink);
     EXPECT_EQ(tint[1].style.stroke.ink, inkOf("message/4").ink);
+}
+
+Figure storyOf(const std::string& script, ShownIn setting = ShownIn::frame) {
+    const testing::Lab lab(script);
+    Figure figure;
+    spaceTimePanel(lab.timeline().moment(), 0, {.needs = needsOf(setting)})
+        .draw(figure, {0, 0, 1400, 500});
+    return figure;
+}
+
+TEST(Story, ExplainsDenialsAndSumsUpEachTerm) {
+    const std::string script =
+        "topic raft\nservers 3\ncrash S2\ntimeout S1\ntimeout S3\nsettle\ntimeout S1\nsettle";
+    const Figure figure = storyOf(script);
+    EXPECT_THAT(textsOf(figure, "summary"),
+                ::testing::ElementsAre("Term 1", "No candidate wins.", "Term 2", "S1 wins."));
+    EXPECT_THAT(textsOf(figure, "event"), ::testing::Contains("voted for itself"));
+    EXPECT_THAT(textsOf(storyOf(script, ShownIn::worksheet), "summary"), ::testing::IsEmpty());
+    EXPECT_THAT(textsOf(storyOf("topic raft\nservers 3\ntimeout S1"), "summary"),
+                ::testing::ElementsAre("Term 1"));
+}
+
+TEST(Story, APartitionIsMarkedUntilItHeals) {
+    const std::string rest = "\ntimeout S1\nheal\ntimeout S3";
+    const Figure figure = storyOf("topic raft\nservers 3\npartition S1 S2 | S3" + rest);
+    const Rect zigzag = boundsOf(*findMark(figure, "partitioned/1/0"));
+    EXPECT_NEAR(zigzag.x, findMark(figure, "event/1")->place.x, 3);
+    EXPECT_NEAR(zigzag.right(), findMark(figure, "event/3")->place.x, 3);
+    EXPECT_GT(zigzag.y, findMark(figure, "line/S2")->place.y);
+    // Zigzags on both sides of S2 would also separate S1 from S3.
+    EXPECT_TRUE(
+        findMark(storyOf("topic raft\nservers 3\npartition S1 S3 | S2" + rest), "partitioned/1"));
 }
 
 TEST(SpaceTime, ALineIsDottedFromACrashToTheRestart) {

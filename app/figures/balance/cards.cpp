@@ -129,7 +129,7 @@ core::Server countsSeen(const Scene& scene, ServerId id) {
                 --counts.picks;
                 if (!hop.bounces) --counts.conns;
             }
-            if (hop.kind != Hop::Kind::leave || step->age >= hop.phase.start - hop.pause) continue;
+            if (hop.kind != Hop::Kind::leave || step->age >= hop.phase.start) continue;
             if (!hop.bounces) ++counts.conns;
             --(hop.outcome == Outcome::finished  ? counts.finished
                : hop.outcome == Outcome::dropped ? counts.dropped
@@ -256,6 +256,14 @@ void addTray(Figure& figure, const Scene& scene, const Layout& layout, ServerId 
 }
 
 }  // namespace
+
+bool wasWaiting(const core::World& before, ServerId id, core::RequestNumber request) {
+    if (id.index >= before.servers.size()) return false;
+    for (core::Slot at = before.server(id).firstWaiting; at != core::noSlot;
+         at = before.requests[at].next)
+        if (before.requests[at].number == request) return true;
+    return false;
+}
 
 CardSizes measureCards(const Scene& scene) {
     CardSizes most;

@@ -2,56 +2,96 @@
 // The main panel: its layout, the clients, the load balancer and the links to the servers.
 #include <algorithm>
 #include <cmath>
+#include <limits>
 
+#include "balance/health.h"
 #include "figures/balance/editing.h"
 #include "figures/balance/scene.h"
+#include "figures/kit/claims.h"
 #include "figures/kit/widgets.h"
 
 namespace lockstep::figures::balance {
 namespace {
 
-constexpr double minCardPitch = 24;
-constexpr double minLaneCardPitch = 17;
-constexpr double maxCardPitch = 96;
 constexpr double footerHeight = 24;
 
-Layout layOutGraph(const Scene& scene, const Rect& area) {
+// A length that follows the panel's width or height, within limits.
+struct Proportion {
+    double share = 0;
+    double least = 0;
+    double most = std::numeric_limits<double>::infinity();
+    double offset = 0;
+
+    double of(double whole) const { return std::clamp(share * whole + offset, least, most); }
+};
+
+struct GraphProportions {
+    Proportion hubRadius;
+    Proportion balancerX;
+    Proportion linksToCards;
+    Proportion linksToTiles;
+    double minCardPitch = 0;
+    double maxCardPitch = 0;
+};
+constexpr GraphProportions liveGraph{.hubRadius = {0.046, 21, 30},
+                                     .balancerX = {0.27, 106},
+                                     .linksToCards = {0.22, 88, 190},
+                                     .linksToTiles = {0.1, 24, 90, -12},
+                                     .minCardPitch = 24,
+                                     .maxCardPitch = 96};
+constexpr GraphProportions miniatureGraph{.hubRadius = {.least = 19},
+                                          .balancerX = {0.2, 106},
+                                          .linksToCards = {0.12},
+                                          .linksToTiles = {0.12},
+                                          .minCardPitch = 17,
+                                          .maxCardPitch = 64};
+constexpr GraphProportions stillGraph{.hubRadius = {.least = 13},
+                                      .balancerX = {.least = 14},
+                                      .linksToCards = {0.3, 20, 60, -30},
+                                      .linksToTiles = {},
+                                      .maxCardPitch = 36};
+
+// Takes the latency plot and the footer from the bottom of the area, if the cards can spare them.
+void reservePlotAndFooter(Layout& layout, const Scene& scene) {
     constexpr double minGraphHeight = 190;
-    const bool isFrame = scene.view.needs.still;
-    const bool isLane = scene.view.needs.miniature;
+    constexpr double minPitchAboveFooter = 32;
+    constexpr double plotGap = 4;
+    constexpr Proportion plot{0.24, 72, 120};
+    const auto count = static_cast<double>(scene.size());
+    Rect& area = layout.area;
+    const double plotHeight = plot.of(area.height);
+    if (scene.after.settings.service &&
+        area.height - plotHeight >= std::max(minGraphHeight, liveGraph.minCardPitch * count)) {
+        area.height -= plotHeight;
+        layout.plot = {area.x, area.bottom() + plotGap, area.width, plotHeight - plotGap};
+    }
+    layout.hasFooter = area.height - footerHeight >=
+                       std::max(minGraphHeight + footerHeight, minPitchAboveFooter * count);
+    if (layout.hasFooter) area.height -= footerHeight;
+}
+
+Layout layOutGraph(const Scene& scene, const Rect& area) {
+    constexpr double clientsInset = 8;
+    const Needs& needs = scene.view.needs;
+    const GraphProportions& sizes = needs.still       ? stillGraph
+                                    : needs.miniature ? miniatureGraph
+                                                      : liveGraph;
     const auto count = static_cast<double>(scene.size());
     Layout layout;
     layout.area = area;
-    const double plotHeight = std::clamp(0.24 * area.height, 72.0, 120.0);
-    if (scene.after.settings.service && !isFrame && !isLane && scene.size() <= maxServerRows &&
-        area.height - plotHeight >= std::max(minGraphHeight, minCardPitch * count)) {
-        layout.area.height -= plotHeight;
-        layout.plot = {area.x, layout.area.bottom() + 4, area.width, plotHeight - 4};
-    }
-    if (!isFrame && !isLane && scene.size() <= maxServerRows &&
-        layout.area.height - footerHeight >= std::max(minGraphHeight + 24, 32 * count)) {
-        layout.area.height -= footerHeight;
-        layout.hasFooter = true;
-    }
+    if (!needs.still && !needs.miniature && scene.size() <= maxServerRows)
+        reservePlotAndFooter(layout, scene);
     const double y = layout.area.center().y;
-    layout.radius = isFrame ? 13 : isLane ? 19 : std::clamp(0.046 * area.width, 21.0, 30.0);
-    layout.clients = {area.x + layout.radius + 8, y};
-    layout.balancer = {
-        area.x + (isFrame ? 14 : std::max(106.0, (isLane ? 0.2 : 0.27) * area.width)), y};
-    const bool hasCards =
-        isFrame || (scene.size() <= maxServerRows &&
-                    layout.area.height >= (isLane ? minLaneCardPitch : minCardPitch) * count);
-    const double links = isFrame    ? std::clamp(0.3 * area.width - 30, 20.0, 60.0)
-                         : isLane   ? 0.12 * area.width
-                         : hasCards ? std::clamp(0.22 * area.width, 88.0, 190.0)
-                                    : std::clamp(0.1 * area.width - 12, 24.0, 90.0);
+    layout.radius = sizes.hubRadius.of(area.width);
+    layout.clients = {area.x + layout.radius + clientsInset, y};
+    layout.balancer = {area.x + sizes.balancerX.of(area.width), y};
+    const bool hasCards = needs.still || (scene.size() <= maxServerRows &&
+                                          layout.area.height >= sizes.minCardPitch * count);
+    const double links = (hasCards ? sizes.linksToCards : sizes.linksToTiles).of(area.width);
     const double left = layout.balancer.x + layout.radius + links;
     layout.servers = {left, area.y, area.right() - left, layout.area.height};
     if (hasCards) {
-        layout.pitch.height = std::min(isFrame  ? 36
-                                       : isLane ? 64
-                                                : maxCardPitch,
-                                       layout.area.height / count);
+        layout.pitch.height = std::min(sizes.maxCardPitch, layout.area.height / count);
         layout.servers.height = layout.pitch.height * count;
         layout.servers.y = y - layout.servers.height / 2;
     }
@@ -135,6 +175,9 @@ void addLink(Figure& figure, const Scene& scene, const Layout& layout, ServerId 
         addMark(figure, {scene.view.needs.still ? "route" : "link", scene.name(id)},
                 Role::decoration, scene.wins(id) || isSampled ? Layer::links : Layer::backdrop);
     const core::World& world = scene.believed(id);
+    if (figure.claims)
+        claimFact(figure, mark.id, "health." + quotedPart(scene.name(id)),
+                  core::healthText(world, id));
     const bool isOut = !scene.view.needs.still && scene.isTakenOut(id);
     Style style = stroked(Ink::line, 1.6);
     if (!scene.view.needs.blanks && !scene.usable(world, id))

@@ -130,6 +130,7 @@ using TokenCounts = std::vector<TokenCount>;
 void addTraffic(Figure& figure, const Scene& scene, const Layout& layout);
 // A paused picture shows at the servers which health checks and which attempts have just failed.
 void addVerdicts(Figure& figure, const Scene& scene, const Layout& layout);
+bool wasWaiting(const core::World& before, ServerId id, core::RequestNumber request);
 // The counts on the cards.
 void addTrays(Figure& figure, const Scene& scene, const Layout& layout, const TokenCounts& tokens);
 void addSpread(Figure& figure, const Scene& scene, const Rect& area);

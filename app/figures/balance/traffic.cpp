@@ -208,6 +208,8 @@ private:
             for (const Hop& hop : plan.hops) {
                 if (hop.kind != Hop::Kind::leave || hop.bounces) continue;
                 Visit visit{hop.request, isInOrder && hop.pause == 0 ? ++rank : hop.request};
+                if (hop.pause > 0 && wasWaiting(scene_.before, hop.server, hop.request))
+                    visit.rank += world_.asked;
                 for (const core::Reply& reply : replies)
                     if (reply.request == hop.request && reply.service.count() > 0)
                         visit.work =

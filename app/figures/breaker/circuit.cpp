@@ -261,10 +261,10 @@ private:
         const Entry& entry = log[--i];
         while (i > log.first() && (log[i].call != entry.call || !log[i].begins()))
             --i;
-        // A slow call that is made manually takes no simulated time.
+        // A slow or late call that is made manually takes no simulated time.
         const Duration waited = entry.at - log[i].at;
         const bool isTimed = log[i].call == entry.call && log[i].begins() &&
-                             (waited.count() > 0 || entry.kind != Kind::slow);
+                             (waited.count() > 0 || (entry.kind != Kind::slow && !entry.isLate));
         const std::string time = waited.count() > 0 ? "after " + shortTime(waited) : "at once";
         const char* fact = entry.kind == Kind::timedOut ? "dial.timeout" : "dial.service";
         const Phrase wait = revealing(fact, isTimed ? time : "");
@@ -310,10 +310,12 @@ private:
                                        : text::count(busy, "thread"));
         Mark& mark =
             addMark(figure_, "threads", Role::note, Layer::nodes, {}, "Busy: " + note + '.');
+        const std::size_t pools = threadLimit() > 0 ? world_.around.callers : 1;
         addMuted(mark, "note", note, {row.x, row.bottom() + 9}, Anchor::start);
         if (!scene_.view.needs.miniature)
-            addMuted(mark, "busy", "busy", {row.x, row.bottom() + 22}, Anchor::start).reveals =
-                "calls";
+            addMuted(mark, "busy", pools > 1 ? fmt::format("busy, in {} pools", pools) : "busy",
+                     {row.x, row.bottom() + 22}, Anchor::start)
+                .reveals = "calls";
         const CountGrid grid({row, busy, {11, 11}, {22, 22}, CountAlign::left, threadLimit()});
         if (grid.places() < threadLimit()) {
             addMeter(mark, {static_cast<double>(busy) / static_cast<double>(all)}, grown(row, -3),

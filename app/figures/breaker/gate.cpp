@@ -211,10 +211,11 @@ private:
 
     // One dot for each breaker, and how many are in each state.
     void addDots() {
+        constexpr double minNamedCell = 26;
         const Rect tray = gate_.tray();
         const Rect area{tray.x + 8, gate_.box.y + 6, tray.width - 16, tray.y - gate_.box.y - 12};
         const CountGrid grid(
-            {area, scene_.breakers.size(), {2.5, 2.5}, {28, 28}, CountAlign::center});
+            {area, scene_.breakers.size(), {2.5, 2.5}, {34, 34}, CountAlign::center});
         std::map<State, int> counts;
         for (std::size_t i = 0; i < grid.shown(); ++i) {
             const State state = scene_.breakers[i].reading.state;
@@ -223,7 +224,12 @@ private:
             Mark& mark =
                 addMark(figure_, {"breaker", name}, Role::decoration, Layer::table, grid.center(i));
             mark.reveals = "state.BREAKER";
-            mark.add("dot", Circle{{}, 0.36 * grid.cell().width},
+            const std::string label = scene_.breakerLabel(i);
+            const double side = grid.cell().width;
+            const bool isNamed = side >= minNamedCell && textWidth(label, size::small) <= side - 2;
+            if (isNamed) addMuted(mark, "name", label, {0, -0.32 * side});
+            mark.add("dot",
+                     isNamed ? Circle{{0, 0.18 * side}, 0.25 * side} : Circle{{}, 0.36 * side},
                      outlined(isOpenLike(state) ? Ink::panel : ink, ink, 1.4));
         }
         for (const Shown& shown : scene_.breakers)

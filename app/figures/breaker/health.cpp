@@ -30,7 +30,7 @@ bool isFlaky(const Scene& scene, ServerId host) {
 core::CallNumber latestAnswered(const Scene& scene, ServerId host) {
     for (std::size_t i = scene.log.end(); i-- > scene.log.first();) {
         const Entry& entry = scene.log[i];
-        if (entry.host != host || entry.call == 0) continue;
+        if (entry.host != host || entry.call == 0 || scene.isPending(i)) continue;
         if (entry.ends() && entry.kind != Kind::timedOut && entry.kind != Kind::overloaded)
             return entry.call;
     }

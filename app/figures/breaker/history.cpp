@@ -139,7 +139,7 @@ void addColumn(Figure& figure, const Scene& scene, const Column& column, Point a
     addMuted(mark, "more", detailOf(scene, column), {0, 57});
 }
 
-// Neighbors in the same state share a piece of the band.
+// Neighbors at one breaker in the same state share a piece of the band.
 void addColumns(Figure& figure, const Scene& scene, const std::vector<Column>& columns,
                 const Rect& area) {
     const auto across =
@@ -156,7 +156,8 @@ void addColumns(Figure& figure, const Scene& scene, const std::vector<Column>& c
         const State state = first.begin->stateAfter;
         if (i + 1 < columns.size() && (i + 1) % across != 0 && first.isCall() &&
             columns[i + 1].isCall() && hasState(start) && hasState(i + 1) &&
-            columns[i + 1].begin->stateAfter == state)
+            columns[i + 1].begin->stateAfter == state &&
+            columns[i + 1].begin->guard == first.begin->guard)
             continue;
         const double width = columnSize.width * static_cast<double>(i + 1 - start) - 2;
         if (hasState(start) && !scene.view.needs.blanks) {
@@ -164,8 +165,8 @@ void addColumns(Figure& figure, const Scene& scene, const std::vector<Column>& c
                                              : ItemId("idle-band", first.index, first.begin->guard);
             Mark& mark = addMark(figure, id, Role::decoration, cornerOf(start));
             mark.reveals = first.isCall() ? "last" : "state";
-            addState(mark, scene, state,
-                     {1, columnSize.height - bandHeight - 1, width, bandHeight});
+            addState(mark, scene, state, {1, columnSize.height - bandHeight - 1, width, bandHeight},
+                     scene.many() ? scene.breakerLabel(first.begin->guard) + ' ' : "");
         }
         start = i + 1;
     }

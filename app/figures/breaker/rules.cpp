@@ -221,7 +221,7 @@ Phrase evidenceOf(const Scene& scene, std::size_t guard) {
         return revealing("dial.trip", "", "Failures: ") +
                revealing("failures", std::to_string(reading.failuresInARow), "?") +
                revealing("dial.trip", " of " + text::count(rules.amount, "failure"));
-    if (tally.calls == 0) return revealing("failures", "No recent calls", "Recent calls");
+    if (tally.calls == 0) return revealing("failures", "No results yet", "Recent results");
     const bool isSlow = tally.slow > tally.failures && !core::tooManyFail(tally, rules);
     const std::uint32_t bad = isSlow ? tally.slow : tally.failures;
     return revealing(isSlow ? "slow-rate" : "failures",

@@ -186,6 +186,7 @@ void hideInSequence(Sequence& sequence, const Edits& edits) {
         if (event.received > 0 && sequence.eventRadius == 0) bare.insert(event.number);
         if (!isHiddenItem(edits, event.id)) continue;
         event.state.clear();
+        event.reason = {};
         event.answer = SequenceEvent::Answer::none;
         event.labels.clear();
         const bool takesArrows =

@@ -97,9 +97,9 @@ struct SequenceEvent {
     Ink tint = {};
     std::string_view answerFact = {};  // hides the symbol and the tint
     SequenceLines caption = {};        // says what the symbol means
-    Phrase reason = {};          // follows the symbol if there is room: "already voted for S1"
-    SequencePhase opens = {};    // unless an earlier event has opened it
-    SequencePhase decides = {};  // its text replaces the one that it opened with
+    Phrase reason = {};                // follows it if there is room: "already voted for S1"
+    SequencePhase opens = {};          // unless an earlier event has opened it
+    SequencePhase decides = {};        // its text replaces the one that it opened with
 };
 
 struct SequenceMessage {

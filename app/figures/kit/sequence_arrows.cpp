@@ -32,6 +32,8 @@ void keepOffSequenceText(Figure& figure, const std::vector<MovingHead>& heads, d
         one.route.from = head.sender;
         const double length = distance(head.sender, one.route.to);
         const auto stretch = space.reserve(one, wanted, {length, length});
+        // Without room for its head, a message still has its arrow and its label.
+        if (!stretch) mark.get("head").style.opacity = 0;
         if (!stretch || (stretch->now == wanted.now && stretch->next == wanted.next)) continue;
         const Flight flight = retimed(one, *stretch, now, until);
         mark.flight = flight;

@@ -5,62 +5,13 @@
 #include <array>
 #include <cmath>
 #include <limits>
+#include <set>
 #include <span>
 
 #include "figures/kit/skyline.h"
 
 namespace lockstep::figures {
 namespace {
-
-// A layout with its lanes but no events.
-SequenceLayout layOutLanes(const Sequence& sequence, Size space, double scale) {
-    constexpr double minTwoLinePitch = 38;
-    constexpr double twoLineMargin = 48;  // for the labels outside the first and last lanes
-    constexpr double oneLineMargin = 28;
-    constexpr double maxPitch = 170;
-    SequenceLayout layout;
-    layout.scale = scale;
-    layout.size = {space.width / scale, space.height / scale};
-    const double height = layout.size.height - SequenceLayout::headerHeight;
-    const double gaps = std::max(1.0, static_cast<double>(sequence.rows.size())) - 1;
-    const auto pitchWith = [&](double margin) {
-        return std::min(
-            {(height - 2 * margin) / std::max(1.0, gaps), height / (gaps + 1), maxPitch});
-    };
-    layout.isCompact = pitchWith(twoLineMargin) < minTwoLinePitch;
-    layout.pitch = pitchWith(layout.isCompact ? oneLineMargin : twoLineMargin);
-    if (const double pitch = pitchWith(sequence.labelHeight); pitch >= sequence.labelHeight - 8)
-        layout.pitch = std::min(layout.pitch, pitch);
-    layout.laneY.resize(sequence.lanes.size());
-    double y = SequenceLayout::headerHeight + (height - gaps * layout.pitch) / 2;
-    if (const auto& still = sequence.still) {
-        y = still->top;
-        layout.isCompact = still->isCompact;
-        if (still->hasPhases) layout.size.height -= SequenceLayout::phasesHeight;
-        layout.pitch = gaps > 0 ? (layout.size.height - y - still->bottom) / gaps : maxPitch;
-    }
-    double name = 0;
-    double notes = sequence.minHeadWidth;
-    double card = 0;
-    for (const std::size_t row : sequence.rows) {
-        const SequenceLane& lane = sequence.lanes[row];
-        layout.laneY[row] = y;
-        y += layout.pitch;
-        if (!lane.drawHead) name = std::max(name, textWidth(lane.label, 1, Weight::bold));
-        notes = std::max(notes, sizeOfLines(lane.notes).width);
-        card = std::max(card, sizeOfLines(layout.fitted(lane.card)).width);
-    }
-    const bool isGrouped = !sequence.rows.empty() && sequence.lanes[sequence.rows.back()].group > 0;
-    const double radius =
-        std::min(sequence.headRadius, layout.pitch / 2 - (notes > 0 || isGrouped ? 7 : 3));
-    const bool namesFit = radius >= 11 && name * size::small <= 2 * radius - 7;
-    const double maxName = std::max(150.0, sequence.still ? 0 : layout.size.width * 0.3);
-    layout.headRadius = namesFit ? radius : 0;
-    layout.left =
-        std::max(notes, namesFit ? 2 * radius + 4 : std::min(name * size::body + 12, maxName));
-    layout.right = layout.size.width - card - 1;
-    return layout;
-}
 
 // Lays out a range of events. `spacing` is the width of a column, or else of the steepest arrow.
 class EventPlacer {
@@ -157,6 +108,7 @@ private:
     // A broadcast has one label at its sender. Other messages are labeled where they end, and
     // identical ones that arrive in a row share a label.
     void labelMessages() {
+        std::set<std::pair<std::size_t, std::string>> named;
         std::vector<bool> isLabeled(layout_.arrows.size());
         std::vector<std::vector<Node*>> groups(sequence_.lanes.size());
         for (Node& node : layout_.nodes) {
@@ -191,7 +143,12 @@ private:
             const bool isPassing = !layout_.showsStart && !node.event &&
                                    !layout_.arrows[node.incoming[0]].from &&
                                    message.status == SequenceMessage::Status::inFlight;
-            if (!message.name.empty() && !isPassing) group.push_back(&node);
+            // A broadcast from beyond the edge is named once.
+            const bool isRepeat =
+                !sequence_.still && !layout_.showsStart && !message.isReply &&
+                !layout_.arrows[node.incoming[0]].from &&
+                !named.emplace(message.from, message.name.text + message.contents.text).second;
+            if (!message.name.empty() && !isPassing && !isRepeat) group.push_back(&node);
             // The label then says how many messages it took to change the state.
             if (sequence_.still && (node.isBox || (node.event && !node.event->caption.empty())))
                 labelGroup(group);

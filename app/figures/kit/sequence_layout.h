@@ -81,6 +81,8 @@ SequenceLines messageLines(const SequenceMessage& message, std::size_t count, In
 // Includes padding.
 Size sizeOfLines(const SequenceLines& lines);
 
+// A layout with its lanes but no events.
+SequenceLayout layOutLanes(const Sequence& sequence, Size space, double scale);
 // The result points into the sequence.
 SequenceLayout layOutSequence(const Sequence& sequence, Size size);
 // Places all listed events, however far they overflow. `spacing` is the width of a column, or else

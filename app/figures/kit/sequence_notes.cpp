@@ -36,9 +36,10 @@ void addAnswerReason(Figure& figure, const SequenceLayout& layout,
             right = std::min(right, other.center.x);
     // What has been granted is written on the line, for as long as it holds.
     const bool isOnLine = event.answer == SequenceEvent::Answer::granted;
-    for (const double gap : {14, 24, 34, 46}) {
+    for (const double gap : {6, 16, 26, 38}) {
         for (const double dy : isOnLine ? std::vector{0.0} : std::vector{-offLine, offLine}) {
-            const Rect rect = around(node.center + Point{gap + size.width / 2, dy}, size);
+            const Rect rect =
+                around(node.center + Point{gap + (node.size.width + size.width) / 2, dy}, size);
             if (rect.right() > right || rect.y < 0 || rect.bottom() > layout.size.height ||
                 !isFreeForReason(figure, rect))
                 continue;
@@ -185,8 +186,7 @@ void addPhaseSummaries(Figure& figure, const SequenceLayout& layout) {
 
 void addSequenceNotes(Figure& figure, const Sequence& sequence, const SequenceLayout& layout) {
     for (const SequenceLayout::Node& node : layout.nodes)
-        if (sequence.still && node.event && node.event->answer != SequenceEvent::Answer::none &&
-            !node.event->reason.empty())
+        if (node.event && !node.event->reason.empty() && (sequence.still || node.isBox))
             addAnswerReason(figure, layout, node);
     for (const SequencePartition& partition : sequence.partitions)
         addPartitionSpan(figure, sequence, layout, partition);

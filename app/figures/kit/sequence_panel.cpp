@@ -44,6 +44,7 @@ void blankStates(Sequence& sequence) {
         event.answer = SequenceEvent::Answer::none;
         event.tint = event.tintBefore = {};
         event.opens = {};
+        event.reason = {};
         if (event.isGiven) continue;
         std::erase_if(event.labels, [](const auto& one) { return !one.text.spoilers.empty(); });
         event.state.assign(hasBox ? 1 : 0, blankText());

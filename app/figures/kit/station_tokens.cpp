@@ -68,7 +68,8 @@ public:
                 TokenLook look = token.look;
                 look.size = box.token;
                 // A chip's timer is added afterward, as a badge.
-                if (isStill || box.token.width != box.token.height) look.work.reset();
+                look.getsBadge = look.work && box.token.width != box.token.height;
+                if (isStill || look.getsBadge) look.work.reset();
                 flow_.put(std::move(look), rests_[token.look.id.key()]);
             }
         }

@@ -216,10 +216,11 @@ void addLogRow(Figure& figure, const ReplicatedLog& log, const LogView& view, st
         if (entry.kind != EntryKind::entry) mark.reveals = entry.reveals[0];
         addEntryShape(mark, entry, {0, 0, rect.width, rect.height}, textSize);
         // Below another row's entry, the column's index is not the deleted one's.
-        if (isDiscarded && entry.index <= log.last &&
-            entry.id.name(1) != std::to_string(entry.index)) {
-            const std::string note = "was " + std::string(entry.id.name(1));
-            const Point edge{rect.width / 2, -1};
+        if (isDiscarded && entry.index <= log.last && entry.id.number() != entry.index) {
+            const std::string index = '#' + std::to_string(entry.id.number().value_or(0));
+            const std::string note =
+                firstThatFits({"was " + index, index}, rect.width, size::small);
+            const Point edge{rect.width / 2, -3};
             mark.add("plate", Box{around(edge, {textWidth(note, size::small) + 4, 9}), 2},
                      filled(Ink::ground));
             mark.label("was", note, edge, size::small, Weight::regular, Ink::no);

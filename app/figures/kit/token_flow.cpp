@@ -5,10 +5,12 @@
 #include <cmath>
 
 #include "base/precondition.h"
+#include "drawing/bounds.h"
 #include "figures/controls.h"
 #include "figures/kit/claims.h"
 #include "figures/kit/obstacles.h"
 #include "figures/kit/token_spacing.h"
+#include "figures/kit/token_way.h"
 
 namespace lockstep::figures {
 namespace {
@@ -18,55 +20,6 @@ constexpr std::size_t maxTrails = 40;
 constexpr std::size_t maxGivingWay = 120;
 constexpr std::ptrdiff_t maxLargeTokens = 8;
 constexpr double largestPlainToken = 15;
-
-std::vector<Point> wayOf(const TokenFlow::Move& move, Point from, Point to) {
-    constexpr int arcPieces = 24;
-    std::vector<Point> way{from};
-    way.insert(way.end(), move.via.begin(), move.via.end());
-    // A cubic curve gets three quarters of the way to its control points.
-    const double top = move.over ? (4 * *move.over - (from.y + to.y) / 2) / 3 : 0;
-    for (int i = 1; move.over && i < arcPieces; ++i) {
-        const double t = static_cast<double>(i) / arcPieces;
-        const Point middle = between({from.x, top}, {to.x, top}, t);
-        way.push_back(between(between(between(from, {from.x, top}, t), middle, t),
-                              between(middle, between({to.x, top}, to, t), t), t));
-    }
-    way.push_back(to);
-    return way;
-}
-
-double lengthOfWay(const std::vector<Point>& way) {
-    double sum = 0;
-    for (std::size_t i = 1; i < way.size(); ++i)
-        sum += distance(way[i - 1], way[i]);
-    return sum;
-}
-
-Point pointOnWay(const std::vector<Point>& way, double along) {
-    along = std::max(0.0, along);
-    for (std::size_t i = 1; i < way.size(); ++i) {
-        const double piece = distance(way[i - 1], way[i]);
-        if (along < piece) return between(way[i - 1], way[i], along / piece);
-        along -= piece;
-    }
-    return way.back();
-}
-
-// Tapers from the token's width to a point, back along its way.
-Path trailOnWay(const std::vector<Point>& way, double along, double length, double width) {
-    constexpr std::size_t pieces = 6;
-    const Point head = pointOnWay(way, along);
-    std::vector<Point> corners(2 * pieces + 2);
-    for (std::size_t i = 0; i <= pieces; ++i) {
-        const double share = static_cast<double>(i) / pieces;
-        const double here = along - length * share;
-        const Point ahead = unit(pointOnWay(way, here + 2) - pointOnWay(way, here - 2));
-        const Point side = Point{-ahead.y, ahead.x} * (width / 2 * (1 - share));
-        corners[i] = pointOnWay(way, here) - head + side;
-        corners[corners.size() - 1 - i] = pointOnWay(way, here) - head - side;
-    }
-    return polygon(corners);
-}
 
 // The share of its cell that a leaving token still takes. Neighbors overlap as they turn into the
 // next row of a queue, so such a queue closes up quickly even after a slow move.
@@ -79,10 +32,12 @@ double roomLeftBy(const TokenFlow::Move& move, const TokenPlace& place, std::siz
     return std::clamp(1 + (move.phase.start + half) / closingSeconds, 0.0, 1.0);
 }
 
-// Whether a token of a queue is on its way into the next row.
+// Whether a token of a queue or a bin is on its way into the next row.
 bool isTurning(const TokenPlace& place, double index) {
-    return place.kind == TokenPlace::Kind::queue &&
-           place.center(std::floor(index)).y != place.center(std::ceil(index)).y;
+    const bool winds =
+        place.kind == TokenPlace::Kind::queue ||
+        (place.kind == TokenPlace::Kind::bin && place.center(0).x != place.center(1).x);
+    return winds && place.center(std::floor(index)).y != place.center(std::ceil(index)).y;
 }
 
 // In a crowd, tokens travel as dots. A failure is hollow, because a dot has no room for a badge.
@@ -94,6 +49,7 @@ TokenLook dotOf(TokenLook look) {
     look.size = {side, side};
     look.note = {};
     look.ring = {};
+    look.getsBadge = false;
     look.work.reset();
     return look;
 }
@@ -101,10 +57,24 @@ TokenLook dotOf(TokenLook look) {
 // A badge or a ring sticks out.
 TokenBody bodyOf(const TokenLook& look, Point center) {
     constexpr double badgeReach = 10;
-    const double extra = look.badge == TokenLook::Badge::none && !look.ring ? 0 : badgeReach;
-    return {center,
-            {look.size.width + extra, look.size.height + extra},
-            look.badge != TokenLook::Badge::none};
+    const bool hasBadge = look.badge != TokenLook::Badge::none || look.getsBadge;
+    const double extra = hasBadge || look.ring ? badgeReach : 0;
+    return {center, {look.size.width + extra, look.size.height + extra}, hasBadge};
+}
+
+// Moves a token down or to the left, if only its badge would be on text.
+Point withBadgeOffText(const TokenLook& look, Point center, const std::vector<Rect>& text) {
+    if (look.badge == TokenLook::Badge::none) return center;
+    for (const Rect& rect : text) {
+        const Rect body = around(center, bodyOf(look, center).size);
+        const Rect corner{center.x, body.y - 1, body.width / 2 + 1, body.height / 2};
+        if (!overlap(corner, rect)) continue;
+        const double down = rect.bottom() - corner.y;
+        const double left = corner.right() - rect.x;
+        if (std::min(down, left) <= corner.height)
+            center = center + (down < left ? Point{0, down} : Point{-left, 0});
+    }
+    return center;
 }
 
 Path binOutline(const Rect& area) {
@@ -290,6 +260,8 @@ void TokenFlow::giveWay(std::vector<Position>& positions, const std::vector<Rect
             one.leg
                 ? one.length > 0 || isAtPoint || touchesAny(bodyOf(*one.look, one.center), taken)
                 : (isAtPoint && one.isBetweenLegs) ||
+                      (place.kind == TokenPlace::Kind::slots && !one.isInPile &&
+                       isCenterOfAny(one.center, taken)) ||
                       (!one.isInPile && !place.isDotQueue && isTurning(place, one.toIndex));
         if (travels && !one.leg) one.way = {one.center};
         if (!travels && !one.isInPile && !one.look->note.empty()) {
@@ -305,7 +277,14 @@ void TokenFlow::giveWay(std::vector<Position>& positions, const std::vector<Rect
         const Rect box = places_[i].pileBox(piled[i] + places_[i].unlisted);
         taken.push_back({box.center(), {box.width, box.height}});
     }
-    std::sort(moving.begin(), moving.end(), [](const Position* a, const Position* b) {
+    // One that is still in its cell, or nearly in the next, cannot step aside.
+    const auto freedomOf = [&](const Position* one) {
+        const double left = one->comesToRest ? one->length - one->along : landing;
+        const bool wasAtRest = one->leg && places_[one->from.place].kind != TokenPlace::Kind::point;
+        return std::min({landing, left, wasAtRest ? one->along : landing}) / landing;
+    };
+    std::sort(moving.begin(), moving.end(), [&](const Position* a, const Position* b) {
+        if ((freedomOf(a) < 1) != (freedomOf(b) < 1)) return freedomOf(a) < 1;
         const std::string& first = a->look->id.key();
         const std::string& second = b->look->id.key();
         return first.size() != second.size() ? first.size() < second.size() : first < second;
@@ -313,25 +292,29 @@ void TokenFlow::giveWay(std::vector<Position>& positions, const std::vector<Rect
     for (Position* one : moving) {
         const Point ahead =
             pointOnWay(one->way, one->along + 6) - pointOnWay(one->way, one->along - 6);
-        const auto clearBody = [&] {
-            TokenBody body = bodyOf(*one->look, one->center);
-            if (moving.size() <= maxGivingWay)
-                body.center = stepAround(body, unit(ahead), taken, text);
-            return body;
+        const double share = freedomOf(one);
+        const auto steppedAside = [&] {
+            if (moving.size() > maxGivingWay) return one->center;
+            const Point own = withBadgeOffText(*one->look, one->center, text);
+            const Point clear = stepAround(bodyOf(*one->look, own), unit(ahead), taken, text);
+            return between(one->center, withBadgeOffText(*one->look, clear, text), share);
         };
-        TokenBody clear = clearBody();
-        if (clear.size.height > largestPlainToken && touchesAny(clear, taken)) {
+        Point center = steppedAside();
+        // A token in its own cell may touch a neighbor's badge.
+        const auto isWedged = [&] {
+            return share < 1 ? touchesAny({center,
+                                           {one->look->size.width / 2, one->look->size.height / 2}},
+                                          taken)
+                             : touchesAny(bodyOf(*one->look, center), taken);
+        };
+        if (bodyOf(*one->look, {}).size.height > largestPlainToken && isWedged()) {
             one->look = &dots.emplace_back(dotOf(*one->look));
-            clear = clearBody();
+            center = steppedAside();
         }
-        const double left = one->comesToRest ? one->length - one->along : landing;
-        const bool wasAtRest = one->leg && places_[one->from.place].kind != TokenPlace::Kind::point;
-        const double gone = wasAtRest ? one->along : landing;
-        one->center = between(one->center, clear.center, std::min({landing, left, gone}) / landing);
+        one->center = center;
         const ItemId& group = places_[one->to.place].group;
         const bool isCounted = !group.empty() && group == places_[one->from.place].group;
-        one->isMerged = clear.size.height <= largestPlainToken && !isCounted &&
-                        one->look->id != followed_ && touchesAny({one->center, clear.size}, taken);
+        one->isMerged = !isCounted && one->look->id != followed_ && isWedged();
         if (one->isMerged) continue;
         const Rect note = moved(noteRectOf(*one->look), one->center);
         const auto isUnderNote = [&](const TokenBody& other) {
@@ -416,7 +399,8 @@ void TokenFlow::shrinkCrowd(std::vector<Position>& positions, std::deque<TokenLo
         if (bodyOf(*one.look, {}).size.height <= largestPlainToken || one.look->id == followed_)
             return false;
         if (one.leg) return !one.leg->move.over;  // an arc is a lane of its own
-        return isTurning(places_[one.to.place], one.toIndex);
+        return places_[one.to.place].kind == TokenPlace::Kind::queue &&
+               isTurning(places_[one.to.place], one.toIndex);
     };
     if (std::count_if(positions.begin(), positions.end(), needsRoom) <= maxLargeTokens) return;
     for (Position& one : positions)
@@ -436,11 +420,15 @@ void TokenFlow::draw(Figure& figure) const {
     const bool hasTrails = static_cast<std::size_t>(positions.end() - moving) <= maxTrails;
     std::deque<TokenLook> dots;
     shrinkCrowd(positions, dots);
-    const bool givesWay = moving != positions.end();
-    const std::vector<Rect> text =
+    const bool givesWay = std::any_of(positions.begin(), positions.end(), [](const Position& one) {
+        return one.leg || one.isBetweenLegs;
+    });
+    std::vector<Rect> text =
         givesWay && static_cast<std::size_t>(positions.end() - moving) <= maxGivingWay
             ? restingTextIn(figure)
             : std::vector<Rect>();
+    if (const Mark* button = givesWay ? findMark(figure, "add-node") : nullptr)
+        text.push_back(boundsOf(*button));
     locate(positions, text);
     if (givesWay) giveWay(positions, text, dots);
     for (const Position& position : positions)

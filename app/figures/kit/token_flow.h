@@ -31,6 +31,7 @@ struct TokenLook {
     bool isLit = false;
     ItemId of = {};                 // a click on it goes there, unless it can be followed
     std::string_view reveals = {};  // it disappears while this fact is hidden
+    bool getsBadge = false;         // from its panel, after the flow is drawn
 };
 void addTokenParts(Mark& mark, const TokenLook& look);
 // Relative to the token's center.

@@ -80,6 +80,12 @@ Point nearestGap(const TokenBody& token, Point side, std::vector<TokenBody> othe
 
 }  // namespace
 
+bool isCenterOfAny(Point point, const std::vector<TokenBody>& others) {
+    return std::any_of(others.begin(), others.end(), [&](const TokenBody& other) {
+        return contains(around(point, {2, 2}), other.center);
+    });
+}
+
 bool touchesAny(const TokenBody& token, const std::vector<TokenBody>& others) {
     return std::any_of(others.rbegin(), others.rend(),
                        [&](const TokenBody& other) { return touches(token, other); });

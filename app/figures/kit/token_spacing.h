@@ -15,6 +15,7 @@ struct TokenBody {
     bool hasCorner = false;  // such as a badge, so it counts as a chip
 };
 
+bool isCenterOfAny(Point point, const std::vector<TokenBody>& others);
 bool touchesAny(const TokenBody& token, const std::vector<TokenBody>& others);
 
 // The distance that a token has covered at some progress from 0 to 1 through `seconds`. It hurries

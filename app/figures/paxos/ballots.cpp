@@ -98,13 +98,17 @@ void styleEvent(SequenceEvent& event, const AnyWorld& earlier, const AnyWorld& l
     const protocol::Ballot& ballot = protocol::ballotOf(request);
     const std::string phase = phaseTitle(world, accept != nullptr, ballot);
     if (accept && event.changesState) {
-        if (world.chosenIn(1).size() > before.chosenIn(1).size())
+        const protocol::Slot slot = accept->proposal.slot;
+        const bool isChosen = world.chosenIn(slot).size() > before.chosenIn(slot).size();
+        if (isChosen)
             event.decides = {
                 phase,
                 revealing(chosenFact, valueWords(world, accept->proposal.value) + " is chosen."),
                 true};
         const std::string vote = voteWords(world, acceptor->accepted[accept->proposal.slot]);
         event.state = {{"accepted"}, {revealing(acceptedFact, vote, "?"), event.ink}};
+        if (isChosen)
+            event.reason = revealing(world.dials.multi ? chosenInSlotFact : chosenFact, "chosen");
         return;
     }
     const auto isRejection = [&](const FlyingPacket& reply) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Describes the cluster for every rendering. Each node shows only what that server itself knows.
+#include <fmt/format.h>
 #include <algorithm>
 
 #include "figures/kit/owner_ink.h"
@@ -76,6 +77,9 @@ public:
             const protocol::Tally& tally = proposer.known.tallies[proposer.known.executed + 1];
             const ServerSet voters = protocol::votersFor(tally, proposer.ballot);
             node.count = countOf(node, Reply::acceptance, voters, voters.size());
+            node.count->text.full =
+                node.count->text.brief +
+                revealing(executedFact, fmt::format(", slot {}", proposer.known.executed + 1));
         }
         return node;
     }

@@ -73,8 +73,11 @@ public:
                                   (!seen.contains(proposer.server) &&
                                    (isSentByHand || proposer.isTrying(world_.dials.multi)));
             seen.insert(proposer.server);
+            const bool isSettled =
+                world_.dials.multi && attempt->slot > 0 && !world_.chosenIn(attempt->slot).empty();
             for (const protocol::Acceptor& acceptor : world_.acceptors)
-                addLossesAt(*attempt, proposer, acceptor, isLatest, attempt == attempts.rbegin());
+                addLossesAt(*attempt, proposer, acceptor, isLatest && !isSettled,
+                            attempt == attempts.rbegin());
         }
         return std::move(losses_);
     }

@@ -88,6 +88,11 @@ void addChosen(std::vector<TierGraph::Fill>& all, const StepOf<protocol::World>&
                              chosen.value, before == 0));
     if (!isKnown && !all.back().members.empty())
         all.back().members = "now on " + all.back().members;
+    const auto hasOtherBallot = [&](const protocol::Acceptor& one) {
+        return !voters.contains(one.server) && one.accepted[1].value == chosen.value;
+    };
+    if (isKnown && std::any_of(world.acceptors.begin(), world.acceptors.end(), hasOtherBallot))
+        all.back().members = "in " + ballotLabel(world, chosen.ballot);
     for (const protocol::Count& count : tally.counts) {
         if (count.acceptors.size() < world.quorum2()) continue;
         all.push_back(chosenFill(world, "second", count.acceptors, count.value, before < 2));

@@ -39,6 +39,8 @@ Phrase summaryOf(const protocol::World& world, const protocol::Server& server) {
         constexpr double maxWidth = 96;
         const protocol::Index last = server.log.lastIndex();
         if (!server.log.stores(last) || server.log[last].command == Symbol::none) return {};
+        // An earlier leader may have committed the entry already.
+        if (last > server.commitIndex && server.log[last].term != server.currentTerm) return {};
         const std::string state = last <= server.commitIndex ? "committed" : "pending";
         const std::string full = commandWords(world, server.log[last]) + ' ' + state;
         return revealing(commitFact,

@@ -142,6 +142,8 @@ private:
         Quorum quorum = tally(server, decision, verdict);
         quorum.state = decision.step == moment_.step ? State::decisive : State::settled;
         quorum.ink = decision.isFlawed ? Ink::no : Ink::leader;
+        // Votes and copies now have the same color, so they share an entry in the legend.
+        quorum.legend = decision.isFlawed ? "counted" : "majority";
         return quorum;
     }
 
@@ -193,9 +195,11 @@ private:
                 text = "entry " + index + revealing(votesFact, ": " + count + " acks");
             }
             quorum.counts.push_back({nodesOf(voters), world_.quorum(voters), text});
-            // Without a unit, a count of acknowledgments would look like lost votes.
+            // Without its entry, a count of acknowledgments would look like lost votes.
             if (isJoint || isCopies)
-                quorum.counts.back().brief = revealing(votesFact, count + ' ' + which, which);
+                quorum.counts.back().brief = isJoint
+                                                 ? revealing(votesFact, count + ' ' + which, which)
+                                                 : "#" + index + revealing(votesFact, ": " + count);
             quorum.brief += revealing(votesFact, quorum.brief.empty() ? count : ", " + count);
             quorum.description += revealing(votesFact, ", " + count + (isJoint ? ' ' + which : ""));
         };

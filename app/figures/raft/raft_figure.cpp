@@ -19,14 +19,29 @@ bool isBeforeFirstElection(const protocol::World& world) {
 // fit on a slide together with their logs. While the logs stay empty, the ring has the figure to
 // itself and asks for enough space to label every server and message.
 std::vector<Placement> clusterPlacements(const Room& room, bool isOpenEnded) {
+    constexpr Size aloneWithThree{360, 280};
+    constexpr Size aloneWithMore{415, 335};
+    constexpr Size preferredAlone{700, 470};
+    constexpr Size preferredWide{560, 340};
+    constexpr Size preferredTall{420, 470};
+    constexpr Size preferredOpenEnded{560, 520};  // the full height, with the logs beside it
+    constexpr double heightWithLogs = 280;
+    constexpr double logRowHeight = 20;
+    constexpr double largeRingHeight = 260;
+    constexpr Size ringBesideLogs{280, 350};
+    constexpr double twoColumnWidth = 172;
     const auto servers = static_cast<double>(std::max<std::size_t>(room.servers, 3));
     if (room.last == 0 && !isOpenEnded)
-        return {{Dock::center, servers > 3 ? Size{415, 335} : Size{360, 280}, {700, 470}}};
-    const Size wide{400, servers > 5 ? 260 : 280 - 20 * servers};
-    const Size tall{servers == 6 || servers == 7 ? 172.0 : 280.0, 350};
-    // In the sandbox, the ring prefers the full height, with the logs beside it.
-    if (isOpenEnded) return {{Dock::center, tall, {560, 520}}, {Dock::center, wide, {560, 520}}};
-    return {{Dock::center, wide, {560, 340}}, {Dock::center, tall, {420, 470}}};
+        return {{Dock::center, servers > 3 ? aloneWithMore : aloneWithThree, preferredAlone}};
+    constexpr double widthAboveLogs = 400;
+    const Size wide{widthAboveLogs,
+                    servers > 5 ? largeRingHeight : heightWithLogs - logRowHeight * servers};
+    const Size tall{servers == 6 || servers == 7 ? twoColumnWidth : ringBesideLogs.width,
+                    ringBesideLogs.height};
+    if (isOpenEnded)
+        return {{Dock::center, ringBesideLogs, preferredOpenEnded},
+                {Dock::center, wide, preferredOpenEnded}};
+    return {{Dock::center, wide, preferredWide}, {Dock::center, tall, preferredTall}};
 }
 
 std::string quietWords(const protocol::World& world) {

@@ -110,7 +110,8 @@ std::string termTitle(protocol::Term term) { return "Term " + std::to_string(ter
 std::string denialReason(const Event& denial, const StepOf<protocol::World>& step) {
     if (denial.find("asked"))
         return "already in " + termWords(step.after.server(denial.where).currentTerm);
-    if (denial.find("voted")) return "voted for " + step.label(denial.server("voted"));
+    if (const Field* voted = denial.find("voted"))
+        return "voted for " + step.label(serverAt(static_cast<std::size_t>(voted->value)));
     if (!denial.find("index")) return denial.find("term") ? "voted for itself" : "";
     return step.after.flaws.has(protocol::Flaw::longestLogWins) ? "" : "has a newer log";
 }
@@ -134,7 +135,8 @@ void addStoryVote(SequenceEvent& event, const Event& one, const StepOf<protocol:
         event.answer = Answer::wins;
         event.ink = Ink::leader;
         const std::string votes =
-            fmt::format("({} of {})", one.number("votes"), one.number("servers"));
+            fmt::format("({} of {})", (one.deciders & server.configuration.voters()).size(),
+                        server.configuration.voters().size());
         event.caption = {{storyText(roleFact, "leader"), Ink::leader}};
         if (!server.configuration.joint())
             event.caption.push_back({storyText(votesFact, votes), Ink::leader});

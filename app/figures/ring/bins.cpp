@@ -79,6 +79,9 @@ private:
         air_ = std::clamp(air - 0.01, 20.0, 96.0);
         top_ = top + air_;
         chooseCell(most);
+        if (cell_)
+            cell_ =
+                Size{cell_->width * widthShare(), cell_->height * (hasNames_ ? 1 : widthShare())};
         for (std::size_t i = 0; i < bins_.size(); ++i)
             flow_.add({.kind = isWaiting(i) ? TokenPlace::Kind::point : TokenPlace::Kind::bin,
                        .area = rectOf(i),
@@ -94,7 +97,9 @@ private:
         if (hasAddButton(scene_)) addButton(rectOf(bins_.size()));
         const BinRow row{[this](std::size_t slot) { return xOf(slot); }, names_.texts, binWidth(),
                          top_, air_};
-        if (!cell_ || !scene_.isRebalancing()) addFlows(figure_, scene_, row);
+        // An arrow follows the owner, but a replica may come from another server.
+        if (!cell_ || (!scene_.isRebalancing() && (!hasReplicas() || scene_.view.needs.still)))
+            addFlows(figure_, scene_, row);
         if (scene_.isLookup && !scene_.view.needs.blanks) addPick(figure_, scene_, row);
         if (cell_ && !scene_.view.needs.blanks) {
             drawChips(figure_, flow_, scene_, {*cell_, hasNames_, hasHashes_, hasCircle_, air_});
@@ -133,8 +138,14 @@ private:
                                  scene_.progress(scene_.timing.arrive));
     }
     double binWidth() const { return pitch_ - std::clamp(pitch_ / 5, 7.5, 16.0); }
+    // Bins widen only as they move apart.
+    double widthShare() const {
+        return std::lerp(std::min(1.0, oldPitch_ / pitch_), 1.0,
+                         scene_.progress(scene_.timing.arrive));
+    }
     Rect rectOf(std::size_t slot) const {
-        return {xOf(slot) - binWidth() / 2, top_, binWidth(), bottom_ - top_};
+        const double width = binWidth() * widthShare();
+        return {xOf(slot) - width / 2, top_, width, bottom_ - top_};
     }
 
     // Keys that are too many to draw have no items, so a highlight or callout gets the whole row.
@@ -378,9 +389,10 @@ private:
         mark.label("keys", count, middleOf(counts_, count, Weight::regular), size::small,
                    Weight::regular, Ink::text)
             .reveals = kind_ == BinsKind::alone && cell_ ? ownerFact : "keys.SERVER";
-        const bool isRoomy = textWidth("+ 10 replicas", size::small) <= pitch_ - 2;
-        const std::string replicas = isRoomy ? "+ " + counted(chips.replicas, "replica")
-                                             : '+' + text::grouped(chips.replicas);
+        const std::string number = text::grouped(chips.replicas);
+        const std::string replicas = firstThatFits(
+            {"+ " + counted(chips.replicas, "replica"), number + " repl.", '+' + number},
+            pitch_ - 2, size::small);
         const Point below{0, counts_.y + counts_.stagger + textRow};
         if (cell_ && chips.replicas > 0 && hasReplicas())
             addMuted(mark, "replicas", replicas, below).reveals = replicasFact;

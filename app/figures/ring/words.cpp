@@ -390,7 +390,7 @@ std::vector<std::string> noteTexts(const Scene& scene, const Summary::Bin& bin) 
     const std::string index = std::to_string(bin.index);
     const std::string weight = std::to_string(member.weight);
     const Scheme scheme = scene.world.dials.scheme;
-    if (scene.world.lookups > 1 && member.lookups > 0 && !scene.isChange)
+    if (scene.world.lookups > 1 && member.lookups > 0 && !scene.isChange && scheme != Scheme::jump)
         return {counted(member.lookups, "lookup"), counted(member.lookups, "read")};
     if (member.weight != 1) return {"weight " + weight, "×" + weight};
     if (scheme == Scheme::mod) return {"remainder " + index, "r = " + index};

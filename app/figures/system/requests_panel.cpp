@@ -202,12 +202,8 @@ void addRequests(std::vector<Station>& servers, const core::World& world) {
 
 Hops requestHops(const Events& events, const core::World& world) {
     const figures::retry::CallTokens tokens = tokensOf(world);
-    // A timeout does not say which server has the attempt, but the cancellation after it does.
+    // A timeout does not say which server has the attempt.
     Hop::Stop at{"balancer"};
-    for (const Event& event : events)
-        if (event.kind == &balance::events.gaveUp)
-            at = {serverId(world, event.server("server")), Hop::Part::inside,
-                  static_cast<double>(event.number("request"))};
     Hops hops;
     for (const Event& event : events) {
         const auto is = [&](const EventKind& kind) { return event.kind == &kind; };
@@ -235,6 +231,12 @@ Hops requestHops(const Events& events, const core::World& world) {
         } else {
             tokens.addHops(hops, event, at);
         }
+    }
+    // A canceled attempt leaves its queue instead of staying there, abandoned.
+    for (const Event& event : events) {
+        if (event.kind != &core::events.cancelled || hops.empty()) continue;
+        hops.front().from = {serverId(world, event.server("server")), Hop::Part::inside,
+                             static_cast<double>(event.number("request"))};
     }
     for (Hop& hop : hops) {
         hop.length *= 1.3;

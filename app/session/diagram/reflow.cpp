@@ -42,7 +42,7 @@ std::vector<const drawing::Mark*> Reflow::notePlaces(const drawing::Figure& figu
 
 void Reflow::apply(drawing::Figure& figure, const drawing::Figure& shown,
                    const figures::Animation& animation) {
-    constexpr double layoutSeconds = 0.25;
+    constexpr double layoutSeconds = 0.2;
     constexpr double tokenSeconds = 0.15;  // neighbors touch as they turn a corner
 
     constexpr std::size_t maxMarks = 300;  // matching more would cost frames

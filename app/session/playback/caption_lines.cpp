@@ -59,6 +59,14 @@ bool showsStill(const lesson::View& view) {
     return !view.panels.empty() && isStill(view.panels.front());
 }
 
+// A state can end without an event, as when the time for which a server is marked down runs out.
+bool holdsAt(const SentenceTruth& truth, const AnyWorld& world, Time time) {
+    if (time <= world.now()) return truth.holds(world);
+    const std::unique_ptr<AnyWorld> later = world.clone();
+    later->setNow(time);
+    return truth.holds(*later);
+}
+
 Narration arrivalNarration(const figures::StepTiming& timing) {
     if (timing.token.empty()) return {timing.arrival, {}};
     return {text::message(timing.arrival, {{"number", timing.token.number().value_or(0)}}), {}};
@@ -119,6 +127,9 @@ void CaptionLines::reach(const Beat& beat, const Timeline& timeline, double dela
     LOCKSTEP_REQUIRE(beat.step == timeline.step());
     if (beat.motion + beat.hold >= readingSeconds - roundingSlack) {
         std::optional<Line> previous = headline_;
+        if (previous && previous->truth.lasts &&
+            !holdsAt(previous->truth, timeline.before(), timeline.world().now()))
+            previous.reset();
         show(beat, timeline);
         previous_ = std::move(previous);
         return;
@@ -202,6 +213,9 @@ Narration CaptionLines::narrate(const Timeline& timeline, const lesson::View& vi
         return unlessHidden(std::move(text), view);
     };
     if (!headline_) return {};
+    if (progress.time && *progress.time > timeline.timeAt(timeline.step()) &&
+        headline_->truth.lasts && !holdsAt(headline_->truth, timeline.world(), *progress.time))
+        return later_ ? textOf(*later_) : Narration();
     // The picture has not changed yet, and an arrival is too short to read about.
     const bool isArriving =
         headline() == timeline.step() && progress.timing && !toldEvent(timeline, progress);

@@ -21,7 +21,8 @@ struct StepProgress {
     const figures::StepTiming* timing = nullptr;  // until its motion has shown it
     double age = 0;                               // of that motion
     bool isBeforeSending = false;
-    bool isFirstHold = false;  // of two
+    bool isFirstHold = false;       // of two
+    std::optional<Time> time = {};  // on screen, if the picture follows the clock
 };
 StepProgress progressOf(const AnimationClock& clock);
 

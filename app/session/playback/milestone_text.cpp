@@ -84,6 +84,28 @@ MilestoneText fillMilestone(const Event& event, EventFields fields, const Setup&
     return result;
 }
 
+// The servers that cast the deciding vote after the decision. The diagram marks them too.
+ServerSet lateVoters(const Event& vote, Step decision, const Timeline& timeline) {
+    constexpr Step maxSteps = 500;
+    const auto isSameOrVoter = [&](const NamedField& own, const Event& other) {
+        const Field* same = other.find(own.name);
+        return !same || *same == own.value ||
+               own.name == subjectOf(vote).value_or(NamedField()).name;
+    };
+    const std::vector<NamedField> fields = namedFields(vote);
+    ServerSet voters;
+    timeline.visitSteps(
+        decision, std::min(timeline.step(), decision + maxSteps),
+        [&](Step, const AnyWorld&, const AnyWorld&, const Events& events) {
+            for (const Event& event : events)
+                if (event.kind == vote.kind &&
+                    std::all_of(fields.begin(), fields.end(),
+                                [&](const NamedField& own) { return isSameOrVoter(own, event); }))
+                    voters.insert(event.where);
+        });
+    return voters;
+}
+
 // The members of `quorum` that also decided an earlier event of this kind. The two events must
 // agree on the fields that they share, such as the ballot and the value.
 std::string quorumOverlap(ServerSet quorum, const EventFields& fields, const std::string& kind,
@@ -97,7 +119,8 @@ std::string quorumOverlap(ServerSet quorum, const EventFields& fields, const std
         for (const auto& [name, value] : labeledFields(earlier, timeline.setup()))
             if (const std::string* own = findEventField(fields, name); own && *own != value)
                 return {};
-        for (const ServerId id : ServerSet(quorum.bits() & earlier.deciders.bits()))
+        const ServerSet late = lateVoters(trace.at(step).events.front(), step, timeline);
+        for (const ServerId id : ServerSet(quorum.bits() & (earlier.deciders.bits() | late.bits())))
             names.push_back(timeline.setup().label(id));
     }
     return text::list(names);

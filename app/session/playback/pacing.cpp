@@ -179,7 +179,7 @@ Beat Pacer::classify(const TracedStep& step) {
                          step.step != pace_.resumesAt + 1 &&
                          trace_->at(step.step - 1).action.verb == step.action.verb;
     sameActions_ = isAgain ? sameActions_ + 1 : 0;
-    if (isAction && beat.importance < Importance::repeated)
+    if (isAction && beat.importance <= Importance::repeated)
         beat.importance = sameActions_ < maxSameActions ? Importance::action : Importance::repeated;
 
     if (beat.importance >= Importance::repeated) headline_ = step.step;

@@ -76,8 +76,10 @@ Narration Playback::narration(const lesson::View& view, bool isInLesson) const {
         return narrateInLesson(timeline, view);
     updateLines();
     if (isInLesson && timeline.step() == 0) return {"This is the initial state.", {}};
+    StepProgress shown = progress(view);
+    shown.time = instant(view).time;
     return lines_.narrate(timeline, view, isInLesson ? Citations::omit : Citations::keep, playing_,
-                          progress(view));
+                          shown);
 }
 
 const CausalChain& Playback::causesOfHeadline() const {

@@ -15,7 +15,8 @@ struct EventKinds {
                              {"attempt", subject("call")}};
     EventKind callRefused{"system.call_refused"};
     EventKind noThread{"system.no_thread", {"attempt", subject("call")}};
-    EventKind cancelled{"system.cancelled", {subject("request")}};
+    EventKind cancelled{"system.cancelled",
+                        {subject("request"), internal("server")}};
     EventKind shed{"system.shed", {"attempt", subject("call")}};
     EventKind degraded{"system.degraded"};
     EventKind kept{"system.shards_in_touch", {"stored", "open"}, Weight::small};

@@ -225,7 +225,7 @@ void cancel(World& world, balance::Slot slot, const Playing& playing) {
     say(playing, events.cancelled,
         "Request {request} is canceled. Its client has given up, so any more "
         "work on it would be wasted.",
-        journey.request);
+        journey.request, world.pool.requests[slot].server);
     balance::endRequest(*Turn(world, world.pool), slot, balance::Ending::hangUp,
                         playing);
     retry::giveBack(world.clients, journey.attempt);
