@@ -220,6 +220,11 @@ Scene::Scene(const Moment& moment, ViewState state)
             if (hop.kind == Hop::Kind::send && hop.request == told->number("request"))
                 winner = &hop;
     }
+    // Or by what became of another server, which the last pick would distract from.
+    const Field* named = pick ? told->find("server") : nullptr;
+    if (named && age >= plan.seconds && *named != Field(pick->server) &&
+        after.asked > before.asked + 1)
+        pick = winner = nullptr;
     // A frame of a burst is about its result, not about its last pick.
     if (view.needs.still && after.picked != before.picked + 1) winner = nullptr;
     isOverridden =

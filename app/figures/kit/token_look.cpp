@@ -121,7 +121,8 @@ Rect TokenPlace::pileBox(std::size_t count) const {
 
 Point TokenPlace::center(double index) const {
     if (kind == Kind::point) return area.center();
-    index = std::clamp(index, 0.0, static_cast<double>(cells() - 1));
+    // While tokens come and go, a full bin is briefly filled past its rim.
+    index = std::clamp(index, 0.0, static_cast<double>(cells() - (kind == Kind::bin ? 0 : 1)));
     const auto whole = static_cast<std::size_t>(index);
     return between(cellCenter(*this, whole), cellCenter(*this, whole + 1),
                    index - static_cast<double>(whole));
