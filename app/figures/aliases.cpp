@@ -107,6 +107,7 @@ constexpr ItemAlias mergers[] = {
     {"registers/names", {"registers/*"}},
     {"machine/*", {"server/$1"}},
     {"ladder/*", {"time"}},
+    {"earlier/*", {"earlier/*", "time"}},
     {"attempt/*", {"earlier/*"}},
     {"phases/*/badge", {"phases/$1"}},
     {"cell/*/*", {"slots/$1"}},

@@ -330,8 +330,8 @@ TEST(ReportedWords, ADeletedEntryNamesItsOwnIndex) {
 TEST(ReportedWords, TheOverlapNamesEveryAcceptorThatIsMarkedInBoth) {
     std::vector<Fault> errors;
     const auto run = lesson::playScript(
-        {"topic paxos\nacceptors 5\npropose P1 apple\nrun 25 ms\npropose P2 banana\nrun 22 "
-         "ms\ncrash A2\nrun 60 ms\nrestart A2\nprepare P1\nrun until P1.value = banana",
+        {"topic paxos\nacceptors 5\npropose P1 x\nrun 25 ms\npropose P2 y\nrun 22 "
+         "ms\ncrash A2\nrun 60 ms\nrestart A2\nprepare P1\nrun until P1.value = y",
          {}},
         topics(), errors);
     ASSERT_TRUE(run);
