@@ -214,8 +214,7 @@ private:
                 const drawing::Mark& label = marks_[i];
                 if (isEmphasisPiece(label) || label.parts.empty()) continue;
                 if (label.layer != drawing::Layer::table || !label.find("text0")) break;
-                const drawing::Part* plate = label.find("plate");
-                if (plate && plate->style.fill.ink != drawing::Ink::ground) {
+                if (label.find("sender-plate")) {
                     rounds_[i] = firstArrowFrom(event);
                 } else if (&event != &events_.back() || hasKindInFrame(label, {"labels"})) {
                     rounds_[i] = event.round;

@@ -414,8 +414,11 @@ private:
                     node.center + label.rect.center(), message ? message->description : "");
         mark.lit = message && isJustSent(*message);
         const Rect rect = around({}, {label.rect.width, label.rect.height});
-        if (!sequence_.still || sequence_.cut.empty()) {
-            mark.add("plate", Box{grown(rect, -1), 0}, filled(Ink::ground)).style.opacity = 0.85;
+        // A build reveals a sender's label together with its arrows.
+        if (label.isAtSender || !sequence_.still || sequence_.cut.empty()) {
+            mark.add(label.isAtSender ? "sender-plate" : "plate", Box{grown(rect, -1), 0},
+                     filled(Ink::ground))
+                .style.opacity = 0.85;
         }
         const bool hasBadge = message && message->isRejection;
         addLines(mark, label.lines, {hasBadge ? SequenceLayout::badgeWidth / 2 : 0, 0});

@@ -142,8 +142,6 @@ private:
         Quorum quorum = tally(server, decision, verdict);
         quorum.state = decision.step == moment_.step ? State::decisive : State::settled;
         quorum.ink = decision.isFlawed ? Ink::no : Ink::leader;
-        // Votes and copies now have the same color, so they share an entry in the legend.
-        quorum.legend = decision.isFlawed ? "counted" : "majority";
         return quorum;
     }
 

@@ -97,9 +97,7 @@ private:
         if (hasAddButton(scene_)) addButton(rectOf(bins_.size()));
         const BinRow row{[this](std::size_t slot) { return xOf(slot); }, names_.texts, binWidth(),
                          top_, air_};
-        // An arrow follows the owner, but a replica may come from another server.
-        if (!cell_ || (!scene_.isRebalancing() && (!hasReplicas() || scene_.view.needs.still)))
-            addFlows(figure_, scene_, row);
+        if (!cell_ || !scene_.isRebalancing()) addFlows(figure_, scene_, row);
         if (scene_.isLookup && !scene_.view.needs.blanks) addPick(figure_, scene_, row);
         if (cell_ && !scene_.view.needs.blanks) {
             drawChips(figure_, flow_, scene_, {*cell_, hasNames_, hasHashes_, hasCircle_, air_});
