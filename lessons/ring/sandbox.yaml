@@ -288,12 +288,12 @@ rules:
         events: [ring.keys_stayed]
         values: "{count}"
 milestones:
-  - {event: ring.keys_moved, with: taken, label: ["{server} joins", Server joins], headline: "{server} joins, and {moved} of {keys} keys move."}
-  - {event: ring.keys_moved, with: left, label: ["{server} leaves", Server leaves], headline: "{server} leaves, and {moved} of {keys} keys move."}
-  - {event: ring.keys_moved, with: moved, label: ["{moved} of {keys} keys move", Keys move]}
+  - {event: ring.keys_moved, with: taken, label: ["{server} joins", Server joins], headline: "{server} joins, and {moved} of {keys} keys change owner."}
+  - {event: ring.keys_moved, with: left, label: ["{server} leaves", Server leaves], headline: "{server} leaves, and {moved} of {keys} keys change owner."}
+  - {event: ring.keys_moved, with: moved, label: ["{moved} of {keys} reassigned", Keys reassigned]}
   - {event: ring.keys_moved, with: keys, label: No servers, headline: No servers are left to store the keys.}
   - {event: ring.keys_moved, label: No keys move}
-  - {event: ring.rebalanced, with: moved, label: ["{moved} of {keys} keys move", Keys move]}
+  - {event: ring.rebalanced, with: moved, label: ["{moved} of {keys} reassigned", Keys reassigned]}
   - {event: ring.rebalanced, label: New keys}
   - {event: ring.key_hashed, label: ["Lookup of {key}", Lookup], headline: "{key} hashes to {percent}% of the way around the ring."}
   - {event: ring.owner_found, label: ["{key} → {server}", Owner found]}

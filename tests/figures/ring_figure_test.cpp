@@ -98,7 +98,8 @@ TEST(RingFigure, AChangeLightsTheKeysThatMoved) {
     run.play("add d");
     const Figure figure = run.figure();
     const std::string words = figure.title;
-    EXPECT_EQ("The change moves " + std::to_string(countOf(figure, "key/", true)) + " of 40 keys",
+    EXPECT_EQ("The change moves " + std::to_string(countOf(figure, "key/", true)) +
+                  " of 40 keys to a new owner",
               words.substr(0, words.find(", ")))
         << words;
     EXPECT_NE(findMark(figure, "moved-arcs"), nullptr);

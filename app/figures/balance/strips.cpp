@@ -40,7 +40,9 @@ std::vector<Note> totalsOf(const Scene& scene, bool isNarrow, bool hasPercentile
             totals.push_back({title + shortTime(*time, 3), Ink::muted, fact});
     };
     if (rejected > 0)
-        totals.push_back({std::to_string(rejected) + " rejected", Ink::no, "rejected"});
+        totals.push_back({std::to_string(rejected) +
+                              (world.settings.queue ? " dropped or rejected" : " rejected"),
+                          Ink::no, "rejected"});
     addLatency("p50", 50);
     if (!isNarrow) addLatency("p95", 95);
     addLatency("p99", 99);

@@ -113,7 +113,9 @@ void addQuorumLegend(std::vector<LegendItem>& legend, const std::vector<Quorum>&
         legend.push_back(
             {quorum.legend, [isLasting, ink = quorum.ink](Mark& mark) {
                  if (isLasting) return void(addMemberBadge(mark, "badge", {}, ink));
-                 mark.add("link", segment({-7, 0}, {7, 0}), stroked(ink, 5)).style.opacity = 0.35;
+                 // Frames share this item, but their links differ in color.
+                 mark.add("link", segment({-7, 0}, {7, 0}), stroked(Ink::muted, 5)).style.opacity =
+                     0.35;
              }});
     }
 }

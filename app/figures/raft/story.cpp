@@ -151,8 +151,8 @@ void noteFailedElections(Sequence& story, const protocol::World& world) {
     for (const protocol::Server& server : world.servers)
         if (server.role != protocol::Role::follower)
             wonOrOpen.insert(termTitle(server.currentTerm));
-    for (const SequenceEvent& event : story.events)
-        wonOrOpen.insert(event.decides.title);
+    for (std::size_t i = 0; i < world.ghosts.leaderships.size(); ++i)
+        wonOrOpen.insert(termTitle(world.ghosts.leaderships[i].term));
     for (SequenceEvent& event : story.events)
         if (!event.opens.title.empty() && !wonOrOpen.contains(event.opens.title))
             event.opens.text = storyText(roleFact, "No candidate wins.");

@@ -389,8 +389,7 @@ private:
             .reveals = kind_ == BinsKind::alone && cell_ ? ownerFact : "keys.SERVER";
         const std::string number = text::grouped(chips.replicas);
         const std::string replicas = firstThatFits(
-            {"+ " + counted(chips.replicas, "replica"), number + " repl.", '+' + number},
-            pitch_ - 2, size::small);
+            {"+ " + counted(chips.replicas, "replica"), '+' + number}, pitch_ - 2, size::small);
         const Point below{0, counts_.y + counts_.stagger + textRow};
         if (cell_ && chips.replicas > 0 && hasReplicas())
             addMuted(mark, "replicas", replicas, below).reveals = replicasFact;

@@ -124,16 +124,18 @@ void addFlows(Figure& figure, const Scene& scene, const BinRow& row) {
     if (scene.progress(scene.timing.sweep) < 1) return;
     const std::size_t count = std::min(summary.flows.size(), maxFlows);
     const double slots = std::max(2.0, static_cast<double>(summary.bins.size())) - 1;
+    // The arrows follow ownership, which can pass to a server that already has a replica.
+    const bool hasReplicas = scene.world.dials.replicas > 1;
     std::vector<FlowCount> counts;
     for (std::size_t i = 0; i < count; ++i) {
         const Summary::Flow& flow = summary.flows[i];
         const Symbol from = summary.bins[flow.from].server;
         const Symbol to = summary.bins[flow.to].server;
-        Mark& mark =
-            addMark(figure, unusedId(figure, {"gain", scene.name(from), scene.name(to)}, "share"),
-                    Role::decoration, Layer::table, {},
-                    counted(flow.keys, "key") + " moved from " + row.names[flow.from] + " to " +
-                        row.names[flow.to] + '.');
+        Mark& mark = addMark(
+            figure, unusedId(figure, {"gain", scene.name(from), scene.name(to)}, "share"),
+            Role::decoration, Layer::table, {},
+            counted(flow.keys, "key") + (hasReplicas ? " changed owner from " : " moved from ") +
+                row.names[flow.from] + " to " + row.names[flow.to] + '.');
         mark.reveals = "moved";
         // Longer arrows are higher and end further out, so that they do not cross shorter ones.
         const double span = (double(flow.to) - double(flow.from)) / slots;
@@ -151,7 +153,9 @@ void addFlows(Figure& figure, const Scene& scene, const BinRow& row) {
                 mark.add("dot" + std::to_string(dot), Circle{pointAt(t), 4.5},
                          outlined(ink, Ink::ground, 1));
         }
-        const std::string text = count == 1 ? counted(flow.keys, "key") : text::grouped(flow.keys);
+        const std::string text = count > 1     ? text::grouped(flow.keys)
+                                 : hasReplicas ? text::grouped(flow.keys) + " reassigned"
+                                               : counted(flow.keys, "key");
         const Rect pill = around(pointAt(0.5) - Point{0, count == 1 ? 12.0 : 0}, pillSize(text));
         const auto covers = [&](const FlowCount& other) { return overlap(pill, other.pill); };
         if (pill.y >= row.top - row.air - 2 && std::none_of(counts.begin(), counts.end(), covers))

@@ -168,7 +168,8 @@ ValueTable lastChangeTable(const Scene& scene) {
         scene.world.dials.scheme != Scheme::bounded &&
         scene.summary->movedArcCount <= change.moved.size())
         count += "; arcs: " + text::grouped(scene.summary->movedArcCount);
-    ValueTable table{{{"moved", "Keys moved", revealing("moved", count)},
+    ValueTable table{{{"moved", scene.world.dials.replicas > 1 ? "Keys reassigned" : "Keys moved",
+                       revealing("moved", count)},
                       {{"moved", "scheme"},
                        scene.view.needs.still ? "Share of keys" : "Share",
                        revealing("moved.fraction", share)}}};
@@ -211,9 +212,13 @@ Headline headlineOf(const Scene& scene) {
                         {revealing("moved", subtitle, servers), revealing("moved", shorter)},
                         Ink::accent};
     };
-    if (!scene.isRebalancing() || !scene.hasMoves())
-        return hidden(text::grouped(moved) + " of " + text::grouped(scene.keys().size()),
-                      "keys moved", "moved");
+    if (!scene.isRebalancing() || !scene.hasMoves()) {
+        const std::string share =
+            text::grouped(moved) + " of " + text::grouped(scene.keys().size());
+        // Other replicas can move while the owner stays the same.
+        return world.dials.replicas > 1 ? hidden(share, "keys changed owner", "reassigned")
+                                        : hidden(share, "keys moved", "moved");
+    }
     if (moved == 0 || scene.step.age >= scene.timing.replicate.start)
         return hidden(counted(scene.summary->lateReplicas, "replica"), "must move", "to move");
     if (scene.step.age < scene.timing.fly.start)

@@ -258,8 +258,9 @@ void sayCommitWithheld(const Server& node, Index stored, Outbox& out) {
     if (isTrueMajority(node, replicasOf(node, stored))) {
         out.say(
             events.commitWithheld,
-            "Index {index} is stored on a majority, but {server} cannot commit "
-            "it yet. The entry is from term {old}, and a leader counts "
+            "Index {index} is stored on a majority, but {server} cannot mark "
+            "it committed yet. The entry is from term {old}, and a leader "
+            "counts "
             "replicas only for entries from its current term, {term} [§5.4.2].",
             stored, node.id, node.log.termAt(stored), node.currentTerm);
     } else {

@@ -29,9 +29,9 @@ void reportModMoved(const World& world, const Playing& playing) {
     const Change& change = *world.change;
     // rule: ring/schemes#mod
     say(playing, events.keysMoved,
-        "The change moves {moved} of {keys} keys. When N changes, hash mod N "
-        "changes for most keys. The expected number of moves is about "
-        "{expected}.",
+        "The change moves {moved} of {keys} keys to a new owner. When N "
+        "changes, hash mod N changes for most keys. The expected number of "
+        "moves is about {expected}.",
         std::uint64_t{change.moved.size()}, change.keyCount, change.expected);
 }
 
@@ -40,46 +40,43 @@ void reportModMoved(const World& world, const Playing& playing) {
 Sentence whatJoinedMoved(const Change& change) {
     if (change.othersPoints) {
         // rule: ring/hash_ring#ketama
-        return "The change moves {moved} of {keys} keys, {taken} of them to "
-               "{server}. "
-               "In ketama, a server's number of points depends on all the "
-               "weights, so keys move between the other servers too. The new "
-               "server's fair share is about {expected}, and mod-N hashing "
-               "would move {mod}.";
+        return "The change moves {moved} of {keys} keys to a new owner, "
+               "{taken} of them to {server}. In ketama, a server's number of "
+               "points depends on all the weights, so keys move between the "
+               "other servers too. The new server's fair share is about "
+               "{expected}, and mod-N hashing would move {mod}.";
     }
     if (movedAll(change, &Change::Key::to)) {
         // rule: ring/change#add-server
-        return "The change moves {moved} of {keys} keys, and all {taken} go to "
-               "{server}. The new server's fair share is about {expected}, and "
-               "mod-N hashing would move {mod}.";
+        return "The change moves {moved} of {keys} keys to a new owner, and "
+               "all {taken} go to {server}. The new server's fair share is "
+               "about {expected}, and mod-N hashing would move {mod}.";
     }
     // rule: ring/change#add-server
-    return "The change moves {moved} of {keys} keys, {taken} of them to "
-           "{server}. The "
-           "new server's fair share is about {expected}, and mod-N hashing "
-           "would move {mod}.";
+    return "The change moves {moved} of {keys} keys to a new owner, {taken} of "
+           "them to {server}. The new server's fair share is about {expected}, "
+           "and mod-N hashing would move {mod}.";
 }
 
 Sentence whatLeftMoved(const Change& change) {
     if (change.othersPoints) {
         // rule: ring/hash_ring#ketama
-        return "The change moves {moved} of {keys} keys, {left} of them from "
-               "{server}. In ketama, a server's number of points depends on "
-               "all the weights, so keys move between the other servers too. "
-               "The removed server's fair share was about {expected}, and "
-               "mod-N hashing would move {mod}.";
+        return "The change moves {moved} of {keys} keys to a new owner, {left} "
+               "of them from {server}. In ketama, a server's number of points "
+               "depends on all the weights, so keys move between the other "
+               "servers too. The removed server's fair share was about "
+               "{expected}, and mod-N hashing would move {mod}.";
     }
     if (movedAll(change, &Change::Key::from)) {
         // rule: ring/change#remove-server
-        return "The change moves {moved} of {keys} keys, and all {left} come "
-               "from {server}. The removed server's fair share was about "
-               "{expected}, and mod-N hashing would move {mod}.";
+        return "The change moves {moved} of {keys} keys to a new owner, and "
+               "all {left} come from {server}. The removed server's fair share "
+               "was about {expected}, and mod-N hashing would move {mod}.";
     }
     // rule: ring/change#remove-server
-    return "The change moves {moved} of {keys} keys, {left} of them from "
-           "{server}. "
-           "The removed server's fair share was about {expected}, and mod-N "
-           "hashing would move {mod}.";
+    return "The change moves {moved} of {keys} keys to a new owner, {left} of "
+           "them from {server}. The removed server's fair share was about "
+           "{expected}, and mod-N hashing would move {mod}.";
 }
 
 Sentence joinSentence(const Placement& placement) {
@@ -166,11 +163,10 @@ void reportRemoved(const World& world, const Playing& playing) {
                change.moved.size() != lost) {
         // rule: ring/change#remove-server
         say(playing, events.keysMoved,
-            "The change moves {moved} of {keys} keys, {left} of them from "
-            "{server}. "
-            "Jump hash can drop only its last bucket, so every server after "
-            "{server} is renumbered and gets different keys. The expected "
-            "number of moves is about {expected}.",
+            "The change moves {moved} of {keys} keys to a new owner, {left} of "
+            "them from {server}. Jump hash can drop only its last bucket, so "
+            "every server after {server} is renumbered and gets different "
+            "keys. The expected number of moves is about {expected}.",
             std::uint64_t{change.moved.size()}, change.keyCount, lost, name,
             change.expected);
     } else {
@@ -197,8 +193,8 @@ void reportReweighted(const World& world, const Playing& playing) {
     }
     // rule: ring/change#reweigh
     say(playing, events.keysMoved,
-        "The change moves {moved} of {keys} keys. The new weight changes the "
-        "server's fair share, in whole keys, by {expected}.",
+        "The change moves {moved} of {keys} keys to a new owner. The new "
+        "weight changes the server's fair share, in whole keys, by {expected}.",
         std::uint64_t{change.moved.size()}, change.keyCount, change.expected);
     reportCollisions(world, memberNamed(world, change.server), playing);
     reportStayed(world, playing);
@@ -215,8 +211,8 @@ void reportPointMoved(const World& world, PointLayout::Pin to,
         phrase(world, positionText(to.position, world.placement->plan.points)));
     // rule: ring/change#move-point
     say(playing, events.keysMoved,
-        "The change moves {moved} of {keys} keys. The arc of {server} now ends "
-        "at a different position.",
+        "The change moves {moved} of {keys} keys to a new owner. The arc of "
+        "{server} now ends at a different position.",
         std::uint64_t{change.moved.size()}, change.keyCount, change.server);
     reportCollisions(world, memberNamed(world, change.server), playing);
 }
@@ -234,8 +230,9 @@ void reportAdjusted(const World& world, const Playing& playing) {
     }
     // rule: ring/change#adjust
     say(playing, events.rebalanced,
-        "The change moves {moved} of {keys} keys. The servers are the same, "
-        "but the keys are now assigned to them in a different way.",
+        "The change moves {moved} of {keys} keys to a new owner. The servers "
+        "are the same, but the keys are now assigned to them in a different "
+        "way.",
         std::uint64_t{change.moved.size()}, change.keyCount);
     reportCollisions(world, noServer, playing);
     reportStayed(world, playing);
