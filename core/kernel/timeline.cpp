@@ -297,6 +297,8 @@ void Timeline::visitSteps(
     FunctionRef<void(Step, const AnyWorld&, const AnyWorld&, const Events&)>
         visit) const {
     if (first > last) return;
+    if (first == step_ && last == step_ && step_ > 0 && time() == timeAt(step_))
+        return visit(step_, *before_, *world_, events_);
     Step step = 0;
     const auto world = checkpointBefore(first - 1, step).clone();
     const auto before = world->clone();

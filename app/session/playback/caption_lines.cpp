@@ -98,14 +98,32 @@ bool CaptionLines::Line::survives(const Timeline& timeline) const {
 
 Narration CaptionLines::Line::narrate(const Timeline& timeline, Citations citations) const {
     if (step == timeline.step()) return session::narrate(timeline, citations);
-    if (!text || std::get<Citations>(*text) != citations ||
-        std::get<std::size_t>(*text) != timeline.revision())
-        text.emplace(citations, timeline.revision(), narrateStep(timeline, step, citations));
-    return std::get<Narration>(*text);
+    return keptText(timeline, citations);
+}
+
+const Narration& CaptionLines::Line::keptText(const Timeline& timeline, Citations citations) const {
+    if (std::exchange(revision, timeline.revision()) != timeline.revision()) texts.clear();
+    if (!texts.contains(citations)) texts[citations] = narrateStep(timeline, step, citations);
+    return texts[citations];
+}
+
+// This needs no replay while the timeline is still at the line's step.
+void CaptionLines::Line::keepTexts(const Timeline& timeline) const {
+    for (const Citations citations : {Citations::keep, Citations::omit})
+        keptText(timeline, citations);
+}
+
+bool CaptionLines::headlineHoldsAt(const Timeline& timeline, Time time) const {
+    if (!headline_ || !headline_->truth.lasts || time <= timeline.timeAt(timeline.step()))
+        return true;
+    if (!waitingWorld_) waitingWorld_ = timeline.world().clone();
+    waitingWorld_->setNow(std::max(time, timeline.time()));
+    return headline_->truth.holds(*waitingWorld_);
 }
 
 void CaptionLines::show(const Beat& beat, const Timeline& timeline) {
     LOCKSTEP_REQUIRE(beat.step == timeline.step());
+    waitingWorld_.reset();
     pending_.reset();
     later_.reset();
     previous_.reset();
@@ -125,6 +143,7 @@ void CaptionLines::show(const Beat& beat, const Timeline& timeline) {
 
 void CaptionLines::reach(const Beat& beat, const Timeline& timeline, double delay) {
     LOCKSTEP_REQUIRE(beat.step == timeline.step());
+    waitingWorld_.reset();
     if (beat.motion + beat.hold >= readingSeconds - roundingSlack) {
         std::optional<Line> previous = headline_;
         if (previous && previous->truth.lasts &&
@@ -150,6 +169,7 @@ void CaptionLines::reach(const Beat& beat, const Timeline& timeline, double dela
     line.isHeld = beat.importance >= Importance::repeated;
     line.explains = beat.motion + beat.hold + beat.travel - delay >= readingSeconds;
     line.age = -delay;
+    line.keepTexts(timeline);
     if (delay > 0) {
         pending_ = std::move(line);
     } else {
@@ -213,8 +233,7 @@ Narration CaptionLines::narrate(const Timeline& timeline, const lesson::View& vi
         return unlessHidden(std::move(text), view);
     };
     if (!headline_) return {};
-    if (progress.time && *progress.time > timeline.timeAt(timeline.step()) &&
-        headline_->truth.lasts && !holdsAt(headline_->truth, timeline.world(), *progress.time))
+    if (progress.time && !headlineHoldsAt(timeline, *progress.time))
         return later_ ? textOf(*later_) : Narration();
     // The picture has not changed yet, and an arrival is too short to read about.
     const bool isArriving =

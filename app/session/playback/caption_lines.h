@@ -4,10 +4,10 @@
 // would not stay true for long enough to be read gets no line, but the event log has them all.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
-#include <tuple>
 
 #include "session/playback/animation_clock.h"
 #include "session/playback/narration.h"
@@ -59,19 +59,25 @@ private:
         bool isHeld = false;   // playback stopped for it
         bool explains = true;  // its own step lasts long enough to read its explanation
         double age = 0;        // negative until the picture shows it
-        // Narrating an earlier step replays the run.
-        mutable std::optional<std::tuple<Citations, std::size_t, Narration>> text = {};
+        // Narrating an earlier step replays the run, so the text is kept until it is edited.
+        mutable std::map<Citations, Narration> texts = {};
+        mutable std::size_t revision = 0;
 
         bool survives(const Timeline& timeline) const;
+        const Narration& keptText(const Timeline& timeline, Citations citations) const;
+        void keepTexts(const Timeline& timeline) const;
         Narration narrate(const Timeline& timeline, Citations citations) const;
     };
 
     void place(Line line);
+    bool headlineHoldsAt(const Timeline& timeline, Time time) const;
 
     std::optional<Line> headline_;
     std::optional<Line> later_;
     std::optional<Line> pending_;   // until the picture shows it
     std::optional<Line> previous_;  // the headline before a step that is held
+    // A copy of the current step's world, whose clock follows the picture.
+    mutable std::shared_ptr<AnyWorld> waitingWorld_;
 };
 
 }  // namespace lockstep::session
