@@ -10,9 +10,6 @@ void strengthenForProjector(Figure& figure) {
         for (Part& piece : mark.parts) {
             Style& style = piece.style;
             if (style.stroke) style.width = std::max(style.width, projectedLineWidth);
-            if (style.opacity == dimmedShare) style.opacity = projectedDimmedShare;
-            for (Paint* paint : {&style.fill, &style.stroke})
-                if (paint->mix == dimmedShare) paint->mix = projectedDimmedShare;
         }
     }
 }

@@ -122,6 +122,12 @@ bool invertsText(const Mark& before, const Mark& after) {
     return hasOwn(before, after) || hasOwn(after, before);
 }
 
+bool isNewText(const Part& part, const Mark& before) {
+    if (!isText(part)) return false;
+    const Part* old = before.find(part.key);
+    return !old || !alike(old->shape, part.shape);
+}
+
 // Whether the part is a pill around text that has just changed, or a box that was too narrow for
 // that text. Text appears at once, so its frame takes its new size at once too.
 bool framesNewText(const Part& frame, const Part& oldFrame, const Mark& before, const Mark& after) {
@@ -132,8 +138,7 @@ bool framesNewText(const Part& frame, const Part& oldFrame, const Mark& before, 
                const bool isPill = box->rect.height <= 2.5 * text->size;
                if (!isPill && textWidth(*text) <= std::get<Box>(oldFrame.shape).rect.width)
                    return false;
-               const Part* old = before.find(part.key);
-               return !old || !alike(old->shape, part.shape);
+               return isNewText(part, before);
            });
 }
 
@@ -141,12 +146,6 @@ bool isSolidShape(const Part& part) {
     const Ink ink = part.style.fill.ink;
     return !isText(part) && ink && ink.tone == Tone::full && ink != Ink::lit && ink != Ink::panel &&
            ink != Ink::ground;
-}
-
-bool isNewText(const Part& part, const Mark& before) {
-    if (!isText(part)) return false;
-    const Part* old = before.find(part.key);
-    return !old || !alike(old->shape, part.shape);
 }
 
 // New text has its final color at once, which may not show on the color that its shape had.

@@ -14,11 +14,13 @@ namespace {
 
 int pixelsIn(const QRect& rect) { return rect.width() * rect.height(); }
 
-// With what the edges of lines and letters reach beyond.
+// Lines and letters reach this many pixels beyond their bounds.
+constexpr int edge = 3;
+
 QRect deviceRect(const QTransform& place, const drawing::Rect& rect) {
     return place.mapRect(QRectF(rect.x, rect.y, rect.width, rect.height))
         .toAlignedRect()
-        .adjusted(-3, -3, 3, 3);
+        .adjusted(-edge, -edge, edge, edge);
 }
 
 }  // namespace
@@ -50,9 +52,11 @@ void StillPicture::paintArea(QPainter& painter, const QRect& area, const std::ve
     painter.fillRect(area, theme.color(drawing::Ink::ground));
     painter.setTransform(place_);
     theme::FigurePainter brush(painter, theme);
-    brush.paintForScreen(glyphs_);
+    brush.paintForScreen(glyphs_, &shapes_);
+    const QRectF reach = place_.inverted().mapRect(QRectF(area.adjusted(-edge, -edge, edge, edge)));
+    const drawing::Rect inFigure{reach.x(), reach.y(), reach.width(), reach.height()};
     for (const Shown& one : shown)
-        if (one.isStill && area.intersects(deviceRect(place_, one.bounds))) brush.paint(*one.mark);
+        if (one.isStill && overlap(inFigure, one.bounds)) brush.paint(*one.mark);
     painter.restore();
 }
 

@@ -9,6 +9,7 @@
 
 #include "stage/shown.h"
 #include "theme/glyph_cache.h"
+#include "theme/shape_cache.h"
 #include "theme/theme.h"
 
 namespace lockstep::stage {
@@ -31,6 +32,7 @@ private:
                    const theme::Theme& theme);
 
     theme::GlyphCache& glyphs_;
+    theme::ShapeCache shapes_;
     QPixmap picture_;
     QTransform place_;
     QRect viewport_;

@@ -9,7 +9,7 @@ endif()
 lockstep_optimise(2)
 add_library(lockstep_theme STATIC
     bitmaps.cpp
-    fast_circle.cpp fast_stroke.cpp
+    fast_circle.cpp fast_stroke.cpp shape_cache.cpp
     figure_painter.cpp
     fonts.cpp
     glyph_cache.cpp

@@ -13,6 +13,7 @@
 #include "theme/fast_circle.h"
 #include "theme/fast_stroke.h"
 #include "theme/glyph_cache.h"
+#include "theme/shape_cache.h"
 
 namespace lockstep::theme {
 
@@ -143,7 +144,9 @@ void FigurePainter::paint(const Figure& figure, bool withGround) {
 }
 
 void FigurePainter::paint(const Mark& mark) {
-    painter_.save();
+    // Saving the whole state is slow, and a screen has thousands of marks.
+    const QTransform world = painter_.worldTransform();
+    if (!shapes_) painter_.save();
     painter_.translate(toQt(mark.place));
     std::optional<Mark> measured;
     if (!bidiLinesOf(mark).empty())
@@ -151,7 +154,7 @@ void FigurePainter::paint(const Mark& mark) {
             withMeasuredRuns(mark, [this](const Text& run) { return measuredWidth(run, theme_); });
     for (const Part& part : measured ? measured->parts : mark.parts)
         paint(part);
-    painter_.restore();
+    shapes_ ? painter_.setWorldTransform(world) : painter_.restore();
 }
 
 void FigurePainter::paint(const Part& part) {
@@ -164,7 +167,12 @@ void FigurePainter::paint(const Part& part) {
     } else if (part.bitmap) {
         paintBitmap(painter_, *part.bitmap, std::get<Box>(part.shape).rect);
     } else {
-        paintShape(part);
+        const auto render = [&](QPainter& image) {
+            FigurePainter brush(image, theme_);
+            brush.paintForScreen(*glyphs_);
+            brush.paintShape(part);
+        };
+        if (!shapes_ || !shapes_->paint(painter_, part, theme_, render)) paintShape(part);
         paintPattern(part);
     }
     if (style.opacity < 1) painter_.setOpacity(before);

@@ -12,6 +12,7 @@
 namespace lockstep::theme {
 
 class GlyphCache;
+class ShapeCache;
 
 class FigurePainter {
 public:
@@ -21,7 +22,10 @@ public:
     // Words as outlines instead of letters, for files that must not depend on fonts.
     void setOutlines(bool outlines) { outlines_ = outlines; }
     // Paints faster, in ways that suit only pixels: files need text and vectors.
-    void paintForScreen(GlyphCache& cache) { glyphs_ = &cache; }
+    void paintForScreen(GlyphCache& glyphs, ShapeCache* shapes = nullptr) {
+        glyphs_ = &glyphs;
+        shapes_ = shapes;
+    }
 
     // Everything, lowest layer first; the ground too unless it is to shine through.
     void paint(const drawing::Figure& figure, bool withGround);
@@ -36,6 +40,7 @@ private:
     QPainter& painter_;
     const Theme& theme_;
     GlyphCache* glyphs_ = nullptr;  // only on screen
+    ShapeCache* shapes_ = nullptr;
     bool outlines_ = false;
 };
 

@@ -101,6 +101,19 @@ Form serverForm(const ServerValues& server) {
     return form;
 }
 
+ServerValues serverValues(const core::World& world, ServerId id) {
+    const core::Server& server = world.server(id);
+    return {world.setup->name(id),
+            world.setup->label(id),
+            server.weight,
+            server.speed,
+            world.cluster.machine(id).slow,
+            core::conditionText(world, id),
+            !server.down,
+            server.backup,
+            core::readsConfiguredWeights(world.settings.policy)};
+}
+
 void addRequestButtons(Form& menu, const std::string& number) {
     menu.title = "Request " + number;
     menu.buttons.push_back(editButton({{"finish " + number}, {}, "Finish"}));
@@ -117,21 +130,13 @@ std::vector<FormField::Choice> conditionChoices() {
 void addRunControls(const Figure& figure, const Scene& scene, Controls& controls) {
     controls["clients"] = {"Click to send a request.", Cursor::hand,
                            [](Point) { return Response{Edit{{"request"}}}; }};
+    // With many servers, one copy of the world is cheaper than reading each server's values.
+    const auto world = std::make_shared<const core::World>(scene.after);
     for (std::size_t i = 0; i < scene.size(); ++i) {
         const ServerId id = serverAt(i);
-        const core::Server& server = scene.after.server(id);
-        const ServerValues values{scene.name(id),
-                                  scene.label(id),
-                                  server.weight,
-                                  server.speed,
-                                  scene.after.cluster.machine(id).slow,
-                                  core::conditionText(scene.after, id),
-                                  !server.down,
-                                  server.backup,
-                                  core::readsConfiguredWeights(scene.after.settings.policy)};
-        controls[{"server", values.name}] = {
+        controls[{"server", scene.name(id)}] = {
             "Click to change the weight, speed or health.", Cursor::hand,
-            [values](Point) { return showForm(serverForm(values)); }};
+            [world, id](Point) { return showForm(serverForm(serverValues(*world, id))); }};
     }
     for (const Mark& mark : figure.marks) {
         if (mark.id.kind() != "request" || mark.role != Role::entry) continue;

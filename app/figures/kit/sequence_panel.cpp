@@ -287,11 +287,11 @@ Panel sequencePanel(std::string name, Sequence sequence, const ViewState& view) 
         return worksheetPanel(std::move(name), std::move(sequence), !view.needs.blanks);
     const bool reservesPhases =
         view.needs.still && !view.needs.abbreviations && hasPhases(sequence);
+    const double phasesHeight = reservesPhases ? SequenceLayout::phasesHeight : 0;
     Panel panel = stillSequencePanel(std::move(name), std::move(sequence));
     for (Placement& placement : panel.placements) {
-        if (!reservesPhases) break;
-        placement.minimum.height += SequenceLayout::phasesHeight;
-        placement.preferred.height += SequenceLayout::phasesHeight;
+        placement.minimum.height += phasesHeight;
+        placement.preferred.height += phasesHeight;
     }
     if (view.edits && view.edits->notesOmissions && !view.edits->onlySteps.empty())
         panel.frame.legend.push_back({"Only the key events are shown."});

@@ -135,6 +135,8 @@ void TokenFlow::move(const MovingStep& step, Move move) {
         late > 0)
         move.phase = {move.phase.start + late,
                       std::max(move.phase.seconds / 2, move.phase.seconds - late)};
+    // Of the legs that are over, only the last one matters.
+    if (move.phase.end() <= 0) legs.clear();
     legs.push_back({std::move(move), step.isSlow});
 }
 
@@ -244,12 +246,9 @@ void TokenFlow::locate(std::vector<Position>& positions, const std::vector<Rect>
     }
 }
 
-// Tokens at rest stay where they are. Of two that move, the one with the higher number gives way.
-// One that finds no room becomes a dot, and a dot that still finds none merges with the other.
-void TokenFlow::giveWay(std::vector<Position>& positions, const std::vector<Rect>& text,
-                        std::deque<TokenLook>& dots) const {
-    constexpr double landing = 3;  // over this distance, a token leaves or rejoins its own way
-    std::vector<TokenBody> taken;
+// Returns the tokens that move, and adds the space that the others need to `taken`.
+std::vector<TokenFlow::Position*> TokenFlow::separateMoving(std::vector<Position>& positions,
+                                                            std::vector<TokenBody>& taken) const {
     std::vector<Position*> moving;
     std::vector<std::size_t> piled(places_.size());
     for (Position& one : positions) {
@@ -277,6 +276,16 @@ void TokenFlow::giveWay(std::vector<Position>& positions, const std::vector<Rect
         const Rect box = places_[i].pileBox(piled[i] + places_[i].unlisted);
         taken.push_back({box.center(), {box.width, box.height}});
     }
+    return moving;
+}
+
+// Tokens at rest stay where they are. Of two that move, the one with the higher number gives way.
+// One that finds no room becomes a dot, and a dot that still finds none merges with the other.
+void TokenFlow::giveWay(std::vector<Position>& positions, const std::vector<Rect>& text,
+                        std::deque<TokenLook>& dots) const {
+    constexpr double landing = 3;  // over this distance, a token leaves or rejoins its own way
+    std::vector<TokenBody> taken;
+    std::vector<Position*> moving = separateMoving(positions, taken);
     // One that is still in its cell, or nearly in the next, cannot step aside.
     const auto freedomOf = [&](const Position* one) {
         const double left = one->comesToRest ? one->length - one->along : landing;
@@ -409,6 +418,8 @@ void TokenFlow::shrinkCrowd(std::vector<Position>& positions, std::deque<TokenLo
 
 void TokenFlow::draw(Figure& figure) const {
     std::vector<Position> positions;
+    positions.reserve(journeys_.size());
+    figure.marks.reserve(figure.marks.size() + places_.size() + journeys_.size());
     for (const Journey& journey : journeys_)
         if (const auto position = positionOf(journey)) positions.push_back(*position);
     lineUp(positions);

@@ -4,8 +4,8 @@
 #pragma once
 
 #include <deque>
-#include <map>
 #include <optional>
+#include <unordered_map>
 #include <vector>
 
 #include "figures/kit/marks.h"
@@ -63,6 +63,8 @@ struct TokenPlace {
     Rect pileBox(std::size_t count) const;
 };
 
+struct TokenBody;
+
 class TokenFlow {
 public:
     using PlaceIndex = std::size_t;
@@ -118,6 +120,8 @@ private:
     void lineUp(std::vector<Position>& positions) const;
     void shrinkCrowd(std::vector<Position>& positions, std::deque<TokenLook>& dots) const;
     void locate(std::vector<Position>& positions, const std::vector<Rect>& text) const;
+    std::vector<Position*> separateMoving(std::vector<Position>& positions,
+                                          std::vector<TokenBody>& taken) const;
     void giveWay(std::vector<Position>& positions, const std::vector<Rect>& text,
                  std::deque<TokenLook>& dots) const;
 
@@ -127,8 +131,8 @@ private:
     ItemId followed_;
     Controls* controls_;
     std::vector<TokenPlace> places_;
-    std::vector<Journey> journeys_;
-    std::map<std::string, std::size_t> journeyIndexes_;
+    std::deque<Journey> journeys_;
+    std::unordered_map<std::string, std::size_t> journeyIndexes_;
 };
 
 }  // namespace lockstep::figures

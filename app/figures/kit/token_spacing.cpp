@@ -96,12 +96,19 @@ double distanceCovered(const std::vector<Point>& way, Size token, double progres
     constexpr double hurriedSpeed = 1100;
     constexpr double maxSpeedUp = 10;
     std::vector<std::pair<double, double>> covering;  // from one distance to another
+    Rect reach;
+    for (const Point point : way)
+        reach = united(reach, around(point, {1, 1}));
+    std::vector<Rect> nearby;
+    for (const Rect& rect : text) {
+        const Rect touching = positionsTouching(rect, around({}, token));
+        if (overlap(touching, reach)) nearby.push_back(touching);
+    }
     double length = 0;
     for (std::size_t i = 1; i < way.size(); ++i) {
         const double piece = distance(way[i - 1], way[i]);
-        for (const Rect& rect : text) {
-            if (const auto crossing =
-                    crossingOf(way[i - 1], way[i], positionsTouching(rect, around({}, token))))
+        for (const Rect& touching : nearby) {
+            if (const auto crossing = crossingOf(way[i - 1], way[i], touching))
                 covering.emplace_back(length + piece * crossing->enters,
                                       length + piece * crossing->leaves);
         }
