@@ -2,6 +2,7 @@
 add_library(lockstep_figures_balance STATIC
   balance_figure.cpp
   cards.cpp
+    client_moves.cpp
   decision.cpp
   field.cpp
   graph.cpp
@@ -14,6 +15,7 @@ add_library(lockstep_figures_balance STATIC
   set_up_table.cpp
   strips.cpp
   traffic.cpp
-  verdicts.cpp)
+  verdicts.cpp
+    waiting_plot.cpp)
 target_link_libraries(lockstep_figures_balance
   PUBLIC lockstep_figures_tables PRIVATE lockstep_balance)

@@ -68,7 +68,17 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
                                  {{Dock::right, {200, 110}}},
                                  drawScene(scene, addSpread),
                                  PanelKind::optional});
-    if (!view.needs.still) addHistogramPanels(result.panels, world);
+    if (!view.needs.still) {
+        addHistogramPanels(result.panels, world);
+        result.panels.push_back(
+            {"queues", {live}, drawScene(scene, addQueuesPanel), PanelKind::extra});
+    }
+    if (core::asksWho(world.settings.policy) && scene->size() <= maxFrameServers)
+        result.panels.push_back(
+            {"moves",
+             {{Dock::center, {300, std::max(240.0, 24 * rows)}, {380, 290}}},
+             view.needs.blanks ? blankArea("moves") : drawScene(scene, addClientMoves),
+             PanelKind::extra});
     return result;
 }
 

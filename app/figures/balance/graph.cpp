@@ -267,8 +267,7 @@ Path Layout::linkTo(double y) const {
         .lineTo({servers.x, y});
 }
 
-void addServersPanel(Figure& figure, const Scene& scene, const Rect& area) {
-    const Layout layout = layOutGraph(scene, area);
+static void addGraph(Figure& figure, const Scene& scene, const Layout& layout) {
     const bool isFrame = scene.view.needs.still;
     if (!layout.hasCards() || (isCrowded(scene.after) && !isFrame)) addFlows(figure, scene, layout);
     for (std::size_t i = 0; layout.hasCards() && i < scene.size(); ++i)
@@ -284,6 +283,17 @@ void addServersPanel(Figure& figure, const Scene& scene, const Rect& area) {
     }
     if (layout.hasFooter) addFooter(figure, scene, layout);
     if (scene.view.controls) addRunControls(figure, scene, *scene.view.controls);
+}
+
+void addServersPanel(Figure& figure, const Scene& scene, const Rect& area) {
+    addGraph(figure, scene, layOutGraph(scene, area));
+}
+
+void addQueuesPanel(Figure& figure, const Scene& scene, const Rect& area) {
+    constexpr std::size_t maxLines = 4;  // each needs room for its label
+    Layout layout = layOutGraph(scene, area);
+    if (scene.size() <= maxLines) std::swap(layout.plot, layout.waitingPlot);
+    addGraph(figure, scene, layout);
 }
 
 }  // namespace lockstep::figures::balance

@@ -196,6 +196,8 @@ StepTiming timeStep(const Events& events, const AnyWorld& after) {
 Scene::Scene(const Moment& moment, ViewState state)
     : StepOf(moment),
       view(std::move(state)),
+      past(moment.history),
+      currentStep(moment.step),
       panics(core::inPanic(after)),
       usesBackups(core::runsOnBackups(after)) {
     const bool skipsFast = isCrowded(after);

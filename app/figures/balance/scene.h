@@ -52,6 +52,8 @@ struct Scene : StepOf<core::World> {
     Scene(const Moment& moment, ViewState state);
 
     ViewState view;
+    const History* past;  // may be null
+    Step currentStep;
     std::vector<std::pair<const MovingStep*, StepPlan>> moving;
     StepPlan plan;  // of this step
     double age = Animation::over;
@@ -88,6 +90,7 @@ DrawPanel drawScene(ScenePointer scene, void (*add)(Figure&, const Scene&, const
 struct Layout {
     Rect area;               // without the plot
     Rect plot;               // empty if there is none
+    Rect waitingPlot;        // in place of the latencies
     bool hasFooter = false;  // below the cards
     Point clients;
     Point balancer;
@@ -116,6 +119,10 @@ struct Layout {
 };
 
 void addServersPanel(Figure& figure, const Scene& scene, const Rect& area);
+// The same, with the length of each queue over time.
+void addQueuesPanel(Figure& figure, const Scene& scene, const Rect& area);
+// Each client's server before and after the last change to the servers.
+void addClientMoves(Figure& figure, const Scene& scene, const Rect& area);
 void layOutCards(Layout& layout, const Scene& scene);
 void addCards(Figure& figure, const Scene& scene, const Layout& layout);
 void layOutTiles(Layout& layout, const Scene& scene);
@@ -139,6 +146,8 @@ void addSpread(Figure& figure, const Scene& scene, const Rect& area);
 inline constexpr double plotDot = 6;
 using PlotTargets = std::vector<std::pair<core::RequestNumber, Point>>;
 PlotTargets addLatencyPlot(Figure& figure, const Scene& scene, const Rect& area);
+void addWaitingPlot(Figure& figure, const Scene& scene, const Rect& area,
+                    const TokenCounts& tokens);
 void addHistogramPanels(std::vector<Panel>& panels, const core::World& world);
 
 // The panels below the graph. In a frame, the picks are a table.
