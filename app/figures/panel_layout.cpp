@@ -136,7 +136,8 @@ void cutAnnex(PanelLayout& layout, const Arrangement& all, const std::vector<Siz
 
 }  // namespace
 
-PanelLayout layOutPanels(const std::vector<const Panel*>& panels, Size space, double footer) {
+PanelLayout layOutPanels(const std::vector<const Panel*>& panels, Size space, double footer,
+                         Narrowing narrowing) {
     if (panels.empty()) return {};
     // Fitting at all matters more than how close the panels get to their preferred sizes.
     const auto fitOf = [&](const Arrangement& one) {
@@ -147,7 +148,14 @@ PanelLayout layOutPanels(const std::vector<const Panel*>& panels, Size space, do
     const Arrangement& best = *std::max_element(
         all.begin(), all.end(), [&](const auto& a, const auto& b) { return fitOf(a) < fitOf(b); });
     const auto [fit, preferredFit] = fitOf(best);
-    const double scale = fit < 1 ? fit : std::clamp(preferredFit, 1.0, maxPanelScale);
+    // A single column can be a little narrower than it asks for, so that its text keeps its size.
+    constexpr double narrowestShare = 0.88;
+    Size least = totalSize(best, tightSpacing, footer);
+    const auto isBeside = [](const Placement& one) { return one.dock == Dock::right; };
+    if (narrowing == Narrowing::allowed && std::none_of(best.begin(), best.end(), isBeside))
+        least.width *= narrowestShare;
+    const double scale = fit < 1 ? std::min(1.0, scaleToFit(least, space))
+                                 : std::clamp(preferredFit, 1.0, maxPanelScale);
     PanelLayout layout{scale, areasOf(best, {space.width / scale, space.height / scale}, footer)};
     cutAnnex(layout, best, panels.front()->annex);
     return layout;

@@ -5,6 +5,8 @@
 
 namespace lockstep::figures {
 
+enum class Narrowing : std::uint8_t { never, allowed };
+
 struct PanelLayout {
     double scale = 1;                  // below 1 if the panels' minimum sizes do not fit
     std::vector<drawing::Rect> areas;  // one for each panel, before scaling
@@ -13,6 +15,6 @@ struct PanelLayout {
 
 // Shares the space among the panels, leaving `footer` (before scaling) free at the bottom.
 PanelLayout layOutPanels(const std::vector<const Panel*>& panels, drawing::Size space,
-                         double footer);
+                         double footer, Narrowing narrowing = Narrowing::never);
 
 }  // namespace lockstep::figures

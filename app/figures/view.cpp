@@ -23,10 +23,17 @@ namespace {
 // Pointers into one vector sort into the topic's order.
 using Panels = std::vector<const Panel*>;
 
+PanelLayout layOutFor(const Panels& panels, const View& view, double footer) {
+    constexpr double widestPhone = 430;
+    const bool isOnPhone = view.minScale > slideMinScale && view.size.width <= widestPhone;
+    return layOutPanels(panels, view.size, footer,
+                        isOnPhone ? Narrowing::allowed : Narrowing::never);
+}
+
 // Adds each optional panel, in turn, that keeps the figure at `minScale` or at its present scale.
 Panels withOptional(Panels chosen, const Panels& optional, const View& view, double footer) {
     const auto scaleOf = [&](const Panels& panels) {
-        return view.minScale > 0 ? layOutPanels(panels, view.size, footer).scale : 0;
+        return view.minScale > 0 ? layOutFor(panels, view, footer).scale : 0;
     };
     const double minScale = std::min(view.minScale, scaleOf(chosen));
     for (const Panel* panel : optional) {
@@ -175,15 +182,15 @@ public:
     }
 
     drawing::Figure build() {
-        PanelLayout layout = layOutPanels(panels_, view_.size, footer_);
+        PanelLayout layout = layOutFor(panels_, view_, footer_);
         const double width = view_.size.width / layout.scale;
         // A long caption takes more lines. That can only lower the scale, which leaves more width.
         if (view_.caption) footer_ = captionHeightFor(caption_, width);
-        if (footer_ > captionHeight) layout = layOutPanels(panels_, view_.size, footer_);
+        if (footer_ > captionHeight) layout = layOutFor(panels_, view_, footer_);
 
         drawing::Figure figure = draw(layout);
         if (const double strip = addCallouts(figure); strip > 0) {
-            PanelLayout smaller = layOutPanels(panels_, view_.size, footer_ + strip);
+            PanelLayout smaller = layOutFor(panels_, view_, footer_ + strip);
             if (smaller.scale >= view_.minScale) {
                 layout = std::move(smaller);
                 figure = draw(layout);
@@ -197,7 +204,7 @@ public:
 
     PanelFigure buildPanelAt(drawing::Point point) {
         if (panels_.empty()) return {{}, build()};
-        const PanelLayout layout = layOutPanels(panels_, view_.size, footer_);
+        const PanelLayout layout = layOutFor(panels_, view_, footer_);
         point = point * (1 / layout.scale);
         const auto gapTo = [&](const drawing::Rect& area) {
             return std::max({area.x - point.x, point.x - area.right(), area.y - point.y,

@@ -60,6 +60,12 @@ if(EMSCRIPTEN)
       ${topicFigures} ${exercises})
     target_compile_options(lockstep_${library} PRIVATE -Oz)
   endforeach()
+  # So do the simulations, apart from the main ones, which are also searched and compared.
+  lockstep_folders_with(topics "${PROJECT_SOURCE_DIR}/core/topics" CMakeLists.txt)
+  list(REMOVE_ITEM topics balance breaker paxos raft ring)
+  foreach(topic ${topics})
+    target_compile_options(lockstep_${topic} PRIVATE -Oz)
+  endforeach()
   # So does the card graph, although it is part of the catalog.
   foreach(source card_graph card_layout channel_traffic node_card)
     set_source_files_properties("${PROJECT_SOURCE_DIR}/app/figures/kit/${source}.cpp"

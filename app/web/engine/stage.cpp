@@ -215,13 +215,14 @@ std::vector<std::string> Stage::panelNames(const figures::Diagram& drawn) const 
 }
 
 figures::View Stage::figureView(drawing::Size pixels) const {
-    // Text has the desktop's size where there is room, and shrinks a little on a phone.
+    // Text has the desktop's size where there is room, and its smallest size on a phone.
     const double desktopScale = std::max(figures::screenScale, context_.palette.textScale());
-    const double scale = std::min({desktopScale, pixels.width / figures::slideDiagramSize.width,
-                                   pixels.height / figures::slideDiagramSize.height});
+    const double smallestScale = smallestText / drawing::size::small;
+    const double scale = std::min(
+        {desktopScale, std::max(smallestScale, pixels.width / figures::slideDiagramSize.width),
+         std::max(smallestScale, pixels.height / figures::slideDiagramSize.height)});
     figures::View view{{pixels.width / scale, pixels.height / scale}, false};
-    view.minScale =
-        std::clamp(smallestText / (drawing::size::small * scale), 0.0, figures::slideMinScale);
+    view.minScale = smallestScale / scale;
     if (slideArea_) {
         view = {*slideArea_, false};
         view.minScale = figures::slideMinScale;
