@@ -11,6 +11,7 @@
 #include "kernel/causes.h"
 #include "kernel/step_trace.h"
 #include "session/playback/milestone_text.h"
+#include "session/playback/story.h"
 
 namespace lockstep::builder {
 namespace {
@@ -207,12 +208,16 @@ std::string defaultCaption(const Document& document, const Frame& frame,
             headlines.push_back(headlineAt(run, step));
         return text::join(headlines, " ");
     }
+    const session::SituationPointer situation = session::Story(run).at(run.step());
+    if (situation && situation->step == run.step() && run.currentBreaks().empty())
+        return situation->headline(run.world());
     const Event* event = session::milestoneEvent(run.events());
     const auto weight = event ? event->kind->weight : lockstep::Weight::small;
     if (weight == lockstep::Weight::milestone || !run.currentBreaks().empty())
         return headlineAt(run, run.step());
     const bool isChosen = weight == lockstep::Weight::plain && !run.atTip();
-    if (!isChosen && !isManualStep(run, run.step())) return {};
+    if (!isChosen && !isManualStep(run, run.step()))
+        return situation ? situation->headline(run.world()) : std::string();
     return withEventLabel(session::narrate(run, Citations::omit).what, run.moment());
 }
 

@@ -69,12 +69,15 @@ std::vector<exporting::WebLink> webLinksOf(const Slide& slide) {
 
 session::Pace paceOf(const Plan& plan, const Slide& slide, const figures::FigureCatalog& figures) {
     const auto* topic = slide.run ? figures.find(slide.run->topic().info().id) : nullptr;
-    if (plan.speed)
-        return {session::Pace::Kind::steady, *plan.speed, topic ? topic->timeStep : nullptr};
-    return topic ? session::Pace{.speed = topic->pace,
-                                 .timeStep = topic->timeStep,
-                                 .followsClock = topic->followsClock}
-                 : session::Pace();
+    session::Pace pace;
+    if (plan.speed) {
+        pace = {session::Pace::Kind::steady, *plan.speed, topic ? topic->timeStep : nullptr};
+    } else if (topic) {
+        pace = {
+            .speed = topic->pace, .timeStep = topic->timeStep, .followsClock = topic->followsClock};
+    }
+    pace.story = slide.story;
+    return pace;
 }
 
 // In a video, a routine step keeps the headline of the last milestone.
@@ -82,7 +85,7 @@ Slide withHeadline(Slide slide, const session::Pace& pace) {
     lesson::moveTo(*slide.run, slide.at);
     session::CaptionLines lines;
     lines.show(session::Pacer(*slide.run, pace).untimedAt(slide.at.step), *slide.run);
-    if (lines.headline() == lines.detail()) return slide;
+    if (lines.headline() == lines.detail() && !lines.tellsSituation(*slide.run, {})) return slide;
     const session::Narration caption = lines.narrate(*slide.run, slide.view, Citations::omit, true);
     slide = slideOnTheWay(slide, caption.what, caption.why);
     slide.title = caption.what;

@@ -39,6 +39,8 @@ add_library(lockstep_session STATIC
     playback/playback.cpp playback/playback_instant.cpp
     playback/resting_instant.cpp
     playback/sentence_truth.cpp
+    playback/situation.cpp
+    playback/story.cpp
     playback/timeline_layout.cpp playback/reached_milestones.cpp
     playback/timeline_model.cpp
     presentation/live_headline.cpp
@@ -50,7 +52,7 @@ add_library(lockstep_session STATIC
     run/autosave.cpp
     run/fact_table.cpp
     run/mend.cpp
-    run/run.cpp
+    run/run.cpp run/run_milestones.cpp
     run/run_editor.cpp
     run/starting_state.cpp
     run/timed_replay.cpp
@@ -62,10 +64,12 @@ add_library(lockstep_session STATIC
     sandbox/rerun.cpp
     sandbox/rule_finder.cpp sandbox/lit_rule.cpp
     sandbox/sandbox_actions.cpp
-    sandbox/sandbox_controller.cpp
+    sandbox/sandbox_controller.cpp sandbox/sandbox_scenarios.cpp
     sandbox/sandbox_rules.cpp
     sandbox/sandbox_settings.cpp
     sandbox/sandbox_visibility.cpp
+    sandbox/scenario_screen.cpp
+    sandbox/scenario_script.cpp
     sandbox/setting_scale.cpp
     sandbox/violation_search.cpp
     set_up/reach_search.cpp set_up/saved_set_ups.cpp

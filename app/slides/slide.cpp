@@ -11,6 +11,7 @@
 #include "lesson/math_spans.h"
 #include "lesson/results.h"
 #include "session/playback/narration.h"
+#include "session/playback/story.h"
 #include "session/presentation/presentation_controller.h"
 #include "slides/sheet_options.h"
 
@@ -98,9 +99,13 @@ Slide slideOf(const Stop& stop) {
     return slide;
 }
 
-Slide slideOf(const std::shared_ptr<Timeline>& run, const lesson::View& view) {
-    const session::Narration narration = session::narrate(*run, Citations::omit);
+Slide slideOf(const std::shared_ptr<Timeline>& run, const lesson::View& view,
+              std::shared_ptr<session::Story> story) {
+    const session::Narration narration =
+        session::withSituation(session::narrate(*run, Citations::omit),
+                               story ? story->beginningAt(run->step()) : nullptr, run->world());
     Slide slide;
+    slide.story = std::move(story);
     slide.run = run;
     slide.at = lesson::positionOf(*run);
     slide.view = view;
@@ -221,6 +226,7 @@ std::vector<Step> stepsOf(Timeline& run, Each each, const lesson::RunPosition& f
 std::vector<Slide> slidesOf(const std::shared_ptr<Timeline>& run, const std::vector<Step>& steps,
                             const lesson::RunPosition& to) {
     std::vector<Slide> slides;
+    const auto story = std::make_shared<session::Story>(*run);
     for (const Step step : steps) {
         const bool isLast = step == to.step;
         // Seeking replays from a checkpoint, which is slow when the slides are close together.
@@ -230,7 +236,7 @@ std::vector<Slide> slidesOf(const std::shared_ptr<Timeline>& run, const std::vec
                            isLast ? to : lesson::RunPosition{to.branch, step, run->timeAt(step)});
         while (run->step() < step && run->forward()) {
         }
-        slides.push_back(slideOf(run));
+        slides.push_back(slideOf(run, {}, story));
     }
     return slides;
 }

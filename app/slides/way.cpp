@@ -26,8 +26,10 @@ public:
         } else {
             lines_.reach(beat, *to_.run, beat.motion > 0 ? 0 : clock_.secondsUntilShown());
         }
-        Passage passage{
-            {to_.at.branch, beat.step, beat.time}, beat.time, beat.motion, beat.isSpotlit};
+        Passage passage{{to_.at.branch, beat.step, beat.time},
+                        beat.time,
+                        beat.motion,
+                        beat.isSpotlit && !beat.beginsSituation};
         passage.instant.isBeforeSending =
             beat.hold > 0 && beat.importance >= session::Importance::action;
         if (beat.motion > 0) add(passage);

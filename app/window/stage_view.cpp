@@ -225,6 +225,8 @@ figures::View StageView::viewFor(drawing::Size size, bool caption) const {
         view.minScale = figures::slideMinScale;
     if (editorView_ && !editorView_->panels.empty()) view.minScale = 0;
     slides::applyLessonView(view, editorView_.value_or(session_.lesson().view()), session_.topic());
+    if (view.panels.empty() && !editorView_ && !session_.isSettingUp())
+        view.panels = session_.sandbox().panels();
     if (view.panels.empty())
         view.minScale = std::max(view.minScale, slides::lessonMinScale / look_.textSize());
     return view;

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The facts that a run has beside those of its world.
 
+#include "kernel/setting_facts.h"
 #include "kernel/timeline.h"
 
 #include <fmt/format.h>
 
 namespace lockstep {
-namespace {
 
-// Only for who names them: a star stands for what happens, not for what is set.
 void visitSettings(const AnyWorld& world, const TopicInfo& topic,
                    const Glob& glob, const FactSink& sink) {
     if (glob.pattern() == "flaws") {
@@ -31,8 +30,6 @@ void visitSettings(const AnyWorld& world, const TopicInfo& topic,
              Value(toText(topic.dials[i], world.dial(i), &world.setup())));
     }
 }
-
-}  // namespace
 
 // The ids of the invariants broken so far, in the topic's order.
 Value Timeline::brokenValue() const {

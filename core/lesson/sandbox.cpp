@@ -58,7 +58,11 @@ Sandbox::Control readControl(Fields& fields, Faults& faults) {
                              requiredReference(choice, "value"),
                              choice.text("label"), choice.text("description")};
                      }),
-            readNoEffect(fields, faults)};
+            readNoEffect(fields, faults),
+            readEach(fields, "changes", "a change", faults, [](Fields& one) {
+                return Sandbox::Change{one.textIfAny("to"), one.text("say"),
+                                       one.textIfAny("label")};
+            })};
 }
 
 Sandbox::Rule readRule(Fields& fields, Faults& faults) {
@@ -90,6 +94,76 @@ Sandbox::Milestone readMilestone(Fields& fields) {
             {fields.textIfAny("overlaps"), fields.placeOf("overlaps")}};
 }
 
+Reference optionalReference(Fields& fields, std::string_view name) {
+    return {fields.textIfAny(name), fields.placeOf(name)};
+}
+
+Sandbox::Button readButton(Fields& one, Faults& faults) {
+    const bool hasLine = one.has("do");
+    return {hasLine ? Reference() : requiredReference(one, "verb"),
+            one.text("label"),
+            one.code("when", false),
+            one.yesNo("menu"),
+            one.textIfAny("prefix"),
+            readNoEffect(one, faults),
+            readDefaults(one),
+            one.code("do", false)};
+}
+
+// Like readEach(), but an item can also be only a name.
+template <class Item, class Read>
+std::vector<Item> readNamesOrMaps(Fields& parent, std::string_view name,
+                                  const char* what, Faults& faults, Read read) {
+    std::vector<Item> items;
+    for (const YamlNode& node : parent.list(name)) {
+        if (node.kind == YamlNode::Kind::scalar) {
+            items.push_back({{node.text, node.place}, {}});
+            continue;
+        }
+        Fields fields(node, what, faults);
+        items.push_back(read(fields));
+        fields.finish();
+    }
+    return items;
+}
+
+void readScreen(Sandbox::Example& scenario, Fields& fields, Faults& faults) {
+    scenario.actions = readNamesOrMaps<Sandbox::Button>(
+        fields, "actions", "an action", faults,
+        [&](Fields& one) { return readButton(one, faults); });
+    scenario.settings = readReferences(fields, "settings");
+    scenario.panels = readReferences(fields, "panels");
+    scenario.rules = readReferences(fields, "rules");
+    scenario.opensWhen = fields.code("opens", false);
+    scenario.moments = readNamesOrMaps<Sandbox::KeyMoment>(
+        fields, "moments", "a key moment", faults, [](Fields& one) {
+            return Sandbox::KeyMoment{requiredReference(one, "at"),
+                                      one.textIfAny("label")};
+        });
+    scenario.result = fields.textIfAny("result");
+    scenario.suggestion = fields.textIfAny("try");
+}
+
+Sandbox::Situation readSituation(Fields& one) {
+    constexpr int maxTimes = 1000;
+    const auto tone =
+        one.has("tone") ? one.oneOf("tone", {"neutral", "trouble", "recovery"})
+                        : std::nullopt;
+    return {requiredReference(one, "id"),
+            readReferences(one, "after"),
+            one.textIfAny("per"),
+            optionalReference(one, "if"),
+            optionalReference(one, "while"),
+            optionalReference(one, "grows"),
+            one.has("times") ? one.number("times", 1, maxTimes) : 0,
+            readReferences(one, "since"),
+            readReferences(one, "follows"),
+            static_cast<Sandbox::Situation::Tone>(tone.value_or(0)),
+            readReferences(one, "label"),
+            readReferences(one, "headline"),
+            readReferences(one, "why")};
+}
+
 std::vector<Sandbox::Example> readScenarios(Fields& file, Faults& faults) {
     std::set<std::string> ids;
     return readEach(file, "scenarios", "a scenario", faults, [&](Fields& one) {
@@ -99,6 +173,7 @@ std::vector<Sandbox::Example> readScenarios(Fields& file, Faults& faults) {
             one.code("script", true),
             {one.textIfAny("chart"), one.placeOf("chart")},
             one.textIfAny("id")};
+        readScreen(scenario, one, faults);
         const std::string& id = scenario.id;
         if (!id.empty() && !(isLinkId(id) && ids.insert(id).second)) {
             faults.add(one.placeOf("id"),
@@ -158,15 +233,7 @@ Sandbox readSandboxFile(std::string_view text, Faults& faults) {
     Sandbox sandbox{
         readScenarios(file, faults),
         readEach(file, "actions", "an action", faults,
-                 [&](Fields& one) {
-                     return Sandbox::Button{requiredReference(one, "verb"),
-                                            one.text("label"),
-                                            one.code("when", false),
-                                            one.yesNo("menu"),
-                                            one.textIfAny("prefix"),
-                                            readNoEffect(one, faults),
-                                            readDefaults(one)};
-                 }),
+                 [&](Fields& one) { return readButton(one, faults); }),
         readEach(file, "settings", "a setting", faults,
                  [&](Fields& one) { return readControl(one, faults); }),
         readEach(file, "rules", "a rule", faults,
@@ -188,6 +255,11 @@ Sandbox readSandboxFile(std::string_view text, Faults& faults) {
     for (const auto& rules :
          readEach(file, "causes", "a cause", faults, readCauses))
         sandbox.causes.insert(sandbox.causes.end(), rules.begin(), rules.end());
+    sandbox.situations =
+        readEach(file, "situations", "a situation", faults, readSituation);
+    sandbox.routineEvents = readReferences(file, "routine");
+    if (std::string label = file.textIfAny("servers-label"); !label.empty())
+        sandbox.serversLabel = std::move(label);
     file.finish();
     assignScenarioIds(sandbox);
     return sandbox;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,13 +14,6 @@ namespace lockstep::lesson {
 // How the sandbox presents a topic, from lessons/TOPIC/sandbox.yaml. The file
 // lessons/sandbox.yaml has the settings and milestones that topics share.
 struct Sandbox {
-    struct Example {
-        std::string name;
-        std::string description;
-        Code script;
-        Reference chart = {};  // shown first; by default, the topic's first
-        std::string id = {};   // for links and bookmarks; unique in the topic
-    };
     // While `when` holds, a control stays visible but says why it does nothing.
     struct NoEffect {
         Code when;
@@ -42,6 +36,54 @@ struct Sandbox {
         std::string targetPrefix = {};
         std::vector<NoEffect> noEffect = {};
         Defaults defaults = {};
+        // In place of a verb: one complete action, such as "crash S1".
+        Code line = {};
+    };
+    struct KeyMoment {
+        Reference at;            // the next situation or event with this id
+        std::string label = {};  // in place of its own
+    };
+    struct Example {
+        std::string name;
+        std::string description;
+        Code script;
+        Reference chart = {};  // shown first; by default, the topic's first
+        std::string id = {};   // for links and bookmarks; unique in the topic
+        // What is in view. An empty list stands for the topic's own choice.
+        std::vector<Button> actions = {};
+        std::vector<Reference> settings = {};
+        std::vector<Reference> panels = {};
+        std::vector<Reference> rules = {};  // by title
+        Code opensWhen = {};  // the steps before this holds are its set-up
+        std::vector<KeyMoment> moments = {};
+        // If given, playback stops at the end of the script, and shows these.
+        std::string result = {};
+        std::string suggestion = {};
+    };
+    // A state that the topic teaches, such as a split vote. Its conditions
+    // and templates can name the fields of the event that begins it.
+    struct Situation {
+        enum class Tone : std::uint8_t { neutral, trouble, recovery };
+
+        Reference id;
+        std::vector<Reference> events;  // it can begin only with one of these
+        std::string subjectField;       // each value has its own situation
+        Reference begins;               // a condition
+        Reference lasts;                // it must also hold at the beginning
+        Reference growingFact;          // it lasts while this keeps growing
+        int times = 0;  // if given, it begins with this occurrence
+        std::vector<Reference> resets;   // events that restart that count
+        std::vector<Reference> follows;  // it begins once after any of these
+        Tone tone = Tone::neutral;
+        std::vector<Reference> labels;
+        std::vector<Reference> headlines;
+        std::vector<Reference> reasons;
+    };
+    // What happens when a setting changes. The first that matches is used.
+    struct Change {
+        std::string to;  // if given, the new value
+        std::string sentence;
+        std::string label;
     };
     struct Flaw {
         Reference flaw;
@@ -60,6 +102,7 @@ struct Sandbox {
         Code when;  // if given, it has an effect only while this holds
         std::vector<Option> options;
         std::vector<NoEffect> noEffect = {};
+        std::vector<Change> changes = {};
     };
     // A line of pseudocode. It is highlighted by any of its events.
     struct Line {
@@ -125,10 +168,18 @@ struct Sandbox {
     std::vector<Truth> sentences = {};
     std::vector<CauseRule> causes = {};
     std::vector<Reference> causeEvents = {};  // all that those rules name
+    std::vector<Situation> situations = {};
+    std::vector<Reference> routineEvents = {};  // too common to be milestones
+    std::string serversLabel = "Servers";
+    // Whether the number of servers is always in view, if a scenario says so.
+    std::optional<bool> showsServerCount = {};
 
     // Null if the file does not describe this setting.
     const Control* find(std::string_view setting) const;
 };
+
+// Stands for the number of servers in a scenario's list of settings.
+inline constexpr const char* serverCountSetting = "servers";
 
 // Adds the shared settings that the text does not describe itself.
 Sandbox readSandbox(std::string_view text, Faults& faults);

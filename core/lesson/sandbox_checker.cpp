@@ -9,6 +9,7 @@
 #include "lesson/link.h"
 #include "lesson/run.h"
 #include "lesson/sandbox.h"
+#include "script/action_text.h"
 #include "script/text.h"
 #include "script/vocabulary.h"
 
@@ -73,10 +74,49 @@ void checkTemplates(const std::vector<Reference>& templates, Faults& faults) {
     }
 }
 
+// The event's fields are not known yet, so only the syntax can be checked.
+void checkPattern(const Reference& pattern, Faults& faults) {
+    std::string text = pattern.name;
+    std::erase_if(text, [](char c) { return c == '{' || c == '}'; });
+    std::vector<Fault> found;
+    if (!text.empty()) script::readExpression(text, 1, found);
+    if (!found.empty()) faults.add(pattern.place, found.front().message);
+}
+
+void checkSituations(const Sandbox& sandbox, std::vector<std::string> events,
+                     Faults& faults) {
+    std::vector<std::string> ids;
+    ids.reserve(sandbox.situations.size());
+    for (const Sandbox::Situation& one : sandbox.situations)
+        ids.push_back(one.id.name);
+    for (const Sandbox::Situation& one : sandbox.situations) {
+        faults.require(!one.events.empty() && !one.headlines.empty() &&
+                           !one.labels.empty(),
+                       one.id.place,
+                       "a situation needs 'after:', 'label:' and 'headline:'");
+        for (const auto* list : {&one.events, &one.resets})
+            for (const Reference& event : *list)
+                requireKnown(event, "event", events, faults);
+        for (const Reference& earlier : one.follows)
+            requireKnown(earlier, "situation", ids, faults);
+        for (const auto* list : {&one.labels, &one.headlines, &one.reasons})
+            checkTemplates(*list, faults);
+        checkPattern(one.begins, faults);
+        checkPattern(one.lasts, faults);
+    }
+    for (const Reference& event : sandbox.routineEvents)
+        requireKnown(event, "event", events, faults);
+    events.insert(events.begin(), ids.begin(), ids.end());
+    for (const Sandbox::Example& scenario : sandbox.scenarios)
+        for (const Sandbox::KeyMoment& moment : scenario.moments)
+            requireKnown(moment.at, "situation or event", events, faults);
+}
+
 void checkMilestones(const Sandbox& sandbox, std::vector<std::string> events,
                      Faults& faults) {
     for (const EventKind* kind : network::all)
         events.emplace_back(kind->id);
+    checkSituations(sandbox, events, faults);
     for (const Sandbox::Milestone& entry : sandbox.milestones) {
         requireKnown(entry.event, "event", events, faults);
         if (!entry.overlaps.name.empty())
@@ -166,13 +206,52 @@ void checkFirstCharts(const Sandbox& sandbox,
     }
 }
 
+void checkButtons(const std::vector<Sandbox::Button>& buttons,
+                  const TopicInfo& topic, Faults& faults) {
+    const std::vector<std::string> verbs = script::actionWords(topic);
+    for (const Sandbox::Button& button : buttons) {
+        if (button.line.empty())
+            requireKnown(button.verb, "action", verbs, faults);
+        checkDefaults(button.defaults, topic, faults);
+    }
+}
+
+void checkScreen(const Sandbox& sandbox, const Sandbox::Example& scenario,
+                 const Timeline& run, Faults& faults) {
+    const TopicInfo& topic = run.topic().info();
+    checkButtons(scenario.actions, topic, faults);
+    std::vector<std::string> names{serverCountSetting};
+    for (const DialInfo& dial : topic.dials)
+        names.push_back(dial.name);
+    for (const Reference& setting : scenario.settings)
+        requireKnown(setting, "setting", names, faults);
+    names.clear();
+    for (const Sandbox::Rule& rule : sandbox.rules)
+        names.push_back(rule.title);
+    for (const Reference& rule : scenario.rules)
+        requireKnown(rule, "rule", names, faults);
+    std::vector<Fault> found;
+    if (!scenario.opensWhen.empty())
+        readCondition(scenario.opensWhen, run, found);
+    for (const Sandbox::Button& button : scenario.actions) {
+        if (!button.when.empty()) readCondition(button.when, run, found);
+        Fault error;
+        if (!button.line.empty() &&
+            !parseAction(button.line.text, topic, run.setup(), error))
+            faults.add(button.line.body.place({1, 1}), error.message);
+    }
+    faults.addAll(found);
+}
+
 void checkSandbox(const Sandbox& sandbox, const TopicInfo& topic,
                   const Catalog& catalog, Faults& faults) {
     std::shared_ptr<Timeline> run;
     for (const Sandbox::Example& example : sandbox.scenarios) {
         std::vector<Fault> found;
-        if (auto played = playScript(example.script, catalog, found))
+        if (auto played = playScript(example.script, catalog, found)) {
             run = std::move(played);
+            checkScreen(sandbox, example, *run, faults);
+        }
         faults.addAll(found);
     }
     faults.require(!sandbox.scenarios.empty(), {1, 1},
@@ -183,11 +262,7 @@ void checkSandbox(const Sandbox& sandbox, const TopicInfo& topic,
     }
     checkRulesAndFlaws(sandbox, topic, faults);
 
-    const std::vector<std::string> verbs = script::actionWords(topic);
-    for (const Sandbox::Button& button : sandbox.actions) {
-        requireKnown(button.verb, "action", verbs, faults);
-        checkDefaults(button.defaults, topic, faults);
-    }
+    checkButtons(sandbox.actions, topic, faults);
 }
 
 }  // namespace

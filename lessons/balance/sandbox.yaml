@@ -3,6 +3,13 @@ scenarios:
     id: one-slow-server
     description: Round robin keeps sending server b a third of the requests, so its queue grows.
     chart: queue
+    actions: [request, slow, crash]
+    settings: [policy, arrivals, servers]
+    panels: [queues, totals]
+    rules: [A request arrives, A server receives a request, A request ends]
+    moments: [{at: balance.picked, label: First request}, {at: balance.queued, label: A request waits}, queue-grows, long-queue]
+    result: Round robin ignores load, so requests pile up at slow server b.
+    try: Change the algorithm to Least connections.
     script: |
       topic balance
       servers a b c
@@ -10,10 +17,19 @@ scenarios:
       arrivals 6
       service 150..450 ms
       given b slow=3
+      run until queue.b >= 13
+      expect queue.a < 4 and queue.c < 4
   - name: Least connections
     id: least-connections
     description: With the same traffic and the same slow server, the load balancer picks the server with the fewest open requests.
     chart: queue
+    actions: [request, slow, crash]
+    settings: [policy, arrivals, servers]
+    panels: [queues, totals]
+    rules: [A request arrives, A server receives a request, A request ends]
+    moments: [{at: balance.picked, label: First request}, short-queues, less-for-busy]
+    result: Slow server b got the fewest requests, and its queue stayed short.
+    try: Change the algorithm to Round robin.
     script: |
       topic balance
       servers a b c
@@ -22,9 +38,18 @@ scenarios:
       arrivals 6
       service 150..450 ms
       given b slow=3
+      run 12 s
+      expect picks.b < picks.a and picks.b < picks.c and queue.b < 3
   - name: Weighted servers
     id: weighted-servers
     description: Server a is three times as fast and has weight 3. Smooth weighted round robin spreads out its turns.
+    actions: [weight, slow, crash]
+    settings: [policy, arrivals, servers]
+    panels: [servers, totals]
+    rules: [A request arrives, A server receives a request, A request ends]
+    moments: [{at: balance.picked, label: First request}, short-queues, weighted]
+    result: Server a got three of every five requests, to match its speed.
+    try: Change the algorithm to Round robin, and watch b and c.
     script: |
       topic balance
       servers a:3 b:1 c:1
@@ -32,10 +57,19 @@ scenarios:
       arrivals 4
       service 600..1200 ms
       given a speed=3
+      run until requests = 45
+      expect picks.a = 27
   - name: A server crashes
     id: a-server-crashes
     description: Requests to server b fail until it has failed three consecutive health checks and is taken out of rotation.
     chart: lost
+    actions: [request, crash]
+    settings: [health-check, fall, next-server]
+    panels: [servers, totals]
+    rules: [A request arrives, A server receives a request, A request ends, Active health checks]
+    moments: [server.crashed, undetected-crash, out-of-rotation]
+    result: Requests to b failed until three health checks had found it down.
+    try: Restart b, and count the checks before it returns.
     script: |
       topic balance
       servers a b c
@@ -44,10 +78,20 @@ scenarios:
       max-fails 0
       health-check 1 s
       crash b
+      run until health.b = checked-down
+      run 1500 ms
+      expect failed.b > 0
   - name: A backup server
     id: a-backup-server
     description: Servers a and b have crashed. Once health checks find them down, the backup server c takes over. Restart one to take the traffic back.
     chart: shares
+    actions: [request, crash]
+    settings: [health-check, fall, arrivals]
+    panels: [servers, totals]
+    rules: [A request arrives, A server receives a request, A request ends, Active health checks]
+    moments: [{at: server.crashed, label: a and b crash}, undetected-crash, {at: balance.found_down, label: Both unhealthy}, backup]
+    result: With both primary servers down, backup server c takes the traffic.
+    try: Restart server a, and watch the traffic return to it.
     script: |
       topic balance
       servers a b c
@@ -59,10 +103,18 @@ scenarios:
       given c backup=yes
       crash a
       crash b
+      run until picks.c >= 1
   - name: Sticky sessions
     id: sticky-sessions
     description: Source hash sends each client's requests to the same server, however busy that server is.
     chart: active
+    actions: [down, slow, crash]
+    settings: [policy, clients, servers]
+    panels: [servers, totals]
+    rules: [A request arrives, A server receives a request, A request ends]
+    moments: [{at: balance.picked, label: First request}, sticky, lopsided]
+    result: Each client kept its server, but the load is uneven.
+    try: Slow down the busiest server. Do its clients move?
     script: |
       topic balance
       servers a b c
@@ -70,16 +122,27 @@ scenarios:
       clients 5
       arrivals 4
       service 150..450 ms
+      run until requests = 38
+      expect count(share.* > 0.5) = 1
   - name: Power of two choices
     id: power-of-two-choices
     description: The load balancer samples two of eight servers and picks the less busy one.
     chart: active
+    actions: [request, slow, crash]
+    settings: [policy, choices, arrivals]
+    panels: [servers, totals]
+    rules: [A request arrives, A server receives a request, A request ends]
+    moments: [{at: balance.picked, label: First request}, two-choices, short-queues]
+    result: Comparing only two servers at a time kept every queue short.
+    try: Change the algorithm to Random, and watch the queues.
     script: |
       topic balance
       servers 8
       policy two-choices
       arrivals 6
       service 600..1600 ms
+      run 6 s
+      expect count(queue.* >= 4) = 0
 actions:
   - verb: request
     label: Send a request
@@ -97,6 +160,8 @@ settings:
   - name: policy
     label: Algorithm
     tooltip: How the load balancer picks a server for each request.
+    changes:
+      - {say: "The load balancer switches to {value}.", label: New algorithm}
     main: yes
     choices:
       - value: random
@@ -435,3 +500,109 @@ causes:
   - {events: balance.found_up, after: [server.restarted, balance.found_down]}
   - {events: balance.came_back, after: balance.ejected}
   - {events: balance.crashed, after: [balance.down, balance.disabled, balance.found_down, balance.ejected]}
+situations:
+  - id: long-queue
+    after: balance.queued
+    per: server
+    follows: queue-grows
+    if: queue.{server} >= 12
+    while: queue.{server} >= 8
+    tone: trouble
+    label:
+      - "Long waits at {server}"
+      - Long waits
+    headline: Requests now wait a long time at server {server}.
+    why: Each new request waits for the whole queue ahead of it.
+  - id: queue-grows
+    after: balance.queued
+    per: server
+    grows: queue.{server}
+    if: queue.{server} >= 5
+    tone: trouble
+    label:
+      - "{server} falls behind"
+      - Queue grows
+    headline: Server {server} is not keeping up, so its queue grows.
+    why: Requests reach it faster than it finishes them.
+  - id: caught-up
+    after: balance.finished
+    per: server
+    follows: queue-grows
+    if: queue.{server} = 0
+    tone: recovery
+    label:
+      - "{server} catches up"
+      - Queue drained
+    headline: Server {server} has no backlog left.
+    why: Its queue is empty again.
+  - id: undetected-crash
+    after: balance.failed
+    per: server
+    while: state.{server} = crashed and health.{server} = up
+    tone: trouble
+    label: Requests fail
+    headline: Server {server} has crashed, but is still in rotation.
+    why: The load balancer considers it healthy, and the requests that it sends there fail.
+  - id: backup
+    after: balance.picked
+    follows: out-of-rotation
+    if: backup.{server} = yes
+    tone: recovery
+    label: Backup takes over
+    headline: Backup server {server} takes over.
+    why: A backup gets a request only when no primary server can take it.
+  - id: out-of-rotation
+    after: [balance.found_down, balance.disabled, balance.ejected]
+    per: server
+    while: health.{server} != up and panic = off
+    tone: recovery
+    label:
+      - "{server} out of rotation"
+      - Server excluded
+    headline: New requests now avoid server {server}.
+    why: The load balancer has seen it fail, and has taken it out of rotation.
+  - id: less-for-busy
+    after: balance.finished
+    while: dial.policy = least-connections and flaws = none
+    times: 45
+    label: Load evens out
+    headline: Requests go where the fewest are open.
+    why: A slow server holds its requests longer, so it is picked less often.
+  - id: weighted
+    after: balance.finished
+    while: (dial.policy = smooth-weighted-round-robin or dial.policy = weighted-round-robin) and overall.open < 12 and overall.failed = 0 and flaws = none
+    times: 30
+    label: Shares match weights
+    headline: The servers take turns in proportion to their weights.
+    why: A server with twice the weight gets twice as many requests.
+  - id: lopsided
+    after: balance.finished
+    follows: sticky
+    if: requests >= 36 and dial.policy = source-hash and share.{server} > 0.5 and count(health.* = up) >= 3
+    tone: trouble
+    label: Uneven load
+    headline: Server {server} has received most of the requests.
+    why: Hashing looks only at the client, and ignores how busy a server is.
+  - id: sticky
+    after: balance.finished
+    while: dial.policy = source-hash and overall.failed = 0
+    times: 12
+    since: [balance.down, balance.up, balance.added, balance.found_down, balance.found_up, server.crashed]
+    label: Clients stick
+    headline: Each client keeps going to the same server.
+    why: A client's hash never changes, so its server changes only when the pool does.
+  - id: two-choices
+    after: balance.picked
+    if: dial.policy = two-choices and dial.choices = 2 and flaws = none
+    times: 12
+    label: Two compared
+    headline: The load balancer compares only two random servers.
+    why: Picking the less busy one is enough to avoid most long queues.
+  - id: short-queues
+    after: balance.finished
+    while: overall.open < 100 and count(queue.* >= 4) = 0
+    times: 20
+    since: [balance.failed, balance.rejected, balance.dropped, balance.timed_out]
+    label: Short queues
+    headline: No server has a long queue.
+    why: Each request waits behind only a few others, if any.

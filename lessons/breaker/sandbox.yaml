@@ -3,6 +3,13 @@ scenarios:
   - name: Trip and recover
     id: trip-and-recover
     description: Three failures in a row open the breaker for 2 s, and one successful probe closes it.
+    actions: [succeed, fail, down, up]
+    settings: [trip, wait, errors]
+    panels: [graph, states, calls]
+    rules: [A call arrives, While closed or disabled, A call finishes, Breaker checks its trip rule, While open, While half-open]
+    moments: [dial.turned, breaker.opened, fails-fast, breaker.half_opened, breaker.closed]
+    result: The breaker rejected calls for 2 s, and closed after a good probe.
+    try: Stop the dependency, and see what a failed probe does.
     script: |
       topic breaker
       seed 117
@@ -15,9 +22,17 @@ scenarios:
       run until state = open
       errors 0 %
       run until state = closed
+      expect rejected > 0
   - name: Flaky dependency
     id: flaky-dependency
     description: With 40% errors, three failures in a row happen by chance, so the breaker keeps opening.
+    actions: [succeed, fail, down, up]
+    settings: [trip, wait, errors]
+    panels: [graph, states, calls]
+    rules: [A call arrives, While closed or disabled, A call finishes, Breaker checks its trip rule, While open, While half-open]
+    moments: [breaker.opened, breaker.closed, flapping]
+    result: Chance failures keep opening the breaker, which rejects good calls too.
+    try: Require 10 failures in a row under the trip rule.
     script: |
       topic breaker
       trip consecutive 3
@@ -25,9 +40,19 @@ scenarios:
       arrivals 4
       service 200 ms
       errors 40 %
+      run until state = open
+      run until state = closed
+      run until state = open
   - name: Outage
     id: outage
     description: The dependency is down, so every probe fails. Start the dependency to see the breaker recover.
+    actions: [down, up]
+    settings: [trip, wait, fallback]
+    panels: [graph, states, calls]
+    rules: [A call arrives, While closed or disabled, A call finishes, Breaker checks its trip rule, While open, While half-open]
+    moments: [breaker.dependency_down, breaker.opened, {at: breaker.opened, label: Reopens}, keeps-reopening]
+    result: During the outage, only one probe at a time reaches the dependency.
+    try: Start the dependency, and watch the next probe.
     script: |
       topic breaker
       trip count-window 10
@@ -36,10 +61,18 @@ scenarios:
       service 200 ms
       run 1 s
       down
+      run until openings = 3
   - name: Bad requests
     id: bad-requests
     description: The breaker ignores HTTP 400 errors. Set Client errors to Failure, and it cuts off a healthy dependency.
     chart: answers
+    actions: [succeed, fail]
+    settings: [client-errors, bad-requests, trip]
+    panels: [graph, states, calls]
+    rules: [A call arrives, While closed or disabled, A call finishes, Breaker checks its trip rule, While open, While half-open]
+    moments: [breaker.error_ignored, {at: breaker.call_succeeded, label: A valid call succeeds}, ignores-client-errors]
+    result: The dependency is healthy, so the breaker stayed closed.
+    try: Set Client errors to Failure.
     script: |
       topic breaker
       trip count-window 6
@@ -47,20 +80,38 @@ scenarios:
       arrivals 2
       service 200 ms
       bad-requests 60 %
+      run until bad-requests >= 6
+      expect openings = 0
   - name: Stalled dependency
     id: stalled-dependency
-    description: Stuck calls use up every thread. To prevent that, go back to the start and set a timeout.
+    description: Without a timeout, stuck calls use up every thread while the breaker stays closed.
     chart: threads
+    actions: [down, up]
+    settings: [timeout, threads, trip]
+    panels: [graph, states, calls]
+    rules: [A call arrives, While closed or disabled, A call finishes, Breaker checks its trip rule, While open, While half-open, A call fails or is rejected]
+    moments: [{at: breaker.call_passed, label: First call hangs}, {at: breaker.call_passed, label: Second call hangs}, no-threads]
+    result: No call ever finished, so the breaker never counted a failure.
+    try: Set a timeout, and rerun with the change.
     script: |
       topic breaker
       trip consecutive 3
       threads 4
       arrivals 4
       service 1000 s
+      run until starved >= 3
+      expect state = closed
   - name: One bad host
     id: one-bad-host
     description: Each host has its own breaker, so calls to the healthy hosts keep working.
     chart: answers
+    actions: [down, up]
+    settings: [scope, trip, wait]
+    panels: [graph]
+    rules: [A call arrives, While closed or disabled, A call finishes, Breaker checks its trip rule, While open, While half-open]
+    moments: [breaker.dependency_down, breaker.opened, isolated]
+    result: Only b's breaker opened, and calls to a and c kept working.
+    try: Use one breaker for all hosts instead.
     script: |
       topic breaker
       servers a b c
@@ -70,10 +121,20 @@ scenarios:
       arrivals 6
       service 100 ms
       down b
+      run until state.b = open
+      run 1 s
+      expect state.a = closed and state.c = closed
   - name: Adaptive throttling
     id: adaptive-throttling
     description: Instead of a breaker, the caller rejects a fraction of its calls to an overloaded dependency.
     chart: passed
+    actions: [down, up]
+    settings: [throttle, capacity, arrivals]
+    panels: [graph, throttle]
+    rules: [Adaptive throttling]
+    moments: [{at: breaker.turned_away, label: Overloaded}, {at: breaker.throttled, label: First call throttled}, throttling]
+    result: The caller rejects many calls itself, which spares the dependency.
+    try: Raise the capacity, and watch the throttle open up.
     script: |
       topic breaker
       throttle 2
@@ -81,6 +142,7 @@ scenarios:
       arrivals 20
       service 500 ms
       capacity 2
+      run until rejected >= 30
 
 actions:
   - verb: succeed
@@ -138,6 +200,10 @@ settings:
   - name: errors
     label: Error rate
     tooltip: The percentage of calls for which the dependency returns an error.
+    changes:
+      - {to: 100 %, say: The dependency starts failing., label: Failures begin}
+      - {to: 0 %, say: The dependency's error rate drops to zero., label: Failures end}
+      - {say: "The dependency now fails {value} of its calls."}
     main: yes
     when: dial.service != none
   - name: timeout
@@ -387,3 +453,73 @@ causes:
   - {events: breaker.half_opened, after: breaker.opened}
   - {events: breaker.closed, after: [breaker.call_succeeded, breaker.call_slow, breaker.half_opened], unless: breaker.outcome_ignored}
   - {events: breaker.call_failed, with: host, after: breaker.dependency_down, since: breaker.dependency_up}
+situations:
+  - id: keeps-reopening
+    after: breaker.opened
+    per: breaker
+    times: 3
+    since: [breaker.closed, breaker.reset, breaker.disabled]
+    tone: trouble
+    label: Keeps reopening
+    headline: "{breaker} keeps reopening."
+    why: Its probes have not shown a recovery, so it waits again.
+  - id: flapping
+    after: breaker.opened
+    per: breaker
+    follows: recovered
+    if: dependency = up
+    tone: trouble
+    label: Opens again
+    headline: "{breaker} opens again after its recovery."
+    why: A successful probe does not prove that every later call will succeed.
+  - id: recovered
+    after: breaker.closed
+    per: breaker
+    if: flaws = none
+    tone: recovery
+    label: Closes
+    headline: "{breaker} is closed, and calls flow again."
+    why: Enough probes succeeded for it to trust the dependency.
+  - id: isolated
+    after: breaker.call_refused
+    while: dial.scope = host and count(state.* = open) = 1 and count(state.* = closed) >= 1 and flaws = none
+    label: One host cut off
+    headline: One breaker is open, and calls still pass through the rest.
+    why: Each host has its own breaker, so one bad host does not block the others.
+  - id: fails-fast
+    after: breaker.call_refused
+    while: state = open and count(state.* != open) = 0 and flaws = none
+    label: Calls fail fast
+    headline: The open breaker rejects calls at once.
+    why: Callers do not wait, and the dependency gets time to recover.
+  - id: no-threads
+    after: breaker.no_thread
+    while: last = starved
+    since: [breaker.call_succeeded, breaker.call_failed, breaker.call_timed_out, breaker.call_slow, breaker.bad_request, dial.turned]
+    tone: trouble
+    label: No free thread
+    headline: Unfinished calls hold every thread.
+    why: New calls fail until one of them finishes or times out.
+  - id: threads-return
+    after: [breaker.call_passed, breaker.probe_passed]
+    follows: no-threads
+    times: 5
+    since: breaker.no_thread
+    tone: recovery
+    label: Threads are free
+    headline: New calls are finding free threads again.
+  - id: ignores-client-errors
+    after: breaker.error_ignored
+    while: state = closed and count(state.* != closed) = 0
+    times: 5
+    since: [dial.turned, breaker.call_failed]
+    label: Stays closed
+    headline: Client errors do not open the breaker.
+    why: An HTTP 400 error is the caller's mistake, and says nothing about the dependency's health.
+  - id: throttling
+    after: breaker.throttled
+    while: refusal > 0
+    times: 20
+    label: Steady throttling
+    headline: The caller rejects some of its own calls.
+    why: The fewer calls the dependency accepts, the fewer the caller sends.

@@ -3,14 +3,30 @@ scenarios:
   - name: One proposer
     id: one-proposer
     description: A single ballot goes through both phases without interruption.
+    actions: [propose, crash, partition]
+    settings: [proposers, acceptors, backoff]
+    panels: [cluster]
+    rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)"]
+    moments: [{at: paxos.prepared, label: "Phase 1: prepare"}, {at: paxos.issued, label: "Phase 2: accept"}, paxos.chosen, paxos.learned]
+    result: A majority promised and then accepted, so x is chosen for good.
+    try: Propose another value, and see why x stays chosen.
     script: |
       topic paxos
       proposers 1
       seed 1
       propose P1 x
+      run until messages = none
+      expect chosen = x
   - name: Dueling proposers
     id: dueling-proposers
     description: Two proposers compete for the same acceptors. One is rejected, backs off, and then adopts the chosen value.
+    actions: [propose, crash, partition]
+    settings: [proposers, acceptors, backoff]
+    panels: [cluster]
+    rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)", Acceptor receives a lower ballot, Proposer receives Reject(b)]
+    moments: [duel, paxos.chosen, paxos.abandoned, paxos.value_adopted]
+    result: P1 lost the race and adopted y, so both proposers agree.
+    try: Propose two more values. Can either replace y?
     script: |
       topic paxos
       backoff on
@@ -18,9 +34,18 @@ scenarios:
       propose P1 x
       run 12 ms
       propose P2 y
+      run until P1.phase = done and P2.phase = done
+      expect chosen = y and P1.value = y
   - name: A late proposer
     id: a-late-proposer
     description: P2 wants y, but x is already chosen. Its quorum shares only A5 with the one that chose x, and that is enough.
+    actions: [propose, crash, partition]
+    settings: [proposers, acceptors, backoff]
+    panels: [cluster]
+    rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)"]
+    moments: [paxos.prepared, paxos.value_adopted, {at: paxos.done, label: x confirmed}]
+    result: P2 wanted y, but A5 reported x, so x stays chosen.
+    try: Crash A5, and propose again. Every quorum still finds x.
     script: |
       topic paxos
       acceptors 5
@@ -32,9 +57,18 @@ scenarios:
       propose P2 y
       drop prepare P2->A1
       drop prepare P2->A3
+      run until P2.phase = done
+      expect chosen = x and P2.value = x
   - name: Two acceptors crash
     id: two-acceptors-crash
     description: Three of five acceptors are still a quorum, so a value is chosen.
+    actions: [propose, crash, partition]
+    settings: [proposers, acceptors, backoff]
+    panels: [cluster]
+    rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)"]
+    moments: [server.crashed, {at: paxos.issued, label: 3 of 5 promise}, paxos.chosen]
+    result: Three of five acceptors were enough to choose x.
+    try: Crash a third acceptor, and propose again.
     script: |
       topic paxos
       proposers 1
@@ -43,9 +77,18 @@ scenarios:
       propose P1 x
       crash A4
       crash A5
+      run until P1.phase = done
+      expect chosen = x
   - name: Multi-Paxos
     id: multi-paxos
     description: A stable leader runs phase 1 once, and then needs only phase 2 for each slot of the log.
+    actions: [propose, crash, partition]
+    settings: [proposers, acceptors, backoff]
+    panels: [cluster, slots]
+    rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)", Multi-Paxos leader]
+    moments: [paxos.leading, paxos.chosen, paxos.chosen, paxos.chosen]
+    result: One round of phase 1 served all three slots.
+    try: Propose a value, and watch it skip phase 1.
     script: |
       topic paxos
       proposers 1
@@ -56,9 +99,18 @@ scenarios:
       propose P1 b
       run 6 ms
       propose P1 c
+      run until L1.executed = 3
+      expect P1.ballot = 1.P1
   - name: Replacing acceptors
     id: replacing-acceptors
     description: The command A3+A4+A5 is chosen in slot 2. With α = 2, those acceptors take over in slot 4.
+    actions: [propose, crash]
+    settings: [acceptors, alpha]
+    panels: [cluster, slots]
+    rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)", Multi-Paxos leader, Reconfiguration]
+    moments: [paxos.leading, paxos.reconfigured, {at: paxos.members_prepared, label: New acceptors asked}, paxos.chosen, paxos.chosen]
+    result: The log itself handed slot 4 to A3, A4, and A5.
+    try: Crash A1 and A2, and propose a value.
     script: |
       topic paxos
       proposers 1
@@ -71,6 +123,8 @@ scenarios:
       propose P1 A3+A4+A5
       propose P1 b
       propose P1 c
+      run until chosen.4 = c
+      expect members.4 = A3 A4 A5
 actions:
   - verb: propose
     label: Propose a value
@@ -301,3 +355,42 @@ sentences:
   - {events: paxos.chosen, while: "chosen contains {value}"}
 causes:
   - {events: paxos.prepared, after: [paxos.abandoned, paxos.proposed]}
+situations:
+  - id: livelock
+    after: paxos.abandoned
+    while: chosen = none and count(*.ballot != none) >= 2
+    times: 3
+    since: [server.crashed, network.partitioned]
+    tone: trouble
+    label: Livelock
+    headline: "Livelock: the proposers keep interrupting each other."
+    why: Each higher ballot blocks the one before it, so nothing is chosen.
+  - id: livelock-ends
+    after: paxos.chosen
+    follows: livelock
+    tone: recovery
+    label: Livelock ends
+    headline: The livelock is over, and {value} is chosen.
+    why: One ballot finished before a higher one could block it.
+  - id: duel
+    after: paxos.prepared
+    if: chosen = none and flaws = none and (count(*.phase = preparing) >= 2 or count(*.phase = accepting) >= 1)
+    times: 1
+    label: Rival ballots
+    headline: "{proposer} competes with another proposer's ballot."
+    why: An acceptor that promises the higher ballot rejects the lower one.
+  - id: no-quorum
+    after: [paxos.promise_counted, network.lost, network.dropped]
+    while: messages = none and count(*.phase = preparing) >= 1
+    tone: trouble
+    label: No quorum
+    headline: A ballot is stuck without enough promises.
+    why: No more responses are on their way, so phase 2 cannot begin.
+  - id: quorum-returns
+    after: paxos.chosen
+    follows: no-quorum
+    tone: recovery
+    label:
+      - "{value} chosen"
+      - Value chosen
+    headline: Enough acceptors have responded, and {value} is chosen.

@@ -3,14 +3,32 @@ scenarios:
   - name: First election
     id: first-election
     description: Five servers start as followers. The first to time out requests votes and becomes the leader.
+    actions: [request, crash, partition]
+    settings: [servers, election-timeout, loss]
+    panels: [cluster, logs]
+    rules: [Server starts an election, Message has a higher term, Server receives RequestVote, Candidate receives a vote, Leader replicates its log, Follower receives AppendEntries, Leader receives a reply]
+    moments: [raft.election_started, {at: raft.vote_granted, label: First vote}, raft.leader_elected, steady]
+    result: S3 timed out first, won a majority, and now leads term 1.
+    try: Crash S3, and see which server takes over.
     script: |
       topic raft
       servers 5
       seed 23
       run until count(S*.role = candidate) >= 1
+      run until leaders != none
+      run 60 ms
+      expect leaders = S3 and S3.term = 1
   - name: Leader crashes
     id: leader-crashes
     description: The heartbeats stop, so the followers time out and elect a new leader.
+    actions: [request, crash, partition]
+    settings: [servers, election-timeout, loss]
+    panels: [cluster, logs]
+    rules: [Server starts an election, Message has a higher term, Server receives RequestVote, Candidate receives a vote]
+    opens: leaders != none and messages = none
+    moments: [{at: no-leader, label: S3 crashes}, raft.election_started, raft.leader_elected]
+    result: The other servers elected a new leader for term 2.
+    try: Restart S3, and watch it rejoin as a follower.
     script: |
       topic raft
       servers 5
@@ -18,9 +36,19 @@ scenarios:
       run until leaders != none
       settle
       crash S3
+      run until leaders != none
+      expect count(S*.term = 2) = 4
   - name: Log replication
     id: log-replication
     description: The leader copies three commands to its followers and commits each one once a majority has stored it.
+    actions: [request, crash, partition]
+    settings: [servers, heartbeat, loss]
+    panels: [cluster, logs]
+    rules: [Leader replicates its log, Follower receives AppendEntries, Leader receives a reply]
+    opens: leaders != none and messages = none
+    moments: [raft.request_accepted, {at: raft.entries_appended, label: First replica}, raft.committed, caught-up]
+    result: All five servers committed the same commands in the same order.
+    try: Crash two followers, and then send another command.
     script: |
       topic raft
       servers 5
@@ -30,9 +58,19 @@ scenarios:
       request S1 x=1
       request S1 y=2
       request S1 x=3
+      run until count(S*.commit = 3) = 5
+      expect same(S*.log)
   - name: Network partition
     id: network-partition
     description: The old leader is in the minority and cannot commit, while the majority elects a new leader.
+    actions: [request, crash, partition]
+    settings: [servers, election-timeout, loss]
+    panels: [cluster, logs]
+    rules: [Server starts an election, Message has a higher term, Server receives RequestVote, Candidate receives a vote, Leader replicates its log, Follower receives AppendEntries, Leader receives a reply]
+    opens: leaders != none and messages = none
+    moments: [network.partitioned, two-leaders, {at: raft.committed, label: x=4 committed}, network.healed, {at: lost-write, label: x=3 discarded}]
+    result: The majority committed x=4. The minority's x=3 was discarded.
+    try: Cut off the leader, send two commands, and heal the network.
     script: |
       topic raft
       servers 5
@@ -41,22 +79,41 @@ scenarios:
       settle
       partition S1 S2 | S3 S4 S5
       request S1 x=3
+      run until count(S*.role = leader) = 2
+      run 20 ms
+      request S5 x=4
+      run until S5.commit = 1
+      run 20 ms
+      heal
+      run until same(S*.log)
+      expect S5.kv.x = 4
   - name: Split vote
     id: split-vote
     description: Two candidates get two votes each. Randomized timeouts break the tie in a later term.
+    actions: [timeout, crash, partition]
+    settings: [servers, election-timeout, loss]
+    panels: [cluster, logs]
+    rules: [Server starts an election, Message has a higher term, Server receives RequestVote, Candidate receives a vote]
+    opens: S5.role = down
+    moments: [rivals, split-vote, raft.election_started, tie-broken]
+    result: Term 2 had no winner. A random timeout broke the tie in term 3.
+    try: Crash the leader. Can three of five servers still elect one?
     script: |
       topic raft
       servers 5
-      seed 8
+      seed 2
       timeout S5
       settle
       crash S5
       timeout S1
-      timeout S4
+      timeout S2
+      run until leaders != none
+      expect count(S*.term = 3) = 4
 actions:
   - verb: request
     label: Send a command
     quick: yes
+    rotate: yes
     arguments: x={n}
     prefer: leaders
     role: leader
@@ -76,6 +133,8 @@ settings:
   - name: election-timeout
     label: Election timeout
     tooltip: How long a follower waits to hear from a leader before it starts an election. Each wait is random within this range.
+    changes:
+      - {say: "Election timeouts now last {value}."}
     main: yes
   - name: loss
     label: Message loss
@@ -84,6 +143,8 @@ settings:
   - name: heartbeat
     label: Heartbeat interval
     tooltip: How often the leader contacts its followers.
+    changes:
+      - {say: "Leaders now send a heartbeat every {value}."}
     main: yes
   - name: prevote
     label: Pre-vote
@@ -338,3 +399,81 @@ sentences:
 causes:
   - {events: [raft.election_started, raft.pre_vote_started]}
   - {events: raft.read_answered, after: raft.read_asked}
+situations:
+  - id: two-leaders
+    after: raft.leader_elected
+    while: count(*.role = leader) = 2 and flaws = none
+    tone: trouble
+    label: Two leaders
+    headline: "There are two leaders: <leaders>."
+    why: The one in the older term can no longer get a majority to accept new entries.
+  - id: lost-write
+    after: raft.entries_deleted
+    if: flaws = none
+    times: 1
+    since: raft.leader_elected
+    tone: trouble
+    label: Entries discarded
+    headline: "{server} discards what it stored from index {index} on."
+    why: A follower's log must match its leader's, so a write is safe only once it is committed.
+  - id: one-leader
+    after: [raft.stepped_down, server.crashed]
+    follows: two-leaders
+    if: count(*.role = leader) = 1
+    tone: recovery
+    label: One leader
+    headline: "Only one leader remains: <leaders>."
+  - id: split-vote
+    after: [raft.vote_counted, raft.vote_ignored, network.lost, network.dropped]
+    follows: rivals
+    while: messages = none and leaders = none and count(*.role = candidate) >= 2 and flaws = none
+    tone: trouble
+    label: Split vote
+    headline: "Split vote: no candidate has a majority."
+    why: Each server votes once per term, so the cluster must wait for another election.
+  - id: rivals
+    after: raft.vote_denied
+    if: "{voter}.role = candidate and {candidate}.role = candidate and {voter}.term = {candidate}.term"
+    times: 1
+    since: raft.election_started
+    label: Rival candidates
+    headline: "{candidate} and {voter} compete for the votes of term <{voter}.term>."
+    why: Each has voted for itself, so the other servers decide.
+  - id: elections-fail
+    after: raft.election_started
+    while: leaders = none and event.term >= 4
+    times: 6
+    since: raft.leader_elected
+    tone: trouble
+    label: Elections keep failing
+    headline: One election after another ends without a leader.
+    why: A candidate needs enough votes before the next timeout.
+  - id: tie-broken
+    after: raft.leader_elected
+    follows: [split-vote, elections-fail]
+    tone: recovery
+    label:
+      - "{server} elected"
+      - Leader elected
+    headline: "The cluster finally has a leader: {server}."
+    why: It collected its votes for term {term} before another election interrupted it.
+  - id: no-leader
+    after: [server.crashed, raft.stepped_down]
+    while: leaders = none and count(*.role = candidate) = 0 and count(*.role = precandidate) = 0
+    tone: trouble
+    label: No leader
+    headline: The cluster has no leader.
+    why: It cannot accept commands until a follower times out and wins an election.
+  - id: caught-up
+    after: raft.commit_learned
+    if: same(*.commit) and same(*.terms) and flaws = none
+    tone: recovery
+    label: All logs agree
+    headline: Every server knows that entry {index} is committed.
+    why: Followers learn the commit index from the leader's next message.
+  - id: steady
+    after: raft.heartbeat_sent
+    while: leaders = {server} and same(*.term) and same(*.commit) and same(*.terms) and cuts = none and partition = none
+    label: Stable leader
+    headline: "{server} keeps its leadership by sending heartbeats."
+    why: Each heartbeat that arrives resets a follower's election timer.

@@ -2,8 +2,15 @@
 scenarios:
   - name: A server joins
     id: a-server-joins
-    description: D joins the ring and takes over one arc from C, so only 3 of the 12 keys move. A lookup of k2 then walks clockwise to D. Click a key to look it up, or the ring to add a server.
+    description: A lookup of k2 walks clockwise to C. Then D joins and takes over that arc. Click a key to look it up, or the ring to add a server.
     chart: moved
+    actions: [add, remove, trace]
+    settings: [scheme, vnodes, keys]
+    panels: [ring, shares]
+    rules: [Look up a key, A server joins, A server leaves, After any change]
+    moments: [ring.owner_found, ring.keys_moved, ring.owner_found]
+    result: D took over one arc from C, so only 3 of the 12 keys moved.
+    try: Remove a server, and see where its keys go.
     script: |
       topic ring
       servers A B C
@@ -13,11 +20,20 @@ scenarios:
       given A at.0=44%
       given B at.0=70%
       given C at.0=19%
+      lookup k2
       add D 94%,auto
       lookup k2
+      expect moved = 3
   - name: Find a key
     id: find-a-key
     description: The lookup walks clockwise to the owner and two more replicas. Then click the ring to add a server.
+    actions: [add, remove, trace]
+    settings: [replicas, vnodes, servers]
+    panels: [ring, shares]
+    rules: [Look up a key, Choose replicas]
+    moments: [ring.key_hashed, ring.owner_found, {at: ring.replica_found, label: Second replica}, {at: ring.replica_found, label: Third replica}]
+    result: The first three distinct servers clockwise store k6.
+    try: Remove its owner, and look up k6 again.
     script: |
       topic ring
       servers A B C D
@@ -25,39 +41,76 @@ scenarios:
       replicas 3
       keys 12
       trace k6
+      run 20 s
   - name: Add a server with mod N
     id: add-a-server-with-mod-n
     description: Going from three servers to four moves three quarters of the keys.
     chart: moved
+    actions: [add, remove, trace]
+    settings: [scheme, servers, keys]
+    panels: [ring]
+    rules: [Look up a key, A server joins, A server leaves, After any change]
+    moments: [ring.owner_found, most-keys-move, ring.owner_found]
+    result: One new server moved 9 of the 12 keys.
+    try: Add a fifth server, and count the keys that stay.
     script: |
       topic ring
       servers a b c
       scheme mod
       hash number
       keys 12
+      lookup k5
       add d
+      lookup k5
+      expect moved = 9
   - name: Add a server to a ring
     id: add-a-server-to-a-ring
-    description: Only the keys on the new server's arc move.
+    description: When a server joins or leaves, only the keys on its arc move.
     chart: moved
+    actions: [add, remove, trace]
+    settings: [scheme, vnodes, keys]
+    panels: [ring, shares]
+    rules: [Look up a key, A server joins, A server leaves, After any change]
+    moments: [ring.keys_moved, ring.keys_moved, ring.keys_moved]
+    result: Each change moved only the keys on one arc.
+    try: Switch the scheme to mod N, and add a server.
     script: |
       topic ring
       servers a b c
       vnodes 1
       keys 100
       add e
+      add f
+      remove e
   - name: Load imbalance
     id: load-imbalance
-    description: With one point per server, the shares differ widely. After e joins, add virtual nodes to even them out.
+    description: With one point per server, the shares differ widely. Virtual nodes even them out.
+    actions: [add, remove, trace]
+    settings: [scheme, vnodes, keys]
+    panels: [ring, shares]
+    rules: [Build the ring, Look up a key, A server joins, A server leaves, After any change]
+    moments: [uneven, {at: ring.rebalanced, label: 5 points each}, {at: even, label: 200 points each}]
+    result: With 200 virtual nodes each, the servers hold similar shares.
+    try: Remove a server, and see how its keys spread over the others.
     script: |
       topic ring
       servers a b c d
       vnodes 1
       keys 1000
       add e
+      vnodes 5
+      vnodes 200
+      expect spread < 1.3
   - name: Bounded loads
     id: bounded-loads
     description: A key skips servers that are already full.
+    actions: [add, remove, trace]
+    settings: [bound, scheme, keys]
+    panels: [ring, shares]
+    rules: [Look up a key]
+    moments: [ring.key_hashed, {at: ring.searched, label: Full server skipped}, ring.owner_found]
+    result: k11 passed a full server, so no server exceeds its bound.
+    try: Raise the load bound, and see which keys move back.
     script: |
       topic ring
       servers a b c d e
@@ -65,6 +118,7 @@ scenarios:
       scheme bounded
       keys 20
       trace k11
+      run 20 s
 
 members: servers
 
@@ -307,3 +361,26 @@ causes:
   - {events: ring.owner_found, after: [ring.searched, ring.key_hashed]}
   - {events: [ring.hit, ring.missed], after: ring.written}
   - {events: ring.no_owner, after: ring.server_removed}
+situations:
+  - id: most-keys-move
+    after: ring.keys_moved
+    if: dial.scheme = mod and moved.fraction > 0.5 and servers != none and event.moved > 1
+    tone: trouble
+    label: Most keys move
+    headline: "Most keys change owner: {moved} of {keys}."
+    why: When N changes, hash mod N gives most keys a different result.
+  - id: uneven
+    after: [ring.keys_moved, ring.rebalanced]
+    if: dial.scheme = ring and event.keys >= 200 and spread >= 1.5 and same(weight.*) and count(points.* > 10) = 0 and dial.hash = xxhash64
+    tone: trouble
+    label: Uneven ring
+    headline: The fullest server owns <spread> times its fair share.
+    why: With few points per server, some arcs are much longer than others.
+  - id: even
+    after: [ring.keys_moved, ring.rebalanced]
+    follows: uneven
+    if: spread < 1.3 and deviation < 0.16 and count(keys.* > 0) > 1
+    tone: recovery
+    label: Even shares
+    headline: The servers now own similar shares of the keys.
+    why: None is more than 30% above the average.

@@ -2,13 +2,16 @@
 # The frame audit, which checks that the picture and the narration of every frame are true.
 add_library(lockstep_frame_audit STATIC
   code_checks.cpp geometry.cpp picture_checks.cpp rule_text_checks.cpp sentence_checks.cpp
-  motion_checks.cpp sources.cpp viewer.cpp)
+  motion_checks.cpp scenario_checks.cpp sources.cpp viewer.cpp)
 target_include_directories(lockstep_frame_audit PUBLIC ..)
 target_link_libraries(lockstep_frame_audit PUBLIC
   lockstep_builder lockstep_catalog lockstep_session lockstep_svg lockstep_io lockstep_options)
 
 add_executable(audit_frames main.cpp)
 target_link_libraries(audit_frames PRIVATE lockstep_frame_audit)
+
+add_executable(tell_stories stories_main.cpp)
+target_link_libraries(tell_stories PRIVATE lockstep_frame_audit)
 
 lockstep_test(test_frames audit_test.cpp beats_test.cpp geometry_test.cpp planted_faults_test.cpp
   reported_words_test.cpp LIBS lockstep_frame_audit)

@@ -27,6 +27,7 @@ struct Frame {
     bool isAsking = false;
     // Empty unless the headline is a milestone, and the timeline has just been laid out.
     std::optional<std::string> timelineLabel = {};
+    std::shared_ptr<const session::Situation> situation = {};  // that begins at that label's step
     bool marksMilestone = false;  // the timeline shows this step's milestone as reached
     std::optional<std::string> slideText = {};  // in a video, what is written beside the diagram
     std::optional<drawing::Figure> page = {};   // of a saved figure: all of its frames, as exported

@@ -5,11 +5,8 @@
 #include <span>
 
 #include "base/precondition.h"
-#include "drawing/motion.h"
-#include "figures/caption.h"
 #include "frames/sources.h"
 #include "io/atomic_write.h"
-#include "svg/writer.h"
 
 namespace lockstep::frames {
 namespace {
@@ -25,19 +22,6 @@ Sources sourcesNamed(std::span<char* const> names) {
     for (const auto& topic : topics().topics())
         if (names.empty()) addTopic(topic->info().id);
     return sources;
-}
-
-// The diagram, with both lines of narration below it.
-std::string pictureOf(const Frame& frame) {
-    drawing::Figure figure = at(frame.figure, frame.time.count());
-    figures::CaptionWords caption;
-    caption.what = frame.narration.what;
-    caption.why = frame.narration.why;
-    const double height = captionHeightFor(caption, figure.size.width);
-    figure.marks.push_back(
-        captionMark(caption, {0, figure.size.height, figure.size.width, height}));
-    figure.size.height += height;
-    return exporting::svgDocument(figure, {});
 }
 
 int run(const std::filesystem::path& folder, std::span<char* const> names) {

@@ -112,7 +112,8 @@ void checkIdentities(const Frame& frame, Findings& findings) {
     const Mark* mark = token.empty() ? nullptr : findMark(frame.figure, token.key());
     const std::string* label = mark ? textOf(*mark, "text") : nullptr;
     const auto number = label ? firstNumberIn(*label) : std::nullopt;
-    if (!number) return;
+    // A situation is about the whole system, and names no single token.
+    if (!number || line.situation) return;
     // Another event may move another token, unless some event says that the two are one object.
     bool movesOther = false;
     bool isSameObject = false;

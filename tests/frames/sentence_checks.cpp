@@ -12,6 +12,7 @@
 #include "script/text.h"
 #include "session/playback/milestone_text.h"
 #include "session/playback/sentence_truth.h"
+#include "session/playback/situation.h"
 
 namespace lockstep::frames {
 namespace {
@@ -21,16 +22,19 @@ const lesson::Sandbox& contentOf(const Frame& frame) {
 }
 
 // The world's facts, except where the picture shows another value.
-bool holdsInPicture(const script::Expression& condition, const Frame& frame) {
+bool holdsInPicture(const script::Expression& condition, const Frame& frame,
+                    const session::Situation* situation = nullptr) {
     return condition.holds([&](const Glob& glob, const FactSink& sink) {
-        frame.run->world().visitFacts(glob, [&](std::string_view name, const Value& value) {
+        const auto asDrawn = [&](std::string_view name, const Value& value) {
             const auto isDrawn = [&](const drawing::Claim& claim) {
                 return claim.kind == drawing::Claim::Kind::fact && claim.name == name;
             };
             const std::vector<drawing::Claim>& claims = *frame.figure.claims;
             const auto drawn = std::find_if(claims.begin(), claims.end(), isDrawn);
             sink(name, drawn == claims.end() ? value : Value(drawn->value));
-        });
+        };
+        const AnyWorld& world = frame.run->world();
+        situation ? situation->visitFacts(world, glob, asDrawn) : world.visitFacts(glob, asDrawn);
     });
 }
 
@@ -63,6 +67,13 @@ void checkSentence(const session::Narration& line, const Frame& frame, Findings&
     const auto report = [&](const std::string& why) {
         findings.push_back({Check::sentence, fmt::format("“{}” {}", line.what, why)});
     };
+    if (const session::Situation* situation = line.situation.get()) {
+        if (situation->condition && !holdsInPicture(*situation->condition, frame, situation))
+            report("is shown although this is false: " + situation->condition->text());
+        if (!situation->lasts() && situation->step != run.step()) report("stays after its step");
+        if (lastShownStep(frame) < situation->step) report("is shown before the picture shows it");
+        return;
+    }
     const session::SentenceTruth truth(*line.event, run.setup());
     if (!truth.condition && hasDeclaredCondition(*line.event, frame))
         report("has a condition that cannot be read");
@@ -200,7 +211,9 @@ void checkTimelineLabel(const Frame& frame, Findings& findings) {
     const Event* milestone = session::milestoneEvent(frame.run->events());
     if (!frame.timelineLabel || !milestone || frame.narration.breaksPromise) return;
     const std::string wanted =
-        session::milestoneText(*milestone, frame.run->setup(), contentOf(frame)).label;
+        frame.situation && !frame.situation->isRepeated
+            ? frame.situation->label(frame.run->setup())
+            : session::milestoneText(*milestone, frame.run->setup(), contentOf(frame)).label;
     if (*frame.timelineLabel != wanted && *frame.timelineLabel != session::violationLabel) {
         findings.push_back(
             {Check::subject, fmt::format("the timeline says “{}” under “{}”", *frame.timelineLabel,

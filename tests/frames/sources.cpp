@@ -22,6 +22,7 @@
 #include "lesson/sandbox.h"
 #include "script/text.h"
 #include "session/diagram/reflow.h"
+#include "session/playback/story.h"
 #include "session/study/skill_book.h"
 #include "slides/way.h"
 
@@ -107,7 +108,8 @@ std::string watchVideo(const std::string& script, Step steps, const FrameSink& s
     Frame frame{.run = run.get(), .topic = &diagramsOf(*run)};
     const session::Pace pace{.speed = frame.topic->pace,
                              .timeStep = frame.topic->timeStep,
-                             .followsClock = frame.topic->followsClock};
+                             .followsClock = frame.topic->followsClock,
+                             .story = std::make_shared<session::Story>(*run)};
     for (std::size_t next = 1; next < all.size(); ++next) {
         session::Reflow reflow;
         for (const slides::Passage& passage :
@@ -239,6 +241,17 @@ Sources sizedScenariosOf(const std::string& topic, double seconds) {
     return sources;
 }
 
+Source storySource(const std::string& topic, const lesson::Sandbox& content, std::size_t scenario,
+                   drawing::Size size) {
+    return {fmt::format("story/{}/{}/{}", topic, content.scenarios[scenario].id, size.width),
+            [topic, &content, scenario, size](const FrameSink& sink) {
+                Viewer viewer(topic, content, scenario, sink);
+                viewer.setSize(size);
+                viewer.play(content.scenarios[scenario].result.empty() ? 0 : longestStorySeconds);
+                return std::string();
+            }};
+}
+
 Sources videosOf(const std::string& topic) {
     Sources sources;
     for (const lesson::Sandbox::Example& scenario : lesson::builtInSandbox(topic).scenarios) {
@@ -307,6 +320,10 @@ Sources problemsOf(const std::string& topic) {
 Sources everythingOf(const std::string& topic) {
     constexpr std::size_t randomRuns = 6;
     Sources all = sizedScenariosOf(topic, scenarioSeconds);
+    const lesson::Sandbox& content = lesson::builtInSandbox(topic);
+    for (std::size_t i = 0; i < content.scenarios.size(); ++i)
+        for (const drawing::Size size : {laptopSize, phoneSize})
+            all.push_back(storySource(topic, content, i, size));
     for (const Sources& more : {randomRunsOf(topic, 1, randomRuns), videosOf(topic),
                                 lessonsOf(topic), figuresOf(topic), problemsOf(topic)})
         all.insert(all.end(), more.begin(), more.end());

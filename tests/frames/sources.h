@@ -21,6 +21,9 @@ using Sources = std::vector<Source>;
 Sources scenariosOf(const std::string& topic, double seconds);
 // The same in a small and a large window, on a phone, and at the size of a slide.
 Sources sizedScenariosOf(const std::string& topic, double seconds);
+// One scenario on its own screen, from its opening to its result.
+Source storySource(const std::string& topic, const lesson::Sandbox& content, std::size_t scenario,
+                   drawing::Size size);
 // The scenarios again, as a video or an exported page plays them.
 Sources videosOf(const std::string& topic);
 // Each of these starts from a scenario with another seed and size, and takes random actions.

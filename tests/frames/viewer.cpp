@@ -3,9 +3,14 @@
 
 #include <utility>
 
+#include "base/precondition.h"
+#include "drawing/motion.h"
+#include "figures/caption.h"
 #include "lesson/stopwatch.h"
 #include "session/playback/reached_milestones.h"
+#include "session/playback/story.h"
 #include "slides/lesson_view.h"
+#include "svg/writer.h"
 
 namespace lockstep::frames {
 namespace {
@@ -35,12 +40,43 @@ const figures::TopicFigures& diagramsOf(const Timeline& run) {
     return *catalog.find(run.topic().info().id);
 }
 
+std::string pictureOf(const Frame& frame) {
+    drawing::Figure figure = at(frame.figure, frame.time.count());
+    figures::CaptionWords caption;
+    caption.what = frame.narration.what;
+    caption.why = frame.narration.why;
+    const double height = captionHeightFor(caption, figure.size.width);
+    figure.marks.push_back(
+        captionMark(caption, {0, figure.size.height, figure.size.width, height}));
+    figure.size.height += height;
+    return exporting::svgDocument(figure, {});
+}
+
 Viewer::Viewer(std::shared_ptr<Timeline> run, FrameSink sink,
                std::optional<lesson::View> lessonView)
     : sink_(std::move(sink)), lessonView_(std::move(lessonView)) {
-    frame_.run = run.get();
-    frame_.topic = &diagramsOf(*run);
     simulation_.run.adopt(std::move(run), {});
+    if (lessonView_) simulation_.run.setStory(nullptr);
+    connect();
+}
+
+Viewer::Viewer(const std::string& topic, const lesson::Sandbox& content, std::size_t scenario,
+               FrameSink sink)
+    : sink_(std::move(sink)) {
+    session::SandboxController& sandbox = simulation_.sandbox;
+    sandbox.define(topic, content);
+    const bool opens =
+        sandbox.openTopic(*topics().find(topic)).empty() && sandbox.openScenario(scenario).empty();
+    LOCKSTEP_REQUIRE(opens);
+    panels_ = sandbox.panels();
+    connect();
+}
+
+const session::TimelineView& Viewer::timeline() { return timeline_.update(timelineWidth); }
+
+void Viewer::connect() {
+    frame_.run = &simulation_.run.timeline();
+    frame_.topic = &diagramsOf(*frame_.run);
     session::Playback& playback = simulation_.playback;
     playback.setTopicSpeed(frame_.topic->pace);
     playback.setStepTimer(frame_.topic->timeStep, frame_.topic->followsClock);
@@ -107,6 +143,10 @@ std::optional<std::string> Viewer::timelineLabel() {
         line.step != frame_.run->step() ||
         (line.step == labeledStep_ && line.event->kind == labeledKind_))
         return std::nullopt;
+    // The story decides which milestones the timeline has, and what they are called.
+    session::Story& story = *simulation_.run.story();
+    if (story.isRoutine(*line.event->kind) || story.outline()) return std::nullopt;
+    frame_.situation = story.beginningAt(line.step);
     labeledStep_ = line.step;
     labeledKind_ = line.event->kind;
     for (const session::TimelineMilestone& milestone : timeline_.update(timelineWidth).milestones)

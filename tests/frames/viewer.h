@@ -19,8 +19,14 @@ const figures::TopicFigures& diagramsOf(const Timeline& run);
 
 // The sandbox's diagram in a window of 1366 by 768.
 inline constexpr drawing::Size laptopSize{900, 440};
+inline constexpr drawing::Size phoneSize{360, 430};
+// No scenario plays for longer.
+inline constexpr double longestStorySeconds = 90;
 
 using FrameSink = std::function<void(const Frame&)>;
+
+// The diagram as SVG, with both lines of narration below it.
+std::string pictureOf(const Frame& frame);
 
 class Viewer {
 public:
@@ -28,9 +34,14 @@ public:
     Viewer(std::shared_ptr<Timeline> run, FrameSink sink,
            std::optional<lesson::View> lessonView = std::nullopt);
 
+    // Opens a scenario as the sandbox does.
+    Viewer(const std::string& topic, const lesson::Sandbox& content, std::size_t scenario,
+           FrameSink sink);
+
     void setSize(drawing::Size size) { size_ = size; }
     void setPanels(std::vector<std::string> panels) { panels_ = std::move(panels); }
     session::Simulation& simulation() { return simulation_; }
+    const session::TimelineView& timeline();
 
     // Plays at the Guided pace for at most this long.
     void play(double seconds);
@@ -43,6 +54,7 @@ public:
 
 private:
     void watchWhile(double seconds, const std::function<bool()>& continues);
+    void connect();
     void rebuild();
     std::optional<std::string> timelineLabel();
     bool marksMilestone();

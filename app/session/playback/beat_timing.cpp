@@ -22,6 +22,7 @@ constexpr double exampleSlowDown = 4;
 constexpr double recoveryPerStep = 0.9;
 
 constexpr double phaseSeconds = 1.5;
+constexpr double situationSeconds = 2.8;  // its reason has to be read too
 constexpr double routineWait = 0.5;
 constexpr double secondsBetweenReplies = 0.5;
 constexpr double never = std::numeric_limits<double>::infinity();
@@ -87,7 +88,8 @@ public:
         for (Beat& beat : beats_) {
             slowDown =
                 beat.isInExample ? exampleSlowDown : std::max(1.0, slowDown * recoveryPerStep);
-            beat.hold = holdFor(beat.importance) * beat.decisions;
+            beat.hold = (beat.beginsSituation ? situationSeconds : holdFor(beat.importance)) *
+                        beat.decisions;
             if (beat.motion > 0 && beat.headline == beat.step && !beat.isSpotlit)
                 beat.hold = std::max(
                     0.0, std::max(beat.hold, readingSeconds) - (beat.motion - beat.decidedAt));

@@ -7,6 +7,7 @@
 #include "base/message.h"
 #include "base/precondition.h"
 #include "figures/panel.h"
+#include "session/playback/situation.h"
 
 namespace lockstep::session {
 namespace {
@@ -121,16 +122,46 @@ bool CaptionLines::headlineHoldsAt(const Timeline& timeline, Time time) const {
     return headline_->truth.holds(*waitingWorld_);
 }
 
+void CaptionLines::followSituation(const Beat& beat, const Timeline& timeline) {
+    if (situation_ == beat.situation) return;
+    situation_ = beat.situation;
+    tellsSituation_ = false;
+    situationLine_.reset();
+    if (!situation_) return;
+    situationLine_.emplace(situation_->step, Events{situation_->event}, timeline.setup());
+    if (situation_->step == timeline.step()) situationLine_->keepTexts(timeline);
+}
+
+bool CaptionLines::tellsSituation(const Timeline& timeline, const StepProgress& progress) const {
+    return tellsSituation_ &&
+           (situation_->step != timeline.step() || (!progress.timing && !progress.isFirstHold));
+}
+
+Narration CaptionLines::narrateSituation(const Timeline& timeline, Citations citations) const {
+    if (!situationLine_) return {};
+    Narration text = situationLine_->narrate(timeline, citations);
+    text.step = situation_->step;
+    text.isHeld = true;
+    if (text.step != timeline.step()) {
+        text.breaksPromise = false;
+        text.violated = nullptr;
+    }
+    return withSituation(std::move(text), situation_, timeline.world());
+}
+
 void CaptionLines::show(const Beat& beat, const Timeline& timeline) {
     LOCKSTEP_REQUIRE(beat.step == timeline.step());
     waitingWorld_.reset();
     pending_.reset();
     later_.reset();
     previous_.reset();
+    followSituation(beat, timeline);
+    const bool isRoutine = beat.importance < Importance::action && beat.motion < readingSeconds / 2;
+    tellsSituation_ = situation_ && (beat.beginsSituation || isRoutine);
     Line own(beat.step, timeline.events(), timeline.setup());
     own.isHeld = beat.importance >= Importance::repeated || beat.motion >= readingSeconds / 2;
     if (beat.headline != beat.step && beat.headline > 0) {
-        if (headline() != beat.headline)
+        if (eventStep() != beat.headline)
             headline_.emplace(beat.headline, timeline.eventsAt(beat.headline), timeline.setup());
         if (headline_->truth.lasts && headline_->truth.holds(timeline.world())) {
             headline_->isHeld = true;
@@ -145,7 +176,7 @@ void CaptionLines::reach(const Beat& beat, const Timeline& timeline, double dela
     LOCKSTEP_REQUIRE(beat.step == timeline.step());
     waitingWorld_.reset();
     if (beat.motion + beat.hold >= readingSeconds - roundingSlack) {
-        std::optional<Line> previous = headline_;
+        std::optional<Line> previous = tellsSituation_ ? std::nullopt : headline_;
         if (previous && previous->truth.lasts &&
             !holdsAt(previous->truth, timeline.before(), timeline.world().now()))
             previous.reset();
@@ -156,7 +187,15 @@ void CaptionLines::reach(const Beat& beat, const Timeline& timeline, double dela
     previous_.reset();
     for (std::optional<Line>* line : {&headline_, &later_, &pending_})
         if (*line && (*line)->step < beat.step && !(*line)->survives(timeline)) line->reset();
-    if (headline() == 0 && later_) headline_ = std::exchange(later_, std::nullopt);
+    if (eventStep() == 0 && later_) headline_ = std::exchange(later_, std::nullopt);
+    followSituation(beat, timeline);
+    if (situation_ && situation_->lasts()) {
+        const bool isRead =
+            !headline_ ||
+            headline_->age >= (headline_->truth.lasts ? longReadingSeconds : readingSeconds);
+        tellsSituation_ = tellsSituation_ || (isRead && beat.untilNextHeadline >= readingSeconds);
+        return;
+    }
     if (pending_ || std::min(beat.untilNextHeadline, beat.trueSeconds) - delay < readingSeconds)
         return;
 
@@ -193,6 +232,8 @@ void CaptionLines::wait(double seconds) {
 }
 
 void CaptionLines::forgetText() {
+    situation_.reset();
+    tellsSituation_ = false;
     headline_.reset();
     later_.reset();
     pending_.reset();
@@ -232,6 +273,10 @@ Narration CaptionLines::narrate(const Timeline& timeline, const lesson::View& vi
             dropReasons(text, line.events, timeline.setup());
         return unlessHidden(std::move(text), view);
     };
+    if (tellsSituation(timeline, progress)) {
+        Narration text = narrateSituation(timeline, citations);
+        if (text.situation) return text;
+    }
     if (!headline_) return {};
     if (progress.time && !headlineHoldsAt(timeline, *progress.time))
         return later_ ? textOf(*later_) : Narration();

@@ -36,8 +36,12 @@ public:
     void wait(double seconds);
 
     // The steps of the lines; 0 if there is none. Without a later event, both are the headline's.
-    Step headline() const { return headline_ ? headline_->step : 0; }
-    Step detail() const { return later_ ? later_->step : headline(); }
+    Step headline() const {
+        return tellsSituation_ && situationLine_ ? situationLine_->step : eventStep();
+    }
+    Step detail() const { return later_ && !tellsSituation_ ? later_->step : headline(); }
+    // A situation that begins with the current step waits for that step's event to be told.
+    bool tellsSituation(const Timeline& timeline, const StepProgress& progress) const;
 
     // `isBrief` limits the second line to one sentence.
     Narration narrate(const Timeline& timeline, const lesson::View& view, Citations citations,
@@ -69,9 +73,16 @@ private:
         Narration narrate(const Timeline& timeline, Citations citations) const;
     };
 
+    Step eventStep() const { return headline_ ? headline_->step : 0; }
+    void followSituation(const Beat& beat, const Timeline& timeline);
+    Narration narrateSituation(const Timeline& timeline, Citations citations) const;
     void place(Line line);
     bool headlineHoldsAt(const Timeline& timeline, Time time) const;
 
+    // While a situation is told, it takes both lines, and routine events are only in the log.
+    std::shared_ptr<const Situation> situation_;
+    std::optional<Line> situationLine_;  // of the step that began it
+    bool tellsSituation_ = false;
     std::optional<Line> headline_;
     std::optional<Line> later_;
     std::optional<Line> pending_;   // until the picture shows it

@@ -11,6 +11,7 @@
 #include "kernel/network_events.h"
 #include "kernel/network_play.h"
 #include "kernel/step_trace.h"
+#include "session/playback/situation.h"
 #include "session/sandbox/sandbox_settings.h"
 #include "session/sandbox/sandbox_visibility.h"
 
@@ -65,6 +66,20 @@ void useSettingLabels(EventFields& fields, const lesson::Sandbox& content) {
     value = valueLabel({}, {}, value);
 }
 
+// What a change of a setting means for the whole system. Empty if the file does not say.
+MilestoneText settingChange(const Event& event, const Setup& setup,
+                            const lesson::Sandbox& content) {
+    if (event.kind != &network::dialTurned || event.find("server") || event.find("from")) return {};
+    const auto* control = content.find(toText(event.field("dial"), setup));
+    if (!control) return {};
+    EventFields fields = labeledFields(event, setup);
+    useSettingLabels(fields, content);
+    for (const lesson::Sandbox::Change& change : control->changes)
+        if (change.to.empty() || change.to == toText(event.field("value"), setup))
+            return {fillTemplate(change.label, fields), fillTemplate(change.sentence, fields)};
+    return {};
+}
+
 MilestoneText fillMilestone(const Event& event, EventFields fields, const Setup& setup,
                             const lesson::Sandbox& content) {
     if (event.kind == &network::dialTurned) useSettingLabels(fields, content);
@@ -73,6 +88,9 @@ MilestoneText fillMilestone(const Event& event, EventFields fields, const Setup&
         result = {fillFirstTemplate(entry->labels, fields, maxMilestoneLabel),
                   fillFirstTemplate(entry->headlines, fields, maxMilestoneHeadline)};
     }
+    const MilestoneText change = settingChange(event, setup, content);
+    if (!change.label.empty()) result.label = change.label;
+    if (!change.headline.empty()) result.headline = change.headline;
     if (result.headline.empty()) result.headline = told(event, setup, Citations::omit).what;
     if (!event.sentence.flaw) return result;
     if (result.label.empty()) result.label = "Rule broken";
@@ -189,6 +207,9 @@ Telling describeForLearner(const Event& event, const Setup& setup, Citations cit
     Telling telling = tellWithLists(event, setup, citations);
     const char* pattern = learnerTemplate(event);
     if (!pattern) return telling;
+    const MilestoneText change =
+        settingChange(event, setup, lesson::builtInSandbox(setup.scenario.topic));
+    if (!change.headline.empty()) return {change.headline, telling.why};
     EventFields fields = labeledFields(event, setup);
     if (event.kind == &network::dialTurned)
         useSettingLabels(fields, lesson::builtInSandbox(setup.scenario.topic));
@@ -259,6 +280,7 @@ MilestoneText milestoneText(const Narration& narration, const Timeline& timeline
         return {violationLabel, text::message("Violated: {invariant}.",
                                               {{"invariant", narration.violated->title}})};
     }
+    if (narration.situation) return {narration.situation->label(timeline.setup()), narration.what};
     if (!narration.event) return {{}, narration.what};
     const lesson::Sandbox& content = lesson::builtInSandbox(timeline.topic().info().id);
     EventFields fields = labeledFields(*narration.event, timeline.setup());

@@ -9,6 +9,7 @@
 #include "experiment/findings.h"
 #include "session/playback/milestone_text.h"
 #include "session/playback/sentence_truth.h"
+#include "session/playback/situation.h"
 
 namespace lockstep::session {
 namespace {
@@ -76,6 +77,16 @@ Narration narrateStep(const Timeline& timeline, Step step, Citations citations) 
     return narration;
 }
 
+Narration withSituation(Narration narration, std::shared_ptr<const Situation> situation,
+                        const AnyWorld& world) {
+    std::string headline = situation && !narration.breaksPromise ? situation->headline(world) : "";
+    if (headline.empty()) return narration;
+    narration.what = std::move(headline);
+    narration.why = situation->reason(world);
+    narration.situation = std::move(situation);
+    return narration;
+}
+
 bool hidesFlaws(const lesson::View& view) {
     return std::any_of(view.hiddenFacts.begin(), view.hiddenFacts.end(),
                        [](const lesson::Reference& fact) { return fact.name == "flaws"; });
@@ -120,6 +131,7 @@ drawing::Ink inkOf(const Narration& narration) {
     using drawing::Ink;
     const Event* event = narration.event;
     if (narration.breaksPromise) return Ink::no;
+    if (narration.situation) return narration.situation->ink();
     if (!event) return Ink::accent;
     if (event->sentence.flaw) return Ink::no;
     switch (event->kind->glyph) {

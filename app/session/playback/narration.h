@@ -14,6 +14,8 @@
 
 namespace lockstep::session {
 
+struct Situation;
+
 struct Narration {
     std::string what;                           // one sentence
     std::string why;                            // the rest; may be empty
@@ -27,7 +29,8 @@ struct Narration {
     Step step = 0;
     bool isHeld = false;     // it is more than a routine event
     bool isPrelude = false;  // its step will tell a more important event shortly
-    std::shared_ptr<const Narration> later = {};  // what `why` tells, if it is a separate event
+    std::shared_ptr<const Narration> later = {};      // what `why` tells, if it is a separate event
+    std::shared_ptr<const Situation> situation = {};  // that both lines tell
 };
 
 using lockstep::mainEvent;
@@ -40,6 +43,10 @@ Narration narrateStep(const Timeline& timeline, Step step, Citations citations);
 // The same below a lesson's diagram. While a question is open, the step is not described, because
 // that could answer it. Neither is a flawed step, if the view hides the fact `flaws`.
 Narration narrateInLesson(const Timeline& timeline, const lesson::View& view);
+
+// Tells a situation in place of the step's event, unless the step violates an invariant.
+Narration withSituation(Narration narration, std::shared_ptr<const Situation> situation,
+                        const AnyWorld& world);
 
 // True while the learner is asked to identify a flaw, which nothing on screen may then name.
 bool hidesFlaws(const lesson::View& view);

@@ -10,6 +10,7 @@
 #include "kernel/step_words.h"
 #include "session/playback/beat_timing.h"
 #include "session/playback/sentence_truth.h"
+#include "session/playback/story.h"
 
 namespace lockstep::session {
 namespace {
@@ -99,7 +100,11 @@ void Pacer::jumpTo(Step step) {
         violations_.insert(found.step);
         if (found.step <= step) first = found.step;
     }
-    const std::vector<Mark> marks = timeline_.marks();
+    const std::vector<Mark> marks = pace_.story ? pace_.story->marks() : timeline_.marks();
+    if (pace_.story) {
+        const std::vector<Step> told = pace_.story->milestonesIn(first, step);
+        if (!told.empty()) first = told.back();
+    }
     const auto endOf = [&](Step last) {
         return std::partition_point(marks.begin(), marks.end(),
                                     [&](const Mark& mark) { return mark.step <= last; });
@@ -156,6 +161,7 @@ Importance Pacer::importanceOfEvents(const TracedStep& step) {
     for (const Event& event : step.events) {
         if (event.kind->weight == Weight::small && !event.sentence.flaw) continue;
         importance = std::max(importance, Importance::plain);
+        if (pace_.story && pace_.story->isRoutine(*event.kind) && !event.sentence.flaw) continue;
         isDecision = isDecision || event.sentence.flaw || !event.deciders.empty();
         if (event.kind->weight != Weight::milestone) {
             // An event with a glyph, such as a refusal, is held the first time in a stretch.
@@ -182,6 +188,8 @@ Beat Pacer::classify(const TracedStep& step) {
     if (isAction && beat.importance <= Importance::repeated)
         beat.importance = sameActions_ < maxSameActions ? Importance::action : Importance::repeated;
 
+    const bool hasOwnHold = beat.importance >= Importance::action;
+    if (isStoryMilestone(beat)) beat.importance = Importance::milestone;
     if (beat.importance >= Importance::repeated) headline_ = step.step;
     beat.headline = headline_ > 0 ? headline_ : step.step;
     beat.isSpotlit = pace_.kind == Pace::Kind::guided && beat.importance >= Importance::familiar;
@@ -190,7 +198,18 @@ Beat Pacer::classify(const TracedStep& step) {
     // A slow motion shows one event after another by itself.
     if (beat.importance >= Importance::phase && beat.motion == 0 && step.events.size() > 1)
         beat.decisions = static_cast<int>(decisionsOf(step.events, trace_->world()).size());
+    // The event is told first, and then what it means.
+    if (beat.beginsSituation) beat.decisions = hasOwnHold && beat.motion == 0 ? 2 : 1;
     return beat;
+}
+
+// Also gives the beat its situation.
+bool Pacer::isStoryMilestone(Beat& beat) const {
+    if (!pace_.story || beat.step == 0) return false;
+    beat.situation = pace_.story->at(beat.step);
+    const bool isMilestone = !pace_.story->milestonesIn(beat.step, beat.step).empty();
+    beat.beginsSituation = isMilestone && beat.situation && beat.situation->step == beat.step;
+    return isMilestone;
 }
 
 // An example is a step such as a pick, and the few steps that follow it. The first example's token
@@ -198,7 +217,8 @@ Beat Pacer::classify(const TracedStep& step) {
 void Pacer::timeMotion(Beat& beat, const TracedStep& step, bool isAction) {
     const figures::StepTiming timing = pace_.timeStep(step.events, trace_->world());
     if (beat.importance >= Importance::familiar) {
-        examples_ = {1};
+        // A situation is about the traffic as a whole, so that goes on at full speed.
+        examples_ = {beat.beginsSituation ? 0 : 1};
     } else if (timing.isExample) {
         examples_.stepsLeft = examples_.left > 0 ? stepsPerExample : 0;
         if (examples_.left == 0 || examples_.first.empty())

@@ -15,6 +15,9 @@
 
 namespace lockstep::session {
 
+class Story;
+struct Situation;
+
 // No line of a caption is replaced sooner than this, unless it stops being true.
 inline constexpr double readingSeconds = 1.2;
 inline constexpr double milestoneSeconds = 2;
@@ -37,7 +40,8 @@ struct Pace {
     drawing::ItemId followed = {};
     bool isProjected = false;
     Step resumesAt = 0;  // the viewer has rested here, so the next action is not a repetition
-    bool followsClock = false;  // see TopicFigures
+    bool followsClock = false;          // see TopicFigures
+    std::shared_ptr<Story> story = {};  // null where a lesson tells the story
 };
 
 // In rising order. From `repeated` on, a step is a headline, and from `action` on, Guided holds it.
@@ -72,6 +76,8 @@ struct Beat {
     // The first later step that is about the same subject, if any, and the time until then.
     Step supersededAt = 0;
     double trueSeconds = std::numeric_limits<double>::infinity();
+    std::shared_ptr<const Situation> situation = {};  // see Story::at()
+    bool beginsSituation = false;
 };
 
 // Plans a run one stretch at a time. A stretch begins at a milestone, so a step gets the same beat
@@ -92,6 +98,7 @@ private:
     void begin(Step step);
     bool extend();
     Beat classify(const TracedStep& step);
+    bool isStoryMilestone(Beat& beat) const;
     void timeMotion(Beat& beat, const TracedStep& step, bool isAction);
     Importance importanceOfEvents(const TracedStep& step);
 

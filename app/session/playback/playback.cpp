@@ -12,6 +12,7 @@
 #include "lesson/stopwatch.h"
 #include "session/playback/beat_timing.h"
 #include "session/playback/milestone_text.h"
+#include "session/playback/story.h"
 
 namespace lockstep::session {
 
@@ -109,8 +110,10 @@ void Playback::tick(double seconds) {
 }
 
 Pace Playback::paceSetting() const {
-    return {pace_, pace_ == Pace::Kind::guided ? topicSpeed_ : speed_, timeStep_,
-            animation().followed, isProjected_};
+    return {pace_,        pace_ == Pace::Kind::guided ? topicSpeed_ : speed_,
+            timeStep_,    animation().followed,
+            isProjected_, 0,
+            false,        run_.story()};
 }
 
 Pacer& Playback::pacer() const {
@@ -135,10 +138,15 @@ void Playback::showCurrentStep() {
     } else {
         traveled_ = 0;
     }
+    stopsForResult_ = false;
     step_ = beat.step;
     const double reading = isProjected_ ? projectedReadingSeconds : readingSeconds;
     // The user knows what they did, so a slider does not stop the clock, and a crash only briefly.
     held_ = beat.isSpotlit && !isReleased_ ? beat.hold - reading : beat.hold;
+    // A scenario waits while its introduction is read.
+    if (pace_ == Pace::Kind::guided && !target_ && traveled_ == 0 && run_.story() &&
+        run_.story()->opensAt(beat.step))
+        held_ = beat.hold - milestoneSeconds;
     hasJumped_ = false;
     lines_.show(beat, run_.timeline());
 }
@@ -311,6 +319,7 @@ bool Playback::spend(double& seconds) {
     const Beat beat = currentBeat();
     if (std::exchange(step_, beat.step) != beat.step) {
         held_ = traveled_ = 0;
+        stopsForResult_ = !target_ && isAtEnding();
         isReleased_ = false;
         sinceRedraw_ = 0;
         animateStep(beat.motion > 0);
@@ -332,6 +341,7 @@ bool Playback::spend(double& seconds) {
     if (waited < holdLeft) return false;
     held_ = beat.hold;
     isReleased_ = true;
+    if (stopsForResult_) return false;
     const double travelLeft = beat.travel * (1 - traveled_);
     const double moved = take(travelLeft);
     traveled_ = moved < travelLeft ? traveled_ + moved / beat.travel : 1;
@@ -372,6 +382,10 @@ void Playback::advance(double seconds) {
     } else if (step_ == from && (wasMoving || isClockDue)) {
         sinceRedraw_ = 0;
         animationChanged.notify();
+    }
+    if (stopsForResult_ && isReleased_) {
+        suspend();
+        return spotlightChanged.notify();
     }
     if (!isIdle) return;
     suspend();

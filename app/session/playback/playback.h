@@ -31,6 +31,8 @@ public:
     bool isPlaying() const { return playing_; }
     // The run is at rest after a step, jump or action, and not just paused during playback.
     bool isStepping() const { return hasJumped_ && !playing_; }
+    // The run rests at the end of a scenario, whose result is on screen.
+    bool showsResult() const;
     void play();
     void pause();
     // A pause that the user did not ask for: a menu is open, or the simulation is idle.
@@ -112,9 +114,10 @@ public:
 
 private:
     // What the picture and the narration show between two steps. Observers hear when it changes.
-    using Phase = std::tuple<bool, bool, Step, Step, std::optional<std::size_t>>;
+    using Phase = std::tuple<bool, bool, bool, Step, Step, std::optional<std::size_t>>;
 
     Phase phase() const;
+    bool isAtEnding() const;
     StepProgress progress(const lesson::View& view) const;
     void updateLines() const;
     const CausalChain& causesOfHeadline() const;
@@ -147,7 +150,8 @@ private:
     double held_ = 0;      // in seconds
     double traveled_ = 0;  // from 0 to 1
     bool isReleased_ = true;
-    bool showsSent_ = false;  // the user has asked to see the messages of this step
+    bool showsSent_ = false;       // the user has asked to see the messages of this step
+    bool stopsForResult_ = false;  // after this step's hold
     bool isUserMove_ = false;
     bool hasJumped_ = false;  // since the last frame
     mutable CaptionLines lines_;

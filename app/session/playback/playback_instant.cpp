@@ -5,8 +5,28 @@
 #include "figures/spotlight.h"
 #include "session/playback/playback.h"
 #include "session/playback/resting_instant.h"
+#include "session/playback/story.h"
 
 namespace lockstep::session {
+namespace {
+
+Narration introductionOf(const Story& story) {
+    const ScenarioOutline outline = story.outline().value_or(ScenarioOutline());
+    Narration text{outline.name, outline.description};
+    text.step = outline.opening.step;
+    return text;
+}
+
+Narration resultOf(const Story& story) {
+    const ScenarioOutline outline = story.outline().value_or(ScenarioOutline());
+    Narration text{outline.result,
+                   outline.suggestion.empty() ? "" : "Try next: " + outline.suggestion};
+    text.step = outline.ending.step;
+    text.isHeld = true;
+    return text;
+}
+
+}  // namespace
 
 figures::Spotlight Playback::spotlight(const lesson::View& view) const {
     if (view.isAsking || view.work) return {};
@@ -15,7 +35,9 @@ figures::Spotlight Playback::spotlight(const lesson::View& view) const {
     if (isReleased_ || !view.emphasis.highlights.empty() || !view.emphasis.callouts.empty())
         return {};
     const Beat& beat = playing_ ? currentBeat() : pacer().untimedAt(timeline.step());
-    return beat.isSpotlit ? figures::spotlightOn(timeline.moment()) : figures::Spotlight();
+    // A situation is about the whole picture.
+    return beat.isSpotlit && !beat.beginsSituation ? figures::spotlightOn(timeline.moment())
+                                                   : figures::Spotlight();
 }
 
 void Playback::showSentMessages() {
@@ -49,13 +71,18 @@ StepProgress Playback::progress(const lesson::View& view) const {
 figures::Instant Playback::instant(const lesson::View& view) const {
     const Timeline& timeline = run_.timeline();
     return {progress(view).isBeforeSending,
-            !playing_ || hasJumped_ || lines_.detail() == timeline.step(), run_.shownTime()};
+            (!playing_ || hasJumped_ || lines_.detail() == timeline.step()) && !showsResult(),
+            run_.shownTime()};
 }
 
 Playback::Phase Playback::phase() const {
     const StepProgress now = progress({});
-    return {isReleased_ || !playing_ || !currentBeat().isSpotlit, now.isBeforeSending,
-            lines_.headline(), lines_.detail(), lines_.toldEvent(run_.timeline(), now)};
+    return {isReleased_ || !playing_ || !currentBeat().isSpotlit,
+            now.isBeforeSending,
+            lines_.tellsSituation(run_.timeline(), now),
+            lines_.headline(),
+            lines_.detail(),
+            lines_.toldEvent(run_.timeline(), now)};
 }
 
 // While the run plays, spend() keeps the lines up to date.
@@ -66,7 +93,20 @@ void Playback::updateLines() const {
     // Someone who steps wants to read about that step, unless it is routine.
     const bool isStepped = isStepping() && beat.importance >= Importance::plain;
     if (isStepped || explanation_ || !timeline.currentBreaks().empty()) beat.headline = beat.step;
+    if (explanation_ || (isStepping() && !beat.beginsSituation && !isReleased_))
+        beat.situation.reset();
     lines_.show(beat, timeline);
+}
+
+bool Playback::isAtEnding() const {
+    if (!run_.story()) return false;
+    const std::optional<ScenarioOutline>& outline = run_.story()->outline();
+    return outline && !outline->result.empty() && outline->ending.step == run_.timeline().step();
+}
+
+bool Playback::showsResult() const {
+    return !playing_ && !explanation_ && isAtEnding() &&
+           (reducesMotion() || !progressOf(clock_).timing);
 }
 
 Narration Playback::narration(const lesson::View& view, bool isInLesson) const {
@@ -75,6 +115,9 @@ Narration Playback::narration(const lesson::View& view, bool isInLesson) const {
     if (isInLesson && (isAtRest || view.isAsking || view.work))
         return narrateInLesson(timeline, view);
     updateLines();
+    if (showsResult()) return resultOf(*run_.story());
+    if (run_.story() && run_.story()->opensAt(timeline.step()) && !explanation_)
+        return introductionOf(*run_.story());
     if (isInLesson && timeline.step() == 0) return {"This is the initial state.", {}};
     StepProgress shown = progress(view);
     shown.time = instant(view).time;

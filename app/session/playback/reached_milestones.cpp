@@ -12,7 +12,7 @@ bool isNarrated(const figures::MovingStep& moving, const Playback& playback) {
     const Narration line = playback.narration({}, false);
     const Event* milestone = milestoneEvent(*moving.events);
     if (line.step != moving.step || !line.event || line.isPrelude) return false;
-    return line.breaksPromise || line.event->kind->weight == Weight::milestone ||
+    return line.breaksPromise || line.situation || line.event->kind->weight == Weight::milestone ||
            (milestone && line.event->kind == milestone->kind);
 }
 

@@ -35,7 +35,7 @@ bool isDecisionEvent(const Event& event) {
 }
 
 std::optional<script::Expression> fillCondition(std::string_view pattern, const Event& event,
-                                                const Setup& setup) {
+                                                const Setup& setup, script::Asking asking) {
     std::string filled;
     for (std::size_t open = 0; (open = pattern.find('{')) != std::string_view::npos;) {
         const std::size_t close = pattern.find('}', open);
@@ -45,7 +45,7 @@ std::optional<script::Expression> fillCondition(std::string_view pattern, const 
         pattern.remove_prefix(close + 1);
     }
     std::vector<Fault> ignored;  // the frame audit reports a condition that cannot be read
-    return script::readExpression(filled.append(pattern), 1, ignored);
+    return script::readExpression(filled.append(pattern), 1, ignored, asking);
 }
 
 bool holdsIn(const script::Expression& condition, const AnyWorld& world) {

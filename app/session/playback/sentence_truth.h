@@ -16,8 +16,9 @@ namespace lockstep::session {
 
 // Fills the event's fields into a condition such as "{server}.term = {term}". Nothing if the event
 // lacks one of them.
-std::optional<script::Expression> fillCondition(std::string_view pattern, const Event& event,
-                                                const Setup& setup);
+std::optional<script::Expression> fillCondition(
+    std::string_view pattern, const Event& event, const Setup& setup,
+    script::Asking asking = script::Asking::whetherItHolds);
 bool holdsIn(const script::Expression& condition, const AnyWorld& world);
 
 // Whether one of these later events replaces what `event` said about its subject. A server's

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "kernel/short_text.h"
 #include "session/playback/milestone_text.h"
+#include "session/playback/story.h"
 #include "session/sandbox/sandbox_visibility.h"
 
 namespace lockstep::session {
@@ -88,6 +89,33 @@ void TimelineModel::traceUntil(Step first, std::int64_t offset) {
         endsIdle_ = !trace_->extend();
 }
 
+// A scenario fills one page. Its scale is in steps if its key moments are too close in time.
+bool TimelineModel::fitScenario() {
+    constexpr double legibleGap = 0.06;  // of the page
+    const auto outline = simulation_.sandbox.outline();
+    if (!outline || outline->moments.empty()) return false;
+    const auto offset = [this](const ScenarioOutline::Point& at) {
+        return offsetOf(at.step, at.time);
+    };
+    const auto smallestGap = [&](bool isInSteps) {
+        isInSteps_ = isInSteps;
+        const std::int64_t length = offset(outline->ending) - offset(outline->opening);
+        std::int64_t gap = length;
+        for (std::size_t i = 1; i < outline->moments.size(); ++i)
+            gap = std::min(gap, offset(outline->moments[i]) - offset(outline->moments[i - 1]));
+        return static_cast<double>(gap) / static_cast<double>(length + 1);
+    };
+    const double inTime = smallestGap(false);
+    isInSteps_ = inTime < legibleGap && smallestGap(true) > inTime;
+    for (std::int64_t power = 1;; power *= 10) {
+        for (const int quarter : {1, 2, 3, 4, 5, 6, 7, 8, 10, 12, 15, 20, 25}) {
+            origin_ = pageStart_ = offset(outline->opening) / power * power;
+            span_ = pageQuarters * quarter * power;
+            if (origin_ + span_ > offset(outline->ending)) return true;
+        }
+    }
+}
+
 void TimelineModel::chooseScale() {
     constexpr double screenSeconds = 79;
     constexpr double longestSeconds = 11;
@@ -96,7 +124,8 @@ void TimelineModel::chooseScale() {
     trace_.reset();
     labels_.clear();
     isInSteps_ = false;
-    pageStart_ = 0;
+    pageStart_ = origin_ = 0;
+    if (!showsWholeRun_ && fitScenario()) return;
 
     // An opened file fits on one page. A scenario that is resumed keeps its usual scale.
     const bool isResumed = timeline().step() > 0 && simulation_.sandbox.scenario();
@@ -121,7 +150,8 @@ void TimelineModel::turnPage() {
     // Playback moves the time on screen only after it has announced its steps.
     const Time shown = std::max(timeline().time(), simulation_.run.shownTime());
     const std::int64_t now = offsetOf(timeline().step(), shown);
-    const std::int64_t start = now / span_ * span_;
+    const std::int64_t intoPage = ((now - origin_) % span_ + span_) % span_;
+    const std::int64_t start = std::max<std::int64_t>(0, now - intoPage);
     if (start != pageStart_ || branch_ != timeline().branch() ||
         revision_ != timeline().revision() || (trace_ && !trace_->matchesTimeline())) {
         trace_.reset();
@@ -185,6 +215,7 @@ const TimelineView& TimelineModel::update(double width, const LabelWidth& measur
 std::vector<TimelineMilestone> TimelineModel::candidates(Step first, Step end) const {
     std::vector<TimelineMilestone> found;
     std::map<const EventKind*, int> repeats;
+    const std::shared_ptr<Story>& story = simulation_.run.story();
     const auto add = [&](Step step, const Event& event, int rank) {
         if (step < first || step >= end || (!found.empty() && found.back().step >= step)) return;
         found.push_back({step, placeOf(step), inkOf(Narration{{}, {}, &event}),
@@ -196,15 +227,19 @@ std::vector<TimelineMilestone> TimelineModel::candidates(Step first, Step end) c
         const Event* event = milestoneEvent(traced.events);
         if (!event) continue;
         const bool isAction = !traced.isByClock && traced.action.verb != Verb::deliver;
-        if (isAction || event->kind->weight == Weight::milestone)
+        const bool isRoutine = story && story->isRoutine(*event->kind);
+        if (isAction || (event->kind->weight == Weight::milestone && !isRoutine))
             add(step, *event, rankOfGlyph(event->kind->glyph) - (isAction ? 1 : 0));
     }
     // A page can have more steps than the trace covers.
-    for (const Mark& mark : timeline().marks())
+    for (const Mark& mark : story ? story->marks() : timeline().marks())
         add(mark.step, Event{mark.kind, "", {}, mark.where}, rankOfGlyph(mark.kind->glyph));
+
+    if (story && !showsWholeRun_ && first < end) addStory(found, first, end);
 
     const std::optional<Break> violation = firstViolation(timeline());
     if (!violation || violation->step < first || violation->step >= end) return found;
+    if (story && story->keyMomentAt(violation->step)) return found;
     const Step step = violation->step;
     std::erase_if(found, [step](const auto& other) { return other.step == step; });
     for (TimelineMilestone& other : found)
@@ -215,12 +250,41 @@ std::vector<TimelineMilestone> TimelineModel::candidates(Step first, Step end) c
     return found;
 }
 
+// A scenario that the user only watches shows nothing but its key moments.
+void TimelineModel::addStory(std::vector<TimelineMilestone>& found, Step first, Step end) const {
+    Story& story = *simulation_.run.story();
+    const std::optional<ScenarioOutline>& outline = story.outline();
+    if (outline && !outline->moments.empty() && pageStart_ == origin_ &&
+        timeline().step() <= outline->ending.step) {
+        found.clear();
+        for (const ScenarioOutline::Point& moment : outline->moments)
+            if (moment.step < end)
+                found.push_back({moment.step, placeOf(moment.step, moment.time), moment.ink});
+        return;
+    }
+    const Step last = std::min<Step>(end - 1, timeline().step() + maxTracedSteps);
+    for (const Step step : story.milestonesIn(first, last)) {
+        const SituationPointer situation = story.beginningAt(step);
+        if (!situation) continue;
+        std::erase_if(found, [step](const auto& other) { return other.step == step; });
+        const auto isLater = [step](const auto& other) { return other.step > step; };
+        found.insert(std::find_if(found.begin(), found.end(), isLater),
+                     {step, placeOf(step), situation->ink()});
+    }
+}
+
 const Events& TimelineModel::eventsOf(Step step) const {
     if (trace_ && step >= trace_->first() && step <= trace_->last()) return trace_->at(step).events;
     return timeline().eventsAt(std::min(step, timeline().stepCount()));
 }
 
 std::string TimelineModel::labelOf(Step step) {
+    if (const std::shared_ptr<Story>& story = simulation_.run.story()) {
+        if (const auto* moment = story->keyMomentAt(step)) return moment->label;
+        if (const SituationPointer situation = story->knownToBeginAt(step);
+            situation && !situation->isRepeated)
+            return situation->label(timeline().setup());
+    }
     const auto [entry, isNew] = labels_.try_emplace(step);
     if (const Event* event = isNew ? milestoneEvent(eventsOf(step)) : nullptr)
         entry->second =

@@ -78,6 +78,8 @@ private:
     Step firstStepFrom(std::int64_t offset) const;
     void traceUntil(Step first, std::int64_t offset);
     void chooseScale();
+    bool fitScenario();
+    void addStory(std::vector<TimelineMilestone>& found, Step first, Step end) const;
     void turnPage();
     std::string labelOf(Step step);
     std::vector<TimelineMilestone> candidates(Step first, Step end) const;
@@ -91,6 +93,7 @@ private:
     bool mayLookAhead_ = false;
     bool isInSteps_ = false;
     std::int64_t span_ = 1;
+    std::int64_t origin_ = 0;  // a page starts here, after a scenario's set-up
     std::int64_t pageStart_ = 0;
     double width_ = 1;
 

@@ -15,20 +15,8 @@ namespace lockstep::session {
 
 namespace {
 
-// How far the search for the next milestone looks ahead.
-constexpr Step maxLookaheadSteps = 20'000;
-constexpr Duration maxLookaheadTime = std::chrono::seconds(60);
 // Each undo step can keep a whole timeline in memory.
 constexpr std::size_t maxUndoSteps = 40;
-
-// Returns 0 if there is none.
-Step nextRecordedMilestone(const Timeline& timeline) {
-    const std::optional<Break> violation = firstViolation(timeline);
-    const Step next = violation && violation->step > timeline.step() ? violation->step : 0;
-    for (const Mark& mark : timeline.marks())
-        if (mark.step > timeline.step()) return next > 0 ? std::min(next, mark.step) : mark.step;
-    return next;
-}
 
 }  // namespace
 
@@ -96,6 +84,7 @@ void Run::exchange(std::shared_ptr<Timeline> timeline, const RunFile& file) {
         endDrag();
         undoSteps_.clear();
     }
+    story_.reset();
     timeline_ = std::move(timeline);
     file_ = file;
     factsAreCurrent_ = false;
@@ -133,8 +122,10 @@ std::string Run::act(const Action& action) {
         if (timeline.world().refusal(action).empty()) aboutToAct.notify();
         // The action happens at the time on screen, which may be later than the last step.
         timeline.wait(shownTime_);
+        const Timeline::Savepoint before = timeline.savepoint();
         why = timeline.act(action);
         if (!why.empty()) return false;
+        extended.notify(before);
         factsAreCurrent_ = false;
         acted.notify();
         return true;
@@ -166,7 +157,13 @@ void Run::changeByHand(const std::function<void(Timeline&)>& work) {
         // Before the work, so that its observers already see that the user has acted.
         acted.notify();
         timeline_->wait(shownTime_);
-        change(work, Move::step);
+        const Timeline::Savepoint before = timeline_->savepoint();
+        change(
+            [&](Timeline& timeline) {
+                work(timeline);
+                extended.notify(before);
+            },
+            Move::step);
         return std::string();
     });
 }
@@ -371,82 +368,6 @@ void Run::advanceWhile(FunctionRef<bool(std::optional<Time>)> isDue, bool consul
     factsAreCurrent_ = false;
     if (timeline_->stepCount() != count) historyChanged.notify();
     moved.notify(Move::step);
-}
-
-// Plays a copy of the world, so that an unsuccessful search records nothing. Returns 0 in that
-// case. The run's first violation and the step that leaves it idle count as milestones.
-Step Run::stepsToNextMilestone() const {
-    // Checking a step costs a copy of the world.
-    const Step checkedSteps = firstViolation(*timeline_) ? 0 : 300;
-    const auto copy = timeline_->world().clone();
-    const Time latest = copy->now() + maxLookaheadTime;
-    Events events;
-    for (Step count = 1; count <= maxLookaheadSteps; ++count) {
-        const auto due = copy->next();
-        if (!due) return count - 1;
-        if (due->time > latest) return 0;
-        const auto before = count <= checkedSteps ? copy->clone() : nullptr;
-        events.clear();
-        copy->setNow(due->time);
-        copy->play(due->action, &events);
-        for (const Event& event : events) {
-            if (event.kind->weight == Weight::milestone) return count;
-        }
-        std::vector<Violation> violations;
-        Verdicts verdicts(&violations);
-        if (before) copy->check(*before, verdicts);
-        if (!violations.empty()) return count;
-    }
-    return 0;
-}
-
-bool Run::nextMilestone() {
-    interrupted.notify();
-    if (holdsBack()) return false;
-    bool found = false;
-    apply(Move::step, [&](Timeline& timeline) {
-        const Step next = nextRecordedMilestone(timeline);
-        found = next > 0;
-        // Stop one step early if the user is to predict the milestone.
-        const Step before = asker_ ? 1 : 0;
-        timeline.seek(found ? next - before : timeline.stepCount());
-        if (found) return true;
-        const Step steps = stepsToNextMilestone();
-        found = steps > 0;
-        for (Step i = before; i < steps; ++i)
-            timeline.stepClock();
-        return true;
-    });
-    if (found && asker_) return step();
-    if (!found)
-        message.notify("No milestone is coming up. Choose an action to make something happen.");
-    return found;
-}
-
-Step Run::recordNextMilestone() {
-    if (asker_) return 0;
-    const Step here = timeline_->step();
-    if (const Step next = nextRecordedMilestone(*timeline_); next > 0) return next;
-    timeline_->seek(timeline_->stepCount());
-    const Step steps = stepsToNextMilestone();
-    for (Step i = 0; i < steps; ++i)
-        timeline_->stepClock();
-    timeline_->seek(here);
-    if (steps == 0) return 0;
-    historyChanged.notify();
-    return timeline_->stepCount();
-}
-
-bool Run::previousMilestone() {
-    interrupted.notify();
-    const Step here = timeline_->step();
-    if (here == 0) return false;
-    Step found = 0;
-    for (const Mark& mark : timeline_->marks()) {
-        if (mark.step < here) found = mark.step;
-    }
-    goTo(found);
-    return true;
 }
 
 void Run::goTo(int branch, Step step) {

@@ -16,6 +16,8 @@
 
 namespace lockstep::session {
 
+class Story;
+
 // The file that a run was opened from or saved to.
 struct RunFile {
     std::string path;  // empty if there is none
@@ -60,6 +62,9 @@ public:
     void setFile(const RunFile& file) { file_ = file; }
     // The current facts and what the last step changed, calculated on first use.
     const std::shared_ptr<const FactTable>& facts() const;
+    // The run's situations, or null. Each new timeline starts without them.
+    const std::shared_ptr<Story>& story() const { return story_; }
+    void setStory(std::shared_ptr<Story> story) { story_ = std::move(story); }
     // The scenario with the current settings and flaws.
     Scenario presentScenario() const;
 
@@ -148,6 +153,8 @@ public:
     Notifier<Run> replaced;
     Notifier<Run> aboutToAct;  // for actions of the user only
     Notifier<Run> acted;
+    // The user has added steps at this position. An observer may record more steps ahead.
+    Notifier<Run, const Timeline::Savepoint&> extended;
     Notifier<Run> askerChanged;
     Notifier<Run> shownTimeReset;
     Notifier<Run> historyChanged;  // steps, branches or labels have changed
@@ -182,9 +189,12 @@ private:
     bool apply(Move move, const std::function<bool(Timeline&)>& work);
     void resetShownTime();
     Step stepsToNextMilestone() const;
+    std::vector<Step> milestoneSteps() const;
+    Step nextRecordedMilestone() const;
 
     const Catalog& catalog_;
     std::shared_ptr<Timeline> timeline_;
+    std::shared_ptr<Story> story_;
     RunFile file_;
     Time shownTime_{};
     std::vector<UndoStep> undoSteps_;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "session/sandbox/current_rule.h"
 
+#include <algorithm>
+
 #include "base/message.h"
 #include "session/sandbox/sandbox_rules.h"
 #include "session/sandbox/sandbox_visibility.h"
@@ -50,6 +52,13 @@ std::vector<ActiveLine> linesOfHeadline(const Simulation& simulation, const Narr
                         told.event == mainEvent(events)});
 }
 
+bool isOfScenario(const lesson::Sandbox::Rule& rule, const Simulation& simulation) {
+    const lesson::Sandbox::Example* scenario = simulation.sandbox.example();
+    const auto isThisRule = [&](const lesson::Reference& one) { return one.name == rule.title; };
+    return !scenario || scenario->rules.empty() ||
+           std::any_of(scenario->rules.begin(), scenario->rules.end(), isThisRule);
+}
+
 std::string reasonOfRule(const lesson::Sandbox::Rule& rule, const TopicInfo& topic) {
     if (!rule.reason.empty()) return rule.reason;
     for (const ProtocolRule& summary : topic.protocol)
@@ -65,14 +74,24 @@ RuleView currentRule(const Simulation& simulation, std::size_t previous) {
     const Narration told = toldBy(simulation.playback);
     const bool isCurrent = told.step == timeline.step();
     std::vector<ActiveLine> active = linesOfHeadline(simulation, told);
+    // A scenario's own rules go first. The others appear only once the user has changed the run.
+    const auto isOwn = [&](const ActiveLine& line) {
+        return line.isBroken || isOfScenario(rules[line.rule], simulation);
+    };
+    const auto others = std::stable_partition(active.begin(), active.end(), isOwn);
+    const bool isUnchanged = simulation.sandbox.isUnchangedScenario(timeline);
+    if (isUnchanged) active.erase(others, active.end());
+    const auto isListed = [&](std::size_t rule) {
+        return isRuleShown(rules[rule], timeline) &&
+               (!isUnchanged || isOfScenario(rules[rule], simulation));
+    };
     std::size_t index = previous;
     if (!active.empty()) {
         active.resize(1);
         index = active.front().rule;
-    } else if (timeline.step() == 0 || index >= rules.size() ||
-               !isRuleShown(rules[index], timeline)) {
+    } else if (timeline.step() == 0 || index >= rules.size() || !isListed(index)) {
         index = 0;
-        while (index < rules.size() && !isRuleShown(rules[index], timeline))
+        while (index < rules.size() && !isListed(index))
             ++index;
         if (index == rules.size()) return {};
     }

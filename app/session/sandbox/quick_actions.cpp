@@ -84,8 +84,10 @@ void rankTargets(std::vector<Offer>& offers, const ActionDefaults& defaults,
                  const Timeline& timeline) {
     if (offers.empty()) return;
     const Action any = offers.front().action;
-    if (defaults.rotates) offers = {offers[usesSoFar(any.verb, timeline) % offers.size()]};
-    if (defaults.preferred.name.empty()) return;
+    const auto takeTurns = [&] {
+        if (defaults.rotates) offers = {offers[usesSoFar(any.verb, timeline) % offers.size()]};
+    };
+    if (defaults.preferred.name.empty()) return takeTurns();
     const std::vector<ServerId> preferred = preferredServers(defaults, timeline);
     auto others = offers.begin();
     for (auto offer = offers.begin(); offer != offers.end(); ++offer) {
@@ -95,7 +97,7 @@ void rankTargets(std::vector<Offer>& offers, const ActionDefaults& defaults,
     }
     if (!defaults.isQuick) return;
     offers.erase(others, offers.end());
-    if (!offers.empty()) return;
+    if (!offers.empty()) return takeTurns();
     offers.push_back({"Not possible",
                       any,
                       {},

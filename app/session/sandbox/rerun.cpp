@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "session/sandbox/rerun.h"
 
+#include <set>
+
 #include "script/action_text.h"
 #include "session/run/simulation.h"
 
@@ -20,7 +22,7 @@ std::string scriptLineAt(const Timeline& timeline, Step step) {
 
 bool isAtLateChange(const Simulation& simulation) {
     const Timeline& timeline = simulation.run.timeline();
-    return timeline.step() > 0 && timeline.atTip() &&
+    return timeline.step() > 0 && timeline.step() == simulation.sandbox.lastUserStep() &&
            changesSettingOrFlaw(timeline.actionAt(timeline.step())) &&
            simulation.sandbox.scenario() && !simulation.sandbox.isUnchangedScenario(timeline);
 }
@@ -31,17 +33,22 @@ std::string rerunWithChanges(Simulation& simulation) {
     if (!scenario) return "This run did not start from a scenario.";
     const std::shared_ptr<Timeline> old = simulation.run.sharedTimeline();
     std::string error = sandbox.openScenario(*scenario);
+    simulation.run.goToStart();
     if (error.empty())
         error =
             sandbox.changeHeader({{}, [old](Scenario& header) { header = old->setup().scenario; }});
     // The scenario's own changes stay where its script has them.
     const std::shared_ptr<Timeline> script = simulation.run.sharedTimeline();
+    std::multiset<std::string> scripted;
+    for (Step step = 1; step <= script->stepCount(); ++step)
+        if (changesSettingOrFlaw(script->actionAt(step)))
+            scripted.insert(scriptLineAt(*script, step));
     for (Step step = 1; error.empty() && step <= old->stepCount(); ++step) {
         if (!changesSettingOrFlaw(old->actionAt(step))) continue;
         const std::string line = scriptLineAt(*old, step);
-        if (step > script->stepCount() || scriptLineAt(*script, step) != line)
-            error = sandbox.act(line);
+        if (!scripted.extract(line)) error = sandbox.act(line);
     }
+    if (simulation.run.timeline().step() == 0) sandbox.goToOpening();
     return error;
 }
 

@@ -8,8 +8,10 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "session/diagram/message_labels.h"
+#include "session/run/run_editor.h"
 #include "session/sandbox/quick_actions.h"
 #include "session/sandbox/sandbox_visibility.h"
+#include "session/sandbox/setting_scale.h"
 #include "session/task/goal_controls.h"
 
 namespace lockstep::session {
@@ -152,6 +154,18 @@ Offer untargetedOffer(const SandboxAction& action, Verb verb, const Timeline& ti
     return result;
 }
 
+Offer completeOffer(const SandboxAction& button, const Timeline& timeline) {
+    Offer offer{button.label};
+    const auto action =
+        possibleAction(button.verb, timeline.topic().info(), timeline.world(), offer.refusal);
+    if (!action) return offer;
+    offer.action = *action;
+    if (action->verb == Verb::setDial &&
+        *action == settingAction(timeline, action->n, timeline.world().dial(action->n)))
+        offer.refusal = "The setting already has this value.";
+    return offer;
+}
+
 std::vector<SandboxAction> mainActionsFirst(const lesson::Sandbox& content,
                                             const TopicInfo& topic) {
     std::vector<SandboxAction> actions = allActions(topic);
@@ -164,11 +178,20 @@ std::vector<SandboxAction> mainActionsFirst(const lesson::Sandbox& content,
         action.isMain = false;
     auto next = actions.begin();
     for (const lesson::Sandbox::Button& button : content.actions) {
+        if (!button.line.empty()) {
+            const SandboxAction own{.verb = button.line.text,
+                                    .label = button.label,
+                                    .tooltip = button.label,
+                                    .isMain = !button.isInMenu,
+                                    .isComplete = true};
+            next = actions.insert(next, own) + (own.isMain ? 1 : 0);
+            continue;
+        }
         const auto found = std::find_if(next, actions.end(), [&](const SandboxAction& action) {
             return action.verb == button.verb.name;
         });
         if (found == actions.end()) continue;
-        found->label = button.label;
+        if (!button.label.empty()) found->label = button.label;
         found->targetPrefix = button.targetPrefix;
         found->defaults = button.defaults;
         if (button.isInMenu) continue;
@@ -203,6 +226,7 @@ std::vector<SandboxAction> listActions(const lesson::Sandbox& content, const Top
 }
 
 std::vector<Offer> offersFor(const SandboxAction& action, const Timeline& timeline) {
+    if (action.isComplete) return {completeOffer(action, timeline)};
     if (action.verb == withOptions) {
         const TopicInfo& topic = timeline.topic().info();
         return shownOffers(offersWithOptions(topic), lesson::builtInSandbox(topic.id), timeline);
@@ -232,6 +256,7 @@ bool actsAtOnce(const SandboxAction& action, const std::vector<Offer>& offers) {
 }
 
 Offer buttonOffer(const SandboxAction& action, const Timeline& timeline) {
+    if (action.isComplete) return completeOffer(action, timeline);
     const std::optional<Verb> verb = verbNamed(action.verb, timeline.topic().info());
     return action.needsTarget || !verb ? Offer{action.label}
                                        : untargetedOffer(action, *verb, timeline);

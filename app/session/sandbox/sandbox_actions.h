@@ -13,7 +13,7 @@
 namespace lockstep::session {
 
 struct SandboxAction {
-    std::string verb;  // as in scripts
+    std::string verb;  // as in scripts; for a complete action, its whole line
     std::string label;
     std::string tooltip;
     bool isMain = false;  // the others are in the More menu
@@ -23,6 +23,7 @@ struct SandboxAction {
     bool alsoHeals = false;
     std::string targetPrefix = {};  // "From" lists the targets as "From A" and "From B"
     lesson::Sandbox::Defaults defaults = {};
+    bool isComplete = false;
 };
 
 // The main actions come first, in the file's order. Without a file, they are the actions that need

@@ -7,76 +7,38 @@
 
 #include "base/message.h"
 #include "base/text.h"
-#include "figures/catalog.h"
 #include "figures/header_edits.h"
-#include "lesson/run.h"
-#include "script/player.h"
-#include "script/reader.h"
 #include "session/diagram/node_edits.h"
 #include "session/diagram/own_settings.h"
 #include "session/playback/narration.h"
+#include "session/playback/story.h"
 #include "session/run/run_editor.h"
-#include "session/sandbox/first_run.h"
 #include "session/sandbox/sandbox_settings.h"
 #include "session/sandbox/sandbox_visibility.h"
 #include "session/sandbox/setting_scale.h"
 #include "session/task/task_text.h"
 
 namespace lockstep::session {
-namespace {
-
-// Plays a script's commands on a run with other settings, up to the first that no longer applies.
-void replayScenario(const std::string& source, const Catalog& catalog, Timeline& timeline) {
-    std::vector<Fault> faults;
-    const auto original = script::readScript(source, catalog, faults);
-    if (!original) return;
-    script::Listener listener;
-    script::Player player(timeline, listener);
-    for (const script::Command& command : original->commands) {
-        const auto commands = script::readCommands(command.text, timeline, faults);
-        if (!commands || player.play(*commands) == script::Outcome::refused) break;
-    }
-    timeline.seek(0);
-}
-
-// Whether a run still has a script's header-only choices, such as its protocol.
-bool keepsHeaderChoices(const std::string& source, const Catalog& catalog, const Timeline& run) {
-    const std::vector<DialInfo>& dials = run.topic().info().dials;
-    const auto isHeaderChoice = [](const DialInfo& dial) {
-        return dial.headOnly && dial.kind == DialKind::choice;
-    };
-    if (std::none_of(dials.begin(), dials.end(), isHeaderChoice)) return true;
-    std::vector<Fault> faults;
-    const auto original = script::readScript(source, catalog, faults);
-    if (!original) return false;
-    const auto valueIn = [](const Scenario& header, const DialInfo& dial) {
-        for (const Setting& setting : header.dials)
-            if (setting.name == dial.name) return setting.value;
-        return dial.defaultText;
-    };
-    return std::all_of(dials.begin(), dials.end(), [&](const DialInfo& dial) {
-        return !isHeaderChoice(dial) ||
-               valueIn(original->scenario, dial) == valueIn(run.setup().scenario, dial);
-    });
-}
-
-}  // namespace
 
 SandboxController::SandboxController(Run& run, Playback& playback, const LessonFlow& flow)
     : run_(run), playback_(playback), flow_(flow) {
     run_.replaced.subscribe([this] {
+        arrangeScreen();
         actions_.reset();
         deferredValue_.reset();
     });
     run_.moved.subscribe([this](Move) {
         if (std::exchange(hasActed_, false)) closeMenu();
     });
+    run_.extended.subscribe([this](const auto& before) { noteUserSteps(before); });
     run_.acted.subscribe([this] {
+        if (run_.story()) run_.story()->setOutline({});
         hasActed_ = true;
         edited_.reset();
         for (Origin& origin : origins_) {
-            if (origin.timeline.lock() == run_.sharedTimeline())
-                origin.isChanged = origin.hasUserActions = true;
+            if (origin.timeline.lock() != run_.sharedTimeline()) continue;
+            origin.isChanged = origin.hasUserActions = true;
+            origin.isAsWritten = false;
         }
     });
 }
@@ -103,48 +65,6 @@ void SandboxController::closeMenu() {
 std::string SandboxController::toggleFlaw(std::size_t index) {
     const bool isOn = run_.timeline().world().flaws().has(index);
     return act(Action{Verb::setFlaw, {}, {}, static_cast<std::uint32_t>(index), !isOn});
-}
-
-std::string SandboxController::playUnless(std::string error, bool plays) {
-    if (error.empty() && plays && run_.canStep()) playback_.play();
-    return error;
-}
-
-const lesson::Sandbox& SandboxController::contentOf(const TopicInterface& topic) const {
-    const auto found = overrides_.find(topic.info().id);
-    return found == overrides_.end() ? lesson::builtInSandbox(topic.info().id) : found->second;
-}
-
-void SandboxController::define(const std::string& topic, lesson::Sandbox content) {
-    overrides_[topic] = std::move(content);
-}
-
-std::string SandboxController::openTopic(const TopicInterface& topic, bool plays) {
-    if (!contentOf(topic).scenarios.empty()) return playUnless(open(topic, 0), plays);
-    Scenario defaults;
-    defaults.topic = topic.info().id;
-    defaults.seed = firstRunOf(topic).seed;
-    return playUnless(run_.start(defaults), plays);
-}
-
-std::string SandboxController::openScenario(std::size_t index, bool plays) {
-    return playUnless(open(run_.timeline().topic(), index), plays);
-}
-
-std::string SandboxController::open(const TopicInterface& topic, std::size_t index) {
-    std::vector<Fault> faults;
-    std::shared_ptr<Timeline> timeline =
-        lesson::playScript(contentOf(topic).scenarios[index].script, run_.catalog(), faults);
-    if (!timeline) return faults.empty() ? "Could not start the scenario." : faults.front().message;
-    timeline->seek(0);
-    addOrigin({timeline, index, false, false, manualStepsOf(*timeline).size()});
-    run_.adopt(std::move(timeline), {});
-    return {};
-}
-
-void SandboxController::resume(std::shared_ptr<Timeline> timeline, const RunFile& file) {
-    if (timeline != run_.sharedTimeline()) run_.adopt(std::move(timeline), file);
-    run_.tell("This is where you left off. To start over, choose a scenario.");
 }
 
 // --- When a change applies ----------------------------------------------------------------------
@@ -234,8 +154,11 @@ std::string SandboxController::editStart(const HeaderChange& change) {
     if (origin && !origin->hasUserActions) {
         std::vector<Fault> errors;
         timeline = Timeline::start(old.topic(), header, errors);
-        replayScenario(content().scenarios[origin->scenario].script.text, run_.catalog(),
-                       *timeline);
+        Origin changed{timeline, origin->scenario,        true,
+                       false,    origin->scriptedActions, origin->script};
+        recordScenario(changed, *timeline);
+        timeline->seek(0);
+        addOrigin(std::move(changed));
     } else {
         timeline = withSameActionsAhead(old, header, skipped);
         keepsAllWork = edited_.lock().get() == &old || manualStepsOf(old).empty();
@@ -253,9 +176,9 @@ std::string SandboxController::editStart(const HeaderChange& change) {
 }
 
 void SandboxController::replaceRun(const std::shared_ptr<Timeline>& timeline, bool keepsAllWork) {
-    if (const Origin* origin = originOf(run_.timeline()))
-        addOrigin(
-            {timeline, origin->scenario, true, origin->hasUserActions, origin->scriptedActions});
+    if (const Origin* origin = originOf(run_.timeline()); origin && !originOf(*timeline))
+        addOrigin({timeline, origin->scenario, true, origin->hasUserActions,
+                   origin->scriptedActions, origin->script, origin->outline});
     // Saving must not replace a file's steps with different ones.
     const bool keepsFile = run_.timeline().stepCount() == 0 || timeline->step() > 0;
     const Time shown = run_.shownTime();
@@ -276,14 +199,18 @@ std::string SandboxController::restart(const HeaderChange& change) {
         source = origin;
     }
     const auto work = [&] {
-        std::string error = run_.restart(change);
-        if (!error.empty() || !source) return error;
-        addOrigin({run_.sharedTimeline(), source->scenario, true, false, source->scriptedActions});
-        run_.change([&](Timeline& timeline) {
-            replayScenario(content().scenarios[source->scenario].script.text, run_.catalog(),
-                           timeline);
-        });
-        return error;
+        if (!source) return run_.restart(change);
+        const Scenario header = changedHeader(run_.presentScenario(), change, run_.timeline());
+        std::vector<Fault> errors;
+        const std::shared_ptr<Timeline> timeline =
+            Timeline::start(run_.timeline().topic(), header, errors);
+        if (!timeline) return headerError(header);
+        Origin changed{timeline, source->scenario,        true,
+                       false,    source->scriptedActions, source->script};
+        recordScenario(changed, *timeline);
+        addOrigin(std::move(changed));
+        run_.adopt(timeline, {}, LeftRun::Why::restarted);
+        return std::string();
     };
     std::string error;
     playback_.continueAfter([&] { error = run_.edit(work); });
@@ -388,53 +315,6 @@ std::string SandboxController::changeServerCount(int count) {
             if (error.empty()) error = run_.act(line);
         return error;
     });
-}
-
-// --- Scenarios ----------------------------------------------------------------------------------
-
-void SandboxController::addOrigin(Origin origin) {
-    std::erase_if(origins_, [](const Origin& old) { return old.timeline.expired(); });
-    origins_.push_back(std::move(origin));
-}
-
-std::optional<std::size_t> SandboxController::scriptedActions(const Timeline& timeline) const {
-    const Origin* origin = originOf(timeline);
-    return origin ? std::optional(origin->scriptedActions) : std::nullopt;
-}
-
-const SandboxController::Origin* SandboxController::originOf(const Timeline& timeline) const {
-    const auto found = std::find_if(origins_.begin(), origins_.end(), [&](const Origin& origin) {
-        return origin.timeline.lock().get() == &timeline;
-    });
-    return found == origins_.end() ? nullptr : &*found;
-}
-
-std::optional<std::size_t> SandboxController::scenario() const {
-    const Origin* origin = run_.hasTimeline() ? originOf(run_.timeline()) : nullptr;
-    if (!origin) return std::nullopt;
-    // The scenario's name and description would be wrong for another protocol.
-    if (origin->isChanged && !keepsHeaderChoices(content().scenarios[origin->scenario].script.text,
-                                                 run_.catalog(), run_.timeline()))
-        return std::nullopt;
-    return origin->scenario;
-}
-
-std::vector<figures::ChartSpec> SandboxController::charts(
-    const figures::TopicFigures* topic) const {
-    auto all = figures::chartsOf(run_.timeline().topic().info(),
-                                 topic ? topic->charts : std::vector<figures::ChartSpec>());
-    const Origin* origin = originOf(run_.timeline());
-    for (std::size_t i = all.size(); origin && i > 1; --i) {
-        if (all[i - 1].id == content().scenarios[origin->scenario].chart.name)
-            std::swap(all[i - 1], all[i - 2]);
-    }
-    return all;
-}
-
-bool SandboxController::isUnchangedScenario(const Timeline& timeline) const {
-    if (superseded_ == &timeline) return true;
-    const Origin* origin = originOf(timeline);
-    return origin && !origin->isChanged;
 }
 
 }  // namespace lockstep::session

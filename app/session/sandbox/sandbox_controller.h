@@ -18,6 +18,7 @@
 #include "session/run/run.h"
 #include "session/run/starting_state.h"
 #include "session/sandbox/sandbox_actions.h"
+#include "session/sandbox/scenario_script.h"
 
 namespace lockstep::figures {
 struct ChartSpec;
@@ -25,6 +26,8 @@ struct TopicFigures;
 }  // namespace lockstep::figures
 
 namespace lockstep::session {
+
+struct ScenarioOutline;
 
 struct SandboxView {
     struct Button {
@@ -51,14 +54,14 @@ public:
 
     // Requires a run.
     SandboxView view() const;
-    // The content for the current topic. Requires a run.
-    const lesson::Sandbox& content() const { return contentOf(run_.timeline().topic()); }
+    // The content for the current topic, as its scenario arranges it. Requires a run.
+    const lesson::Sandbox& content() const;
     // Uses this content in place of the topic's built-in file.
     void define(const std::string& topic, lesson::Sandbox content);
 
     // Opens the topic's first scenario, or its default run if it has no scenarios.
     std::string openTopic(const TopicInterface& topic, bool plays = false);
-    // Opens one of the current topic's scenarios at step 0, with its script recorded ahead.
+    // Opens one of the current topic's scenarios after its set-up, with its script recorded ahead.
     std::string openScenario(std::size_t index, bool plays = false);
     // Continues a run that the user left for another topic.
     void resume(std::shared_ptr<Timeline> timeline, const RunFile& file);
@@ -98,6 +101,16 @@ public:
 
     // The scenario that the current run started from, if any.
     std::optional<std::size_t> scenario() const;
+    // That scenario, or null.
+    const lesson::Sandbox::Example* example() const { return example_; }
+    // The panels that it opens on. Empty if the topic chooses them.
+    std::vector<std::string> panels() const;
+    // How its script goes without the user's actions. Null without a scenario.
+    std::shared_ptr<const ScenarioOutline> outline() const;
+    // To the first step after the scenario's set-up.
+    void goToOpening();
+    // The step of the user's last action in a scenario. The steps after it are the script's.
+    std::optional<Step> lastUserStep() const;
     // The topic's charts, starting with the one that the scenario names. Requires a run.
     std::vector<figures::ChartSpec> charts(const figures::TopicFigures* topic) const;
     // True for a scenario that the user has only watched, so it does not need to be autosaved.
@@ -117,6 +130,9 @@ private:
         bool isChanged = false;
         bool hasUserActions = false;
         std::size_t scriptedActions = 0;
+        ScenarioScript script = ScenarioScript();
+        std::shared_ptr<const ScenarioOutline> outline = {};
+        bool isAsWritten = false;  // so that its result is true
     };
 
     const lesson::Sandbox& contentOf(const TopicInterface& topic) const;
@@ -124,6 +140,9 @@ private:
     std::string playUnless(std::string error, bool plays);
     const Origin* originOf(const Timeline& timeline) const;
     void addOrigin(Origin origin);
+    std::string recordScenario(Origin& origin, Timeline& timeline) const;
+    void arrangeScreen();
+    void noteUserSteps(const Timeline::Savepoint& before);
     bool isOwnRun() const;
     HeaderChange startingChangeFor(const Action& action) const;
     bool canEditStart() const;
@@ -141,6 +160,9 @@ private:
     std::optional<std::size_t> draggedSetting_;
     mutable std::optional<std::vector<SandboxAction>> actions_;  // listed on first use
     std::map<std::string, lesson::Sandbox> overrides_;
+    const lesson::Sandbox::Example* example_ = nullptr;
+    // Panels refer to the content until they are rebuilt, so each scenario's is kept.
+    std::map<const lesson::Sandbox::Example*, lesson::Sandbox> arranged_;
     // A run can come back after a lesson or an undo, so this covers every timeline still in memory.
     std::vector<Origin> origins_;
 };

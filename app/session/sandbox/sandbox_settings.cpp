@@ -139,7 +139,7 @@ SettingList listSettings(const lesson::Sandbox& content, const Timeline& timelin
                      [&](const auto& a, const auto& b) { return position(a) < position(b); });
 
     const auto isMain = [](const SettingRow& row) { return row.group == SettingGroup::main; };
-    if (std::none_of(list.rows.begin(), list.rows.end(), isMain)) {
+    if (!content.showsServerCount && std::none_of(list.rows.begin(), list.rows.end(), isMain)) {
         std::size_t promoted = 0;
         for (SettingRow& row : list.rows) {
             if (row.group == SettingGroup::hidden || promoted == mainSettingCount) continue;
@@ -148,6 +148,8 @@ SettingList listSettings(const lesson::Sandbox& content, const Timeline& timelin
         }
     }
     list.serverCount = groupOfServerCount(list, timeline);
+    if (content.showsServerCount && list.serverCount != SettingGroup::hidden)
+        list.serverCount = *content.showsServerCount ? SettingGroup::main : SettingGroup::advanced;
     return list;
 }
 

@@ -39,7 +39,8 @@ bool mayLookAhead(const lesson::Sandbox& content, const Timeline& timeline) {
 bool isActionShown(std::string_view verb, const lesson::Sandbox& content,
                    const Timeline& timeline) {
     return std::none_of(content.actions.begin(), content.actions.end(), [&](const auto& entry) {
-        return entry.verb.name == verb && isHiddenBy(entry.when, timeline);
+        return (entry.line.empty() ? entry.verb.name : entry.line.text) == verb &&
+               isHiddenBy(entry.when, timeline);
     });
 }
 

@@ -50,7 +50,8 @@ msg::Chart chartMessage(const figures::Chart& chart) {
 }
 
 msg::Count serverCountMessage(const Stage& stage) {
-    return {stage.sandbox.serverCount(), stage.topic().fewestServers, stage.topic().mostServers};
+    return {stage.sandbox.serverCount(), stage.topic().fewestServers, stage.topic().mostServers,
+            stage.sandbox.content().serversLabel};
 }
 
 msg::CompactSetting compactSettingMessage(const session::SettingRow& row, const Stage& stage) {
@@ -59,7 +60,7 @@ msg::CompactSetting compactSettingMessage(const session::SettingRow& row, const 
     msg::CompactSetting setting{settingMessage(row.dial, row.text, stage.timeline())};
     if (session::hasStepper(info)) {
         setting.stepper = msg::Count{static_cast<int>(value.low), static_cast<int>(info.least.low),
-                                     static_cast<int>(info.most.low)};
+                                     static_cast<int>(info.most.low), row.text.label};
     } else if (session::hasPresets(info)) {
         for (const auto& preset : session::settingPresets(stage.timeline(), row.dial)) {
             if (preset.value == value) setting.preset = setting.presets.size();

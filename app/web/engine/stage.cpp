@@ -211,6 +211,10 @@ std::vector<std::string> Stage::panelNames(const figures::Diagram& drawn) const 
     std::vector<std::string> wanted;
     for (const lesson::Reference& panel : flow.view().panels)
         if (std::count(all.begin(), all.end(), panel.name) > 0) wanted.push_back(panel.name);
+    for (const std::string& name : sandbox.panels())
+        if (std::count(all.begin(), all.end(), name) > 0) wanted.push_back(name);
+    for (const std::string& name : sandbox.example() ? standard : std::vector<std::string>())
+        if (std::count(wanted.begin(), wanted.end(), name) == 0) wanted.push_back(name);
     return wanted.empty() ? standard : wanted;
 }
 
@@ -242,6 +246,7 @@ figures::View Stage::figureView(drawing::Size pixels) const {
         view.state.instant = playback.instant(flow.view());
     }
     slides::applyLessonView(view, flow.view(), topic());
+    if (view.panels.empty() && !setUp.isOpen() && !liveFigures_) view.panels = sandbox.panels();
     view.highlights.insert(view.highlights.end(), highlights_.begin(), highlights_.end());
     if (preferredPanel_.empty()) return view;
     std::vector<std::string> names =

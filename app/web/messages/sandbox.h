@@ -29,6 +29,7 @@ struct Count {
     int count;
     int fewest;
     int most;
+    std::string label;
 };
 
 struct Settings {

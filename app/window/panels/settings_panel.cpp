@@ -174,6 +174,8 @@ void SettingsPanel::refresh() {
     if (servers_->minimum() != fewest || servers_->maximum() != topic.mostServers)
         servers_->setRange(fewest, topic.mostServers);
     if (servers_->value() != serverCount) servers_->setValue(serverCount);
+    serversRow_->findChild<QLabel*>()->setText(
+        QString::fromStdString(session_.sandbox().content().serversLabel));
     serversRow_->setVisible(list_.serverCount != SettingGroup::hidden &&
                             (compact.hasServerCount || showsAdvanced));
     seedRow_->setVisible(showsAdvanced);

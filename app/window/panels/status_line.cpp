@@ -91,10 +91,11 @@ void StatusLine::offerReplay() {
             if (!look_.reducedMotion() && session_.run().canStep()) session_.playback().play();
         });
     }
-    if (session_.isSettingUp() || !session_.sandbox().scenario() || session_.run().canStep())
+    if (session_.isSettingUp() || !session_.sandbox().scenario() ||
+        (session_.run().canStep() && !session_.playback().showsResult()))
         return offer({}, {});
     offer(tr("Replay"), [this] {
-        session_.run().goToStart();
+        session_.sandbox().goToOpening();
         session_.playback().play();
     });
 }
@@ -109,7 +110,8 @@ void StatusLine::refresh() {
     if (passing_.isActive()) return;
     // A scenario's script is recorded ahead of the user, who has not stepped back to get here.
     const bool isInPast = !session_.timeline().atTip() && !session_.playback().isPlaying() &&
-                          !session_.sandbox().isUnchangedScenario(session_.timeline());
+                          session_.timeline().step() < session_.sandbox().lastUserStep().value_or(
+                                                           session_.timeline().stepCount());
     QString text;
     if (session_.isSettingUp()) {
         offer({}, {});

@@ -42,11 +42,12 @@ function Stepper({ label, value: { count, fewest, most }, buttonLabels, change }
 }
 
 function Servers({ value }: { value: Count }) {
+    const plural = value.label.toLowerCase();
     return (
         <Stepper
-            label="Servers"
+            label={value.label}
             value={value}
-            buttonLabels={['Fewer servers', 'More servers']}
+            buttonLabels={[`Fewer ${plural}`, `More ${plural}`]}
             change={(count) => ({ call: 'servers', count })}
         />
     );

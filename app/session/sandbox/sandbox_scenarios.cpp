@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Opening a scenario, and remembering which runs came from one.
+#include <algorithm>
+
+#include "figures/catalog.h"
+#include "script/reader.h"
+#include "session/sandbox/first_run.h"
+#include "session/sandbox/sandbox_controller.h"
+#include "session/sandbox/scenario_screen.h"
+
+namespace lockstep::session {
+namespace {
+
+// Whether a run still has a script's header-only choices, such as its protocol.
+bool keepsHeaderChoices(const std::string& source, const Catalog& catalog, const Timeline& run) {
+    const std::vector<DialInfo>& dials = run.topic().info().dials;
+    const auto isHeaderChoice = [](const DialInfo& dial) {
+        return dial.headOnly && dial.kind == DialKind::choice;
+    };
+    if (std::none_of(dials.begin(), dials.end(), isHeaderChoice)) return true;
+    std::vector<Fault> faults;
+    const auto original = script::readScript(source, catalog, faults);
+    if (!original) return false;
+    const auto valueIn = [](const Scenario& header, const DialInfo& dial) {
+        for (const Setting& setting : header.dials)
+            if (setting.name == dial.name) return setting.value;
+        return dial.defaultText;
+    };
+    return std::all_of(dials.begin(), dials.end(), [&](const DialInfo& dial) {
+        return !isHeaderChoice(dial) ||
+               valueIn(original->scenario, dial) == valueIn(run.setup().scenario, dial);
+    });
+}
+
+}  // namespace
+
+std::string SandboxController::playUnless(std::string error, bool plays) {
+    if (error.empty() && plays && run_.canStep()) playback_.play();
+    return error;
+}
+
+const lesson::Sandbox& SandboxController::contentOf(const TopicInterface& topic) const {
+    const auto found = overrides_.find(topic.info().id);
+    return found == overrides_.end() ? lesson::builtInSandbox(topic.info().id) : found->second;
+}
+
+void SandboxController::define(const std::string& topic, lesson::Sandbox content) {
+    example_ = nullptr;
+    arranged_.clear();
+    overrides_[topic] = std::move(content);
+}
+
+const lesson::Sandbox& SandboxController::content() const {
+    return example_ ? arranged_.at(example_) : contentOf(run_.timeline().topic());
+}
+
+// A lesson's page tells its own story, and a situation could answer one of its questions.
+void SandboxController::arrangeScreen() {
+    const lesson::Sandbox& all = contentOf(run_.timeline().topic());
+    const std::optional<std::size_t> index = scenario();
+    example_ = index && *index < all.scenarios.size() ? &all.scenarios[*index] : nullptr;
+    if (example_ && !arranged_.contains(example_)) arranged_[example_] = contentFor(*example_, all);
+    if (flow_.showsPage()) return;
+    run_.setStory(std::make_shared<Story>(run_.timeline(), all));
+    if (const Origin* origin = originOf(run_.timeline()); origin && origin->isAsWritten)
+        run_.story()->setOutline(*origin->outline);
+}
+
+// Leaves the timeline at the scenario's opening.
+std::string SandboxController::recordScenario(Origin& origin, Timeline& timeline) const {
+    constexpr Step maxUnrecordedSteps = 1500;  // the timeline must be able to look that far ahead
+    const lesson::Sandbox& all = contentOf(timeline.topic());
+    const lesson::Sandbox::Example& scenario = all.scenarios[origin.scenario];
+    std::string error = origin.script.record(timeline);
+    origin.outline = std::make_shared<ScenarioOutline>(outlineOf(scenario, all, timeline));
+    const Step opening = origin.outline->opening.step;
+    if (!scenario.result.empty() && timeline.stepCount() - opening <= maxUnrecordedSteps)
+        origin.script.deleteTail(timeline);
+    timeline.seek(std::min(opening, timeline.stepCount()));
+    while (timeline.step() < opening && timeline.stepClock()) {
+    }
+    return error;
+}
+
+void SandboxController::noteUserSteps(const Timeline::Savepoint& before) {
+    for (Origin& origin : origins_)
+        if (origin.timeline.lock() == run_.sharedTimeline())
+            origin.script.continueAfter(*run_.sharedTimeline(), before);
+}
+
+std::vector<std::string> SandboxController::panels() const {
+    std::vector<std::string> names;
+    if (!example_) return names;
+    for (const lesson::Reference& panel : example_->panels)
+        names.push_back(panel.name);
+    return names;
+}
+
+std::shared_ptr<const ScenarioOutline> SandboxController::outline() const {
+    const Origin* origin = originOf(run_.timeline());
+    return origin ? origin->outline : nullptr;
+}
+
+void SandboxController::goToOpening() { run_.goTo(outline() ? outline()->opening.step : 0); }
+
+std::optional<Step> SandboxController::lastUserStep() const {
+    const Origin* origin = originOf(run_.timeline());
+    if (!origin) return std::nullopt;
+    return origin->script.lastUserStep(run_.timeline().branch());
+}
+
+std::string SandboxController::openTopic(const TopicInterface& topic, bool plays) {
+    if (!contentOf(topic).scenarios.empty()) return playUnless(open(topic, 0), plays);
+    Scenario defaults;
+    defaults.topic = topic.info().id;
+    defaults.seed = firstRunOf(topic).seed;
+    return playUnless(run_.start(defaults), plays);
+}
+
+std::string SandboxController::openScenario(std::size_t index, bool plays) {
+    return playUnless(open(run_.timeline().topic(), index), plays);
+}
+
+std::string SandboxController::open(const TopicInterface& topic, std::size_t index) {
+    std::vector<Fault> faults;
+    const auto source =
+        script::readScript(contentOf(topic).scenarios[index].script.text, run_.catalog(), faults);
+    std::shared_ptr<Timeline> timeline =
+        source ? Timeline::start(topic, source->scenario, faults) : nullptr;
+    if (!source || !timeline)
+        return faults.empty() ? "Could not start the scenario." : faults.front().message;
+    std::vector<std::string> commands;
+    for (const script::Command& command : source->commands)
+        commands.push_back(command.text);
+    Origin origin{.timeline = timeline,
+                  .scenario = index,
+                  .script = ScenarioScript(std::move(commands)),
+                  .isAsWritten = true};
+    if (std::string error = recordScenario(origin, *timeline); !error.empty()) return error;
+    origin.scriptedActions = manualStepsOf(*timeline).size();
+    addOrigin(std::move(origin));
+    run_.adopt(std::move(timeline), {});
+    return {};
+}
+
+void SandboxController::resume(std::shared_ptr<Timeline> timeline, const RunFile& file) {
+    if (timeline != run_.sharedTimeline()) run_.adopt(std::move(timeline), file);
+    run_.tell("This is where you left off. To start over, choose a scenario.");
+}
+
+void SandboxController::addOrigin(Origin origin) {
+    std::erase_if(origins_, [](const Origin& old) { return old.timeline.expired(); });
+    origins_.push_back(std::move(origin));
+}
+
+std::optional<std::size_t> SandboxController::scriptedActions(const Timeline& timeline) const {
+    const Origin* origin = originOf(timeline);
+    return origin ? std::optional(origin->scriptedActions) : std::nullopt;
+}
+
+const SandboxController::Origin* SandboxController::originOf(const Timeline& timeline) const {
+    const auto found = std::find_if(origins_.begin(), origins_.end(), [&](const Origin& origin) {
+        return origin.timeline.lock().get() == &timeline;
+    });
+    return found == origins_.end() ? nullptr : &*found;
+}
+
+std::optional<std::size_t> SandboxController::scenario() const {
+    const Origin* origin = run_.hasTimeline() ? originOf(run_.timeline()) : nullptr;
+    if (!origin) return std::nullopt;
+    // The scenario's name and description would be wrong for another protocol.
+    if (origin->isChanged &&
+        !keepsHeaderChoices(
+            contentOf(run_.timeline().topic()).scenarios[origin->scenario].script.text,
+            run_.catalog(), run_.timeline()))
+        return std::nullopt;
+    return origin->scenario;
+}
+
+std::vector<figures::ChartSpec> SandboxController::charts(
+    const figures::TopicFigures* topic) const {
+    auto all = figures::chartsOf(run_.timeline().topic().info(),
+                                 topic ? topic->charts : std::vector<figures::ChartSpec>());
+    const Origin* origin = originOf(run_.timeline());
+    for (std::size_t i = all.size(); origin && i > 1; --i) {
+        if (all[i - 1].id == content().scenarios[origin->scenario].chart.name)
+            std::swap(all[i - 1], all[i - 2]);
+    }
+    return all;
+}
+
+bool SandboxController::isUnchangedScenario(const Timeline& timeline) const {
+    if (superseded_ == &timeline) return true;
+    const Origin* origin = originOf(timeline);
+    return origin && !origin->isChanged;
+}
+
+}  // namespace lockstep::session

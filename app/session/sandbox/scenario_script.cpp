@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/sandbox/scenario_script.h"
+
+#include <algorithm>
+
+#include "script/player.h"
+#include "script/reader.h"
+
+namespace lockstep::session {
+namespace {
+
+// After the user's action, what a script waits for may never happen.
+constexpr Step maxStepsOfContinuedCommand = 3000;
+
+struct ScriptListener : script::Listener {
+    void refused(const script::Command&, const std::string& why) override { refusal = why; }
+    void acted(const Timeline&) override { ++steps; }
+    bool listens() override { return !isLimited || steps < maxStepsOfContinuedCommand; }
+
+    std::string refusal;
+    Step steps = 0;
+    bool isLimited = false;
+};
+
+template <class... Kinds>
+bool isCommandOf(const script::Command& command) {
+    return (std::holds_alternative<Kinds>(command.what) || ...);
+}
+
+}  // namespace
+
+std::string ScenarioScript::record(Timeline& timeline) {
+    ScriptListener listener;
+    std::vector<End> ends;
+    branches_.clear();
+    tail_ = timeline.savepoint();
+    for (const std::string& line : commands_) {
+        std::vector<Fault> errors;
+        const auto read = script::readCommands(line, timeline, errors);
+        if (!read) return errors.front().message;
+        if (script::Player(timeline, listener).play(*read) == script::Outcome::refused)
+            return listener.refusal;
+        ends.push_back({timeline.step(), timeline.time()});
+        if (isCommandOf<script::ActCommand>(read->front()))
+            branches_[timeline.branch()].ends = ends;
+        if (!isCommandOf<script::RunCommand, script::RunUntilCommand, script::ExpectCommand>(
+                read->front()))
+            tail_ = timeline.savepoint();
+    }
+    return {};
+}
+
+void ScenarioScript::deleteTail(Timeline& timeline) const { timeline.rollBack(tail_); }
+
+void ScenarioScript::continueAfter(Timeline& timeline, const Timeline::Savepoint& before) {
+    if (!timeline.atTip()) return;
+    const End present{timeline.step(), timeline.time()};
+    std::vector<End> ends = branches_[before.branch].ends;
+    const auto isAhead = [&](const End& end) {
+        return end.step > before.step || end.time > before.time;
+    };
+    const auto first = std::find_if(ends.begin(), ends.end(), isAhead);
+    for (auto end = first; end != ends.end(); ++end) {
+        std::vector<Fault> ignored;
+        auto read = script::readCommands(commands_[static_cast<std::size_t>(end - ends.begin())],
+                                         timeline, ignored);
+        if (read && !isCommandOf<script::GoCommand, script::BackCommand, script::BranchCommand>(
+                        read->front())) {
+            // A wait that the user interrupted still ends when it would have.
+            if (end == first && isCommandOf<script::RunCommand, script::IdleCommand>(read->front()))
+                read->front().what =
+                    script::RunCommand{std::max(Duration(), end->time - present.time)};
+            ScriptListener listener;
+            listener.isLimited = !isCommandOf<script::RunCommand>(read->front());
+            script::Player(timeline, listener).play(*read);
+        }
+        *end = {timeline.step(), timeline.time()};
+    }
+    if (first != ends.end()) {
+        timeline.seek(present.step);
+        timeline.wait(present.time);
+    }
+    branches_[timeline.branch()] = {std::move(ends), present.step};
+}
+
+Step ScenarioScript::lastUserStep(int branch) const {
+    const auto found = branches_.find(branch);
+    return found == branches_.end() ? 0 : found->second.lastUserStep;
+}
+
+}  // namespace lockstep::session

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Records a scenario's script ahead of the user, and again after each of their actions.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "kernel/timeline.h"
+
+namespace lockstep::session {
+
+class ScenarioScript {
+public:
+    explicit ScenarioScript(std::vector<std::string> commands = {})
+        : commands_(std::move(commands)) {}
+
+    // Plays from the start, up to the first command that does not apply to this run. Returns why it
+    // does not, or else nothing.
+    std::string record(Timeline& timeline);
+    // Deletes the steps after the script's last action, which the clock would take anyway. An
+    // action among those then needs no new branch.
+    void deleteTail(Timeline& timeline) const;
+    // The user has acted at `before`. Records the remaining commands, apart from those that are no
+    // longer possible, and leaves the timeline where it was.
+    void continueAfter(Timeline& timeline, const Timeline::Savepoint& before);
+    // The step of the user's last action on this branch, or 0.
+    Step lastUserStep(int branch) const;
+
+private:
+    struct End {
+        Step step = 0;
+        Time time{};
+    };
+    struct Branch {
+        std::vector<End> ends;  // of each command up to the last action
+        Step lastUserStep = 0;
+    };
+
+    std::vector<std::string> commands_;
+    std::map<int, Branch> branches_;
+    Timeline::Savepoint tail_;
+};
+
+}  // namespace lockstep::session
