@@ -83,6 +83,7 @@ MainWindow::MainWindow(const Catalog& catalog, const figures::FigureCatalog& fig
     connectParts();
     connectLearning();
     connectCourses();
+    connectStartPage();
     applyToApplication(look_);
     resize(QSize(std::clamp(room.width() * 85 / 100, 1024, 2600),
                  std::clamp(room.height() * 85 / 100, 720, 1600))
@@ -292,6 +293,7 @@ void MainWindow::leaveRunFor(QWidget* page, bool keepsSetUp) {
 void MainWindow::goHome() {
     lastRuns_->showOnStartPage();
     leaveRunFor(startPage_);
+    updateContinue();
     startPage_->restoreFocus();
 }
 

@@ -116,6 +116,11 @@ private:
     bool showsTopic(const TopicInterface& topic) const;
     void connectParts();
     void connectLearning();
+    void connectStartPage();
+    // Points the start page's Continue button at the latest unfinished work.
+    void updateContinue();
+    // Empty unless the workspace has something to continue.
+    QString describeOpenWork() const;
     void connectCourses();
     void navigate(WindowCommands::Destination destination);
     void enableCommands();
@@ -139,6 +144,7 @@ private:
     SaveWarning* saveWarning_ = nullptr;
     QStackedWidget* pages_ = nullptr;
     StartPage* startPage_ = nullptr;
+    const QWidget* lastWorkPage_ = nullptr;  // the workspace or the study page
     LearnPage* learnPage_ = nullptr;
     Workspace* workspace_ = nullptr;
     LessonPanel* lessonPanel_ = nullptr;

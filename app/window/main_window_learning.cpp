@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The part of the main window that moves between lessons, courses and practice.
+#include "session/study/set_list.h"
 #include "window/author/author.h"
 #include "window/author/lesson_buttons.h"
 #include "window/course_actions.h"
@@ -11,6 +12,8 @@
 #include "window/main_window.h"
 #include "window/panels/header_bar.h"
 #include "window/presenting/presenting.h"
+#include "window/runs/last_runs.h"
+#include "window/start_page.h"
 #include "window/study/beliefs.h"
 #include "window/study/page.h"
 #include "window/widgets/banner.h"
@@ -39,6 +42,64 @@ void MainWindow::connectLearning() {
     connect(&session_, &Session::lessonChanged, this, [this] {
         const bool isInLesson = session_.lesson().isOnPage() && lessonPanel_->hasLesson();
         header_->setSubtitle(isInLesson ? subtitleOf(*lessonPanel_->lesson()) : QString());
+    });
+}
+
+void MainWindow::connectStartPage() {
+    connect(startPage_, &StartPage::searchRequested, this, [this](const QString& query) {
+        showLessons();
+        learnPage_->search()->setText(query);
+        learnPage_->search()->setFocus();
+    });
+    connect(startPage_, &StartPage::examRequested, this,
+            [this] { courses_->study({session::StudyAction::Kind::setUpExam}); });
+    // The context ends the connection before the pages are destroyed.
+    connect(pages_, &QStackedWidget::currentChanged, lastRuns_.get(), [this] {
+        const QWidget* page = pages_->currentWidget();
+        if (page == workspace_ || page == studyPage_) lastWorkPage_ = page;
+    });
+    // The exam dialog can discard the exam that the button would resume.
+    connect(&sheets_, &Sheets::changed, lastRuns_.get(), [this] { updateContinue(); });
+    connect(files_.get(), &FileActions::progressImported, this, &MainWindow::updateContinue);
+}
+
+QString MainWindow::describeOpenWork() const {
+    if (!lastRuns_->keeper().hasBegunOpenRun()) return {};
+    if (!session_.lesson().showsPage()) {
+        return tr("%1, step %2")
+            .arg(QString::fromStdString(session_.topic().title))
+            .arg(session_.timeline().step());
+    }
+    const std::string& title = session_.lesson().title();
+    const auto& open = lessonPanel_->lesson();
+    const bool isFinished =
+        open && open->lesson.meta.title == title && lessonPanel_->shelf().progressOf(*open).done;
+    return isFinished ? QString() : QString::fromStdString(title);
+}
+
+void MainWindow::updateContinue() {
+    if (!isOnStartPage()) return;
+    const LessonShelf& shelf = lessonPanel_->shelf();
+    const QString open = describeOpenWork();
+    std::vector<session::SetRow> recent = session::listRecentSets(studyPage_->book());
+    const auto set = session::takeSetToContinue(shelf, recent);
+    if (set && (open.isEmpty() || lastWorkPage_ == studyPage_)) {
+        return startPage_->setContinue(QString::fromStdString(set->open.label),
+                                       [this, action = set->open] { courses_->study(action); });
+    }
+    if (!open.isEmpty())
+        return startPage_->setContinue(tr("Continue: %1").arg(open), [this] { enterWorkspace(); });
+    const auto latest = session::findLatestLesson(shelf);
+    if (!latest) return startPage_->setContinue({}, {});
+    if (!shelf.progressOf(*latest).done) {
+        return startPage_->setContinue(tr("Continue: %1").arg(titleOf(*latest)), [this, latest] {
+            openLesson(QString::fromStdString(latest->lesson.meta.id));
+        });
+    }
+    // Naming the next lesson would parse all of them, and delay every launch.
+    startPage_->setContinue(tr("Continue learning"), [this, &shelf] {
+        const auto next = findWayOn(shelf, shelf.learningOrder()).lesson;
+        next ? openLesson(QString::fromStdString(next->lesson.meta.id)) : showLessons();
     });
 }
 

@@ -5,7 +5,9 @@
 #include <QPainter>
 #include <QPainterPath>
 #include <QResizeEvent>
+#include <QShortcut>
 #include <algorithm>
+#include <utility>
 
 #include "lesson/start_content.h"
 #include "window/lesson/flow_layout.h"
@@ -69,7 +71,14 @@ StartPage::StartPage(const Catalog& catalog, const figures::FigureCatalog& figur
                       "muted", left_);
     column->addWidget(lead_);
     column->addSpacing(6);
+    continue_ = makeButton({}, "primary", left_);
+    continue_->hide();
+    column->addWidget(continue_);
+    // It runs a copy, because resuming can replace the function.
+    connect(continue_, &QPushButton::clicked, this, [this] { std::function{resume_}(); });
     buildDoors(column);
+    buildSearch(column);
+    buildLinks(column);
     column->addStretch(1);
     QScrollArea* leftArea = makeScrollArea(left_, this);
     right_ = makeScrollArea(new QWidget, this);
@@ -117,15 +126,15 @@ void StartPage::restoreFocus() {
 
 void StartPage::buildDoors(QVBoxLayout* column) {
     learn_ = new Door(look_, Door::Sign::book, tr("Learn"),
-                      tr("Short, interactive lessons with questions and exercises."), this);
+                      tr("Short lessons, practice, and exams."), this);
     play_ = new Door(look_, Door::Sign::hand, tr("Sandbox"),
-                     tr("Crash servers, compare designs, or set up a problem."), this);
+                     tr("Crash servers and compare designs."), this);
     present_ = new Door(look_, Door::Sign::screen, tr("Present"),
-                        tr("Full-screen lectures and live demos for your class."), this);
+                        tr("Lectures and live demos for your class."), this);
     figures_ = new Door(look_, Door::Sign::picture, tr("Figures"),
-                        tr("Ready-made diagrams and worksheets for your own slides."), this);
+                        tr("Ready-made diagrams and worksheets."), this);
     teach_ = new Door(look_, Door::Sign::pencil, tr("Teach"),
-                      tr("Write lessons, publish your course, and grade homework."), this);
+                      tr("Write, publish, and grade your course."), this);
     for (Door* door : {learn_, play_, present_, figures_, teach_}) {
         column->addWidget(door);
         connect(door, &Door::clicked, this, [this, door] { lastChoice_ = door; });
@@ -135,12 +144,28 @@ void StartPage::buildDoors(QVBoxLayout* column) {
     connect(present_, &Door::clicked, this, &StartPage::presentAsked);
     connect(figures_, &Door::clicked, this, &StartPage::figuresAsked);
     connect(teach_, &Door::clicked, this, &StartPage::teachAsked);
+}
+
+void StartPage::buildSearch(QVBoxLayout* column) {
+    search_ = new QLineEdit(left_);
+    search_->setPlaceholderText(tr("Search lessons and terms (Ctrl+F)"));
+    search_->setAccessibleName(tr("Search lessons, courses and terms"));
+    column->addWidget(search_);
+    connect(search_, &QLineEdit::returnPressed, this, [this] {
+        const QString query = search_->text().trimmed();
+        search_->clear();
+        if (!query.isEmpty()) Q_EMIT searchRequested(query);
+    });
+    connect(new QShortcut(QKeySequence(QKeySequence::Find), this), &QShortcut::activated, search_,
+            [this] { search_->setFocus(Qt::ShortcutFocusReason); });
+}
+
+void StartPage::buildLinks(QVBoxLayout* column) {
     auto* links = new QWidget(this);
-    continue_ = makeButton({}, "link", links);
-    continue_->hide();
+    auto* exam = makeButton(tr("Practice for an exam…"), "link", links);
     auto* open = makeButton(tr("Open a file…"), "link", links);
     links->setLayout(new LessonFlowLayout(nullptr, 4));
-    links->layout()->addWidget(continue_);
+    links->layout()->addWidget(exam);
     links->layout()->addWidget(open);
     column->addWidget(links);
     for (QWidget** list : {&lectures_, &recent_, &lastRuns_}) {
@@ -148,7 +173,7 @@ void StartPage::buildDoors(QVBoxLayout* column) {
         columnIn(*list);
         column->addWidget(*list);
     }
-    connect(continue_, &QPushButton::clicked, this, &StartPage::continueAsked);
+    connect(exam, &QPushButton::clicked, this, &StartPage::examRequested);
     connect(open, &QPushButton::clicked, this, &StartPage::openAsked);
 }
 
@@ -181,9 +206,11 @@ void StartPage::setResumeNotes(const std::map<std::string, QString>& notes) {
         card->setStatus(notes.contains(id) ? notes.at(id) : QString());
 }
 
-void StartPage::setContinue(const QString& words) {
-    continue_->setText(withoutKey(shortened(words)));
-    continue_->setVisible(!words.isEmpty());
+void StartPage::setContinue(const QString& label, std::function<void()> resume) {
+    resume_ = std::move(resume);
+    continue_->setText(withoutKey(shortened(label)));
+    continue_->setAccessibleName(label);
+    continue_->setVisible(!label.isEmpty());
 }
 
 // To what a narrow window has room for.

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The start page: five large buttons, recent work, the tour and the main topics.
+// The start page: five large buttons, search, recent work, the tour and the main topics.
 #pragma once
 
 #include <QAbstractButton>
 #include <QLabel>
+#include <QLineEdit>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QVBoxLayout>
@@ -61,8 +62,10 @@ public:
     Door* presentDoor() { return present_; }
     Door* figuresDoor() { return figures_; }
     Door* teachDoor() { return teach_; }
-    // What can be gone on with: the run that is open, and files.
-    void setContinue(const QString& words);
+    QLineEdit* search() { return search_; }
+    QPushButton* continueButton() { return continue_; }
+    // An empty label hides the button.
+    void setContinue(const QString& label, std::function<void()> resume);
     void setRecentFiles(const QStringList& paths);
     // Runs that were left, the latest first, as RunKeeper names them.
     struct LastRun {
@@ -90,7 +93,8 @@ Q_SIGNALS:
     void presentAsked();
     void figuresAsked();
     void teachAsked();
-    void continueAsked();
+    void searchRequested(const QString& query);
+    void examRequested();
     void openAsked();
     void fileAsked(const QString& path);
     void runAsked(const QString& kept);
@@ -104,6 +108,8 @@ protected:
 
 private:
     void buildDoors(QVBoxLayout* column);
+    void buildSearch(QVBoxLayout* column);
+    void buildLinks(QVBoxLayout* column);
     QString shortened(const QString& words) const;
     void applyLook();
     void layOut();
@@ -122,6 +128,8 @@ private:
     Door* figures_ = nullptr;
     Door* teach_ = nullptr;
     QPushButton* continue_ = nullptr;
+    std::function<void()> resume_;
+    QLineEdit* search_ = nullptr;
     QWidget* lastRuns_ = nullptr;
     QWidget* recent_ = nullptr;
     QWidget* lectures_ = nullptr;

@@ -10,7 +10,11 @@ namespace lockstep::lesson {
 std::vector<TopicGroup> groupTopics(const Catalog& catalog,
                                     const std::vector<Course>& courses) {
     std::vector<const TopicInterface*> topics;
+    const std::vector<std::string>& mainTopics = startContent().mainTopics;
     for (const Course& course : courses) {
+        // A main course's other topics must not move their group to the front.
+        if (std::count(mainTopics.begin(), mainTopics.end(), course.topic) > 0)
+            continue;
         if (const TopicInterface* topic = catalog.find(course.topic))
             topics.push_back(topic);
         for (const std::string& id : course.otherTopics) {
@@ -23,7 +27,7 @@ std::vector<TopicGroup> groupTopics(const Catalog& catalog,
             topics.push_back(topic.get());
     }
     std::vector<TopicGroup> groups;
-    for (const std::string& id : startContent().mainTopics) {
+    for (const std::string& id : mainTopics) {
         const TopicInterface* topic = catalog.find(id);
         if (!topic) continue;
         if (groups.empty()) groups.push_back({"Main topics", {}, true});

@@ -236,11 +236,16 @@ TEST(TopicGroups, FollowTheOrderOfTheCourses) {
         expected.insert(expected.end(), course.otherTopics.begin(), course.otherTopics.end());
     }
     const std::vector<std::string> mainTopics{"raft", "paxos", "balance", "breaker", "ring"};
+    for (std::size_t at = 0; at < mainTopics.size(); ++at)
+        EXPECT_EQ(courses.at(at).topic, mainTopics[at]);
     for (const std::string& id : mainTopics)
         std::erase(expected, id);
     expected.insert(expected.begin(), mainTopics.begin(), mainTopics.end());
-    EXPECT_THAT(names, ElementsAre("Main topics", "Fundamentals", "Consensus", "Fault tolerance",
-                                   "Data storage", "Operations", "Programming"));
+    EXPECT_THAT(names, ElementsAre("Main topics", "Fundamentals", "Fault tolerance", "Data storage",
+                                   "Operations", "Programming"));
+    // Chord belongs to a main course, but is not a main topic.
+    std::erase(expected, "chord");
+    expected.insert(std::find(expected.begin(), expected.end(), "eventual") + 1, "chord");
     EXPECT_EQ(topics, expected);
 }
 

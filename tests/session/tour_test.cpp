@@ -66,6 +66,16 @@ TEST_F(Tour, EachCaptionStaysLongEnoughToRead) {
     EXPECT_TRUE(tour.view().isDone);
 }
 
+TEST_F(Tour, TheTimersAreNotDimmedWhileTheCaptionPointsToThem) {
+    tour.setPlaying(true);
+    tour.click("server/" + leader());
+    ASSERT_THAT(tour.view().detail, HasSubstr("election timer"));
+    for (int tenths = 0; tenths < 30; ++tenths) {
+        EXPECT_TRUE(simulation.playback.spotlight(simulation.flow.view()).servers.empty());
+        simulation.playback.tick(0.1);
+    }
+}
+
 TEST_F(Tour, ExplainsACrashedFollowerAndALostMajority) {
     const std::string first = leader();
     int crashed = 0;

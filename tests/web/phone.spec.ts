@@ -129,7 +129,7 @@ test.describe('at 390x780', () => {
     test('the home page offers an exam, whose explanations open in view', async ({ page }) => {
         await fixSeed(page);
         await page.goto('#/');
-        await expect(page.getByRole('link', { name: 'Practice exam…' })).toBeInViewport();
+        await expect(page.getByRole('link', { name: 'Practice for an exam…' })).toBeInViewport();
         await page.goto('#/new-exam/paxos');
         await button(page, 'Start exam').click();
         const student = new Student(page, 'touch');

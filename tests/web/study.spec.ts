@@ -110,6 +110,7 @@ test('exams are a history that can be exported, and discarding asks first', asyn
     await page.locator('input[type=file]').setInputFiles(await download.path());
     await expect(page.getByText('Imported your progress in 2 exams.')).toBeVisible();
     await press(page, 'Close');
+    await expect(page.locator('main .primary')).toHaveText(['Resume exam']);
     for (const address of ['#/', '#/course/raft', '#/new-exam/raft']) {
         await page.goto(address);
         await expect(page.getByRole('group', { name: 'Unfinished exam: Raft' })).toBeVisible();

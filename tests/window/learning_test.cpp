@@ -70,6 +70,15 @@ TEST_F(Learning, EnterStartsTheFirstLesson) {
     EXPECT_TRUE(session().lesson().isOpen());
     EXPECT_EQ(window->lessonPanel().shelf().lessons().front()->lesson.meta.title,
               session().lesson().title());
+    EXPECT_EQ(session().topic().id, window->startPage().tour().session().topic().id);
+}
+
+TEST_F(Learning, TheStartPageSearchesTheLessons) {
+    window->goHome();
+    search(u"pre-vote"_s);
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
+    EXPECT_TRUE(page().results().isVisible());
+    EXPECT_EQ(page().search()->text(), u"pre-vote"_s);
 }
 
 TEST_F(Learning, ACourseOpensToItsLessonsAndBack) {

@@ -273,7 +273,9 @@ std::vector<ScreenWalk::Move> ScreenWalk::runMoves() {
          }},
         {"a recent run on the start page", "sandbox",
          [this] {
-             if (window->lastRuns().keeper().runs().empty()) return false;
+             const auto runs = window->lastRuns().keeper().runs();
+             const auto isOwn = [](const auto& run) { return run.isResumable(); };
+             if (std::none_of(runs.begin(), runs.end(), isOwn)) return false;
              press(Qt::Key_Home, Qt::AltModifier);
              clickOn(recentRun());
              return true;

@@ -141,9 +141,30 @@ TEST_F(Starting, HomeOffersToGoOn) {
     const std::uint64_t place = digest();
     click(window->header().homeButton());
     ASSERT_TRUE(window->isOnStartPage());
-    Q_EMIT window->startPage().continueAsked();
+    click(window->startPage().continueButton());
     EXPECT_FALSE(window->isOnStartPage());
     EXPECT_EQ(digest(), place);
+}
+
+TEST_F(Starting, AScenariosSetUpIsNothingToContinue) {
+    for (const auto& topic : catalog.topics()) {
+        ASSERT_EQ(session().sandbox().openTopic(*topic), "");
+        window->goHome();
+        if (!session().sandbox().scenario()) continue;
+        EXPECT_FALSE(window->startPage().continueButton()->isVisible()) << topic->info().id;
+        EXPECT_EQ(window->lastRuns().keeper().resumeNotes()[topic->info().id], QString());
+    }
+}
+
+TEST_F(Starting, RecentRunsLeaveOutALessonsExercises) {
+    ASSERT_EQ(window->lessonPanel().openLesson(u"raft/election"_s), QString());
+    session().lesson().setQuestionWaits(false);
+    session().lesson().setLearnerActs(true);
+    ASSERT_EQ(session().act(u"crash S1"_s), QString());
+    window->lessonPanel().openPage(1);
+    window->goHome();
+    ASSERT_FALSE(window->lastRuns().keeper().runs().empty());
+    EXPECT_EQ(lastRun(u"Raft, "_s), nullptr);
 }
 
 TEST_F(Starting, WithoutARunKeysThatNeedOneDoNothing) {

@@ -193,6 +193,34 @@ TEST_F(StudyScreens, AnExamLeadsFromItsOptionsToTheExplanationOfAMistake) {
     EXPECT_EQ(window->focusWidget()->objectName(), name);
 }
 
+TEST_F(StudyScreens, TheStartPageContinuesTheLatestWork) {
+    QPushButton* resume = window->startPage().continueButton();
+    EXPECT_FALSE(resume->isVisible());
+    press(u"Practice for an exam…"_s);
+    EXPECT_NE(buttonIn(window->sheet(), u"Start exam"_s), nullptr);
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_Escape);
+    study().startExam({{"raft"}}, 1);
+    window->showLessons();
+    EXPECT_EQ(window->learnPage().overview().goOnButton()->text(), u"Resume exam"_s);
+    window->goHome();
+    press(u"Resume exam"_s);
+    EXPECT_TRUE(page().isVisible());
+
+    ASSERT_EQ(window->lessonPanel().openLesson(u"raft/election"_s), QString());
+    window->enterWorkspace();
+    window->goHome();
+    EXPECT_EQ(resume->text(), u"Continue: Leader election"_s);
+}
+
+TEST_F(StudyScreens, TheStartPageContinuesPastAFinishedLesson) {
+    ASSERT_EQ(window->lessonPanel().openLesson(u"raft/election"_s), QString());
+    completeElection(lesson::AnswerState::right);
+    window->goHome();
+    press(u"Continue learning"_s);
+    EXPECT_EQ(session().lesson().title(),
+              window->lessonPanel().shelf().lessons().at(1)->lesson.meta.title);
+}
+
 TEST_F(StudyScreens, AnUnfinishedExamIsOfferedEverywhereAndIsDiscardedOnlyAfterAQuestion) {
     study().startExam({{"raft"}}, 1);
     const std::uint32_t problem = study().entry().fingerprint;

@@ -114,6 +114,11 @@ void TourController::show(const Caption& caption, const Event* event) {
     lesson::View diagram;
     diagram.panels.push_back({content_.panel, {}});
     if (server && !event) diagram.emphasis.highlights.push_back({fields.back().second, {}});
+    // A highlight keeps playback from dimming the other servers, whose timers this caption
+    // explains.
+    for (const auto& [name, value] : fields)
+        if (caption.isAtTarget && name == "server")
+            diagram.emphasis.highlights.push_back({value, {}});
     simulation_.flow.setView(diagram);
     changed.notify();
 }

@@ -110,6 +110,32 @@ std::vector<SetRow> listRecentSets(const SkillBook& book, const std::string& cou
     return recentRowsOf(book, listSets(book.shelf()), course);
 }
 
+std::shared_ptr<const ShelfLesson> findLatestLesson(const LessonShelf& shelf) {
+    std::shared_ptr<const ShelfLesson> latest;
+    for (const auto& one : shelf.startedLessons()) {
+        const bool isLater = !latest || shelf.lastOpened(*one) >= shelf.lastOpened(*latest);
+        if (isLater && shelf.progressOf(*one).started()) latest = one;
+    }
+    return latest;
+}
+
+std::optional<SetRow> takeSetToContinue(const LessonShelf& shelf, std::vector<SetRow>& recent) {
+    auto latest = recent.end();
+    auto latestTime = std::filesystem::file_time_type::min();
+    for (auto row = recent.begin(); row != recent.end(); ++row) {
+        const std::optional<ProblemSet> set = findSet(shelf, row->open);
+        if (!set || set->isFinished || lastSaved(shelf, *set) <= latestTime) continue;
+        latest = row;
+        latestTime = lastSaved(shelf, *set);
+    }
+    if (latest == recent.end()) return std::nullopt;
+    const auto lastLesson = findLatestLesson(shelf);
+    if (lastLesson && shelf.lastOpened(*lastLesson) > latestTime) return std::nullopt;
+    SetRow row = std::move(*latest);
+    recent.erase(latest);
+    return row;
+}
+
 void addSavedSets(const SkillBook& book, CourseStudy& study) {
     const std::vector<ProblemSet> sets = listSets(book.shelf());
     study.recent = recentRowsOf(book, sets, study.key);

@@ -2,6 +2,8 @@
 // Describes the saved exams and practice sets, for the pages that lead back to them.
 #pragma once
 
+#include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -15,6 +17,11 @@ ExamHistory listExams(const SkillBook& book, const std::string& course = {});
 
 // The unfinished work and today's mistakes in a course, or in all courses if `course` is empty.
 std::vector<SetRow> listRecentSets(const SkillBook& book, const std::string& course = {});
+// The lesson that the student worked on last, or null.
+std::shared_ptr<const ShelfLesson> findLatestLesson(const LessonShelf& shelf);
+// Removes and returns the unfinished set that the student worked on last, unless they have worked
+// on a lesson since. It takes that lesson's place as the thing to continue.
+std::optional<SetRow> takeSetToContinue(const LessonShelf& shelf, std::vector<SetRow>& recent);
 // Sets `recent`, and adds the buttons for the course's latest results to `others`.
 void addSavedSets(const SkillBook& book, CourseStudy& study);
 

@@ -87,6 +87,7 @@ public:
         : SetFiles(shelf, set.isExam, set.id) {}
 
     std::string read() const { return files_.read(answers_, format_); }
+    std::filesystem::file_time_type lastWritten() const { return files_.lastWritten(answers_); }
 
     std::optional<ProblemSet> load() const {
         ProblemSet set = decodeSet(read(), isExam_);
@@ -190,6 +191,10 @@ std::vector<ProblemSet> listSets(const LessonShelf& shelf) {
         return std::tie(a.order, a.id) > std::tie(b.order, b.id);
     });
     return sets;
+}
+
+std::filesystem::file_time_type lastSaved(const LessonShelf& shelf, const ProblemSet& set) {
+    return SetFiles(shelf, set).lastWritten();
 }
 
 std::optional<ProblemSet> loadSet(const LessonShelf& shelf, bool isExam, const std::string& id) {

@@ -21,6 +21,7 @@ std::vector<ProblemSet> listSets(const LessonShelf& shelf);
 std::optional<ProblemSet> loadSet(const LessonShelf& shelf, bool isExam, const std::string& id);
 // The set that an action continues or shows, if there is one.
 std::optional<ProblemSet> findSet(const LessonShelf& shelf, const StudyAction& action);
+std::filesystem::file_time_type lastSaved(const LessonShelf& shelf, const ProblemSet& set);
 
 // Dates the set, and puts it after all the others even if the clock is wrong.
 void markAsLatest(const LessonShelf& shelf, ProblemSet& set, lesson::Day today);

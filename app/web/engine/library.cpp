@@ -11,6 +11,7 @@
 #include "script/text.h"
 #include "session/library/shelf_text.h"
 #include "session/sandbox/rule_finder.h"
+#include "session/study/set_list.h"
 #include "session/study/study_plan.h"
 #include "slides/summary_diagram.h"
 #include "web/engine/coursework.h"
@@ -201,6 +202,8 @@ msg::Overview Library::overview(bool isPackage) {
             page.mainTopics.push_back(topicCard(topic->info()));
     }
     page.recent = study.recent;
+    page.unfinished = session::takeSetToContinue(shelf, page.recent);
+    if (page.unfinished) page.next = std::nullopt;
     if (!study.title.empty()) page.study = {.title = study.title, .action = study.action};
     return page;
 }

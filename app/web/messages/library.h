@@ -60,6 +60,7 @@ struct Overview {
     std::optional<StudyCard> study = {};
     std::vector<TopicCard> mainTopics = {};
     std::vector<SetRow> recent = {};
+    std::optional<SetRow> unfinished = {};  // offered in place of `next`
 };
 
 struct SummarySection {

@@ -7,6 +7,7 @@
 
 #include "lesson/topic_groups.h"
 #include "session/library/shelf_text.h"
+#include "session/study/set_list.h"
 #include "session/study/study_plan.h"
 #include "window/learn/set_rows.h"
 #include "window/learn/words.h"
@@ -57,9 +58,9 @@ void Overview::refresh() {
     }
     goOn_ = nullptr;
     scene_ = nullptr;
+    study_ = session::planOverview(book_);
     wayOn_ = makeWayOn();
     top_->addWidget(wayOn_, 5);
-    study_ = session::planOverview(book_);
     due_ = study_.title.empty() ? nullptr : makePractice();
     if (due_) top_->addWidget(due_, 3);
     recent_ = makeSetRows(study_.recent, request_, this);
@@ -79,6 +80,11 @@ void Overview::layOut() {
 }
 
 QWidget* Overview::makeWayOn() {
+    if (const auto set = session::takeSetToContinue(shelf_, study_.recent)) {
+        QWidget* row = makeSetRow(*set, "primary", request_, this);
+        goOn_ = row->findChild<QPushButton*>();
+        return row;
+    }
     const WayOn way = findWayOn(shelf_, shelf_.learningOrder());
     if (!way.lesson) return makeDone();
     const ShelfCourse* course = shelf_.courseFor(*way.lesson);

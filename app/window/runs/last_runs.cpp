@@ -7,6 +7,7 @@
 
 #include "lesson/link_ids.h"
 #include "script/recording.h"
+#include "session/playback/story.h"
 #include "window/lesson/panel.h"
 #include "window/runs/run_files.h"
 #include "window/stage_view.h"
@@ -72,15 +73,6 @@ void LastRuns::fillMenu(QMenu& menu) {
 }
 
 void LastRuns::showOnStartPage() {
-    QString open;
-    if (session_.hasRun() && session_.lesson().isOnPage()) {
-        open = tr("Continue: %1").arg(QString::fromStdString(session_.lesson().title()));
-    } else if (session_.hasRun()) {
-        open = tr("Continue: %1, step %2")
-                   .arg(QString::fromStdString(session_.topic().title))
-                   .arg(session_.timeline().step());
-    }
-    startPage_.setContinue(open);
     startPage_.setResumeNotes(keeper_.resumeNotes());
     QStringList files = settings_.recentFiles();
     for (const QString& lecture : settings_.lectureFiles())
@@ -89,6 +81,8 @@ void LastRuns::showOnStartPage() {
     std::vector<StartPage::LastRun> runs;
     const QDateTime now = QDateTime::currentDateTime();
     for (const AutosavedRun& run : keeper_.runs()) {
+        // Runs from lessons and editors can still be recovered from the File menu.
+        if (!run.isResumable()) continue;
         runs.push_back({run.kept, inWords(run, session_.catalog()), whenInWords(run.when, now)});
     }
     startPage_.setLastRuns(runs);
@@ -186,6 +180,8 @@ void RunKeeper::noteLatestRun() {
     LatestRun& latest = latestByTopic_[&run.timeline().topic()];
     if (!session_.isRunBorrowed()) {
         latest = {{run.sharedTimeline(), run.file()}, session_.sandbox().scenario()};
+        if (const auto outline = session_.sandbox().outline())
+            latest.opening = outline->opening.step;
     } else if (latest.timeline != run.sharedTimeline()) {
         borrowed_ = run.sharedTimeline();
     }
@@ -220,8 +216,15 @@ void RunKeeper::keep() {
 }
 
 bool RunKeeper::hasBegun(const LatestRun& run) const {
-    return run.timeline && (run.timeline->step() > 0 || run.scenario != 0U ||
+    return run.timeline && (run.timeline->step() > run.opening || run.scenario != 0U ||
                             !session_.sandbox().isUnchangedScenario(*run.timeline));
+}
+
+bool RunKeeper::hasBegunOpenRun() const {
+    if (!session_.hasRun()) return false;
+    const auto latest = latestByTopic_.find(&session_.timeline().topic());
+    return latest == latestByTopic_.end() ||
+           latest->second.timeline != session_.run().sharedTimeline() || hasBegun(latest->second);
 }
 
 void RunKeeper::saveBookmarks() {

@@ -53,6 +53,8 @@ public:
     bool resume(const TopicInterface& topic);
     // What the card of each topic that can be resumed says about it.
     std::map<std::string, QString> resumeNotes();
+    // False without a run, or if a topic's first scenario is still where it opened.
+    bool hasBegunOpenRun() const;
 
     // Keeps what is on screen, if anything has changed. It happens by itself every 15 s.
     void keep();
@@ -72,6 +74,7 @@ private:
     struct LatestRun : session::Autosave::LoadedRun {
         std::optional<std::size_t> scenario = {};
         std::optional<Step> bookmarkedStep = {};
+        Step opening = 0;  // the steps up to here are the scenario's set-up
     };
 
     // False for a topic's first scenario that has not begun.
@@ -113,7 +116,7 @@ public:
     void bringBackLast();
     void bringBack(const QString& kept);
     void fillMenu(QMenu& menu);
-    // What can be gone on with, on the start page.
+    // Lists the recent files and runs, and says which topics can be resumed.
     void showOnStartPage();
 
     RunKeeper& keeper() { return keeper_; }

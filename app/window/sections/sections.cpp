@@ -38,7 +38,6 @@ Sections::Sections(const Parts& parts) : parts_(parts), lectures_(parts) {
     connect(start, &StartPage::figuresAsked, &parts.figureScreens, &FigureScreens::showGallery);
     connect(start, &StartPage::teachAsked, this, &Sections::showTeach);
     connect(start, &StartPage::topicAsked, this, &Sections::topicRequested);
-    connect(start, &StartPage::continueAsked, this, &Sections::workspaceRequested);
     connect(start, &StartPage::openAsked, &parts.files, &FileActions::chooseAndOpen);
     connect(start, &StartPage::fileAsked, &parts.files, &FileActions::open);
     connect(&parts.presenting, &Presenting::choiceRequested, this, &Sections::showPresent);

@@ -149,7 +149,7 @@ function MainTopics({ cards }: { cards: TopicCard[] }) {
 
 export function LearnPage() {
     const store = useStore();
-    const { groups, published, next, study, mainTopics, recent } = useMemo(
+    const { groups, published, next, study, mainTopics, recent, unfinished } = useMemo(
         () => store.query('overview', { isPackage: store.platform !== null }),
         [store, store.revision],
     );
@@ -163,11 +163,12 @@ export function LearnPage() {
                         <Title>Learn distributed systems, one step at a time</Title>
                         <p class="lead">Predict what happens, then watch the real algorithm run.</p>
                         <p class="row links">
-                            <a href={links.newExam('')}>Practice exam…</a>
+                            <a href={links.newExam('')}>Practice for an exam…</a>
                         </p>
                     </div>
                     {hasTour && <Tour />}
                     <div class="callouts">
+                        {unfinished && <SetCard row={unfinished} isPrimary />}
                         {next && <Continue next={next} />}
                         {study && (
                             <section class="callout">
