@@ -3,12 +3,15 @@
 
 #include <algorithm>
 
+#include "base/message.h"
 #include "base/text.h"
 #include "builder/forks.h"
 #include "builder/replay.h"
 #include "figures/frame_traits.h"
 #include "kernel/label.h"
 #include "script/action_text.h"
+#include "script/split.h"
+#include "session/sandbox/sandbox_settings.h"
 
 namespace lockstep::builder {
 namespace {
@@ -42,8 +45,40 @@ std::string messageRoute(MessageId id, const AnyWorld& world, bool mustArrive) {
     return route;
 }
 
+// Empty for an action that has to be quoted as a script line.
+std::string actionSentence(const std::string& line, const Setup& setup) {
+    struct Form {
+        std::string_view action;  // the topic and the verb
+        std::size_t arguments;
+        const char* sentence;
+    };
+    static constexpr Form forms[] = {
+        {"raft timeout", 1, "{first} times out"},
+        {"raft heartbeat", 1, "{first} sends heartbeats"},
+        {"raft request", 2, "A client sends {last} to {first}"},
+        {"paxos propose", 2, "{first} is asked to propose {last}"},
+        {"balance request", 0, "A request arrives"},
+        {"ring add", 1, "{first} joins"},
+        {"ring remove", 1, "{first} leaves"},
+        {"ring lookup", 1, "A client looks up {first}"},
+        {"chord lookup", 2, "{first} looks up key {last}"},
+        {"byzantine traitor", 1, "{first} becomes a traitor"},
+        {"byzantine order", 1, "The commander's order is {first}"},
+    };
+    const std::vector<std::string> words = script::splitAt(line, " ");
+    for (const Form& form : forms) {
+        if (words.size() != form.arguments + 1 ||
+            form.action != setup.scenario.topic + ' ' + words[0])
+            continue;
+        if (form.arguments == 0) return form.sentence;
+        return text::message(form.sentence, {{"first", withDisplayNames(words[1], setup)},
+                                             {"last", withDisplayNames(words.back(), setup)}});
+    }
+    return {};
+}
+
 struct WorksheetInput {
-    enum class Kind : std::uint8_t { sentence, arrival, action };
+    enum class Kind : std::uint8_t { sentence, arrival, action, loss };
     std::string text;  // empty if the step is not an input
     Kind kind = Kind::sentence;
     bool isOnlyMessage = false;
@@ -53,7 +88,8 @@ WorksheetInput worksheetInput(const Action& action, bool isManual, const AnyWorl
                               const TopicInfo& topic) {
     const Setup& setup = before.setup();
     const auto message = [&](const char* fate) {
-        return WorksheetInput{"A message " + messageRoute(action.n, before, false) + " is " + fate};
+        return WorksheetInput{"The message " + messageRoute(action.n, before, false) + " is " +
+                              fate};
     };
     switch (action.verb) {
         case Verb::deliver: {
@@ -62,7 +98,7 @@ WorksheetInput worksheetInput(const Action& action, bool isManual, const AnyWorl
             return {messageRoute(action.n, before, true), WorksheetInput::Kind::arrival,
                     count == 1};
         }
-        case Verb::drop: return message("lost");
+        case Verb::drop: return {messageRoute(action.n, before, false), WorksheetInput::Kind::loss};
         case Verb::duplicate: return message("duplicated");
         case Verb::delay: return message("delayed");
         case Verb::crash: return {setup.label(action.a) + " crashes"};
@@ -76,11 +112,13 @@ WorksheetInput worksheetInput(const Action& action, bool isManual, const AnyWorl
         if (!isManual && isAtServer) return {"A timer fires at " + setup.label(action.a)};
         if (!isManual || verb.unlisted) return {};
     }
-    return {"“" + withDisplayNames(toText(action, topic, setup), setup) + "”",
-            WorksheetInput::Kind::action};
+    const std::string line = toText(action, topic, setup);
+    if (std::string sentence = actionSentence(line, setup); !sentence.empty())
+        return {std::move(sentence)};
+    return {"“" + withDisplayNames(line, setup) + "”", WorksheetInput::Kind::action};
 }
 
-// Arrivals or actions in a row share a sentence.
+// Arrivals, losses or actions in a row share a sentence.
 void addInputSentences(std::vector<std::string>& sentences,
                        const std::vector<WorksheetInput>& inputs) {
     using Kind = WorksheetInput::Kind;
@@ -91,6 +129,10 @@ void addInputSentences(std::vector<std::string>& sentences,
         group.push_back(inputs[i].text);
         isChain = isChain && inputs[i].isOnlyMessage;
         if (kind != Kind::sentence && i + 1 < inputs.size() && inputs[i + 1].kind == kind) continue;
+        if (kind == Kind::loss)
+            group = {text::message(group.size() == 1 ? "The message {routes} is lost"
+                                                     : "The messages {routes} are lost",
+                                   {{"routes", text::list(group)}})};
         std::string start;
         if (kind == Kind::action) start = text::noun(group.size(), "Action: ", "Actions: ");
         if (kind == Kind::arrival)
@@ -146,21 +188,40 @@ void addInputsBetween(std::vector<std::string>& sentences, Timeline& run,
 // The settings and flaws in which this world differs from the topic's defaults.
 void addRunRules(std::vector<std::string>& sentences, const Timeline& run) {
     const TopicInfo& topic = run.topic().info();
-    std::vector<std::string> settings;
     for (const Setting& setting : run.setup().scenario.dials) {
-        const auto isDefault = [&](const DialInfo& dial) {
-            return dial.name == setting.name && dial.defaultText == setting.value;
-        };
-        if (std::none_of(topic.dials.begin(), topic.dials.end(), isDefault))
-            settings.push_back(setting.name + ' ' + withDisplayNames(setting.value, run.setup()));
+        const auto dial =
+            std::find_if(topic.dials.begin(), topic.dials.end(),
+                         [&](const DialInfo& one) { return one.name == setting.name; });
+        const bool isKnown = dial != topic.dials.end();
+        if (isKnown && dial->defaultText == setting.value) continue;
+        const std::string name =
+            isKnown ? session::describeSetting(topic, *dial).label : setting.name;
+        const std::string value =
+            isKnown ? session::valueLabel(topic, *dial, setting.value) : setting.value;
+        sentences.push_back(name + ": " + withDisplayNames(value, run.setup()) + '.');
     }
-    if (!settings.empty()) sentences.push_back("Settings: " + text::join(settings, ", ") + '.');
     for (std::size_t i = 0; i < topic.flaws.size(); ++i)
         if (run.start().flaws().has(i))
             sentences.push_back(std::string("Flaw: ") + topic.flaws[i].title + '.');
 }
 
+// Each entry is written as TERM or TERM:COMMAND.
+std::string startingLog(const std::string& log) {
+    if (log.empty() || log == "none") return "an empty log";
+    std::vector<std::string> entries = script::splitAt(log, ",");
+    if (log.find(':') == std::string::npos) return "log terms [" + text::join(entries, ", ") + ']';
+    for (std::string& entry : entries) {
+        const std::size_t colon = entry.find(':');
+        const std::string command =
+            colon == std::string::npos ? "an entry" : entry.substr(colon + 1);
+        entry = command + " from term " + entry.substr(0, colon);
+    }
+    return "the log [" + text::join(entries, ", ") + ']';
+}
+
 std::string startingValue(const Setting& setting, const Setup& setup) {
+    if (setting.name == "log") return startingLog(setting.value);
+    if (setting.name == "voted") return "votedFor = " + setup.label(setting.value);
     std::string name = setting.name;
     if (const std::size_t dot = name.find('.'); dot != std::string::npos)
         name = name.substr(0, dot) + '[' + setup.label(name.substr(dot + 1)) + ']';
@@ -172,6 +233,19 @@ std::string startingValue(const Setting& setting, const Setup& setup) {
     return name + " = " + value;
 }
 
+// "tells=L1:retreat,L2:nothing", or "traitor=yes". Empty for any other setting.
+std::string describeTraitor(const Setting& setting, const Setup& setup) {
+    if (setting.name == "traitor" && setting.value == "yes") return " is a traitor.";
+    if (setting.name != "tells") return {};
+    std::vector<std::string> lies = script::splitAt(setting.value, ",");
+    for (std::string& lie : lies) {
+        const std::size_t colon = lie.find(':');
+        if (colon == std::string::npos) return {};
+        lie = lie.substr(colon + 1) + " to " + setup.label(lie.substr(0, colon));
+    }
+    return " says " + text::list(lies) + '.';
+}
+
 }  // namespace
 
 std::vector<std::string> startingState(const Document& document, bool hasSequenceDiagram) {
@@ -179,11 +253,16 @@ std::vector<std::string> startingState(const Document& document, bool hasSequenc
     const bool drawsGivens = figures::frameTraitsOf(setup.scenario.topic).drawsGivens;
     if (drawsGivens || (document.frames.size() > 1 && !hasSequenceDiagram)) return {};
     std::map<std::string, std::vector<std::string>> values;
-    for (const Given& given : setup.scenario.givens)
-        for (const Setting& setting : given.settings)
-            values[given.server].push_back(startingValue(setting, setup));
     std::vector<std::string> sentences;
-    sentences.reserve(values.size());
+    for (const Given& given : setup.scenario.givens) {
+        for (const Setting& setting : given.settings) {
+            if (const std::string traitor = describeTraitor(setting, setup); !traitor.empty()) {
+                sentences.push_back(setup.label(given.server) + traitor);
+            } else {
+                values[given.server].push_back(startingValue(setting, setup));
+            }
+        }
+    }
     for (const auto& [server, own] : values)
         sentences.push_back(setup.label(server) + " starts with " + text::list(own, "and") + '.');
     return sentences;

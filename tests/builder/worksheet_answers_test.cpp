@@ -189,11 +189,18 @@ TEST(WorksheetInputs, IncludeTheStartingState) {
                     ::testing::HasSubstr("A1 starts with accepted = pizza (1.P1)"));
     EXPECT_THAT(worksheetText("topic raft\nlabel S2 \"Oslo\"\ngiven S2 term=7\ntimeout S1", "logs"),
                 ::testing::HasSubstr("Oslo starts with term = 7."));
+    EXPECT_THAT(worksheetText("topic raft\ngiven S2 log=1:x=7\ntimeout S1", "logs"),
+                ::testing::HasSubstr("S2 starts with the log [x=7 from term 1]."));
 }
 
 TEST(WorksheetInputs, IncludeActionsAndTheirTimes) {
     EXPECT_THAT(worksheetText("topic breaker\ntrip consecutive 2\nfail\nrun 6 s\nsucceed", "trace"),
-                ::testing::HasSubstr("trip consecutive 2. Actions: “fail”, “succeed” at 6000 ms."));
+                ::testing::HasSubstr("Consecutive, 2. Actions: “fail”, “succeed” at 6000 ms."));
+}
+
+TEST(WorksheetInputs, CommonActionsAreSentences) {
+    EXPECT_THAT(worksheetText("topic raft\ntimeout S1\ndrop 1\ndrop 2", "logs"),
+                ::testing::HasSubstr("S1 times out. The messages S1→S2 and S1→S3 are lost."));
 }
 
 TEST(WorksheetInputs, ManyArrivalsDoNotCrowdOutLaterActions) {

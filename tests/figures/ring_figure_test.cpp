@@ -134,9 +134,9 @@ TEST(RingFigure, ALookUpIsDrawnStepByStep) {
     RingRun run(3, {{"vnodes", "6"}, {"replicas", "3"}, {"keys", "6"}});
     run.play("trace k2");
     EXPECT_EQ(wordsOf(run.figure(), "lookup"), "Looking up k2.");
-    EXPECT_EQ(wordsOf(run.figure(), "way").find(" point "), std::string::npos);
+    EXPECT_EQ(wordsOf(run.figure(), "way").find(" reaches "), std::string::npos);
     run.play("advance");
-    EXPECT_NE(wordsOf(run.figure(), "way").find(", point "), std::string::npos);
+    EXPECT_NE(wordsOf(run.figure(), "way").find(" reaches "), std::string::npos);
     EXPECT_EQ(wordsOf(run.figure(), "lookup"), "Looking up k2.");
     run.play("advance");
     EXPECT_EQ(wordsOf(run.figure(), "lookup").rfind("k2 belongs to S", 0), 0u);

@@ -64,10 +64,18 @@ TEST(ContrastText, NameWhomEachFactOfEachTopicIsAbout) {
     }
 }
 
+TEST(ContrastText, SpellOutLogEntriesAndProposals) {
+    EXPECT_EQ(describeEntries("S1.log", "1:1=x:1 2:2=noop 3:2=y:5", "1:1=x:1"),
+              "… no-op (term 2), y=5 (term 2)");
+    EXPECT_EQ(describeEntries("A1.accepted", "1.P1=pizza"), "pizza (1.P1)");
+    EXPECT_EQ(describeEntries("S1.log", "none"), "");
+    EXPECT_EQ(describeEntries("S1.kv.log", "a=b"), "");
+}
+
 TEST(ContrastText, LeaveOutTheExamplesOfAMeaning) {
     const FactSpec log{"SERVER.log", FactKind::list, "", {"SERVER's entries", ": 2:1=x:7 is one."}};
     EXPECT_EQ(said(log, {"S1"}, "none", "1:1=x:1"),
-              "S1's entries: none on the left, 1:1=x:1 on the right.");
+              "S1's entries: none on the left, x=1 (term 1) on the right.");
     const FactSpec ballot{"PROPOSER.ballot", FactKind::text, "", {"PROPOSER's attempt", ", 2.P1."}};
     EXPECT_EQ(said(ballot, {"P1"}, "none", "2.P1"),
               "P1's attempt: none on the left, 2.P1 on the right.");

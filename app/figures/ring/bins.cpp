@@ -160,12 +160,11 @@ private:
         if (scene_.view.needs.still) return area_.y;
         const bool isAlone = kind_ == BinsKind::alone;
         const std::string ratio = imbalanceText(spreadOf(scene_.placement()));
-        const std::string spread = "fullest: " + ratio + " × the average";
+        const std::string spread = "max / mean = " + ratio;
         const bool hasSpread = scene_.size() > 0 && scene_.keys().size() > 0;
-        Mark& mark = addMark(
-            figure_, unusedId(figure_, "shares", "share"), Role::note, Layer::backdrop, {},
-            "Keys per server" +
-                revealing("spread", hasSpread ? "; " + spread + " (max / mean)" : "") + '.');
+        Mark& mark =
+            addMark(figure_, unusedId(figure_, "shares", "share"), Role::note, Layer::backdrop, {},
+                    "Keys per server" + revealing("spread", hasSpread ? "; " + spread : "") + '.');
         mark.add("ground", Box{area_, 6}, filled(Ink::ground));
         const double inset = std::max(2.0, std::min(left_ - area_.x, area_.width / 2 - 110));
         const double y = isAlone ? area_.y + 8 : area_.bottom() - 8;

@@ -20,7 +20,7 @@ using protocol::Scheme;
 
 std::string schemeRule(const protocol::World& world) {
     constexpr const char* hashNames[] = {"xxHash64", "MD5 (ketama)", "CRC-32 (nginx)",
-                                         "Java hashCode", "hash given in name"};
+                                         "Java hashCode", "hashes taken from names"};
     const protocol::Dials& dials = world.dials;
     const std::string points = counted(world.placement->ring.size(), "point");
     switch (dials.scheme) {
@@ -61,15 +61,15 @@ std::string hashLine(const Scene& scene, bool isFound) {
         case Scheme::bounded: {
             const protocol::Position position = positionOfKey(placement, key);
             if (isLaidOutByHand(placement))
-                return "at position " + positionText(position, placement.plan.points);
+                return "hashes to position " + positionText(position, placement.plan.points);
             // Rounded down, as in the narration.
             const std::uint64_t share = (position >> 32) * 10'000 >> 32;
-            return fmt::format("at {}.{:02}% of the ring", share / 100, share % 100);
+            return fmt::format("hashes to {}.{:02}%", share / 100, share % 100);
         }
         case Scheme::mod:
             return modText(scene, key, scene.size()) + " = " +
                    (isFound ? std::to_string(hash % scene.size()) : "?");
-        case Scheme::jump: return "hash seeds the jumps";
+        case Scheme::jump: return "its hash picks a bucket";
         case Scheme::maglev:
             return fmt::format("hash mod {} = entry {}", placement.table.size(),
                                hash % placement.table.size());
@@ -84,15 +84,15 @@ struct RouteLine {
     std::size_t holder = 0;  // from 1, if the server stores a replica
 };
 
-RouteLine serverLine(const Scene& scene, const protocol::Stop& stop) {
+std::string serverLine(const Scene& scene, const protocol::Stop& stop, bool isFirst) {
     const Scheme scheme = scene.world.dials.scheme;
-    std::string where = "number " + std::to_string(stop.server);
-    if (usesRing(scheme))
-        where = "point " + std::to_string(scene.placement().ring.points()[stop.at].number);
-    if (scheme == Scheme::maglev) where = "entry " + std::to_string(stop.at);
+    const std::string server = scene.label(stop.server);
+    if (usesRing(scheme)) return (isFirst ? "the search reaches " : "then it reaches ") + server;
+    if (scheme == Scheme::maglev) return fmt::format("{} owns entry {}", server, stop.at);
     if (scheme == Scheme::rendezvous)
-        where = "score " + rendezvousScoreText(scene, stop.server) + " of 1000";
-    return {scene.label(stop.server) + ", " + where, stop.server};
+        return server + " scores " + rendezvousScoreText(scene, stop.server) + " of 1000";
+    return fmt::format("{} owns {} {}", server, scheme == Scheme::jump ? "bucket" : "remainder",
+                       stop.server);
 }
 
 std::vector<RouteLine> routeLines(const Scene& scene) {
@@ -111,7 +111,8 @@ std::vector<RouteLine> routeLines(const Scene& scene) {
                                                   : counted(stop.count, "entry", "entries")) +
                  (stop.kind == StopKind::full ? " skipped (full)" : " skipped")});
         } else {
-            if (lines.back().server != stop.server) lines.push_back(serverLine(scene, stop));
+            if (lines.back().server != stop.server)
+                lines.push_back({serverLine(scene, stop, lines.size() == 1), stop.server});
             if (stop.kind != StopKind::landing) lines.back().holder = ++holders;
         }
     }
@@ -123,9 +124,11 @@ void addRoute(Figure& figure, const Scene& scene, const Rect& area) {
     constexpr double indent = 22;
     const std::string key = scene.label(scene.world.lookedUp);
     std::vector<RouteLine> lines = routeLines(scene);
+    const bool isSentence = usesRing(scene.world.dials.scheme) && scene.size() > 0;
+    const char* afterKey = isSentence ? " " : ": ";
     std::string route;
     for (const RouteLine& line : lines)
-        route += (route.empty() ? ": " : "; ") + line.text;
+        route += (route.empty() ? afterKey : "; ") + line.text;
     Mark& mark = addMark(
         figure, "way", Role::note, Layer::labels, area.corner(),
         key + (usesRing(scene.world.dials.scheme) ? revealing("trace", route) : route) + '.');
@@ -136,7 +139,7 @@ void addRoute(Figure& figure, const Scene& scene, const Rect& area) {
         lines.resize(fitting - 1);
         lines.push_back({rest});
     }
-    lines[0].text = firstThatFits({key + ": " + lines[0].text, lines[0].text, key}, area.width,
+    lines[0].text = firstThatFits({key + afterKey + lines[0].text, lines[0].text, key}, area.width,
                                   size::label, Weight::medium);
     for (std::size_t i = 0; i < lines.size(); ++i) {
         const RouteLine& line = lines[i];
@@ -167,7 +170,7 @@ ValueTable lastChangeTable(const Scene& scene) {
     if (scene.summary->movedArcCount > 0 && !change.moved.empty() && !scene.view.needs.still &&
         scene.world.dials.scheme != Scheme::bounded &&
         scene.summary->movedArcCount <= change.moved.size())
-        count += "; arcs: " + text::grouped(scene.summary->movedArcCount);
+        count += " in " + counted(scene.summary->movedArcCount, "arc");
     ValueTable table{{{"moved", scene.world.dials.replicas > 1 ? "Keys reassigned" : "Keys moved",
                        revealing("moved", count)},
                       {{"moved", "scheme"},
@@ -421,10 +424,10 @@ std::string describeServer(const protocol::World& world, protocol::ServerIndex s
     const double share = placement.loads[server] / all;
     std::string text = world.setup->label(world.setup->symbols.text(member.name));
     text += " holds " + counted(placement.loads[server], "key") + " (" + text::percent(share) + ')';
-    if (member.weight != 1) text += ", weight " + text::grouped(member.weight);
+    if (member.weight != 1) text += ". Its weight is " + text::grouped(member.weight);
     if (!placement.capacities.empty())
-        text += ", capacity " + text::grouped(placement.capacities[server]);
-    if (member.lookups != 0) text += ", " + counted(member.lookups, "lookup") + " answered";
+        text += ". Its capacity is " + text::grouped(placement.capacities[server]);
+    if (member.lookups != 0) text += ". It has answered " + counted(member.lookups, "lookup");
     return text + '.';
 }
 

@@ -277,7 +277,7 @@ Step stepsToNextHeadline(const Timeline& timeline) {
 
 MilestoneText milestoneText(const Narration& narration, const Timeline& timeline) {
     if (narration.violated) {
-        return {violationLabel, text::message("Violated: {invariant}.",
+        return {violationLabel, text::message("The invariant “{invariant}” is violated.",
                                               {{"invariant", narration.violated->title}})};
     }
     if (narration.situation) return {narration.situation->label(timeline.setup()), narration.what};

@@ -14,6 +14,7 @@
 #include "lesson/run.h"
 #include "session/sandbox/sandbox_settings.h"
 #include "session/task/goal_controls.h"
+#include "session/trial/contrast_text.h"
 
 namespace lockstep::session {
 
@@ -296,6 +297,9 @@ void GoalChecklist::readComparison(Condition& condition, const std::string& when
 std::string GoalChecklist::format(const Condition& condition, const std::string& value) const {
     if (const DialInfo* dial = settingOf(condition.fact, run_.topic().info()))
         return valueLabel(run_.topic().info(), *dial, value);
+    if (std::string entries = describeEntries(condition.fact, labelNames(value, run_.setup()));
+        !entries.empty())
+        return entries;
     const FactKind kind = condition.kind;
     if (value != "none" && (kind == FactKind::list || !condition.unit.empty()))
         return formatItems(value, condition.unit, run_.setup());

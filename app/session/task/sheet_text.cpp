@@ -56,6 +56,19 @@ std::string chosenLabel(const exercises::Item& item, const std::string& value) {
     return value;
 }
 
+// A label is part of a saved problem's fingerprint, so it cannot be reworded at its source.
+std::string labelInProse(const exercises::Item& item) {
+    constexpr std::string_view quorumLabel = "the value with ";
+    if (!item.label.starts_with(quorumLabel)) return item.label;
+    return "the value for quorum {" + item.label.substr(quorumLabel.size()) + '}';
+}
+
+// A label such as "the state after call 2" is a phrase. Any other is quoted from the sheet.
+std::string asSentenceEnd(const std::string& label) {
+    const bool isPhrase = label.starts_with("the ") || label.find("'s ") != std::string::npos;
+    return isPhrase ? label + '.' : "your answer for “" + label + ".”";
+}
+
 // After a mistake, only the wrong decisions are explained.
 AnswerRow gradeDecisions(const DecisionGroup& group, const exercises::Sheet& sheet,
                          const exercises::Values& values, const exercises::Check& check) {
@@ -130,11 +143,12 @@ std::string describeInput(const lesson::Ask& ask, const TaskState& task) {
 AnswerText describeCheck(const exercises::Sheet& sheet, const exercises::Check& check) {
     using exercises::Verdict;
     const bool isClose = check.count(Verdict::mistake) == 1 && check.count(Verdict::correct) > 0;
-    AnswerText result{tallyRows(sheet, check),
-                      text::message(isClose ? "Almost. Look at “{item}” again."
-                                            : "Not quite. Start with “{item}.”",
-                                    {{"item", sheet.items[*check.firstMistake].label}}),
-                      {}};
+    AnswerText result{
+        tallyRows(sheet, check),
+        text::message(
+            isClose ? "Almost. Take another look at {item}" : "Not quite. First, check {item}",
+            {{"item", asSentenceEnd(labelInProse(sheet.items[*check.firstMistake]))}}),
+        {}};
     const exercises::Explanation& why = check.explanation;
     addCardLine(result.explanation, why.title.empty() ? "" : why.title + '.', why.text);
     for (const exercises::Explanation::Line& line : why.lines)
@@ -159,8 +173,9 @@ void addSheetResult(const exercises::Sheet& sheet, const exercises::Values& valu
         const std::string reason = inSmallLetters(item.reason);
         const std::string label = inSmallLetters(item.label);
         const bool namesItem = reason.starts_with(label + ' ') || reason.starts_with(label + "'s");
-        if (!reason.empty())
-            addCardLine(row.detail, namesItem ? "" : item.label + ':', item.reason);
+        std::string lead = namesItem ? "" : labelInProse(item) + ':';
+        if (lead.starts_with("the ")) lead.front() = 'T';
+        if (!reason.empty()) addCardLine(row.detail, lead, item.reason);
     }
 }
 

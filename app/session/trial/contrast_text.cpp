@@ -78,6 +78,8 @@ std::string describeList(const FactSpec& fact, const std::string& value, const s
 std::string describeValue(const FactSpec& fact, const std::string& value,
                           const std::string& other) {
     if (value == "none") return value;
+    if (std::string entries = describeEntries(fact.name, value, other); !entries.empty())
+        return entries;
     const double number = parseDouble(value).value_or(0);
     const double beside = parseDouble(other).value_or(0);
     if (fact.kind == FactKind::time) {
@@ -138,7 +140,39 @@ std::string labeledValue(const FactSpec& fact, const std::string& value, const S
     return text::join(items, " ");
 }
 
+// Empty unless the entry has the form INDEX:TERM=COMMAND.
+std::string describeLogEntry(const std::string& entry) {
+    const std::size_t colon = entry.find(':');
+    const std::size_t equals = entry.find('=');
+    if (equals == std::string::npos || colon > equals) return {};
+    std::string command = entry.substr(equals + 1);
+    if (const std::size_t at = command.find(':'); at != std::string::npos)
+        command[at] = command.starts_with("config:") ? ' ' : '=';
+    return fmt::format("{} (term {})", command == "noop" ? "no-op" : command,
+                       entry.substr(colon + 1, equals - colon - 1));
+}
+
 }  // namespace
+
+std::string describeEntries(std::string_view fact, const std::string& value,
+                            const std::string& other) {
+    constexpr std::ptrdiff_t maxEntries = 2;
+    const std::size_t equals = value.find('=');
+    if (equals == std::string::npos) return {};
+    if (fact.find(".accepted") != std::string_view::npos)
+        return value.substr(equals + 1) + " (" + value.substr(0, equals) + ')';
+    if (!fact.ends_with(".log")) return {};
+    const Names items = itemsOf(value);
+    const Names others = itemsOf(other);
+    const std::ptrdiff_t count = std::min(maxEntries, std::ssize(items));
+    const auto first =
+        std::mismatch(items.begin(), items.end() - count, others.begin(), others.end()).first;
+    Names entries;
+    for (auto item = first; item != first + count; ++item)
+        if (entries.emplace_back(describeLogEntry(*item)).empty()) return {};
+    return (first->starts_with("1:") ? "" : "… ") + text::join(entries, ", ") +
+           (first + count == items.end() ? "" : " …");
+}
 
 std::string describeContrast(const lesson::Contrast& contrast, const RunNames& runs) {
     const std::string left = describeValue(contrast.fact, contrast.left, contrast.right);

@@ -90,7 +90,7 @@ Explanation explainRequest(const Arrival& arrival, bool isAboutVote) {
             "Apply the flaw",
             "This acceptor accepts anyway, and its promise stays the same.");
     if (isLower)
-        return with("A promise shuts out lower ballots",
+        return with("A promise rules out lower ballots",
                     "A lower ballot changes nothing.");
     if (isPrepare)
         return with("A promise is not a lock",

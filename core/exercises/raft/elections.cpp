@@ -153,7 +153,7 @@ void addStateRow(Table& table, const Request& request, const Server& node) {
                               answer, {title, text, inputs});
     };
     add(0, ".term", std::to_string(node.currentTerm),
-        "Follow what this server sees",
+        "Trace the messages that this server receives",
         "A server increments its term when it starts an election, and adopts a "
         "higher term from any message, even one that it rejects.")
         .format = Item::Format::number;
@@ -268,8 +268,10 @@ std::optional<Sheet> buildStates(const Request& request, std::string& error) {
         const Server& before =
             steps.empty() ? world.server(id) : steps[0].before;
         if (before.votedFor)
-            votes.push_back(world.setup->label(id) + " for " +
-                            voteOf(before, *world.setup));
+            votes.push_back(world.setup->label(id) + " had voted for " +
+                            (*before.votedFor == id
+                                 ? "itself"
+                                 : voteOf(before, *world.setup)));
         listed.insert(id);
     };
     for (std::size_t at = 0; at < request.arguments.size(); ++at) {
@@ -282,7 +284,7 @@ std::optional<Sheet> buildStates(const Request& request, std::string& error) {
             add(node.id);
     // The diagram does not show earlier votes.
     if (!votes.empty() && request.start < request.run.step())
-        table.sheet.note = "Votes beforehand: " + text::join(votes, ", ") + '.';
+        table.sheet.note = "Before these events, " + text::list(votes) + '.';
     // A wrong term spreads to the servers that share it.
     table.sheet.follows = [answers = solutionOf(table.sheet)](
                               std::size_t item, const Values& values) {
