@@ -20,13 +20,24 @@ shop::RequestNumber slowestRequest(const shop::World& world) {
     return slowest;
 }
 
-// The waterfall follows the newest sampled trace. At the end of a file it shows the slowest.
+// The newest sampled request, or the slowest at the end of a file.
 shop::RequestNumber shownRequest(const shop::World& world) {
     if (isPlayedThrough(world)) return slowestRequest(world);
     for (std::size_t i = world.requests.size(); i > 0; --i) {
         if (world.requests[i - 1].firstSpan != 0) return static_cast<shop::RequestNumber>(i);
     }
     return 0;
+}
+
+// Under steady traffic, a finished trace stays until a newer one has finished, so that it can be
+// read.
+shop::RequestNumber tracedRequest(const shop::World& world, shop::RequestNumber newest) {
+    if (!world.settings.arrivals) return newest;
+    for (shop::RequestNumber number = newest; number > 0; --number) {
+        const shop::Request& request = world.request(number);
+        if (request.firstSpan != 0 && !request.open) return number;
+    }
+    return newest;
 }
 
 std::string descriptionOf(const shop::World& world) {
@@ -70,7 +81,7 @@ std::vector<Panel> simulatedPanels(const Moment& moment, shop::RequestNumber req
         addServiceGraph(figure, moment, request, aboutTrace, view, area);
     };
     const auto drawLog = [&world, request](Figure& figure, const Rect& area) {
-        if (request != 0) addLog(figure, world, request, area);
+        if (request != 0) addLog(figure, world, tracedRequest(world, request), area);
     };
     const auto drawAlerts = [&world, isBlank = view.needs.blanks](Figure& figure,
                                                                   const Rect& area) {
@@ -116,7 +127,7 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
     const shop::RequestNumber request = shownRequest(step.after);
     const std::uint32_t scrolled = view.firstColumn;
     Panel trace{"trace", {}, [step, request, scrolled](Figure& figure, const Rect& area) {
-                    addWaterfall(figure, step, request, area, scrolled);
+                    addWaterfall(figure, step, tracedRequest(step.after, request), area, scrolled);
                 }};
     hideWithNodes(trace, view, [&world = step.after](const ItemId& item) -> std::string {
         if (item.kind() != "span" && item.kind() != "branch") return {};

@@ -289,6 +289,9 @@ private:
             addPill(mark, "note", "clock " + signedTime(service.offset), at, Ink::candidate);
         } else if (!service.propagates) {
             addPill(mark, "note", "drops header", at, Ink::candidate);
+        } else if (!showsTiming_ && !graph_.isBlank && service.errors > 0 && service.failed > 0) {
+            addPill(mark, "note", text::count(service.failed, "error"), at, Ink::no,
+                    "SERVER.errors");
         } else if (requests > 1) {
             addPill(mark, "note", text::count(requests, "request"), at);
         } else if (showsTiming_ && status.span && !status.span->open) {

@@ -257,7 +257,8 @@ void addFaults(Figure& figure, const shop::World& world, const Rect& area) {
         if (const int slow = world.cluster.machine(id).slow; slow > 1)
             faults.push_back(fmt::format("{} is {}× slower", name, slow));
         if (const std::uint32_t errors = world.at(id).errors; errors > 0)
-            faults.push_back(fmt::format("{} has {} errors", name, text::percent(errors / 1e6, 4)));
+            faults.push_back(
+                fmt::format("{} fails {} of requests", name, text::percent(errors / 1e6, 4)));
     }
     if (faults.empty()) return;
     const std::string all = "Injected faults: " + text::join(faults, ", ");

@@ -167,8 +167,13 @@ private:
         head.write("state", revealing("took.REQUEST", state + spanTime(lasted)),
                    {area_.width - 4, 12}, size::label, Weight::semibold,
                    request_.failed ? Ink::no : Ink::text, Anchor::end);
+        const std::size_t firstAxisPart = head.parts.size();
         addHorizontalAxis(head, spanAxis(axisLength_, left_ - area_.x, area_.width - durationWidth),
                           area_.height - 16, left_ - area_.x - 16, area_.width);
+        // A new scale replaces the labels, which would otherwise slide across each other.
+        for (std::size_t i = firstAxisPart; i < head.parts.size(); ++i)
+            if (std::holds_alternative<Text>(head.parts[i].shape))
+                head.parts[i].key += fmt::format("-of-{}", axisLength_);
     }
 
     double barHeight() const { return std::min(maxBarHeight, pitch_ * 0.74); }

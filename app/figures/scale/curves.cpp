@@ -113,8 +113,11 @@ void addPercentiles(Figure& figure, const World& world, const Rect& area) {
     constexpr std::size_t labeled = 84;  // the percentile at which the curves are named
     const std::size_t at = std::min(labeled, measured.size() - 1);
     plot.name("measured", measured[at], "measured", Ink::accent);
-    if (truth[at].y - measured[at].y > 0.2 * most)
-        plot.name("truth", truth[at], "corrected", Ink::no);
+    // The longer the run, the higher the percentile at which the curves separate.
+    constexpr double minLabelGap = 0.2;  // of the axis
+    for (std::size_t i = at; i < truth.size(); ++i)
+        if (truth[i].y - measured[at].y > minLabelGap * most && truth[i].y > measured[i].y)
+            return plot.name("truth", truth[i], "corrected", Ink::no);
 }
 
 }  // namespace

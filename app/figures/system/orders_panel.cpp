@@ -172,6 +172,14 @@ Panel ordersPanel(const Moment& moment, const ViewState& view) {
     const ServerId router = world.data.router.server;
     consumers.stations.push_back(machineStation(*world.setup, router, world.cluster.machine(router),
                                                 Station::Form::node, {"shard router"}));
+    // The router chooses the primaries, but no order passes through it.
+    for (std::size_t i = 0; i < shards.stations.size(); i += shards.across) {
+        const ItemId& primary = shards.stations[i].id;
+        graph.links.push_back({{"routing", primary.name()},
+                               serverId(world, router),
+                               primary,
+                               StationGraph::Link::State::unused});
+    }
     // Only dots: the topic "shard" explains these messages.
     for (const auto& packet : world.data.cluster.packets) {
         const bool isHeartbeat = std::holds_alternative<shard::Beat>(packet.body);

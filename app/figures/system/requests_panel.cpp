@@ -37,8 +37,10 @@ Station clientStation(const core::World& world) {
     const auto& rate = world.clients.settings.arrivals;
     clients.note(rate ? '~' + text::fixedPoint(*rate, million) + " calls/s"
                       : text::count(world.calls(), "call"));
+    // Beside the shards, the longer word would need a line of its own.
+    const char* outcome = world.hasShards() ? "OK" : "succeeded";
     if (world.answered() > 0)
-        clients.note(fmt::format("{} succeeded", world.answered()), Ink::yes, "goodput");
+        clients.note(fmt::format("{} {}", world.answered(), outcome), Ink::yes, "goodput");
     // Only these two policies are compared by the calls that they favor.
     const core::Shed shed = world.settings.shed;
     if (world.answered() > 0 && (shed == core::Shed::priority || shed == core::Shed::queue))
@@ -48,6 +50,9 @@ Station clientStation(const core::World& world) {
         clients.note(fmt::format("{} failed", world.errors()), Ink::no, "gaveup");
     if (world.degraded > 0)
         clients.note(fmt::format("{} degraded", world.degraded), Ink::candidate, "degraded");
+    constexpr std::uint32_t tailPercentile = 95;
+    const auto latency = world.clients.latencyLog.percentile(tailPercentile);
+    if (rate && latency) clients.note("p95 " + shortTime(*latency), Ink::text, "overall.p95");
     return clients;
 }
 
@@ -79,7 +84,7 @@ Note breakerReason(const breaker::World& guard, lockstep::Time now) {
     const breaker::Breaker& one = breaker::shownBreaker(guard);
     if (one.state == breaker::State::open) {
         const lockstep::Time left = breaker::waitEnds(one, guard.rules) - now;
-        return {left.count() <= 0 ? "next call is a probe" : "probe in " + shortTime(left), Ink::no,
+        return {left.count() <= 0 ? "ready to probe" : "probe in " + shortTime(left), Ink::no,
                 "until"};
     }
     if (one.state == breaker::State::forcedOpen) return {"forced open", Ink::no};
@@ -90,9 +95,9 @@ Note breakerReason(const breaker::World& guard, lockstep::Time now) {
                 Ink::candidate, "probes"};
     }
     if (guard.rules.trip == breaker::Trip::consecutive) {
-        return {fmt::format("{} of {} in a row", one.failuresInARow,
-                            text::count(guard.rules.amount, "failure")),
-                one.failuresInARow > 0 ? Ink::no : Ink::muted, "failures"};
+        return {
+            fmt::format("{} of {}", one.failuresInARow, text::count(guard.rules.amount, "failure")),
+            one.failuresInARow > 0 ? Ink::no : Ink::muted, "failures"};
     }
     const breaker::Tally tally = one.window.tally(guard.rules, now);
     return {fmt::format("{} of {} failed", tally.failures, text::count(tally.calls, "call")),
