@@ -1,45 +1,89 @@
 scenarios:
   - name: Normal traffic
     id: normal-traffic
-    description: Requests pass through five services, and each one leaves a trace.
+    description: One purchase passes through five services. Its trace shows where the time goes.
+    actions: [request, slow, crash]
+    settings: [arrivals, timeout]
+    panels: [trace, services]
+    rules: [A service receives a request, A service calls another service, A service finishes]
+    moments: [trace-starts, async-call, traced]
+    result: The trace shows that the user waited for every service except mail.
+    try: Slow down mail, and send a request. Does the user wait longer?
     script: |
       topic observe
-      arrivals 1
       request
+      run until overall.open = 0 and mail.rate = 1
+      expect trace.1 contains mail and not (critical.1 contains mail)
   - name: Slow service
     id: slow-service
     description: One service is ten times slower than usual. Follow the critical path to find it.
+    actions: [request, slow, {label: Fix stock, do: slow stock x1}]
+    settings: [timeout, arrivals]
+    panels: [trace, services]
+    rules: [A service receives a request, A service calls another service, A service finishes, Find the critical path]
+    moments: [trace-starts, long-span, slow-request]
+    opens: step >= 1
+    result: The front and cart spans are long only because they wait for stock.
+    try: Fix stock, and send another request.
     script: |
       topic observe
-      arrivals 0.5
       slow stock x10
       request
+      run until overall.open = 0 and mail.rate = 1
+      expect blame.1 = stock
   - name: Missing header
     id: missing-header
     description: The cart service does not propagate the traceparent header, so stock starts a separate trace.
+    actions: [request, {label: Fix cart, do: propagation cart on}]
+    settings: [propagation, arrivals]
+    panels: [trace, services]
+    rules: [A service receives a request, A service calls another service, A service finishes]
+    moments: [trace-starts, broken-trace, observe.answered]
+    result: The trace has no span for stock, so it blames cart for stock's time.
+    try: Fix cart, and send another request.
     script: |
       topic observe
-      arrivals 1
       propagation cart off
       request
+      run until overall.open = 0 and mail.rate = 1
+      expect blame.1 = cart and not (trace.1 contains stock)
   - name: Clock skew
     id: clock-skew
     description: The pay service's clock is 200 ms behind, so the log shows the payment before the order.
+    actions: [request, {label: Fix pay's clock, do: offset pay 0 ms}]
+    settings: [offset, arrivals]
+    panels: [log, services]
+    rules: [A service receives a request, A service calls another service, A service finishes]
+    moments: [trace-starts, skewed-log, observe.answered]
+    result: Sorted by timestamp, the log shows the payment before the order.
+    try: Fix pay's clock, and send another request.
     script: |
       topic observe
-      arrivals 1
       offset pay -200 ms
       request
+      run until overall.open = 0 and mail.rate = 1
+      expect log.1 = pay front cart stock mail
   - name: Failing payments
     id: failing-payments
-    description: Half of all payments fail, which burns the error budget and triggers a page.
+    description: Half of all payments start to fail, which burns the error budget and triggers a page.
     chart: burn
+    actions: [{label: Fix pay, do: errors pay 0 %}, request]
+    settings: [alert, objective, arrivals]
+    panels: [alerts, services, budget]
+    rules: [A service finishes, Burn-rate alert, The alert changes state]
+    moments: [{at: observe.failed, label: Payment fails}, errors, paging]
+    opens: time >= 8 s
+    result: The alert paged an engineer while over 99% of the budget was left.
+    try: Fix pay, and watch how slowly the burn rate falls.
     script: |
       topic observe
       arrivals 5
       alert burn-rate
+      run 8 s
       errors pay 50 %
-      run 9 s
+      run until page = firing
+      run 100 ms
+      expect budget > 0.99
 
 actions:
   - verb: request
@@ -55,6 +99,9 @@ actions:
 settings:
   - name: arrivals
     label: Traffic (requests/s)
+    changes:
+      - {to: none, say: New requests stop arriving., label: Traffic stops}
+      - {say: "Requests now arrive at a rate of {value} per second.", label: Traffic changes}
     tooltip: Users send requests at random at this average rate.
     main: yes
   - name: errors
@@ -189,3 +236,95 @@ sentences:
 causes:
   - {events: [observe.paged, observe.ticketed], after: observe.refused}
   - {events: observe.calmed, after: [observe.paged, observe.ticketed]}
+servers-label: Services
+routine: [observe.failed, observe.answered, observe.refused]
+situations:
+  - id: paging
+    after: observe.paged
+    while: page = firing
+    tone: trouble
+    label: Engineer paged
+    headline: The alert is firing, so an engineer must investigate.
+    why: Too many of the requests in its window have failed.
+  - id: broken-trace
+    after: observe.torn
+    per: service
+    times: 1
+    since: dial.turned
+    tone: trouble
+    label: Trace breaks
+    headline: One request is now split across separate traces.
+    why: The time spent in {service} no longer appears under the span that called it.
+  - id: skewed-log
+    after: observe.began
+    if: event.service = pay and log.{request} = pay front cart stock
+    times: 1
+    since: dial.turned
+    tone: trouble
+    label: Log out of order
+    headline: The log puts the payment before the order that caused it.
+    why: Each service takes timestamps from its own clock, and the clocks disagree.
+  - id: errors
+    after: observe.refused
+    while: page = quiet and burn.1m > 1
+    if: dial.arrivals != none
+    times: 2
+    since: [dial.turned, server.restarted]
+    tone: trouble
+    label: Users see errors
+    headline: Failed requests have used some of the error budget.
+    why: The budget is the share of requests that the SLO allows to fail.
+  - id: slow-request
+    after: observe.answered
+    if: took.{request} > 500
+    tone: trouble
+    label: Bottleneck found
+    headline: Request {request} was slow, and its trace points to <blame.{request}>.
+    why: That service has the most time on the critical path.
+  - id: fast-again
+    after: observe.answered
+    follows: slow-request
+    if: took.{request} < 300
+    tone: recovery
+    label: Fast again
+    headline: Request {request} takes only {time}.
+    why: Nothing on its critical path held it up for long.
+  - id: long-span
+    after: observe.ended
+    if: requests = 1 and event.service = stock and stock.p50 > 300
+    tone: trouble
+    label: A long span
+    headline: The stock service finally responds.
+    why: It calls no other service, so its whole span is its own work.
+  - id: trace-starts
+    after: observe.requested
+    if: requests = 1 and dial.sampling = all
+    label: Trace starts
+    headline: A trace follows this request through the services.
+    why: "Each service records a span: the start and end of its part of the request."
+  - id: child-span
+    after: observe.began
+    if: requests = 1 and dial.sampling = all and event.service = cart and trace.1 = front cart
+    label: Child span
+    headline: The cart service adds its span to the same trace.
+    why: The call from front carried the trace ID in its traceparent header.
+  - id: async-call
+    after: observe.asked
+    if: requests = 1 and dial.sampling = all and event.other = mail and log.1 = front cart stock pay and trace.1 contains stock and stock.p50 < 300
+    label: Async call
+    headline: The pay service calls mail, but does not wait for it.
+    why: An asynchronous call adds nothing to the user's latency.
+  - id: traced
+    after: observe.answered
+    if: dial.arrivals = none and critical.{request} contains stock
+    label: Response
+    headline: The user gets a response after {time}.
+    why: The critical path is the work that the response had to wait for.
+  - id: steady
+    after: observe.answered
+    while: dial.arrivals != none and page = quiet
+    times: 5
+    since: [observe.refused, observe.failed, observe.gave_up, server.crashed, server.slowed]
+    label: No errors
+    headline: Requests are completing without errors.
+    why: Each one adds to the metrics, and leaves a trace if it is sampled.

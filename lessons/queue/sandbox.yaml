@@ -2,30 +2,57 @@ scenarios:
   - name: Producer and consumers
     id: producer-and-consumers
     description: Two consumers share a steady stream of messages, and the queue absorbs the bursts.
+    actions: [publish, crash]
+    settings: [arrivals, consumers, service]
+    panels: [queue]
+    rules: [Producer publishes a message, Idle consumer receives a message, Consumer processes a message]
+    moments: [{at: queue.published, label: First message}, backlog, drained]
+    result: The queue absorbed a burst, and the producer never had to wait.
+    try: Crash a consumer, and watch the backlog grow.
     script: |
       topic queue
       style queue
+      seed 10
       arrivals 3
-      service 600 ms
+      service 500 ms
       visibility 3 s
+      run until waiting >= 5
+      run until waiting = 0
+      run 500 ms
+      expect available = 1 and latency = 0 ms
   - name: Consumer crashes
     id: consumer-crashes
     description: W1 crashes before it acknowledges a message, so the queue redelivers it to W2.
     chart: age
+    actions: [publish, crash]
+    settings: [acknowledge, visibility]
+    panels: [queue, log]
+    rules: [Idle consumer receives a message, Consumer processes a message, Message times out or is returned]
+    moments: [{at: queue.taken, label: W1 receives it}, server.crashed, queue.shown, redelivered]
+    result: The crash delayed the message, but did not lose it.
+    try: Acknowledge before processing, send a message, and crash W2.
     script: |
       topic queue
       style queue
-      arrivals 1
       service 800 ms
       visibility 3 s
-
       publish
       run 400 ms
       crash W1
+      run until message-state.1 = done and in-flight = 0
+      expect receives.1 = 2 and lost = 0
   - name: Poison message
     id: poison-message
     description: Message 2 always fails, so it moves to the dead-letter queue after three attempts.
     chart: trouble
+    actions: [{label: Fix the bug, do: cure 2}, {verb: redrive, label: Redrive}, poison]
+    settings: [receives, consumers]
+    panels: [queue, log]
+    rules: [Idle consumer receives a message, Consumer processes a message, Message times out or is returned]
+    moments: [{at: queue.failed, label: First failure}, poison, queue.dead]
+    opens: step >= 1
+    result: Message 2 is set aside, so it no longer wastes the consumers' time.
+    try: Fix the bug, and then redrive the message.
     script: |
       topic queue
       style queue
@@ -34,9 +61,19 @@ scenarios:
       receives 3
 
       poison 2
+      run until dead = 1
+      run 600 ms
+      expect receives.2 = 3
   - name: Too few partitions
     id: too-few-partitions
     description: Three consumers share two partitions, so one stays idle while the backlog grows.
+    actions: [publish, crash]
+    settings: [partitions, consumers, arrivals]
+    panels: [queue]
+    rules: [Queue picks a partition, Idle consumer receives a message, Consumer processes a message]
+    moments: [{at: queue.published, label: First message}, backlog, idle-consumer]
+    result: With only two partitions, the third consumer cannot help.
+    try: Raise Partitions to 6, and watch W3 start working.
     script: |
       topic queue
       style queue
@@ -45,10 +82,20 @@ scenarios:
       keys 6
       arrivals 5
       service 500 ms
+      run until waiting >= 12
+      expect W3.message = none
   - name: Synchronous calls vs. a queue
     id: synchronous-calls-vs-a-queue
     description: W1 slows down. Synchronous calls time out, while the queue only builds a backlog.
     chart: latency
+    actions: [{label: Fix W1, do: slow W1 x1}, slow, publish]
+    settings: [timeout, consumers, arrivals]
+    panels: [calls, queue]
+    rules: [Producer publishes a message, Service receives a call, Client times out]
+    moments: [server.slowed, backlog, timeouts]
+    opens: time >= 500 ms
+    result: Calls timed out, but the queue accepted every message.
+    try: Fix W1, and watch the backlog drain.
     script: |
       topic queue
       consumers 1
@@ -57,6 +104,8 @@ scenarios:
 
       run 1 s
       slow W1 x50
+      run 3500 ms
+      expect calls.available < 0.6 and queue.available = 1
 
 actions:
   - {verb: publish, label: Send a message}
@@ -74,6 +123,9 @@ settings:
       - {value: both, label: Both, description: The same work goes through both designs.}
   - name: arrivals
     label: Arrivals per second
+    changes:
+      - {to: none, say: New requests stop arriving., label: Traffic stops}
+      - {say: "Requests now arrive at a rate of {value} per second.", label: Traffic changes}
     tooltip: The average number of calls or messages that arrive per second, at random times.
     main: yes
   - name: service
@@ -92,6 +144,9 @@ settings:
     when: dial.style != calls
   - name: acknowledge
     label: Acknowledge
+    changes:
+      - {to: before, say: Consumers now acknowledge before processing., label: Ack first}
+      - {say: Consumers now acknowledge after processing., label: Ack last}
     tooltip: When a consumer tells the queue to delete a message.
     when: dial.style != calls
     choices:
@@ -239,3 +294,63 @@ sentences:
   - {events: queue.dead, if: "dead >= 1"}
 causes:
   - {events: queue.out_of_order, after: queue.taken}
+routine: [queue.published, queue.done, queue.answered, queue.timed_out]
+situations:
+  - id: timeouts
+    after: queue.timed_out
+    while: dial.style = both and dial.limit = none and dial.arrivals != none
+    times: 3
+    since: queue.answered
+    tone: trouble
+    label: Calls time out
+    headline: Calls time out, while the queue still accepts messages.
+    why: A caller waits for the whole chain. A producer waits only for the queue.
+  - id: idle-consumer
+    after: queue.published
+    if: waiting >= 9
+    while: waiting >= 5 and dial.partitions = 2 and dial.consumers >= 3 and W3.message = none
+    since: server.crashed
+    tone: trouble
+    label: Consumer idles
+    headline: Messages pile up, but W3 has nothing to do.
+    why: Each partition has only one consumer, and there are only two partitions.
+  - id: backlog
+    after: queue.published
+    if: queue.waiting >= 5
+    while: queue.waiting >= 1
+    tone: trouble
+    label: Backlog builds
+    headline: The queue is holding a backlog for the consumers.
+    why: Messages have arrived faster than they could be processed.
+  - id: drained
+    after: queue.taken
+    follows: backlog
+    if: queue.waiting = 0
+    tone: recovery
+    label: Backlog drains
+    headline: The consumers have caught up.
+    why: The queue held the messages until a consumer was free.
+  - id: poison
+    after: queue.failed
+    per: message
+    times: 2
+    tone: trouble
+    label: Fails again
+    headline: Message {message} fails again.
+    why: A poison message fails at every consumer, so redelivery cannot help.
+  - id: redelivered
+    after: queue.done
+    if: receives.{message} > 1
+    tone: recovery
+    label: Processed at last
+    headline: "{consumer} processes message {message} after a redelivery."
+    why: The queue keeps each message until a consumer acknowledges it.
+  - id: steady
+    after: queue.done
+    if: queue.waiting = 0
+    while: queue.waiting < 5 and dial.arrivals != none and dial.acknowledge = after and flaws = none
+    times: 3
+    since: [server.crashed, server.slowed, queue.failed, queue.refused, queue.blocked, queue.shown]
+    label: Keeping up
+    headline: The consumers are keeping up with the producer.
+    why: Each takes a message, processes it, and then acknowledges it.

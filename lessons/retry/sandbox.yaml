@@ -4,6 +4,14 @@ scenarios:
     id: exponential-backoff
     description: The service is down, so one client doubles its delay after every attempt.
     chart: attempts
+    actions: [call, down, up]
+    settings: [backoff, base, attempts]
+    panels: [timeline, graph]
+    rules: [Client gets the result, Client considers a retry, A call backs off]
+    moments: [doubles, retry.dependency_up, saved]
+    opens: dependency = down
+    result: Doubling the delay let five attempts outlast a two-second outage.
+    try: Choose Constant backoff, stop the service, and call again.
     script: |
       topic retry
       label dependency Service
@@ -11,46 +19,88 @@ scenarios:
       attempts 5
       down
       call
+      run 2 s
+      up
+      run until overall.open = 0
+      expect goodput = 1 and attempts = 5
   - name: Flaky service
     id: flaky-service
     description: Some attempts fail, and the clients retry with exponential backoff.
     chart: attempts
+    actions: [call, down, up]
+    settings: [errors, attempts, backoff]
+    panels: [timeline, graph]
+    rules: [Client gets the result, Client considers a retry, A call backs off]
+    moments: [{at: retry.backs_off, label: First failure}, saved, masked]
+    result: No call has failed, but the retries add load and latency.
+    try: Set Maximum attempts to 1, and watch calls fail.
     script: |
       topic retry
       label dependency Service
+      seed 4
       arrivals 2
       service 200 ms
       errors 40 %
+      run 3300 ms
+      expect gaveup = 0 and retries >= 3
   - name: Thundering herd
     id: thundering-herd
-    description: Twelve clients fail together and retry together. Turn on jitter and call again.
+    description: Twelve clients call at once and overflow the queue. Without jitter, their retries collide too.
+    actions: [call, {label: Add jitter, do: jitter full}]
+    settings: [jitter, clients, attempts]
+    panels: [timeline, graph]
+    rules: [Service receives an attempt, Client considers a retry, A call backs off]
+    moments: [{at: retry.dropped, label: Queue overflows}, herd, {at: retry.gave_up, label: Clients give up}]
+    result: Half of the calls failed, although the service was idle most of the time.
+    try: Add jitter, and call again.
     script: |
       topic retry
       label dependency Service
       clients 12
       base 400 ms
-      attempts 4
-      down
+      attempts 3
+      service 20 ms
+      queue 1
       call
+      run until overall.open = 0
+      expect gaveup = 6
   - name: Retry storm
     id: retry-storm
-    description: After a short pause, retries keep the service overloaded. Try a retry budget.
+    description: After a short pause, retries keep the service overloaded.
+    actions: [{label: Add a retry budget, do: budget 10 %}, {verb: hang, label: Pause the service}, up]
+    settings: [budget, attempts, arrivals]
+    panels: [timeline, graph]
+    rules: [Service handles an attempt, Client gets the result, Client considers a retry]
+    moments: [retry.dependency_hangs, {at: retry.timed_out, label: Retries begin}, {at: retry.dependency_up, label: Service resumes}, storm]
+    opens: time >= 1500 ms
+    result: The pause is over, but retries keep the service overloaded.
+    try: Add a retry budget, and watch the queue drain.
     script: |
       topic retry
       label dependency Service
-      arrivals 35
+      arrivals 25
       service 20 ms
       timeout 500 ms
       backoff constant
       base 10 ms
-      run 1 s
+      run 2 s
       hang
       run 1500 ms
       up
+      run 2500 ms
+      expect queue > 100 and load > 50
   - name: Retries in every layer
     id: retries-in-every-layer
     description: Three layers with three attempts each turn one call into 27 attempts.
     chart: amplification
+    actions: [call, {label: Start the database, do: up}]
+    settings: [layers, attempts, budget]
+    panels: [layers, graph]
+    rules: [Client gets the result, Client considers a retry, A call backs off]
+    moments: [{at: retry.backs_off, label: First failure}, multiplied, {at: retry.gave_up, label: Client gives up}]
+    opens: dependency = down
+    result: One call sent 3 × 3 × 3 = 27 attempts to a database that was down.
+    try: Set Maximum attempts to 2, and call again.
     script: |
       topic retry
       layers 3
@@ -58,6 +108,8 @@ scenarios:
       label dependency Database
       down
       call
+      run until overall.open = 0
+      expect attempts = 27
 
 actions:
   - verb: call
@@ -92,6 +144,9 @@ settings:
         reason: Decorrelated jitter calculates each delay from the previous one instead.
   - name: jitter
     label: Jitter
+    changes:
+      - {to: none, say: The clients stop randomizing their delays., label: No jitter}
+      - {say: The clients add jitter to their delays., label: Jitter}
     tooltip: Randomizes the delay so that clients do not retry at the same time.
     main: yes
     choices:
@@ -121,6 +176,8 @@ settings:
     main: yes
   - name: errors
     label: Error rate
+    changes:
+      - {say: "The service now fails {value} of attempts.", label: New error rate}
     tooltip: The percentage of attempts that the service answers with an error.
     main: yes
   - name: base
@@ -157,6 +214,9 @@ settings:
     tooltip: Sends a hedged request if there is no response after this time, without canceling the first.
   - name: budget
     label: Retry budget
+    changes:
+      - {to: none, say: The clients drop their retry budget., label: No budget}
+      - {say: "A retry budget limits retries to {value} of calls.", label: Retry budget}
     tooltip: The retries allowed, as a percentage of calls. All clients and layers share it.
   - name: burst
     label: Budget tokens
@@ -177,6 +237,9 @@ settings:
     tooltip: Each layer retries the one below it, so the attempts multiply.
   - name: arrivals
     label: Calls per second
+    changes:
+      - {to: none, say: New calls stop arriving., label: Traffic stops}
+      - {say: "Calls now arrive at a rate of {value} per second.", label: Traffic changes}
     tooltip: The average rate of automatically generated calls.
   - name: service
     label: Service time
@@ -307,7 +370,7 @@ rules:
         values: "{delay} before attempt {next}"
 milestones:
   - {event: retry.crashed, label: Service crashes, headline: "The service crashes during call {call}."}
-  - {event: retry.gave_up, label: "Call {call} abandoned", headline: "The client gives up on call {call} after attempt {attempts}."}
+  - {event: retry.gave_up, label: "Call {call} fails", headline: "The client gives up on call {call} after attempt {attempts}."}
   - {event: retry.dependency_down, label: Service down}
   - {event: retry.dependency_up, label: Service up}
   - {event: retry.dependency_hangs, label: Service pauses}
@@ -317,3 +380,105 @@ sentences:
   - {events: retry.dependency_down, if: "dependency = down"}
   - {events: retry.dependency_hangs, if: "dependency = hangs"}
   - {events: retry.dependency_up, if: "dependency != down and dependency != hangs"}
+routine: [retry.gave_up]
+situations:
+  - id: storm
+    after: retry.wasted
+    if: event.attempt > 1 and dial.attempts > 1 and dial.budget = none
+    while: queue >= 5 and dependency != hangs
+    times: 15
+    since: retry.succeeded
+    tone: trouble
+    label: Retry storm
+    headline: "Retry storm: the service is busy, but no call succeeds."
+    why: Attempts time out in the queue, and their retries join the same queue.
+  - id: budgeted
+    after: retry.gave_up
+    if: budget-left < 1
+    while: dial.budget != none and queue >= 5
+    tone: recovery
+    label: Retries limited
+    headline: The retry budget is holding back retries.
+    why: The service must still work through the attempts in its queue.
+  - id: recovered
+    after: retry.succeeded
+    follows: storm
+    if: queue < 5
+    while: queue < 20
+    times: 5
+    since: [retry.timed_out, retry.gave_up, retry.dependency_down, retry.dependency_hangs]
+    tone: recovery
+    label: Storm ends
+    headline: The storm is over, and calls succeed again.
+    why: The queue is short, so responses arrive before the clients time out.
+  - id: paused
+    after: retry.timed_out
+    while: dependency = hangs and dial.arrivals != none
+    tone: trouble
+    label: Timeouts
+    headline: The service is paused, so attempts time out.
+    why: A client cannot tell a slow service from one that has failed.
+  - id: herd
+    after: retry.dropped
+    if: event.attempt > 1 and dial.clients >= 5 and dial.arrivals = none
+    while: overall.open > 0 and (dial.jitter = none or flaws contains no-jitter)
+    tone: trouble
+    label: Retries collide
+    headline: "Thundering herd: the clients retry at the same instant."
+    why: They failed together and waited equally long, so the queue overflows again.
+  - id: spread
+    after: retry.succeeded
+    follows: herd
+    if: event.attempt > 1
+    while: overall.open > 0 and dial.jitter != none and flaws = none
+    tone: recovery
+    label: Herd scatters
+    headline: Jitter spreads out the retries.
+    why: Each client waits for a random time, so fewer attempts collide.
+  - id: multiplied
+    after: retry.attempt
+    if: calls = 1 and attempts > 3 and dial.attempts <= 3
+    while: dial.layers > 1 and overall.open > 0
+    tone: trouble
+    label: Retries multiply
+    headline: Retries multiply from one layer to the next.
+    why: Each retry by an upper layer starts a new round of attempts below it.
+  - id: doubles
+    after: retry.backs_off
+    if: calls = 1 and event.next > 2 and dial.layers = 1 and dial.backoff = exponential and dial.factor = 2 and dial.jitter = none and dial.rest = none and dependency = down and dial.cap >= 30 s and event.delay < 30000 and event.delay > 0
+    label: Delay doubles
+    headline: Another failure doubles the delay to {delay}.
+    why: Longer waits put less load on a service that needs time to recover.
+  - id: masked
+    after: retry.succeeded
+    if: event.attempt > 1
+    while: dial.errors > 0 % and dial.arrivals != none
+    times: 3
+    since: [retry.gave_up, retry.dependency_down, retry.dependency_hangs, dial.turned]
+    label: Errors masked
+    headline: Retries are hiding the errors from the users.
+    why: The errors are random, so another attempt may well succeed.
+  - id: saved
+    after: retry.succeeded
+    if: wasted = 0 and event.attempt > 1 and dial.hedge = none and dial.clients = 1
+    times: 1
+    tone: recovery
+    label: Retry succeeds
+    headline: A retry saves call {call}.
+    why: The user sees a slower response instead of an error.
+  - id: outage
+    after: retry.gave_up
+    while: dependency = down and dial.arrivals != none
+    tone: trouble
+    label: Calls fail
+    headline: The service is down, and calls are failing.
+    why: Retries cannot hide an outage that lasts longer than they do.
+  - id: steady
+    after: retry.succeeded
+    if: event.attempt = 1 and queue < 5
+    while: dial.arrivals != none and dial.hedge = none
+    times: 20
+    since: [retry.backs_off, retry.gave_up, retry.dependency_down, retry.dependency_hangs]
+    label: Calls succeed
+    headline: Calls are succeeding on their first attempt.
+    why: While nothing fails, retries add no load.

@@ -3,47 +3,103 @@ scenarios:
     id: shared-queue
     description: Three workers share one queue at 90% utilization, so bursts of jobs have to wait.
     chart: queue
+    actions: [job, stall, measure]
+    settings: [workers, arrivals, queues]
+    panels: [workers, metrics]
+    rules: [A job arrives, A worker starts a job, A worker finishes a job]
+    moments: [{at: scale.waits, label: A job waits}, long-queue, drained]
+    opens: time >= 20 s and waiting = 0
+    result: At 90% utilization, these jobs spent more time waiting than running.
+    try: Add a fourth worker, and watch the queue shrink.
     script: |
       topic scale
+      seed 14
       workers 3
       arrivals 27
+      run 20 s
+      run until waiting = 0
+      run until waiting >= 10
+      run until waiting = 0
+      run 100 ms
+      expect busy > 0.88 and busy < 0.92 and wait > 100 ms
   - name: Separate queues
     id: separate-queues
     description: Each job goes to a random worker. Watch a worker sit idle while jobs wait for another.
     chart: queue
+    actions: [job, stall, measure]
+    settings: [queues, workers, arrivals]
+    panels: [workers, metrics]
+    rules: [A job arrives, A worker starts a job, A worker finishes a job]
+    moments: [{at: scale.waits, label: A job waits}, idle-worker, long-queue]
+    opens: time >= 10 s and waiting = 0
+    result: Jobs waited for one worker while another had nothing to do.
+    try: Change Queues to Shared, and reset the measurements.
     script: |
       topic scale
       workers 3
       arrivals 24
       queues separate
+      run 10 s
+      run until waiting = 0
+      run until waiting >= 10
+      run until working < 3
+      expect waiting > 0
   - name: Amdahl's law
     id: amdahls-law
     description: Eight workers share one job, and seven of them wait for its serial part.
+    actions: [split]
+    settings: [workers, contention]
+    panels: [workers]
+    rules: [All workers share one job]
+    moments: [scale.serial, scale.parallel, scale.split_done]
+    result: The serial part limits eight workers to a speedup of 3.3.
+    try: Double the workers, and split another job.
     script: |
       topic scale
       workers 8
       contention 20 %
       split
+      run until split.phase = done
+      expect split.speedup > 3.3 and split.speedup < 3.4
   - name: All-to-all communication
     id: all-to-all-communication
     description: Every worker sends its result to every other, so adding workers can slow the job down.
+    actions: [split]
+    settings: [workers, coherency]
+    panels: [workers]
+    rules: [All workers share one job]
+    moments: [scale.parallel, {at: scale.exchange, label: Exchange}, scale.split_done]
+    result: Six workers spent more time exchanging results than computing them.
+    try: Split a job across only three workers. Is it faster?
     script: |
       topic scale
       workers 6
       coherency 10 %
       split
+      run until split.phase = done
+      expect split.speedup < 3
   - name: Closed-loop load test
     id: closed-loop-load-test
     description: The client sends nothing while the worker is stalled, so it measures only one slow job.
     chart: percentiles
+    actions: [stall, measure]
+    settings: [clients, pace]
+    panels: [workers, curve, metrics]
+    rules: [A worker finishes a job, A client gets its response, The workers stall]
+    moments: [scale.stalled, one-slow-job, omission]
+    opens: time >= 5100 ms
+    result: The measured p99 is 20 ms, but the corrected p99 is almost a second.
+    try: Stall the workers again, so that over 1% of the samples are slow.
     script: |
       topic scale
       clients 1
       pace 50 ms
       service 20 ms
       service-distribution constant
-      run 210 ms
+      run 5210 ms
       stall 1 s
+      run 1600 ms
+      expect measured.p99 = 20 ms and true.p99 > 900 ms
 
 actions:
   - verb: job
@@ -63,6 +119,9 @@ settings:
     main: yes
   - name: arrivals
     label: Arrival rate (jobs/s)
+    changes:
+      - {to: none, say: New jobs stop arriving., label: Traffic stops}
+      - {say: "Jobs now arrive at a rate of {value} per second.", label: Traffic changes}
     tooltip: Jobs arrive at random at this average rate, however busy the workers are (an open loop).
     main: yes
   - name: service
@@ -94,6 +153,9 @@ settings:
     tooltip: A new job is rejected if this many jobs are already waiting.
   - name: queues
     label: Queues
+    changes:
+      - {to: shared, say: The workers now share one queue., label: Shared queue}
+      - {say: Each worker now has its own queue., label: Separate queues}
     tooltip: Whether the workers share one queue or each has its own.
     choices:
       - {value: shared, label: Shared, description: A free worker takes the oldest job.}
@@ -175,3 +237,62 @@ milestones:
 causes:
   - {events: scale.split_done, after: [scale.parallel, scale.serial]}
   - {events: scale.rejected, after: scale.waits}
+routine: [scale.rejected]
+situations:
+  - id: overload
+    after: scale.waits
+    if: waiting >= 10
+    while: waiting >= 4 and dial.arrivals != none and predicted.wait = none
+    tone: trouble
+    label: Overload
+    headline: Jobs arrive faster than the workers can finish them.
+    why: Above capacity, the backlog has no chance to drain.
+  - id: long-queue
+    after: scale.waits
+    if: waiting >= 8 and dial.clients = none
+    while: waiting >= 1 and predicted.wait != none
+    tone: trouble
+    label: Backlog builds
+    headline: A backlog has built up, although the load is below capacity.
+    why: Only spare capacity can clear the backlog from a burst or a delay.
+  - id: drained
+    after: scale.finished
+    follows: [long-queue, overload]
+    if: waiting = 0
+    tone: recovery
+    label: Backlog drains
+    headline: The workers have caught up.
+    why: The less spare capacity they have, the longer this takes.
+  - id: idle-worker
+    after: [scale.waits, scale.finished]
+    if: waiting >= 3
+    while: dial.queues = separate and waiting > 0 and ((working < 2 and workers > 1) or (working < 3 and workers > 2) or (working < 4 and workers > 3))
+    tone: trouble
+    label: A worker idles
+    headline: A worker sits idle while jobs wait for another.
+    why: With separate queues, a job cannot move to a free worker.
+  - id: one-slow-job
+    after: scale.finished
+    if: dial.clients = 1 and dial.arrivals = none and dial.pace <= 200 ms and event.time > 500
+    tone: trouble
+    label: One slow job
+    headline: The client records one slow job, which took {time}.
+    why: It skipped the jobs that it should have sent in the meantime.
+  - id: omission
+    after: scale.finished
+    follows: one-slow-job
+    times: 5
+    while: measured.p99 < 100 and true.p99 > 300
+    tone: trouble
+    label: Stall is hidden
+    headline: "Coordinated omission: the measured p99 is far too low."
+    why: The skipped jobs would have been slow, but they were never measured.
+  - id: steady
+    after: scale.finished
+    while: waiting < 8 and predicted.wait != none and dial.queues = shared and flaws = none
+    if: waiting = 0
+    times: 5
+    since: [scale.stalled, scale.rejected]
+    label: Keeping up
+    headline: The workers are keeping up with the arrivals.
+    why: A job waits only if it arrives while every worker is busy.

@@ -3,29 +3,56 @@ scenarios:
     id: server-hangs
     description: S2 accepts requests but never responds. Timeouts and retries keep the calls succeeding.
     chart: queue
+    actions: [hang, {label: Take S2 out of rotation, do: down S2}, call]
+    settings: [timeout, attempts, health-check]
+    panels: [requests]
+    rules: [Client makes an attempt, Load balancer gets a request, Attempt fails or times out]
+    moments: [balance.hung, {at: retry.timed_out, label: First timeout}, saved, masked]
+    result: No call failed, but those that reached the hung server were slow.
+    try: Set Maximum attempts to 1, and watch calls fail.
     script: |
       topic system
-      arrivals 6
+      arrivals 4
       service 200 ms
       timeout 600 ms
-
+      run 500 ms
       hang S2
+      run 5 s
+      expect gaveup = 0 and overall.p95 > 600 ms
   - name: Online store
     id: online-store
     description: Calls become orders, which pass through a queue into three database shards.
     chart: orders
+    actions: [call, {label: Crash D1, do: crash D1}, crash]
+    settings: [arrivals, consumers, work]
+    panels: [requests, orders]
+    rules: [Server finishes a request, Consumer stores an order, Shard replicates a write]
+    moments: [first-order, first-stored, storing]
+    result: Customers got their responses without waiting for the database.
+    try: Crash D1, and watch its follower take over.
     script: |
       topic system
-      arrivals 6
+      arrivals 4
       service 200 ms
       timeout 1 s
       shards 3
       replicas 2
-      work 200 ms
       visibility 2 s
+      work 200 ms
+      call
+      run until orders.stored >= 10
+      expect gaveup = 0
   - name: Retry storm
     id: retry-storm
     description: A three-second spike fills the queues, and retries keep them full after it ends.
+    actions: [{label: Shed late requests, do: shed deadline}, {label: Add a retry budget, do: budget 10 %}]
+    settings: [arrivals, attempts, breaker]
+    panels: [requests, load]
+    rules: [Client makes an attempt, Load balancer gets a request, Attempt fails or times out]
+    moments: [{at: dial.turned, label: Spike begins}, overload, {at: dial.turned, label: Spike ends}, storm]
+    opens: time >= 1500 ms
+    result: The spike is over, but retries keep the servers overloaded.
+    try: Shed late requests, and watch the goodput return.
     script: |
       topic system
       breaker off
@@ -33,40 +60,62 @@ scenarios:
       service 100 ms
       queue 20
       timeout 1 s
+      arrivals 20
+      run 2 s
       arrivals 60
-
       run 3 s
       arrivals 20
+      run 4 s
+      expect goodput.rate = 0 and load > 40
   - name: Shard goes down
     id: shard-goes-down
     description: Both replicas of a shard crash. Orders pile up, but customers see no errors.
     chart: orders
+    actions: [{label: Restart D2, do: restart D2}, {label: Restart D2b, do: restart D2b}, crash]
+    settings: [arrivals, consumers, limit]
+    panels: [requests, orders, dashboard]
+    rules: [Server finishes a request, Consumer stores an order, Shard replicates a write]
+    moments: [{at: server.crashed, label: Shard crashes}, stuck, backlog]
+    opens: time >= 1500 ms
+    result: Every call succeeded, but the orders are piling up in the queue.
+    try: Restart both replicas, and watch the backlog drain.
     script: |
       topic system
-      arrivals 6
+      arrivals 4
       service 200 ms
       timeout 1 s
       shards 3
       replicas 2
       visibility 2 s
-
-      run 1 s
+      run 2 s
       crash D2
       crash D2b
+      run until orders.open >= 17
+      expect gaveup = 0
   - name: Night shift
     id: night-shift
-    description: One incident follows another from 22:00 to 06:00. Each hour takes five seconds.
+    description: You are on call until 06:00, and one incident follows another.
+    actions: [crash, call]
+    settings: [health-check, receives, consumers]
+    panels: [requests, orders, dashboard]
+    rules: [Attempt fails or times out, Consumer stores an order, Shard replicates a write]
+    moments: [balance.hung, {at: queue.poisoned, label: Poison message}, {at: shard.promoted, label: Failover}]
+    opens: time >= 4500 ms
+    result: After three incidents, over 98% of calls have still succeeded.
+    try: Turn on health checks before the sale at 02:00, and play on.
     script: |
       topic system
-      arrivals 10
+      arrivals 6
       service 100 ms
       timeout 1 s
       shards 3
       replicas 2
       work 50 ms
       visibility 2 s
-
+      receives 2
       night
+      run 15500 ms
+      expect available > 0.98 and count(role.* = primary) = 3
 
 actions:
   - {verb: call, label: Make a call}
@@ -83,6 +132,9 @@ actions:
 settings:
   - name: arrivals
     label: Calls per second
+    changes:
+      - {to: none, say: New calls stop arriving., label: Traffic stops}
+      - {say: "Calls now arrive at a rate of {value} per second.", label: Traffic changes}
     tooltip: The average number of calls that arrive per second, at random times.
     main: yes
   - name: timeout
@@ -116,6 +168,9 @@ settings:
     tooltip: Servers drop a request as soon as its client gives up.
   - name: shed
     label: Load shedding
+    changes:
+      - {to: none, say: Load shedding stops., label: No shedding}
+      - {say: Excess requests will now be shed., label: Load shedding}
     tooltip: Which requests are rejected when the servers are overloaded.
     choices:
       - {value: none, label: Off, description: The servers accept every request.}
@@ -177,6 +232,9 @@ settings:
       - {value: fifth, label: ±20%, description: The delay plus or minus up to 20%.}
   - name: budget
     label: Retry budget
+    changes:
+      - {to: none, say: The clients drop their retry budget., label: No budget}
+      - {say: "A retry budget limits retries to {value} of calls.", label: Retry budget}
     tooltip: Limits retries to this percentage of calls, across all clients.
     when: dial.attempts > 1
   - name: burst
@@ -431,3 +489,115 @@ causes:
   - {events: breaker.closed, after: retry.succeeded}
   - {events: [balance.hung, server.crashed], after: system.incident}
   - {events: [system.incident, system.morning]}
+routine: [queue.published, network.lost, retry.gave_up, queue.done, queue.failed, queue.shown, shard.answered, shard.gave_up, shard.cache_healed]
+situations:
+  - id: storm
+    after: retry.wasted
+    if: event.attempt > 1 and dial.attempts > 1
+    while: count(queue.* >= 3) >= 1 and count(state.* = well) >= 1 and load > 0
+    times: 30
+    since: [retry.succeeded, breaker.opened, dial.turned]
+    tone: trouble
+    label: Retry storm
+    headline: "Retry storm: the servers are busy, but no call succeeds."
+    why: Requests time out in the queues, and their retries join the same queues.
+  - id: overload
+    after: balance.queued
+    if: count(queue.* < 6) = 0
+    while: count(queue.* < 3) = 0
+    since: [breaker.opened, system.shed]
+    times: 10
+    tone: trouble
+    label: Overload
+    headline: Requests have piled up at every server.
+    why: They have arrived faster than the servers can finish them.
+  - id: recovered
+    after: retry.succeeded
+    follows: storm
+    times: 10
+    while: goodput.rate > 0
+    since: retry.wasted
+    tone: recovery
+    label: Goodput returns
+    headline: Calls are succeeding again.
+    why: The servers now respond before the clients time out.
+  - id: failing-fast
+    after: [system.attempt_refused, system.call_refused]
+    while: state = open
+    tone: trouble
+    label: Failing fast
+    headline: The open breaker keeps new attempts from the servers.
+    why: Failing fast gives the servers time to recover.
+  - id: backlog
+    after: queue.published
+    if: orders.open >= 15
+    while: orders.open >= 6
+    since: queue.refused
+    tone: trouble
+    label: Orders pile up
+    headline: A backlog of orders is waiting to be stored.
+    why: Customers do not notice, because a call returns once its order is queued.
+  - id: stuck
+    after: network.lost
+    if: (event.from = W1 or event.from = W2) and role.{to} = down
+    times: 5
+    since: [server.restarted, shard.promoted]
+    tone: trouble
+    label: Writes fail
+    headline: A consumer cannot write to {to}, which is down.
+    why: It holds on to its order, and takes no others in the meantime.
+  - id: drained
+    after: system.stored
+    follows: backlog
+    if: orders.open <= 2
+    tone: recovery
+    label: Backlog drained
+    headline: The consumers have caught up with the orders.
+    why: The queue held the backlog until they could handle it.
+  - id: masked
+    after: retry.succeeded
+    if: event.attempt > 1 and dial.timeout != none
+    while: count(state.* = hangs) = 1 and dial.attempts > 1
+    times: 3
+    since: [retry.gave_up, system.degraded, breaker.opened]
+    label: Failure masked
+    headline: A server is hung, but retries hide it from the users.
+    why: "The price is latency: a call sent there must time out before it is retried."
+  - id: saved
+    after: retry.succeeded
+    if: event.attempt > 1 and wasted = 0
+    times: 1
+    tone: recovery
+    label: Retry succeeds
+    headline: A retry saves call {call}.
+    why: The user sees a slower response instead of an error.
+  - id: first-order
+    after: queue.published
+    if: event.message = 1
+    label: Order queued
+    headline: A server queues the first order and responds at once.
+    why: A consumer will write the order to the database later.
+  - id: first-stored
+    after: system.stored
+    times: 1
+    label: Order stored
+    headline: "{consumer} has stored an order in the database."
+    why: The order's key determines which shard holds it.
+  - id: storing
+    after: system.stored
+    while: orders.open < 8
+    if: count(role.* = down) = 0 and count(state.* = hangs) = 0
+    times: 7
+    since: [server.crashed, balance.hung, queue.shown]
+    label: Steady flow
+    headline: Orders flow through the queue into the shards.
+    why: The consumers are keeping up, so the backlog is small.
+  - id: steady
+    after: retry.succeeded
+    while: goodput.rate > 0
+    if: event.attempt = 1 and dial.shards = none and count(queue.* >= 3) = 0
+    times: 20
+    since: [retry.backs_off, retry.gave_up, system.call_refused, balance.hung, server.crashed, dial.turned]
+    label: Calls succeed
+    headline: Calls are succeeding on their first attempt.
+    why: While nothing fails, there is nothing to retry.
