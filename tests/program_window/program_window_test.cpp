@@ -161,6 +161,16 @@ TEST_F(ProgramWindow, OnlyTheNodesTopicHasTheButtonAndItsSearchIsFindMyBug) {
     EXPECT_FALSE(tabs.isTabVisible(static_cast<int>(ProgramAction::attach)));
 }
 
+TEST_F(ProgramWindow, RunPlaysTheOpenScenario) {
+    constexpr std::size_t partitionedCounter = 3;
+    enter(nodes::topicId);
+    ASSERT_EQ(session().sandbox().openScenario(partitionedCounter), "");
+    perform(ProgramAction::run);
+    ASSERT_TRUE(nodes::usesOwnProgram(session().timeline()));
+    EXPECT_EQ(nodes::workloadOf(session().timeline()), "g-counter");
+    EXPECT_GT(session().timeline().find("network.partitioned", 1), 0U);
+}
+
 TEST_F(ProgramWindow, FindsABugAndConfirmsTheFixWithTheSameSchedule) {
     setNode(buggyNode);
     perform(ProgramAction::search);

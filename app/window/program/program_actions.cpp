@@ -12,6 +12,7 @@
 #include "kernel/network_events.h"
 #include "kernel/short_text.h"
 #include "nodes/report.h"
+#include "session/playback/story.h"
 #include "window/panels/action_bar.h"
 #include "window/panels/failure_bar.h"
 #include "window/program/program_dialog.h"
@@ -199,7 +200,9 @@ void ProgramActions::openDialog(ProgramAction action) {
         current.hasFailed = (result && result->status != ProgramResult::Status::passed) ||
                             (nodes::usesOwnProgram(timeline) && !timeline.breaks().empty());
         current.canAttach = refusal(ProgramAction::attach).isEmpty();
-        if (nodes::usesOwnProgram(timeline)) {
+        if (const auto outline = session_.sandbox().outline())
+            current.scenario = QString::fromStdString(outline->name);
+        if (nodes::usesOwnProgram(timeline) || !current.scenario.isEmpty()) {
             current.workload = nodes::workloadOf(timeline);
             current.nodeCount = static_cast<int>(timeline.world().serverCount());
         }

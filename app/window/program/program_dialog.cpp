@@ -136,6 +136,10 @@ void ProgramDialog::buildActionFields(const Look& look) {
          {tr("Run"), tr("Find my bug"), tr("Run this schedule again"), tr("Attach")})
         tabs_->addTab(title);
     hint_ = makeLabel({}, "muted", form_);
+    usesScenario_ = new QCheckBox(tr("Use the open scenario: %1").arg(current_.scenario), form_);
+    usesScenario_->setAccessibleName(tr("Use the open scenario"));
+    usesScenario_->setChecked(!current_.scenario.isEmpty());
+    connect(usesScenario_, &QCheckBox::toggled, this, &ProgramDialog::showAction);
 
     workloadFields_ = new QWidget(form_);
     QHBoxLayout* row = addFormRow(*formIn(workloadFields_), tr("Workload"), look);
@@ -172,8 +176,8 @@ void ProgramDialog::buildLayout() {
            "you trust."),
         "body", form_));
     fields->addSpacing(4);
-    for (QWidget* part :
-         std::initializer_list<QWidget*>{tabs_, hint_, workloadFields_, searchFields_})
+    for (QWidget* part : std::initializer_list<QWidget*>{tabs_, usesScenario_, hint_,
+                                                         workloadFields_, searchFields_})
         fields->addWidget(part);
 
     message_ = new MessageLabel(this);
@@ -255,10 +259,15 @@ void ProgramDialog::showAction() {
            "current version of your program. Use it to check a fix."),
         tr("Continues the run on screen with your program, so that you can try new actions. It "
            "must be the same version that recorded the run.")};
-    hint_->setText(hints[tabs_->currentIndex()]);
+    const bool isRun = action() == ProgramAction::run;
+    const bool runsScenario = isRun && usesScenario_->isChecked();
+    usesScenario_->setVisible(isRun && !current_.scenario.isEmpty());
+    hint_->setText(runsScenario ? tr("Plays this scenario's requests and faults against your "
+                                     "program, which must implement the %1 workload.")
+                                      .arg(QString::fromStdString(current_.workload))
+                                : hints[tabs_->currentIndex()]);
     start_->setText(tabs_->tabText(tabs_->currentIndex()));
-    workloadFields_->setVisible(action() == ProgramAction::run ||
-                                action() == ProgramAction::search);
+    workloadFields_->setVisible((isRun && !runsScenario) || action() == ProgramAction::search);
     searchFields_->setVisible(action() == ProgramAction::search);
     showMessage({});
 }
@@ -284,6 +293,7 @@ void ProgramDialog::copyStartersInto(const QString& parentFolder) {
             tr("Could not copy the starter nodes: %1.").arg(QString::fromStdString(*error)), "no");
     }
     if (command_->text().trimmed().isEmpty()) {
+        usesScenario_->setChecked(false);
         workload_->setCurrentIndex(0);
         useFile(u"%1/python/%2.py"_s.arg(target, workload_->currentData().toString()));
         saveValues();

@@ -32,7 +32,8 @@ public:
         std::optional<nodes::Schedule> schedule;  // if it belongs to the nodes' topic
         bool hasFailed = false;
         bool canAttach = false;
-        // Set for a run of the user's program. The dialog starts with these values.
+        QString scenario;  // the name of the sandbox scenario that is open, if any
+        // Set for a scenario or a run of the user's program. The dialog starts with these values.
         std::string workload;
         int nodeCount = 0;
     };
@@ -84,6 +85,7 @@ private:
     QSpinBox* stepLimit_ = nullptr;
     QTabBar* tabs_ = nullptr;
     QLabel* hint_ = nullptr;
+    QCheckBox* usesScenario_ = nullptr;
     QWidget* workloadFields_ = nullptr;
     QComboBox* workload_ = nullptr;
     QSpinBox* nodeCount_ = nullptr;

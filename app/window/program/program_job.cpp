@@ -70,7 +70,9 @@ ProgramResult playSchedule(const TopicInterface& topic, const ProgramJob& job) {
     if (job.action == ProgramAction::repeat) {
         result.message = describeRepeat(job, run, result);
     } else if (result.status == ResultStatus::passed) {
-        result.message += jobText(" This run had no faults, so try Find my bug next.");
+        result.message += result.listsSchedule
+                              ? jobText(" To test other schedules, try Find my bug next.")
+                              : jobText(" This run had no faults, so try Find my bug next.");
     }
     result.message = (result.message + warningsOf(run.verdict)).trimmed();
     return result;
