@@ -2,15 +2,32 @@ scenarios:
   - name: Quorum reads and writes
     id: quorum-reads-and-writes
     description: One client writes, and then another reads. Each waits for a majority of the servers, so their quorums overlap.
+    actions: [{verb: write, label: Write, quick: yes, arguments: "x={n}"}, read, crash]
+    settings: [mode, read-quorum, write-quorum]
+    panels: [cluster, history]
+    rules: [Client starts an operation, Client chooses a version, Server handles a request, Client finishes an operation]
+    moments: [cap.asked, {at: cap.answered, label: Write succeeds}, cap.asked, overlap, {at: cap.answered, label: Read returns 1}]
+    result: C2 saw C1's write, because any two majorities share a server.
+    try: Crash one server and read again. Then crash a second one.
     script: |
       topic cap
       clients 2
       write C1 x=1
       settle
       read C2 x
+      run until C2.answer = 1
+      expect linearizable = yes
   - name: A read during a write
     id: a-read-during-a-write
     description: One client writes while another reads. The read may return either value, and the history stays linearizable.
+    actions: [{verb: write, label: Write, quick: yes, arguments: "x={n}"}, read, crash]
+    settings: [mode, read-quorum, write-quorum]
+    panels: [cluster, history]
+    rules: [Client starts an operation, Client chooses a version, Server handles a request, Client finishes an operation]
+    opens: time >= 300 ms
+    moments: [cap.asked, {at: cap.written_back, label: C1 finds x=1}, {at: cap.answered, label: Read returns 1}]
+    result: The read overlapped the write, so returning the old value is linearizable.
+    try: Read again. Now that the write has finished, the result must be 2.
     script: |
       topic cap
       clients 2
@@ -19,11 +36,22 @@ scenarios:
       read C2 x
       run 150 ms
       write C2 x=2
+      run 10 ms
       read C1 x
+      run until overall.open = 0
+      expect C1.answer = 1 and linearizable = yes
   - name: Partition in a CP system
     id: partition-in-a-cp-system
     description: The client on the minority side times out, while the majority side keeps working.
     chart: unavailable
+    actions: [{verb: write, label: Write, quick: yes, arguments: "x={n}"}, read, partition]
+    settings: [mode, read-quorum, write-quorum]
+    panels: [cluster, history]
+    rules: [Client starts an operation, Client chooses a version, Server handles a request, Client finishes an operation]
+    opens: C2.answer = ok and messages = none
+    moments: [network.partitioned, cap.asked, {at: cap.answered, label: Majority succeeds}, no-quorum]
+    result: The store stayed consistent, but was unavailable on the minority side.
+    try: Heal the network, and then read with C1.
     script: |
       topic cap
       clients 2
@@ -33,10 +61,19 @@ scenarios:
       partition S1 | S2 S3
       write C1 x=2
       write C2 x=3
+      run until overall.open = 0
+      expect C1.answer = unavailable and C2.answer = ok and linearizable = yes
   - name: Partition in an AP system
     id: partition-in-an-ap-system
-    description: Both sides accept writes and diverge. Heal the network to see one write overwrite the other.
+    description: Both sides accept writes and diverge. When the network heals, one write overwrites the other.
     chart: unavailable
+    actions: [{verb: write, label: Write, quick: yes, arguments: "x={n}"}, read, partition]
+    settings: [mode, conflict, sync]
+    panels: [cluster, history]
+    rules: [Client starts an operation, Client chooses a version, Server handles a request, Client finishes an operation, Anti-entropy]
+    moments: [network.partitioned, diverged, network.healed, lost-write]
+    result: Both sides stayed available, but C1's acknowledged write was lost.
+    try: Choose Keep siblings. Then partition, write on both sides, and heal.
     script: |
       topic cap
       clients 2
@@ -44,14 +81,27 @@ scenarios:
       sync 100 ms
       partition S1 | S2 S3
       write C1 x=1
+      run 10 ms
       write C2 x=2
       run 50 ms
       read C1 x
       read C2 x
+      run until overall.open = 0
+      heal
+      run until count(S*.kv.x = 2) = 3
+      expect lost = 1 and unavailable = 0
   - name: Hinted handoff
     id: hinted-handoff
-    description: S3 is down, so S4 stores a hint for it. Restart S3 to see the handoff.
+    description: While S3 is down, S4 stores its writes as hints. S4 hands them off when S3 restarts.
     chart: unavailable
+    actions: [{verb: write, label: Write, quick: yes, arguments: "x={n}"}, read, crash]
+    settings: [handoff, write-quorum]
+    panels: [cluster, history]
+    rules: [Client starts an operation, Server handles a request, Client finishes an operation, Hinted handoff]
+    opens: C1.answer = ok and messages = none
+    moments: [server.crashed, cap.hint_stored, server.restarted, {at: cap.merged, label: S3 catches up}]
+    result: S4 held x=2 while S3 was down, and handed it off when S3 returned.
+    try: Turn off hinted handoff. Then crash S3, write, and restart it.
     script: |
       topic cap
       servers 4
@@ -61,13 +111,24 @@ scenarios:
       handoff on
       repair targeted
       write C1 x=1
-      settle
+      run 50 ms
       crash S3
       write C1 x=2
+      run 60 ms
+      restart S3
+      run until S3.kv.x = 2
+      expect hints = 0
   - name: Clock skew
     id: clock-skew
     description: S1's clock is fast, so an earlier write wins over a later one.
     chart: stale
+    actions: [{label: C2 writes price=12, do: write C2 price=12}, read]
+    settings: [mode, conflict]
+    panels: [cluster, history]
+    rules: [Client starts an operation, Client chooses a version, Server handles a request, Client finishes an operation]
+    moments: [{at: cap.answered, label: price=10 written}, {at: cap.older, label: price=12 ignored}, lost-write, cap.stale_read]
+    result: The later write lost, because S1's fast clock gave 10 a higher timestamp.
+    try: Choose Keep siblings, write price=12 again, and read.
     script: |
       topic cap
       clients 2
@@ -78,6 +139,8 @@ scenarios:
       write C2 price=12
       settle
       read C2 price
+      run until overall.open = 0
+      expect C2.answer = 10 and lost = 1
 actions:
   - verb: write
     label: Write
@@ -87,6 +150,9 @@ actions:
   - verb: partition
     label: Partition the network
     quick: yes
+  - verb: crash
+    label: Crash a server
+    menu: yes
   - verb: heal
     label: Heal the network
     menu: yes
@@ -108,11 +174,17 @@ settings:
   - name: read-quorum
     label: Read quorum (R)
     tooltip: How many replicas must respond to a read.
+    changes:
+      - {to: "majority", say: "Reads now wait for a majority."}
+      - {say: "Reads now wait for {value} of the replicas."}
     main: yes
     when: dial.mode != local
   - name: write-quorum
     label: Write quorum (W)
     tooltip: How many replicas must acknowledge a write.
+    changes:
+      - {to: "majority", say: "Writes now wait for a majority."}
+      - {say: "Writes now wait for {value} of the replicas."}
     main: yes
     when: dial.mode != local
   - name: conflict
@@ -263,7 +335,7 @@ rules:
 milestones:
   - {event: cap.asked, with: value, label: ["{client} writes {key}={value}", "{client} writes"], headline: ["{client} starts to write {key}={value}.", "{client} starts a write."]}
   - {event: cap.asked, label: ["{client} reads {key}", "{client} reads"]}
-  - {event: cap.answered, label: "{client} answered"}
+  - {event: cap.answered, label: "{client} finishes"}
   - {event: cap.unavailable, label: "{client} times out"}
   - {event: cap.stale_read, label: Stale read}
   - {event: cap.not_linearizable, label: Not linearizable, headline: The history is no longer linearizable.}
@@ -279,3 +351,44 @@ causes:
   - {events: cap.unavailable, after: cap.asked}
   - {events: cap.fault_stopped, after: cap.fault_started}
   - {events: cap.fault_started}
+situations:
+  - id: lost-write
+    after: [cap.merged, cap.stored, cap.answered, cap.repair_stored]
+    if: dial.mode != linearizable and dial.conflict = last-write and lost >= 1
+    times: 1
+    tone: trouble
+    label: Write lost
+    headline: An acknowledged write has been lost.
+    why: Last write wins keeps the value with the highest timestamp, and silently discards the others.
+  - id: no-quorum
+    after: cap.unavailable
+    per: client
+    if: dial.mode != local
+    tone: trouble
+    label: "{client} times out"
+    headline: "{client} cannot reach a quorum in time, so it gives up."
+    why: A store that requires a quorum is unavailable to any client that is cut off from one.
+  - id: available
+    after: cap.answered
+    per: client
+    follows: no-quorum
+    if: stale = 0
+    tone: recovery
+    label: Available again
+    headline: The store is available to {client} again.
+    why: Enough replicas responded before the timeout.
+  - id: diverged
+    after: cap.stored
+    if: dial.mode = local and partition != none and count(*.kv.x != none) >= 2 and not same(*.kv.x)
+    times: 1
+    since: network.partitioned
+    tone: trouble
+    label: Replicas diverge
+    headline: The replicas now disagree about x.
+    why: Each server accepts writes on its own, and no updates cross the partition.
+  - id: overlap
+    after: cap.written_back
+    if: dial.read-quorum = majority and dial.write-quorum = majority and dial.handoff = off and flaws = none
+    label: Quorums overlap
+    headline: "{client} hears from a majority, and finds {row}."
+    why: Any two majorities share a server. {client} writes the value back, so that later reads find it too.

@@ -2,16 +2,32 @@
 scenarios:
   - name: A lookup
     id: a-lookup
-    description: n1 looks up key 54. Each node forwards the query to its farthest finger before the key, until it reaches the owner. Click the ring to look up another key.
+    description: A key belongs to the next node clockwise. To find key 54, each node forwards the query along a shortcut called a finger.
+    actions: [{label: Look up 54, do: lookup n1 54}, lookup, {verb: crash, label: Crash a node}]
+    settings: [routing]
+    panels: [ring, fingers, arrows]
+    rules: [Look up a key, n.find_successor(key), Closest preceding node]
+    moments: [{at: chord.lookup_started, label: Hop 1}, {at: chord.forwarded, label: Hop 2}, {at: chord.resolved, label: Hop 3}, chord.lookup_done]
+    result: n1's finger skipped half the ring, so the query reached n56 in 3 hops.
+    try: Set Routing to Successors only, and look up 54 again.
     script: |
       topic chord
       servers n1 n14 n21 n38 n48 n56
       stabilize-every never
       given n56 keys=54
       lookup n1 54
+      run until lookup != running
+      expect owner = n56 and hops = 3
   - name: Finger tables
     id: finger-tables
-    description: n8 looks up key 54, as in Figure 4 of the 2003 Chord paper. Select a node to see its fingers, or change Routing to compare routes. Periodic stabilization is off.
+    description: n8 looks up key 54, as in Figure 4 of the 2003 Chord paper. Select a node to see its fingers.
+    actions: [{label: Look up 54, do: lookup n8 54}, lookup, {verb: crash, label: Crash a node}]
+    settings: [routing]
+    panels: [ring, fingers, arrows]
+    rules: [Look up a key, n.find_successor(key), Closest preceding node]
+    moments: [{at: chord.lookup_started, label: Hop 1}, {at: chord.forwarded, label: Hop 2}, {at: chord.resolved, label: Hop 3}, chord.lookup_done]
+    result: Fingers took the query from n8 to n56 in 3 hops instead of 8.
+    try: Set Routing to Successors only, and look up 54 again.
     script: |
       topic chord
       servers n1 n8 n14 n21 n32 n38 n42 n48 n51 n56
@@ -21,9 +37,18 @@ scenarios:
       given n38 keys=38
       given n56 keys=54
       lookup n8 54
+      run until lookup != running
+      expect owner = n56 and hops = 3
   - name: A ring with 3-bit IDs
     id: a-ring-with-3-bit-ids
-    description: On this ring from the 2001 Chord paper, n3 looks up key 1. Periodic stabilization is off, so you can have n6 join and then stabilize the nodes yourself.
+    description: On this ring from the 2001 Chord paper, n3 looks up key 1. n6 has not joined yet.
+    actions: [lookup, {label: Have n6 join, do: join n6 n0}, stabilize-all]
+    settings: [routing, stabilize-every]
+    panels: [ring, fingers, arrows]
+    rules: [Look up a key, n.find_successor(key), Closest preceding node]
+    moments: [{at: chord.lookup_started, label: Hop 1}, {at: chord.resolved, label: Hop 2}, chord.lookup_done]
+    result: The query wrapped around to n0, whose successor, n1, owns key 1.
+    try: Have n6 join, and then stabilize all nodes twice. Which key moves?
     script: |
       topic chord
       servers n0 n1 n3 n6
@@ -34,9 +59,18 @@ scenarios:
       given n1 keys=1
       given n3 keys=2
       lookup n3 1
+      run until lookup != running
+      expect owner = n1 and hop.1 = n0
   - name: A node joins
     id: a-node-joins
     description: n26 joins between n21 and n32, as in Figure 7 of the 2003 paper. Periodic stabilization links it into the ring and moves key 24.
+    actions: [{label: Look up 24, do: lookup n8 24}, stabilize-all, {verb: crash, label: Crash a node}]
+    settings: [stabilize-every]
+    panels: [ring, pointers, arrows]
+    rules: [Node n joins, Node n stabilizes, Node p notifies node n]
+    moments: [unlinked, {at: chord.keys_received, label: Key 24 moves}, stable]
+    result: Stabilization linked n26 into the ring, and only key 24 had to move.
+    try: Crash n26, and watch its neighbors repair the ring.
     script: |
       topic chord
       servers n8 n21 n26 n32 n42 n56
@@ -44,9 +78,19 @@ scenarios:
       given n26 joined=no
       given n32 keys=24,30
       join n26 n8
+      run until n26.keys = 24 and stable = yes
+      expect n32.keys = 30
   - name: Concurrent joins
     id: concurrent-joins
     description: Three nodes join the same gap, and all start with n50 as their successor. Several rounds of stabilization put them in order.
+    actions: [{label: Look up 23, do: lookup n8 23}, stabilize-all, {verb: crash, label: Crash a node}]
+    settings: [stabilize-every]
+    panels: [ring, pointers, arrows]
+    rules: [Node n joins, Node n stabilizes, Node p notifies node n]
+    opens: time > 0 ms
+    moments: [unlinked, chord.new_successor, stable]
+    result: Stabilization put all three nodes in order, with no coordinator.
+    try: Crash n28, and watch its neighbors repair the ring.
     script: |
       topic chord
       servers n8 n18 n28 n38 n50
@@ -58,9 +102,19 @@ scenarios:
       join n18 n8
       join n28 n8
       join n38 n8
+      run until outside = 0 and stable = yes
+      expect n18.successor = n28 and n28.successor = n38
   - name: Three neighbors crash
     id: three-neighbors-crash
     description: n14, n21, and n32 crash, and n8 looks up key 30. After three timeouts, its successor list leads to the new owner, n38.
+    actions: [{label: Look up 30, do: lookup n8 30}, stabilize-all, {verb: crash, label: Crash a node}]
+    settings: [successors, call-timeout]
+    panels: [ring, fingers, arrows]
+    rules: [Look up a key, n.find_successor(key), Closest preceding node, A message to node x times out]
+    opens: n32.status = down
+    moments: [chord.lookup_started, chord.timed_out, chord.timed_out, chord.timed_out, chord.lookup_done]
+    result: n8's successor list led past three failed nodes to the new owner, n38.
+    try: Look up 30 again. Why are there no timeouts this time?
     script: |
       topic chord
       servers n1 n8 n14 n21 n32 n38 n42 n48 n51 n56
@@ -69,9 +123,19 @@ scenarios:
       crash n21
       crash n32
       lookup n8 30
+      run until lookup != running
+      expect owner = n38
   - name: No successor list
     id: no-successor-list
     description: With this flaw, n8 has only its fingers to fall back on when three neighbors crash. Its lookup for key 30 skips n38 and returns n42.
+    actions: [{label: Look up 30, do: lookup n8 30}, stabilize-all]
+    settings: [stabilize-every]
+    panels: [ring, fingers, arrows]
+    rules: [Look up a key, n.find_successor(key), Closest preceding node, A message to node x times out]
+    opens: n32.status = down
+    moments: [chord.lookup_started, chord.timed_out, chord.timed_out, chord.timed_out, chord.lookup_done]
+    result: With no successor list, n8 skipped n38 and returned the wrong owner.
+    try: Stabilize all nodes, and then look up 30 again.
     script: |
       topic chord
       servers n1 n8 n14 n21 n32 n38 n42 n48 n51 n56
@@ -81,9 +145,18 @@ scenarios:
       crash n21
       crash n32
       lookup n8 30
+      run until lookup != running
+      expect owner = n42 and correct-owner = n38
   - name: No notification
     id: no-notification
     description: With this flaw, n26 finds its successor but never notifies it. Stabilization keeps running, but no node ever points to n26.
+    actions: [{label: Fix the flaw, do: flaw no-notify off}, {label: Look up 24, do: lookup n8 24}, stabilize-all]
+    settings: [stabilize-every]
+    panels: [ring, pointers, arrows]
+    rules: [Node n joins, Node n stabilizes, Node p notifies node n]
+    moments: [chord.joined, {at: chord.notifying, label: No notification}, ignored]
+    result: n26 never notified n32, so no node points to it.
+    try: Fix the flaw, and watch stabilization link n26 into the ring.
     script: |
       topic chord
       servers n8 n21 n26 n32 n42 n56
@@ -92,27 +165,55 @@ scenarios:
       given n32 keys=24,30
       flaw no-notify
       join n26 n8
+      run 800 ms
+      expect n21.successor = n32 and n32.predecessor = n21
   - name: No wraparound
     id: no-wraparound
     description: With this flaw, n56 does not see that key 60 lies between itself and n1, so the query goes in circles.
+    actions: [{label: Fix the flaw, do: flaw no-wraparound off}, {label: Look up 60, do: lookup n8 60}]
+    settings: [routing]
+    panels: [ring, fingers, arrows]
+    rules: [Look up a key, n.find_successor(key), Closest preceding node]
+    moments: [chord.lookup_started, {at: chord.forwarded, label: Hop 2}, {at: chord.wraparound_missed, label: Owner missed}]
+    result: n56 missed that 60 lies in (56, 1], so the query went past its key.
+    try: Fix the flaw, and look up 60 again.
     script: |
       topic chord
       servers n1 n8 n14 n21 n32 n38 n42 n48 n51 n56
       stabilize-every never
       flaw no-wraparound
       lookup n8 60
+      run until broken != none
+      expect broken contains progress
   - name: A finger past the key
     id: a-finger-past-the-key
     description: With this flaw, n8 forwards the query for key 34 to n42 instead of n32. The query jumps over the owner, n38.
+    actions: [{label: Fix the flaw, do: flaw overshoot off}, {label: Look up 34, do: lookup n8 34}]
+    settings: [routing]
+    panels: [ring, fingers, arrows]
+    rules: [Look up a key, n.find_successor(key), Closest preceding node]
+    moments: [{at: chord.lookup_started, label: Past the key}, circling, chord.lookup_failed]
+    result: The query kept jumping past key 34, until n8 abandoned it.
+    try: Fix the flaw, look up 34 again, and compare the routes.
     script: |
       topic chord
       servers n1 n8 n14 n21 n32 n38 n42 n48 n51 n56
       stabilize-every never
       flaw overshoot
       lookup n8 34
+      run until lookup != running
+      expect lookup = failed
   - name: Keys left behind
     id: keys-left-behind
     description: With this flaw, n32 keeps key 24 after n26 joins. A lookup correctly leads to n26, but the key is not there.
+    actions: [{label: Fix the flaw, do: flaw unmoved-keys off}, {label: Look up 24, do: lookup n8 24}, stabilize-all]
+    settings: [stabilize-every]
+    panels: [ring, pointers, arrows]
+    rules: [Node n joins, Node n stabilizes, Node p notifies node n]
+    opens: n26.status = member
+    moments: [{at: chord.keys_kept, label: n32 keeps key 24}, chord.new_successor, chord.lookup_done]
+    result: The lookup reached n26, but key 24 is still at n32.
+    try: Fix the flaw, and stabilize all nodes to move the key.
     script: |
       topic chord
       servers n8 n21 n26 n32 n42 n56
@@ -128,6 +229,8 @@ scenarios:
       settle
       stabilize-every 500 ms
       lookup n8 24
+      run until lookup != running
+      expect owner = n26 and found = no
 actions:
   - verb: lookup
     label: Look up a key
@@ -150,6 +253,9 @@ settings:
   - name: routing
     label: Routing
     tooltip: Where a node forwards a query when its successor does not own the key.
+    changes:
+      - {to: "successors", say: "Queries now follow only successor pointers."}
+      - {say: "Queries now use the finger tables."}
     main: yes
     choices:
       - {value: fingers, label: Finger before the key, description: "The farthest finger strictly before the key, as in the paper."}
@@ -158,6 +264,9 @@ settings:
   - name: stabilize-every
     label: Stabilization interval
     tooltip: How often each node stabilizes, checks its predecessor, and refreshes one finger.
+    changes:
+      - {to: "never", say: "Periodic stabilization stops."}
+      - {say: "Each node now stabilizes every {value}."}
     main: yes
   - name: successors
     label: Successor list length
@@ -320,3 +429,49 @@ sentences:
   - {events: chord.lookup_done, if: "owner = {owner}"}
 causes:
   - {events: [chord.timed_out, chord.lookup_failed], after: [server.crashed, network.partitioned], since: [server.restarted, network.healed]}
+servers-label: Nodes
+situations:
+  - id: stable
+    after: [chord.new_predecessor, chord.new_successor, server.restarted]
+    while: stable = yes and lookup != running and flaws = none
+    tone: recovery
+    label: Ring is stable
+    headline: Every successor and predecessor is now correct.
+    why: Lookups need only correct successors. Stale fingers just make them slower.
+  - id: unlinked
+    after: chord.joined
+    while: stable = no and lookup != running and flaws = none
+    label: "{node} joins"
+    headline: The ring has a new node, but some pointers are out of date.
+    why: "Stabilization fixes them: each node asks its successor whether another node has come between them."
+  - id: broken-ring
+    after: server.crashed
+    if: count(*.successor = {server}) >= 1
+    while: stable = no and {server}.status = down and lookup != running and flaws = none
+    tone: trouble
+    label: "{server} crashes"
+    headline: The crash of {server} leaves a gap in the ring.
+    why: When a message times out, the sender falls back on the next node that it knows.
+  - id: circling
+    after: chord.forwarded
+    if: lookup = running and count(hop.* = {node}) >= 2
+    times: 1
+    since: chord.lookup_started
+    tone: trouble
+    label: Going in circles
+    headline: The query for {key} passes through {node} a second time.
+    why: It has gone around the ring without finding its owner.
+  - id: ignored
+    after: chord.notifying
+    while: flaws contains no-notify and stable = no and lookup != running
+    times: 4
+    tone: trouble
+    label: Still unlinked
+    headline: Stabilization keeps running, but the pointers stay wrong.
+    why: Without notifications, no node learns of a new predecessor.
+  - id: hop
+    after: chord.forwarded
+    if: dial.routing = fingers and flaws = none and lookup = running
+    label: Hop to {next}
+    headline: "{node} forwards the query for {key} to {next}."
+    why: Of the nodes in its finger table, {next} is the closest one before {key}.

@@ -1,7 +1,14 @@
 scenarios:
   - name: Shared shopping list
     id: shared-shopping-list
-    description: Three replicas each add an item, and gossip merges their sets until they converge.
+    description: Ann, Bob, and Cem each add an item to their own replica of a list. Gossip merges the replicas in the background.
+    actions: [add, remove, partition]
+    settings: [gossip, fanout, loss]
+    panels: [cluster, status]
+    rules: [Replica accepts a local update, Replica sends updates, Replica receives a message]
+    moments: [diverged, {at: eventual.round, label: Gossip begins}, {at: eventual.merged, label: First merge}, converged]
+    result: All three lists converged, and no update had to wait for another replica.
+    try: Partition the network, add an item on each side, and heal it.
     script: |
       topic eventual
       type set
@@ -12,9 +19,19 @@ scenarios:
       add Bob bread
       add Cem eggs
       round
+      run until converged = yes
+      expect Ann.value contains eggs
   - name: Network partition
     id: network-partition
-    description: Two replicas accept updates while they cannot reach each other. Heal the partition to let them merge.
+    description: During a partition, Ann removes milk and Bob adds eggs. Their replicas merge after the network heals.
+    actions: [add, remove, partition]
+    settings: [gossip, loss]
+    panels: [cluster, status]
+    rules: [Replica accepts a local update, Replica sends updates, Replica receives a message]
+    opens: Bob.value = milk
+    moments: [network.partitioned, split, network.healed, converged]
+    result: Both updates survived, and Ann's tombstone kept milk from coming back.
+    try: Partition again. Remove eggs at Ann, add tea at Bob, and heal.
     script: |
       topic eventual
       type set
@@ -27,9 +44,20 @@ scenarios:
       partition Ann | Bob
       remove Ann milk
       add Bob eggs
+      run 30 ms
+      heal
+      run until converged = yes
+      expect Ann.value = eggs
   - name: Concurrent writes
     id: concurrent-writes
-    description: Two replicas write to an LWW register concurrently. They converge on one of the values, and the other is lost.
+    description: Ann and Bob write to a last-write-wins (LWW) register concurrently. Only one of their values can survive.
+    actions: [write, {label: Send Ann → Bob, do: sync Ann Bob}, {label: Send Bob → Ann, do: sync Bob Ann}]
+    settings: [spread]
+    panels: [cluster, status]
+    rules: [Replica accepts a local update, Replica sends updates, Replica receives a message]
+    moments: [{at: eventual.updated, label: Ann writes park}, conflict, {at: eventual.merged, label: Bob keeps zoo}, lost-write]
+    result: The timestamps tied, and Bob's ID won. Ann's write was silently lost.
+    try: Write at Ann, and send it to Bob. Why does Ann win this time?
     script: |
       topic eventual
       type register
@@ -38,18 +66,37 @@ scenarios:
       write Bob zoo
       sync Ann Bob
       sync Bob Ann
+      run until messages = none
+      expect Ann.value = zoo and converged = yes
   - name: Flooding a grid
     id: flooding-a-grid
     description: Each of 25 replicas forwards a new update to its neighbors once.
+    actions: [{label: Update a corner, do: increment S1}, {label: Update the center, do: increment S13}, crash]
+    settings: [links, loss]
+    panels: [cluster, messages]
+    rules: [Replica accepts a local update, Replica sends updates, Replica receives a message]
+    moments: [eventual.updated, flooding, redundant, converged]
+    result: The update reached all 25 replicas in 8 hops, using 56 messages.
+    try: Update the center. How many hops does it take now?
     script: |
       topic eventual
       servers 25
       spread flood
       links grid
       increment S1
+      run until converged = yes
+      expect reached = 25 and rounds = 8 and sent = 56
   - name: Gossip among 100 replicas
     id: gossip-among-100-replicas
     description: In each round, every replica that has the update sends it to one random peer.
+    actions: [{label: Make a new update, do: increment S1}]
+    settings: [fanout, loss, servers]
+    panels: [cluster, waves, messages]
+    rules: [Replica sends updates, Replica receives a message]
+    opens: reached = 1
+    moments: [gossiping, redundant, stragglers, converged]
+    result: Gossip reached all 100 replicas in only 12 rounds.
+    try: Set the fanout to 3, make a new update, and count the rounds.
     script: |
       topic eventual
       servers 100
@@ -57,12 +104,27 @@ scenarios:
       gossip 30 ms
       increment S1
       round
+      run until converged = yes
+      expect rounds = 12
 
 actions:
   - verb: add
     label: Add an item
+    when: dial.type = set or dial.type = list
+    quick: yes
+    arguments: tea rice jam figs soap
+  - verb: write
+    label: Write a value
+    when: dial.type = register
+    quick: yes
+    arguments: beach museum cafe lake
+  - verb: increment
+    label: Increment
+    when: dial.type = counter or dial.type = pn-counter
+    quick: yes
   - verb: remove
     label: Remove an item
+    when: dial.type = set or dial.type = list
     menu: yes
   - verb: sync
     label: Send state
@@ -108,11 +170,16 @@ settings:
   - name: gossip
     label: Gossip interval
     tooltip: The time between two rounds of gossip.
+    changes:
+      - {to: "none", say: "Periodic gossip stops."}
+      - {say: "The replicas now gossip every {value}."}
     main: yes
     when: dial.spread = gossip
   - name: fanout
     label: Fanout
     tooltip: How many neighbors each replica contacts in a round of gossip.
+    changes:
+      - {say: "The fanout is now {value}."}
     main: yes
     when: dial.spread = gossip
   - name: links
@@ -194,3 +261,75 @@ milestones:
   - {event: eventual.sent, label: "{sender} sends"}
 sentences:
   - {events: eventual.converged, if: "converged = yes"}
+servers-label: Replicas
+routine: [eventual.merged, eventual.round]
+situations:
+  - id: lost-write
+    after: eventual.merged
+    if: flaws = none
+    tone: trouble
+    label: Write lost
+    headline: "{receiver}'s write of {lost} is lost."
+    why: A register keeps only the write with the highest timestamp, and breaks ties by replica ID.
+  - id: converged
+    after: eventual.converged
+    while: converged = yes
+    tone: recovery
+    label: Converged
+    headline: The replicas have converged.
+    why: They have all seen the same updates, so they have the same state.
+  - id: conflict
+    after: eventual.updated
+    if: dial.type = register and {server}.seen = 1 and count(*.seen > 0) >= 2
+    tone: trouble
+    label: Conflicting writes
+    headline: "{server} writes {value}, unaware of another write."
+    why: The two writes are concurrent, and a register can keep only one.
+  - id: split
+    after: eventual.updated
+    while: partition != none and converged = no
+    since: network.partitioned
+    tone: trouble
+    label: Sides diverge
+    headline: The sides of the partition have diverged.
+    why: Each side stays available for updates, but cannot send them to the other.
+  - id: diverged
+    after: eventual.updated
+    if: "{server}.seen = 1 and count(*.seen > 0) = 1"
+    label: Replicas diverge
+    headline: Only {server} has {word}, so the replicas have diverged.
+    why: A replica applies each update at once, and tells the others later.
+  - id: stragglers
+    after: eventual.merged
+    follows: redundant
+    if: dial.spread = gossip and reached > 40 and count(*.seen != 1) <= 5
+    while: converged = no
+    since: eventual.updated
+    label: A few left
+    headline: Nearly every replica has caught up.
+    why: Gossip slows down at the end, because most messages go to replicas that are already up to date.
+  - id: redundant
+    after: eventual.known
+    follows: [gossiping, flooding]
+    while: reached >= 10 and converged = no
+    times: 5
+    since: eventual.updated
+    label: Redundant messages
+    headline: As the update spreads, some messages become redundant.
+    why: A sender does not know who already has the update.
+  - id: gossiping
+    after: eventual.round
+    if: count(*.seen >= 0) > 9
+    while: converged = no and dial.spread = gossip
+    since: eventual.updated
+    label: Gossip begins
+    headline: The update spreads by gossip.
+    why: Every replica that receives it passes it on in each later round.
+  - id: flooding
+    after: eventual.merged
+    if: dial.spread = flood and count(*.seen >= 0) > 9
+    while: converged = no and dial.spread = flood
+    since: eventual.updated
+    label: First hop
+    headline: The update floods outward, one hop at a time.
+    why: Each replica forwards a new update to its other neighbors once.

@@ -2,47 +2,102 @@
 scenarios:
   - name: Broadcast
     id: broadcast
-    description: A client gives one node a value, and gossip spreads it to the other two.
+    description: These example nodes run a broadcast program, which you can replace with your own. Every value must reach every node.
+    actions: [{verb: broadcast, label: Broadcast a value, quick: yes, arguments: "{n}"}, {verb: partition, label: Partition the network, quick: yes}, finish]
+    settings: [servers, workload, loss]
+    panels: [cluster]
+    rules: [Example node learns a new value]
+    opens: count(*.status = running) = 3 and messages = none
+    moments: [maelstrom.requested, new-value, relayed, all-values]
+    result: The client told only n1, and gossip carried the value to every node.
+    try: Cut off n2, broadcast another value, and then heal the network.
     script: |
       topic maelstrom
       servers 3
       workload broadcast
-      rate 1
-      run until requests = 1
+      rate 0
+      run 1 ms
+      broadcast n1 42
+      run until count(*.state.values contains 42) = 3
+      expect requests = 1
   - name: Broadcast with message loss
     id: broadcast-with-message-loss
     description: The nodes retransmit each value until their neighbors acknowledge it.
+    actions: [{verb: broadcast, label: Broadcast a value, quick: yes, arguments: "{n}"}, {verb: partition, label: Partition the network, quick: yes}, finish]
+    settings: [loss, rate]
+    panels: [cluster]
+    rules: [Example node learns a new value]
+    opens: count(*.status = running) = 3 and messages = none
+    moments: [{at: network.lost, label: Gossip lost}, retransmit, all-values]
+    result: Gossip was lost, but retransmission still got the value to every node.
+    try: Raise the message loss to 60%, and broadcast another value.
     script: |
       topic maelstrom
       servers 3
       workload broadcast
-      rate 2
+      rate 0
       loss 20 %
-      run until requests = 1
+      run 1 ms
+      broadcast n1 42
+      run until count(*.state.values contains 42) = 3
+      expect time > 500 ms
   - name: Echo
     id: echo
     description: Each node returns whatever its client sends.
     chart: pending
+    actions: [request, crash, finish]
+    settings: [rate, timeout]
+    panels: [cluster, step]
+    rules: [Example node receives an echo]
+    opens: count(*.status = running) = 3 and messages = none
+    moments: [maelstrom.requested, echo, {at: maelstrom.answered, label: Response arrives}]
+    result: n0 read one line of JSON and printed another. That is the whole protocol.
+    try: Crash a node, send it a request, and wait for the timeout.
     script: |
       topic maelstrom
       servers 3
       workload echo
-      rate 2
-      run until requests = 1
+      rate 0
+      run 1 ms
+      echo n0 hello
+      run until pending = 0
+      expect succeeded = 1
   - name: Partitioned counter
     id: partitioned-counter
-    description: Both sides keep counting. Heal the network, and the nodes converge.
+    description: Both sides of a partition keep counting. When the network heals, the nodes merge their counts.
+    actions: [{verb: add, label: Add 1, quick: yes, arguments: "1"}, {verb: partition, label: Partition the network, quick: yes}, finish]
+    settings: [rate, loss]
+    panels: [cluster]
+    rules: [Example node adds to the counter]
+    opens: count(*.status = running) = 3 and messages = none
+    moments: [network.partitioned, counters-differ, network.healed, counters-agree]
+    result: One side added 4 and the other added 3. After healing, every node has 7.
+    try: Partition the network again, add on both sides, and heal it.
     script: |
       topic maelstrom
       servers 3
       workload g-counter
-      rate 2
+      rate 0
       run 1 ms
       partition n0 n1 | n2
       add n2 4
+      run 200 ms
+      add n0 3
+      run 400 ms
+      heal
+      run until same(*.state.value)
+      expect n2.state.value = 7
   - name: Stale read
     id: stale-read
     description: A backup that cannot reach the primary answers from its own replica.
+    actions: [{label: Read x at n2, do: read n2 x}, {label: Fix the flaw, do: flaw stale-fallback off}, {verb: partition, label: Partition the network, quick: yes}]
+    settings: [rate, timeout]
+    panels: [cluster, history]
+    rules: [Example backup receives a request]
+    opens: succeeded = 1 and messages = none
+    moments: [network.partitioned, {at: maelstrom.acknowledged, label: x=2 written}, {at: maelstrom.stale_fallback, label: n2 answers alone}, {at: maelstrom.answered, label: Stale read}]
+    result: n2 returned 1 after the write of 2 had finished, which is not linearizable.
+    try: Fix the flaw, and read again. n2 now returns an error instead.
     script: |
       topic maelstrom
       servers 3
@@ -56,6 +111,8 @@ scenarios:
       write n0 x=2
       run 50 ms
       read n2 x
+      run until pending = 0
+      expect n2.response = 1
 actions:
   - verb: request
     label: Send a request
@@ -82,6 +139,9 @@ settings:
   - name: rate
     label: Requests per second
     tooltip: How many random requests the clients send, on average.
+    changes:
+      - {to: "0", say: "The clients stop sending random requests."}
+      - {say: "The request rate is now {value} per second."}
     main: yes
   - name: loss
     label: Message loss
@@ -150,8 +210,8 @@ rules:
       - text: "on timeout: return an error"
         flaws: [stale-fallback]
 milestones:
-  - {event: maelstrom.requested, label: "Request to {server}", headline: ["{client} sends {request} to {server}.", "{client} sends a request to {server}."]}
-  - {event: maelstrom.acknowledged, label: "{server} responds", headline: ["{server} acknowledges {request}.", "{server} acknowledges {client}'s request."]}
+  - {event: maelstrom.requested, label: "Request to {server}", headline: ["{client} sends “{request}” to {server}.", "{client} sends a request to {server}."]}
+  - {event: maelstrom.acknowledged, label: "{server} responds", headline: ["{server} acknowledges “{request}”.", "{server} acknowledges {client}'s request."]}
   - {event: maelstrom.timed_out, label: "{client} times out", headline: "{client} times out waiting for {server}."}
   - {event: maelstrom.recovering, label: Recovery}
   - {event: maelstrom.checking, label: Final check, headline: "The clients send a final {type}."}
@@ -160,3 +220,62 @@ milestones:
 causes:
   - {events: maelstrom.timed_out, after: [server.crashed, network.partitioned], since: [server.restarted, network.healed]}
   - {events: [maelstrom.recovering, maelstrom.checking, maelstrom.finished]}
+servers-label: Nodes
+situations:
+  - id: gossip-lost
+    after: network.lost
+    if: dial.program = example and dial.workload = broadcast
+    times: 1
+    since: maelstrom.requested
+    tone: trouble
+    label: Message lost
+    headline: The network loses a message from {from} to {to}.
+    why: The sender is not told. It can only notice that no acknowledgment arrives.
+  - id: new-value
+    after: maelstrom.received
+    if: dial.program = example and event.type = broadcast and not same(*.state.values)
+    label: "{server} has the value"
+    headline: "{server} stores the value, but the nodes are not yet in sync."
+    why: A node gossips each new value to its neighbors, and they pass it on.
+  - id: all-values
+    after: maelstrom.received
+    follows: new-value
+    if: same(*.state.values) and count(*.status != running) = 0
+    tone: recovery
+    label: All nodes agree
+    headline: Every node now has the same values.
+    why: Each node passed on every value that was new to it.
+  - id: relayed
+    after: maelstrom.received
+    if: dial.program = example and event.type = gossip
+    label: Gossip reaches {server}
+    headline: Gossip from {sender} reaches {server}.
+    why: If the value is new, {server} stores it and passes it on to its other neighbors.
+  - id: retransmit
+    after: maelstrom.woke
+    if: dial.program = example and (dial.workload = broadcast or dial.workload = g-set)
+    label: "{server} retransmits"
+    headline: "{server} has no acknowledgment, so it retransmits."
+    why: It cannot tell whether its gossip or the reply went missing.
+  - id: echo
+    after: maelstrom.received
+    if: dial.program = example and event.type = echo
+    label: "{server} replies"
+    headline: "{server} reads the request and prints echo_ok."
+    why: The reply's in_reply_to field repeats the request's msg_id.
+  - id: counters-differ
+    after: maelstrom.received
+    if: dial.program = example and event.type = add and dial.workload != g-set
+    while: partition != none and not same(*.state.value)
+    tone: trouble
+    label: Counters diverge
+    headline: The nodes disagree about the total.
+    why: Each side keeps accepting additions, but no counts cross the partition.
+  - id: counters-agree
+    after: maelstrom.received
+    follows: counters-differ
+    while: same(*.state.value) and flaws = none and count(*.status != running) = 0
+    tone: recovery
+    label: Counters converge
+    headline: Every node now has the same total, <n0.state.value>.
+    why: The nodes resend all their counts every second, which makes up for lost messages.

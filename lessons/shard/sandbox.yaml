@@ -2,6 +2,13 @@ scenarios:
   - name: Routing by hash slot
     id: routing-by-hash-slot
     description: A client hashes each key to a slot and sends the write to the shard that owns the slot.
+    actions: [put, get, add]
+    settings: [servers, directory]
+    panels: [cluster]
+    rules: [Client sends a request, Shard receives a request]
+    moments: [shard.requested, shard.requested, shard.requested, shard.requested, {at: shard.answered, label: bob is 4}]
+    result: Each key's hash picked its shard, so reading bob involved only one server.
+    try: Add a shard, and see which slots and rows move to it.
     script: |
       topic shard
       directory slots
@@ -12,9 +19,19 @@ scenarios:
       put erin 8
       settle
       get bob
+      run until open = 0
+      expect answer = 4 and redirects = 0
   - name: Adding a shard
     id: adding-a-shard
     description: A fourth shard joins and takes over a quarter of the slots, row by row. The client's routing table becomes stale.
+    actions: [{label: Read alice, do: get alice}, put, add]
+    settings: [directory]
+    panels: [cluster]
+    rules: [Source shard moves keys to a target, Client sends a request, Shard receives a request]
+    opens: value.ivan = 6 and open = 0
+    moments: [shard.added, {at: shard.row_stored, label: First row copied}, rebalanced]
+    result: S4 took over a quarter of the slots. All other rows stayed in place.
+    try: Read alice. The client's stale routing table causes a redirect.
     script: |
       topic shard
       directory slots
@@ -26,10 +43,20 @@ scenarios:
       put ivan 6
       settle
       add S4
+      run until moving = none
+      expect slots.S4 = 4096 and owner.alice = S4 and cached.C1.alice != S4
   - name: Range scan
     id: range-scan
     description: With range partitioning, a scan queries only the shards whose ranges it overlaps. One of them is slow.
     chart: requests
+    actions: [{label: Scan a to h, do: scan a h}, {label: Scan a to z, do: scan a z}, put]
+    settings: [directory]
+    panels: [cluster]
+    rules: [Router runs a scan]
+    opens: value.tomato = 5 and open = 0
+    moments: [server.slowed, shard.scan_began, straggler, shard.scan_ended]
+    result: The scan skipped S3, but had to wait for its slowest shard, S2.
+    try: Scan a to h, which avoids S2, and compare the latency.
     script: |
       topic shard
       directory range
@@ -41,9 +68,19 @@ scenarios:
       settle
       slow S2 x4
       scan a m
+      run until scan.state = done
+      expect scan.slowest = S2
   - name: Two-phase commit
     id: two-phase-commit
-    description: The router coordinates a $10 transfer between accounts on different shards. Try crashing it after the shards vote.
+    description: The router coordinates a $10 transfer between accounts on different shards. Both shards must commit, or neither.
+    actions: [{label: Transfer again, do: put-both ann=80 bob=120}, {label: Crash the router, do: crash R}, get]
+    settings: [timeout, loss]
+    panels: [cluster]
+    rules: [Two-phase commit]
+    opens: value.bob = 100 and open = 0
+    moments: [{at: shard.pair_began, label: Prepare}, {at: shard.prepared, label: First vote}, shard.commit_decided, shard.pair_done]
+    result: Both shards voted yes, so both balances changed atomically.
+    try: Transfer again, and crash the router as soon as a shard votes.
     script: |
       topic shard
       directory slots
@@ -51,10 +88,20 @@ scenarios:
       put bob 100
       settle
       put-both ann=90 bob=110
+      run until messages = none
+      expect transaction = committed and value.ann = 90 and value.bob = 110
   - name: Primary crashes
     id: primary-crashes
     description: Each shard has two replicas. A primary crashes during a read, and its follower takes over.
     chart: load
+    actions: [{label: Read foo, do: get foo}, put, crash]
+    settings: [replicas, detection, timeout]
+    panels: [cluster]
+    rules: [Client sends a request, Failover]
+    opens: role.S3 = down
+    moments: [shard.requested, shard.suspected, failover, {at: shard.timed_out, label: C1 retries}, {at: shard.answered, label: foo is 1}]
+    result: S3b took over with a copy of foo, so the read succeeded on a retry.
+    try: Restart S3, and watch it rejoin as a follower.
     script: |
       topic shard
       directory slots
@@ -64,6 +111,8 @@ scenarios:
       run 100 ms
       crash S3
       get foo
+      run until open = 0
+      expect answer = 1 and primary.S3 = S3b
 
 members: shards
 
@@ -216,8 +265,8 @@ rules:
         flaws: [old-primary]
 milestones:
   - {event: shard.cache_healed, label: "{client} rerouted", headline: ["{client} learns that {owner} now owns {area}.", "{client} updates its routing table."]}
-  - {event: shard.answered, flawed: yes, label: "{client} answered", headline: "{client} wrongly reports that its {kind} succeeded."}
-  - {event: shard.answered, label: "{client} answered", headline: "{client}'s {kind} of {key} is acknowledged."}
+  - {event: shard.answered, flawed: yes, label: False success, headline: "{client} wrongly reports that its {kind} succeeded."}
+  - {event: shard.answered, label: "Response to {client}", headline: "{client}'s {kind} of {key} is acknowledged."}
   - {event: shard.gave_up, label: "{client} gives up"}
   - {event: shard.unknown_shard, label: Unknown shard}
   - {event: shard.move_began, label: "Move to {target}", headline: ["{source} starts moving {area} to {target}.", "{source} starts moving keys to {target}."]}
@@ -252,3 +301,51 @@ sentences:
   - {events: shard.stepped_down, if: "role.{server} != primary"}
 causes:
   - {events: [shard.gave_up, shard.suspected, shard.blocked], after: [server.crashed, network.partitioned], since: [server.restarted, network.healed]}
+situations:
+  - id: blocked
+    after: shard.blocked
+    while: blocked != none and flaws = none
+    tone: trouble
+    label: "{shard} in doubt"
+    headline: Two-phase commit is blocked at <blocked>.
+    why: A shard that has voted yes must keep its row locked until it learns the decision.
+  - id: unblocked
+    after: [shard.half_written, shard.half_forgotten]
+    follows: blocked
+    if: blocked = none and flaws = none
+    tone: recovery
+    label: Locks released
+    headline: No shard is in doubt any longer.
+    why: The coordinator's decision has arrived, so the rows are unlocked.
+  - id: stale-table
+    after: shard.moved
+    tone: trouble
+    label: Stale routing table
+    headline: The request reached the wrong shard, {shard}.
+    why: The sender's routing table disagrees with the shard's, so {shard} redirects it to {owner}.
+  - id: routed
+    after: shard.requested
+    if: dial.directory = slots and dial.replicas = 1 and salts = none
+    label: "{kind} {key}"
+    headline: "{key} hashes to slot <slot.{key}>, so the {kind} goes to {shard}."
+    why: "{client}'s routing table says which shard owns each slot."
+  - id: straggler
+    after: shard.scan_counted
+    if: event.left = 1
+    label: One shard left
+    headline: The scan is waiting only for <scan.waits>.
+    why: A scan is as slow as the slowest shard that it queries.
+  - id: failover
+    after: shard.promoted
+    if: flaws = none
+    tone: recovery
+    label: "{server} promoted"
+    headline: "{server} takes over as the primary of shard {shard}."
+    why: It has every acknowledged write, because a primary waits for its followers before it replies.
+  - id: rebalanced
+    after: shard.move_ended
+    if: moving = none
+    tone: recovery
+    label: Rebalanced
+    headline: Rebalancing is complete.
+    why: Clients keep their old routing tables until a redirect or a timeout corrects them.

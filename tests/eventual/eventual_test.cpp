@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gmock/gmock.h>
 
+#include "eventual/world.h"
 #include "support/lab.h"
 
 namespace lockstep::eventual {
@@ -24,6 +25,17 @@ TEST(Eventual, WhatDoesNotFitTheTypeIsRefused) {
     EXPECT_EQ(list.refusal("insert S1 0 \"\""),
               "the text to insert is empty; enter at least one word");
     EXPECT_THAT(list.refusal("write S1 x"), HasSubstr("type register"));
+}
+
+TEST(Eventual, AConcurrentWriteIsLostButAnOverwrittenOneIsNot) {
+    Lab lab("topic eventual\ntype register\nwrite S1 park\nwrite S2 zoo");
+    const auto hasLostWrite = [&] { return lostWriteOf(lab.world<World>(), {0}) != Symbol::none; };
+    EXPECT_FALSE(hasLostWrite());
+    lab.plays("sync S2 S1\nsettle");
+    EXPECT_TRUE(hasLostWrite());
+    lab.plays("write S1 beach\nsync S1 S2\nsettle\nwrite S2 museum\nsync S2 S1\nsettle");
+    EXPECT_EQ(lab.fact("S1.value"), "museum");
+    EXPECT_FALSE(hasLostWrite());
 }
 
 TEST(Eventual, OnlyTheTwoCountersCanFollowEachOther) {

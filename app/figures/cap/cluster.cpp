@@ -63,6 +63,20 @@ void addClockNotes(NodeCard& card, const core::World& world, ServerId id, bool s
     card.description += " Its clock is " + skew + '.';
 }
 
+// What replicas compare to decide which value is newer. Several values leave no room for it.
+void addVersionNote(NodeCard& card, const core::World& world, ServerId id) {
+    const core::Rows& rows = world.at(id).copy.rows;
+    if (rows.size() != 1 || rows.front().versions.size() != 1 || card.notes.size() > 1) return;
+    const core::Stamp& stamp = rows.front().versions.front().stamp;
+    const bool isNumbered = stamp.isCounted() && (world.settings.mode == core::Mode::linearizable ||
+                                                  stamp.clock == core::Stamp::beforeRun);
+    const std::string text =
+        isNumbered ? std::to_string(stamp.count) : shortTime(Duration(stamp.clock));
+    card.notes.push_back(
+        {{(isNumbered ? "version " : "timestamp: ") + text, isNumbered ? 'v' + text : text},
+         "SERVER.stamp.KEY"});
+}
+
 NodeCard serverCard(const Step& step, ServerId id, const ServerNotes& notes) {
     const core::World& world = step.after;
     const core::Server& server = world.at(id);
@@ -297,8 +311,11 @@ CardGraph clusterOf(const Moment& moment, const ViewState& view) {
     cluster.graph.linkKind = [&world](std::size_t a, std::size_t b) {
         return isLinked(world, serverAt(a), serverAt(b)) ? LinkKind::plain : LinkKind::none;
     };
-    for (const ServerId id : world.allServers())
+    for (const ServerId id : world.allServers()) {
         cluster.cards.push_back(serverCard(step, id, notes));
+        if (view.needs.spareRoom && !notes.timestamps)
+            addVersionNote(cluster.cards.back(), world, id);
+    }
     std::optional<Quorum> earlier;
     for (const core::Client& client : world.clients) {
         cluster.cards.push_back(clientCard(step, client, view.needs.still));
@@ -309,6 +326,10 @@ CardGraph clusterOf(const Moment& moment, const ViewState& view) {
     }
     if (view.needs.abbreviations)
         std::for_each(cluster.cards.begin(), cluster.cards.end(), abbreviate);
+    // Concurrent operations fill the diagram with messages, which would run under its title.
+    const auto busy = std::count_if(world.clients.begin(), world.clients.end(),
+                                    [](const core::Client& one) { return one.asked != 0; });
+    if (view.needs.spareRoom && busy > 1) earlier.reset();
     if (earlier) cluster.quorums.push_back(std::move(*earlier));
     cluster.tallySlots = isLocal ? 0 : world.replicaCount();
 

@@ -101,6 +101,37 @@ void addRoute(RingGraph& ring, const dht::World& world) {
     ring.nodes[lookup.owner->index].chips.push_back({"wrong", {"wrong", "owner", Ink::no}});
 }
 
+// Names the kinds of pointer, in one row below the ring.
+Panel arrowKeyPanel() {
+    static constexpr std::pair<Arrow, const char*> entries[] = {
+        {Arrow::next, "successor"},
+        {Arrow::wrongNext, "wrong successor"},
+        {Arrow::previous, "predecessor"},
+        {Arrow::shortcut, "finger"},
+        {Arrow::hop, "hop"}};
+    static constexpr double arrowLength = 22;
+    static constexpr double labelGap = 4;
+    static constexpr double entryGap = 14;
+    constexpr double height = 18;
+    const auto widthOf = [](const char* name) {
+        return arrowLength + labelGap + textWidth(name, size::small) + entryGap;
+    };
+    double width = 0;
+    for (const auto& entry : entries)
+        width += widthOf(entry.second);
+    const auto draw = [=](Figure& figure, const Rect& area) {
+        Point at = area.center() + Point{(arrowLength + entryGap - width) / 2, 0};
+        for (const auto& [kind, name] : entries) {
+            Mark& mark = addMark(figure, {"arrow-key", std::to_string(static_cast<int>(kind))},
+                                 Role::decoration, at);
+            ringArrowIcon(kind, arrowLength)(mark);
+            addMuted(mark, "name", name, {arrowLength / 2 + labelGap, 0}, Anchor::start);
+            at.x += widthOf(name);
+        }
+    };
+    return {"arrows", {{Dock::bottom, {width, height}}}, draw, PanelKind::optional};
+}
+
 template <bool IsSetUp>
 Diagram chordDiagram(const Moment& moment, const ViewState& view) {
     const auto& world = moment.after->as<dht::World>();
@@ -118,6 +149,7 @@ Diagram chordDiagram(const Moment& moment, const ViewState& view) {
             ring.legend.push_back({names[static_cast<int>(kind)], ringArrowIcon(kind)});
     if (view.controls) addGestures(ring, world, focus, *view.controls, IsSetUp);
     auto panels = withTables(ringGraphPanel(std::move(ring), moment, view), world, focus, view);
+    if (!IsSetUp && view.needs.spareRoom) panels.push_back(arrowKeyPanel());
     if (IsSetUp)
         panels.push_back(ringListPanel(world.setup->scenario, world.settings.ringSize, view));
     return {"Each key belongs to the first node at or after it, going clockwise.",

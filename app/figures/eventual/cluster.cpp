@@ -98,6 +98,14 @@ NodeCard replicaCard(const Step& step, ServerId id) {
     return card;
 }
 
+void noteLostWrite(NodeCard& card, const Step& step, ServerId id) {
+    const Symbol lost = core::lostWriteOf(step.after, id);
+    if (lost == Symbol::none || !step.after.cluster.up(id)) return;
+    const std::string value = step.label(step.after.setup->symbols.text(lost));
+    card.role = {{"lost write: " + value, "lost: " + value, "lost write"}, valueFact, Ink::no};
+    card.description += revealing(valueFact, " Its write of " + value + " was lost.");
+}
+
 // A grid or a tree is drawn in rows, so that neighbors are next to each other.
 std::vector<Point> positionsOf(const core::World& world) {
     constexpr double treeSixths[mostCopies] = {3, 1, 5, 0, 2, 4, 6, 0, 2};
@@ -135,7 +143,6 @@ void styleMessage(const AnyWorld& any, const MessageView& view, GraphMessage& me
     constexpr double maxLabelWidth = 130;
     const bool isState = std::string_view(view.kind) == core::News::kinds[0];
     const std::string kind = isState ? "state" : "update";
-    if (isState) message.look = PacketLook::row;
     message.briefLabel = kind;
     message.label = kind + ": " + any.setup().label(view.fields.front().second);
     if (textWidth(message.label.text, size::small, Weight::medium) > maxLabelWidth)
@@ -173,7 +180,7 @@ std::string countsText(const core::World& world, const core::State& state) {
     return vector(&core::Count::plus) + (onlyGrows ? "" : " − " + vector(&core::Count::minus));
 }
 
-CardGraph clusterOf(const Moment& moment) {
+CardGraph clusterOf(const Moment& moment, const ViewState& view) {
     const Step step(moment);
     const core::World& world = step.after;
     CardGraph cluster{
@@ -190,8 +197,10 @@ CardGraph clusterOf(const Moment& moment) {
             if (neighbors[i] == serverAt(b)) return LinkKind::plain;
         return LinkKind::none;
     };
-    for (const ServerId id : world.cluster.servers())
+    for (const ServerId id : world.cluster.servers()) {
         cluster.cards.push_back(replicaCard(step, id));
+        if (!view.needs.still) noteLostWrite(cluster.cards.back(), step, id);
+    }
     cluster.tiers = {{104, 184, cardBodyHeight(1, 1), cardBodyHeight(1, 1) + 6}};
     if (hasItems(world)) cluster.tiers = {{112, 184, cardBodyHeight(2), cardBodyHeight(3)}};
     if (isBrief(world)) cluster.tiers = {{.minWidth = 56, .maxWidth = 64}};

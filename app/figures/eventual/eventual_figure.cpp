@@ -70,11 +70,13 @@ Diagram eventualDiagram(const Moment& moment, const ViewState& view) {
                       PanelKind::optional}},
                     core::isConverged(world) ? "converged" : "diverged"};
     if (world.cluster.size() <= mostCopies) {
-        insertCardGraph(diagram, 1, clusterOf(moment), moment, view);
+        insertCardGraph(diagram, 1, clusterOf(moment, view), moment, view);
         return diagram;
     }
     diagram.heading = fmt::format("{} of {}", world.reached, world.cluster.size());
-    diagram.panels.insert(diagram.panels.begin() + 1, {fieldPanel(moment, {}),
+    ViewState live;
+    live.needs.spareRoom = view.needs.spareRoom;
+    diagram.panels.insert(diagram.panels.begin() + 1, {fieldPanel(moment, live),
                                                        {"waves",
                                                         {{Dock::bottom, {300, 84}, {300, 118}}},
                                                         drawWith(addWaves, std::cref(world)),
@@ -96,22 +98,27 @@ Figure eventualLegend(Size room) {
     const Icon reached = boxIcon({26, 26}, Ink::request, "3");
     const Icon unreached =
         shapeIcon(Box{around({}, {26, 26}), 4}, outlined(Ink::panel, Ink::line, 1));
-    return legendOf("Eventual consistency",
-                    {{"REPLICAS",
-                      {{"Item", "in a set, or a word in a list", chip(false, false)},
-                       {"New", "added in this step", chip(true, false)},
-                       {"Tombstone", "records that an item was removed", chip(false, true)},
-                       {"Down", "keeps its data, but receives nothing", serverIcon("S2", false)}}},
-                     {"MESSAGES",
-                      {{"State", "a replica's full state", messageIcon(PacketLook::row)},
-                       {"Update", "a single change, forwarded", messageIcon(PacketLook::request)},
-                       {"Lost", "dropped by the network", addLostIcon},
-                       {"Cut", "drops messages in this direction", addCutIcon},
-                       {"Partition", "no messages cross between groups", addSideIcon}}},
-                     {"LARGE CLUSTERS",
-                      {{"Reached", "received the latest update in round 3", reached},
-                       {"Not reached", "has not received the latest update", unreached}}}},
-                    room);
+    return legendOf(
+        "Eventual consistency",
+        {{"REPLICAS",
+          {{"Item", "in a set, or a word in a list", chip(false, false)},
+           {"New", "added in this step", chip(true, false)},
+           {"Tombstone", "records that an item was removed", chip(false, true)},
+           {"Down", "keeps its data, but receives nothing", serverIcon("S2", false)}}},
+         {"MESSAGES",
+          {{"Message", "a full state or a single update", messageIcon(PacketLook::request)},
+           {"Lost", "dropped by the network", addLostIcon},
+           {"Cut", "drops messages in this direction", addCutIcon},
+           {"Partition", "no messages cross between groups", addSideIcon}}},
+         {"LARGE CLUSTERS",
+          {{"Reached", "received the latest update in round 3", reached},
+           {"Not reached", "has not received the latest update", unreached}}}},
+        room);
+}
+
+// Without a measure, a lesson's page would be drawn like the sandbox, which omits some messages.
+ReservedSpace measureReplicas(const AnyWorld& world) {
+    return ReservedSpace::of(static_cast<double>(world.serverCount()));
 }
 
 // Two copies tell each other what they have.
@@ -137,6 +144,7 @@ void addTo(FigureCatalog& catalog) {
                  .diagram = withAddButtonPlace(eventualDiagram),
                  .legend = eventualLegend,
                  .charts = charts(),
+                 .measure = measureReplicas,
                  .emblem = emblem,
                  .stateFacts = {"SERVER.value", "SERVER.state", "SERVER.seen"},
                  .editor = {.addLabel = "Add a replica"},

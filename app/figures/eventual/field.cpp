@@ -21,6 +21,8 @@ constexpr double leastForNumber = 17;
 constexpr double mostCell = 76;
 constexpr double leastForName = 46;  // from here on, a cell is drawn as a round node
 constexpr std::size_t mostFlying = 1000;
+// With more replicas, the sandbox omits the messages, which would cover the cells' numbers.
+constexpr std::size_t mostWithMessages = 64;
 
 // The number of servers that each wave reached. Wave 0 is always present.
 std::map<std::uint32_t, std::size_t> serversByWave(const core::World& world) {
@@ -42,7 +44,9 @@ public:
           moment_(moment),
           step_(moment),
           world_(step_.after),
-          graph_(graphOf(world_, area, 0)) {
+          graph_(graphOf(world_, area, 0)),
+          showsMessages_(!view.needs.still &&
+                         (!view.needs.spareRoom || world_.cluster.size() <= mostWithMessages)) {
         graph_.isFrame = view.needs.still;
         graph_.isBlank = view.needs.blanks;
         if (!view.needs.still)
@@ -73,7 +77,7 @@ public:
                                   step_.label(packet.to) + '.';
         };
         GraphTraffic traffic;
-        if (!graph_.isFrame) traffic = packetTraffic<core::World>(moment_, mostFlying, style);
+        if (showsMessages_) traffic = packetTraffic<core::World>(moment_, mostFlying, style);
         drawGraph(figure_, graph_, std::move(traffic), [&] {
             for (const NodeGraph::Node& node : graph_.nodes)
                 addServer(node.server);
@@ -184,6 +188,7 @@ private:
     Step step_;
     const core::World& world_;
     NodeGraph graph_;
+    bool showsMessages_;
     double cell_ = mostCell;
     std::uint32_t lastWave_ = serversByWave(world_).rbegin()->first;
 };
@@ -230,8 +235,10 @@ Panel fieldPanel(const Moment& moment, const ViewState& view) {
                         (hasNumbers ? leastForNumber + 1 : 7);
     const Size least =
         world.cluster.partitioned ? Size{1.6 * side + 110, side + 30} : Size{side, side};
+    // Six rows of cells that are large enough for their names.
+    constexpr double sandboxHeight = headHeight + 6 * leastForName;
     Panel panel{"cluster",
-                {{Dock::center, {360, 190}, {640, 260}}},
+                {{Dock::center, {360, 190}, {640, view.needs.spareRoom ? sandboxHeight : 260}}},
                 [moment, view](Figure& figure, const Rect& area) {
                     Field(figure, moment, view, area).draw();
                 }};

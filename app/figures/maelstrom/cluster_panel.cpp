@@ -292,7 +292,14 @@ Panel clusterPanel(const Moment& moment, const ViewState& view) {
     const auto scaleIn = [&](const Rect& area) {
         return layOutCluster(scene, area, services).graph.scale;
     };
-    return {"cluster", {grownToFit({Dock::center, minimum, {540, 470}}, view, scaleIn)}, draw};
+    // A few nodes need little room, so they are enlarged sooner.
+    constexpr Size smallCluster{540, 290};
+    constexpr Size largeCluster{540, 470};
+    const bool isSmall = view.needs.spareRoom && scene.after.nodes.size() <= 3 && services == 0;
+    return {
+        "cluster",
+        {grownToFit({Dock::center, minimum, isSmall ? smallCluster : largeCluster}, view, scaleIn)},
+        draw};
 }
 
 }  // namespace lockstep::figures::maelstrom

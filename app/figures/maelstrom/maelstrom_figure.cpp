@@ -96,6 +96,7 @@ void addTo(FigureCatalog& catalog) {
                  .pace = 0.05,
                  .stateFacts = {std::string(stateFact), std::string(statusFact), "stdin", "stdout",
                                 "stderr", "error"},
+                 .editor = {.addLabel = "Add a node"},
                  .drawsBlanks = true});
 }
 

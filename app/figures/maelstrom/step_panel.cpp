@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the current step received, sent and logged.
 #include <algorithm>
+#include <numeric>
 #include <utility>
 
 #include "base/message.h"
@@ -263,7 +264,6 @@ void drawStep(Figure& figure, const Scene& scene, Rect area) {
         addPillNote(figure, "end-of-recording", {area.center().x, area.bottom() + 12},
                     {note, Ink::accent}, note);
     }
-    addCard(addMark(figure, {"step", "card"}, Role::decoration, Layer::backdrop), area);
 
     const std::vector<StepSection> sections = sectionsOf(scene);
     std::vector<SectionView> views;
@@ -275,6 +275,10 @@ void drawStep(Figure& figure, const Scene& scene, Rect area) {
     const auto count = static_cast<double>(sections.size());
     const double lines = (area.height - stepPadding - count * sectionTitleHeight) / textLine;
     const auto shares = shareLines(needs, static_cast<std::size_t>(std::max(lines + 0.01, count)));
+    const double usedLines = static_cast<double>(std::reduce(shares.begin(), shares.end()));
+    area.height =
+        std::min(area.height, stepPadding + count * sectionTitleHeight + usedLines * textLine);
+    addCard(addMark(figure, {"step", "card"}, Role::decoration, Layer::backdrop), area);
     Point corner = area.corner() + Point{stepPadding, 2};
     for (std::size_t i = 0; i < views.size(); ++i) {
         views[i].draw(figure, corner, shares[i]);

@@ -57,8 +57,8 @@ void sayStored(const World& world, const Write& write, ServerId client,
         out.say(events.stored, "{server} stores {row}.", out.self(), write.row);
     } else {
         out.say(events.older,
-                "{server} ignores {row}. It already has that version or a "
-                "higher one.",
+                "{server} already has {row} or a higher version. It keeps "
+                "what it has.",
                 out.self(), write.row);
     }
 }

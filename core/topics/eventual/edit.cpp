@@ -52,6 +52,7 @@ void finish(World& world, Update update, const Playing& playing) {
     server.state = {std::make_shared<const State>(std::move(update.state))};
     server.updates = update.last;
     server.wave = 0;
+    server.own.latest = update.news.write;
     world.servers.set(update.at.index, server);
     world.newest = {update.at, update.last};
     world.newestAt = world.rounds;

@@ -81,6 +81,19 @@ std::string nameOf(const World& world, UpdateId update) {
            std::to_string(update.number);
 }
 
+Symbol lostWriteOf(const World& world, ServerId server) {
+    const Write& own = world.at(server).own.latest;
+    if (own.id.number == 0 || own.id == world.stateOf(server).write.id)
+        return Symbol::none;
+    // Newest first: a write can be overwritten only after it was made.
+    for (std::size_t i = world.replacements.size(); i-- > 0;) {
+        if (world.replacements[i].replaced == own.id) return Symbol::none;
+        if (world.replacements[i].write == own.id) break;
+    }
+    const bool isSameValue = own.value == world.stateOf(server).write.value;
+    return isSameValue ? Symbol::none : own.value;
+}
+
 std::string valueOf(const World& world, const State& state) {
     switch (world.settings.type) {
         case Type::counter:

@@ -97,8 +97,16 @@ void sayMerged(const World& world, const Packet<News>& packet,
                const State& before, bool isNew, bool changes,
                const Playing& playing) {
     const auto flawed = flawedMerge(world, packet, before);
+    const bool heldOwnWrite = before.write == world.at(packet.to).own.latest;
+    const Symbol lost =
+        heldOwnWrite ? lostWriteOf(world, packet.to) : Symbol::none;
     if (flawed && changes) {
         say(playing, events.merged, *flawed, packet.to, packet.from);
+    } else if (lost != Symbol::none) {
+        say(playing, events.merged,
+            "{receiver} merges new updates from {sender}. Its own write of "
+            "{lost} loses the timestamp comparison and is discarded.",
+            packet.to, packet.from, lost);
     } else if (isNew) {
         say(playing, events.merged,
             "{receiver} merges new updates from {sender}. It runs the merge "

@@ -68,6 +68,15 @@ inline bool Cluster<eventual::News>::blocked(ServerId from, ServerId to) const {
 
 namespace lockstep::eventual {
 
+// Kept only to report lost writes. It follows from the run's actions, so it
+// is left out of comparisons and digests.
+struct OwnWrite {
+    static constexpr bool isDerived = true;
+    Write latest;
+
+    bool operator==(const OwnWrite&) const { return true; }
+};
+
 struct Server {
     Shared<State> state;
     std::uint32_t updates = 0;  // made here
@@ -75,6 +84,7 @@ struct Server {
     // When the newest update came here: so many rounds, or hops, after it was
     // made. It says something only if that update has been seen.
     std::uint32_t wave = 0;
+    OwnWrite own = {};
 
     bool operator==(const Server&) const = default;
 };
@@ -124,6 +134,10 @@ void eachServer(const World& world, Visit visit) {
 std::string valueOf(const World& world, const State& state);
 // And what it is made of: "S1:3 S2:1", "milk -eggs".
 std::string partsOf(const World& world, const State& state);
+
+// The value of the server's latest write, if the server has discarded it
+// although no replica overwrote it. Otherwise, Symbol::none.
+Symbol lostWriteOf(const World& world, ServerId server);
 
 // "S1-2".
 std::string nameOf(const World& world, UpdateId update);
