@@ -1,7 +1,14 @@
 scenarios:
   - name: Crash or pause?
     id: crash-or-pause
-    description: S2 crashes and S3 only pauses. The monitor sees the same silence from both.
+    description: S1 monitors heartbeats with a fixed timeout and with a phi detector, which adapts to past delays. S2 crashes and S3 only pauses, but both fall silent.
+    actions: [{label: Pause S3 for 2 s, do: pause S3 2 s}, {label: Crash S3, do: crash S3}, {label: Restart S2, do: restart S2}]
+    settings: [timeout, threshold]
+    panels: [cluster, timeout, phi]
+    rules: ["Server, every interval", Monitor receives a heartbeat, Monitor receives no heartbeat]
+    moments: [heartbeats, server.crashed, detector.paused, false-alarm, detector.trusted]
+    result: S1 suspected both servers, because a pause looks exactly like a crash.
+    try: Pause S3 for 2 s, and see which detector raises a false alarm.
     script: |
       topic detector
       servers 3
@@ -9,19 +16,39 @@ scenarios:
       run 2500 ms
       crash S2
       pause S3 6 s
+      run until S3.by-timeout = suspected
+      run until S3.by-timeout = trusted
+      expect S2.by-timeout = suspected and false.timeout = 1
   - name: Timeout too short
     id: timeout-too-short
     description: The network delay varies so much that a 1.2 s timeout keeps raising false alarms.
     chart: false-alarms
+    actions: [{label: Use a 3 s timeout, do: timeout 3 s}, {label: Crash S2, do: crash S2}]
+    settings: [timeout, latency]
+    panels: [cluster, timeout, score]
+    rules: ["Server, every interval", Monitor receives a heartbeat, Monitor receives no heartbeat]
+    moments: [false-alarm, detector.trusted, flapping]
+    result: No server crashed, but the 1.2 s timeout raised three false alarms.
+    try: Use a 3 s timeout, and then crash S2 to see how long detection takes.
     script: |
       topic detector
       servers 3
       latency 100..900 ms
       timeout 1200 ms
+      run until false.timeout = 3
+      run until count(*.by-timeout = suspected) = 0
+      expect false.timeout = 3
   - name: SWIM detects a crash
     id: swim-detects-a-crash
     description: Five members ping each other. One crashes, is suspected, and is then declared dead.
     chart: false-alarms
+    actions: [crash, pause, cut]
+    settings: [servers, indirect, multiplier]
+    panels: [cluster]
+    rules: ["SWIM member, every interval", SWIM member receives a message, SWIM suspicion times out]
+    moments: [server.crashed, detector.asked_others, detector.suspected, detector.declared_dead]
+    result: The other four members learned that S3 is dead, with no central monitor.
+    try: Cut the link between S1 and S2, and watch indirect probes prevent a false alarm.
     script: |
       topic detector
       protocol swim
@@ -29,10 +56,19 @@ scenarios:
       latency 80..120 ms
       run 1 s
       crash S3
+      run until count(*.sees.S3 = dead) = 4
+      expect false.deaths = 0
   - name: Two generals
     id: two-generals
-    description: The generals exchange a plan and three acknowledgments before dawn. Select a message to drop it, or propose another attack.
+    description: The generals win only if both attack, and any message can be lost. They exchange a plan and three acknowledgments before dawn.
     chart: false-alarms
+    actions: [propose, drop]
+    settings: [messengers, loss]
+    panels: [cluster]
+    rules: [General receives message n, "General, at dawn"]
+    moments: [detector.proposed, {at: detector.acknowledged, label: Plan received}, {at: detector.informed, label: Last message}, detector.decided]
+    result: Both attacked, but B could not know that its last message had arrived.
+    try: Propose another attack, and drop the fourth message.
     script: |
       topic detector
       servers A B
@@ -41,10 +77,19 @@ scenarios:
       latency 1500 ms
       dawn 8 s
       propose
+      run until attackers = 2
+      expect A.received = 4
   - name: Lease holder pauses
     id: lease-holder-pauses
-    description: C1 pauses just before a write, and its lease passes to C2. Break the fencing rule to see the stale write succeed.
+    description: C1 pauses just before a write, and its lease passes to C2. When C1 resumes, it still believes that it holds the lease.
     chart: false-alarms
+    actions: [acquire, write, pause]
+    settings: [lease]
+    panels: [cluster]
+    rules: [Lock service receives a request, Lease runs out, Client writes, Storage receives a write]
+    moments: [detector.paused, expired-unaware, detector.lease_granted, detector.write_rejected]
+    result: Storage rejected C1's late write, because its fencing token was too old.
+    try: Step back to “Lease expires”, break the fencing rule, and continue.
     script: |
       topic detector
       servers Lock Storage C1 C2
@@ -58,6 +103,8 @@ scenarios:
       acquire C2
       run 600 ms
       write C2
+      run until writes.rejected = 1
+      expect writer = C2
 
 actions:
   - verb: crash
@@ -96,6 +143,8 @@ settings:
   - name: timeout
     label: Timeout
     tooltip: How long a server can be silent before the timeout detector suspects it.
+    changes:
+      - {say: "The timeout is now {value}.", label: New timeout}
     main: yes
     when: dial.protocol = heartbeat
   - name: threshold
@@ -288,3 +337,60 @@ causes:
   - {events: detector.declared_dead, after: detector.suspected}
   - {events: detector.lease_expired, after: detector.lease_granted}
   - {events: [detector.decided, detector.attacked_alone], after: detector.proposed}
+situations:
+  - id: flapping
+    after: detector.suspected_by_timeout
+    if: "{server}.process = up and cuts = none and partition = none and flaws = none"
+    times: 3
+    since: dial.turned
+    tone: trouble
+    label: Repeated false alarms
+    headline: The timeout keeps raising false alarms.
+    why: A longer timeout would raise fewer, but it would detect real crashes later.
+  - id: false-alarm
+    after: detector.suspected_by_timeout
+    if: "{server}.process != down"
+    tone: trouble
+    label: False alarm
+    headline: "This is a false alarm: {server} has not crashed."
+    why: "{watcher} observes only silence, which can mean a crash, a pause, or a network problem."
+  - id: detected
+    after: detector.suspected_by_timeout
+    if: "{server}.process = down"
+    label: Crash detected
+    headline: "The suspicion is correct: {server} has crashed."
+    why: "{watcher} cannot be sure of that, because a slow server would be silent too."
+  - id: wrongly-dead
+    after: detector.declared_dead
+    if: "{other}.process != down"
+    tone: trouble
+    label: Wrongly declared dead
+    headline: "{other} has been declared dead, but it has not crashed."
+    why: No refutation reached {server} in time.
+  - id: suspicion
+    after: detector.suspected
+    per: target
+    while: count(*.sees.{target} = suspect) > 0 and count(*.sees.{target} = dead) = 0 and flaws = none
+    label: "{target} suspected"
+    headline: "{target} is suspected, but has not been declared dead yet."
+    why: The suspicion spreads on pings and acks, which gives a live member time to refute it.
+  - id: expired-unaware
+    after: detector.lease_expired
+    if: "{client}.process = paused"
+    tone: trouble
+    label: Lease expires
+    headline: "{client} has lost its lease and does not know it."
+    why: It is paused, so it can neither renew the lease nor notice the time passing.
+  - id: heartbeats
+    after: detector.heard
+    while: "{watcher}.process = up"
+    if: count(*.by-timeout = suspected) = 0 and count(*.by-phi = suspected) = 0
+    label: Heartbeats
+    headline: "{watcher} trusts a server as long as its heartbeats keep arriving."
+    why: Each heartbeat restarts the timeout for its sender.
+  - id: probing
+    after: detector.pinged
+    while: dial.protocol = swim and count(*.sees.* = suspect) = 0 and count(*.sees.* = dead) = 0
+    label: Probing
+    headline: Each running member pings one other member per interval.
+    why: News about failures travels on these pings and their acks.

@@ -2,8 +2,15 @@
 scenarios:
   - name: Money in transit
     id: money-in-transit
-    description: A starts a snapshot while two transfers are on their way to it. The recorded balances and channels still add up to $300.
+    description: Three bank branches must count their $300 while money is moving between them. Marker messages tell each branch when to record its balance.
     chart: in-transit
+    actions: [snapshot, transfer, drop]
+    settings: [servers]
+    panels: [cluster, ledger]
+    rules: [Process records its state, Marker-sending rule, Marker-receiving rule (channel c), Transfer arrives on channel c, Termination]
+    moments: [snapshot.state_recorded, snapshot.state_recorded, snapshot.transfer_recorded, all-recorded, snapshot.complete]
+    result: "The snapshot found all $300: $265 in balances and $35 in transit."
+    try: Start another snapshot, and drop one of its markers.
     script: |
       topic snapshot
       servers A B C
@@ -11,19 +18,38 @@ scenarios:
       transfer C A 15
       snapshot A
       transfer A B 10
+      run until snapshot = complete
+      expect recorded-total = 300 and recorded-transit = 35
   - name: A busy bank
     id: a-busy-bank
-    description: Four branches keep sending money during the snapshot. When it completes, start another one from any branch.
+    description: Four branches keep sending money during the snapshot.
     chart: in-transit
+    actions: [snapshot, transfer]
+    settings: [servers, transfer-every, topology]
+    panels: [cluster, ledger]
+    rules: [Process records its state, Marker-sending rule, Marker-receiving rule (channel c), Transfer arrives on channel c, Termination]
+    moments: [snapshot.state_recorded, snapshot.transfer_recorded, all-recorded, snapshot.complete]
+    result: The snapshot found all $400, although the transfers never stopped.
+    try: Start another snapshot at a different branch, and compare the totals.
     script: |
       topic snapshot
       servers A B C D
       transfer-every 6 ms
       run 20 ms
       snapshot A
+      run until snapshot = complete
+      expect recorded-total = 400
   - name: Two initiators on a ring
     id: two-initiators-on-a-ring
     description: A and C start the same snapshot. Each process still records once, and each channel carries one marker.
+    actions: [snapshot, transfer]
+    settings: [topology]
+    panels: [cluster, ledger]
+    rules: [Process records its state, Marker-sending rule, Marker-receiving rule (channel c), Transfer arrives on channel c, Termination]
+    opens: in-transit = 40
+    moments: [{at: snapshot.state_recorded, label: A initiates}, {at: snapshot.state_recorded, label: C initiates}, snapshot.transfer_recorded, snapshot.complete]
+    result: Two initiators produced one snapshot of $400, using only four markers.
+    try: Start a snapshot at A alone, and follow its marker around the ring.
     script: |
       topic snapshot
       servers A B C D
@@ -32,9 +58,18 @@ scenarios:
       transfer D A 10
       snapshot A
       snapshot C
+      run until snapshot = complete
+      expect recorded-total = 400 and markers = 4
   - name: A single token
     id: a-single-token
     description: In Example 2.1 of the paper, two processes pass one token, shown here as $1. The snapshot finds it exactly once.
+    actions: [snapshot, {label: Pass the token to p, do: transfer q p 1}]
+    settings: [latency]
+    panels: [cluster, ledger]
+    rules: [Process records its state, Marker-sending rule, Marker-receiving rule (channel c), Transfer arrives on channel c, Termination]
+    moments: [snapshot.transfer_sent, snapshot.state_recorded, snapshot.transfer_recorded, snapshot.complete]
+    result: Neither process recorded the token, but the snapshot has it in the channel.
+    try: Start a snapshot at q, and then pass the token to p. Where is it recorded?
     script: |
       topic snapshot
       servers p q
@@ -42,10 +77,19 @@ scenarios:
       given q balance=0
       transfer p q 1
       snapshot q
+      run until snapshot = complete
+      expect recorded-total = 1 and recorded-transit = 1
   - name: A state that never occurred
     id: a-state-that-never-occurred
     description: As in Figures 7 and 8 of the paper, p sends first, but the snapshot shows only q's message as sent.
     chart: in-transit
+    actions: [snapshot, transfer]
+    settings: [latency]
+    panels: [cluster, global-states]
+    rules: [Process records its state, Marker-sending rule, Marker-receiving rule (channel c), Transfer arrives on channel c, Termination]
+    moments: [snapshot.state_recorded, snapshot.transfer_sent, snapshot.transfer_recorded, snapshot.state_recorded, snapshot.complete]
+    result: The recorded state never occurred, but it could have if q had sent first.
+    try: Start another snapshot while no money is moving, and compare the states.
     script: |
       topic snapshot
       servers p q
@@ -53,19 +97,37 @@ scenarios:
       transfer p q 10
       transfer q p 20
       deliver transfer q->p
+      run until snapshot = complete
+      expect recorded-total = 200 and occurred = no and consistent = yes
   - name: Channels are not recorded
     id: channels-are-not-recorded
     description: With this flaw, processes record only their balances. The snapshot misses the $20 in transit.
     chart: in-transit
+    actions: [snapshot, transfer]
+    settings: [servers]
+    panels: [cluster, ledger]
+    rules: [Process records its state, Marker-sending rule, Marker-receiving rule (channel c), Transfer arrives on channel c, Termination]
+    moments: [snapshot.state_recorded, snapshot.transfer_missed, snapshot.complete]
+    result: The snapshot shows only $280, because it missed the $20 in transit.
+    try: Step back to “A records $100”, switch off the flaw, and continue.
     script: |
       topic snapshot
       servers A B C
       flaw no-channel-state
       transfer B A 20
       snapshot A
+      run until snapshot = complete
+      expect recorded-total = 280
   - name: A transfer overtakes a marker
     id: a-transfer-overtakes-a-marker
     description: Without FIFO channels, B receives $30 that A sent after its marker. Both recorded balances include that money.
+    actions: [snapshot, transfer, deliver]
+    settings: [latency]
+    panels: [cluster, ledger]
+    rules: [Process records its state, Marker-sending rule, Marker-receiving rule (channel c), Transfer arrives on channel c, Termination, Channels]
+    moments: [snapshot.state_recorded, snapshot.overtaken, snapshot.state_recorded, snapshot.complete]
+    result: The snapshot shows $230 instead of $200, because it counted $30 twice.
+    try: Step back to “A records $100”, and make the marker arrive right away.
     script: |
       topic snapshot
       servers A B
@@ -73,15 +135,26 @@ scenarios:
       snapshot A
       delay marker A->B 30 ms
       transfer A B 30
+      run until snapshot = complete
+      expect recorded-total = 230
   - name: Markers are sent late
     id: markers-are-sent-late
     description: With this flaw, A sends $25 after it records its balance but before its markers. The snapshot counts the money twice.
+    actions: [snapshot, transfer, send-markers]
+    settings: [servers]
+    panels: [cluster, ledger]
+    rules: [Process records its state, Marker-sending rule, Marker-receiving rule (channel c), Transfer arrives on channel c, Termination]
+    moments: [snapshot.state_recorded, snapshot.transfer_sent, {at: snapshot.markers_sent, label: Late markers}, snapshot.state_recorded, snapshot.complete]
+    result: The snapshot shows $325 instead of $300, because it counted $25 twice.
+    try: Step back to “A records $100”, and send A's markers before the transfer.
     script: |
       topic snapshot
       servers A B C
       flaw late-marker
       snapshot A
       transfer A B 25
+      run until snapshot = complete
+      expect recorded-total = 325
 actions:
   - verb: snapshot
     label: Start a snapshot
@@ -105,6 +178,9 @@ settings:
   - name: transfer-every
     label: Transfer interval
     tooltip: How often a random process sends up to $30 to a neighbor.
+    changes:
+      - {to: never, say: The random transfers stop.}
+      - {say: "A random transfer is now sent every {value}."}
     main: yes
 rules:
   - title: Process records its state
@@ -177,3 +253,32 @@ milestones:
 sentences:
   - {events: snapshot.state_recorded, if: "{process}.status != unrecorded"}
   - {events: snapshot.complete, if: "snapshot = complete"}
+servers-label: Processes
+routine: [snapshot.transfer_sent]
+situations:
+  - id: stuck
+    after: [snapshot.channel_recorded, snapshot.markers_sent, network.lost, network.dropped, server.crashed]
+    while: snapshot = stuck
+    tone: trouble
+    label: Snapshot stuck
+    headline: The snapshot cannot finish.
+    why: A process still needs a marker, but no more markers are on their way.
+  - id: recovered
+    after: snapshot.complete
+    follows: stuck
+    tone: recovery
+    label: Snapshot complete
+    headline: This time, the snapshot finishes, with a total of ${total}.
+    why: A marker has arrived on every channel.
+  - id: all-recorded
+    after: snapshot.state_recorded
+    while: snapshot = running and count(*.status = unrecorded) = 0 and flaws = none
+    label: Balances recorded
+    headline: Every process has now recorded its balance.
+    why: Each keeps recording an incoming channel until a marker arrives on it.
+  - id: busy
+    after: snapshot.transfer_sent
+    while: dial.transfer-every != never and snapshot != running and snapshot != stuck
+    label: Money moves
+    headline: Money keeps moving between the processes.
+    why: Adding up the balances alone would miss any money in transit.

@@ -28,6 +28,16 @@ TEST(Clocks, ABroadcastIsOneEventAndSettingAClockIsNone) {
     EXPECT_EQ(lab.fact("lamport.A-2"), "none");
 }
 
+TEST(Clocks, AMessageIsLateIfItsEffectArrivedFirst) {
+    Lab lab("topic clocks\nbroadcast A\ndeliver A->B\nbroadcast B\ndeliver B->C\nsettle");
+    EXPECT_EQ(lab.fact("late.C-1"), "no");
+    EXPECT_EQ(lab.fact("late.C-2"), "yes");
+    EXPECT_EQ(lab.fact("late.A-2"), "no");
+    EXPECT_EQ(lab.fact("late.C-3"), "none");
+    Lab twice("topic clocks\nsend A B\nduplicate 1\nsettle");
+    EXPECT_EQ(twice.fact("late.B-2"), "no");
+}
+
 // Chandy and Lamport: an effect without its cause could never have been.
 TEST(Clocks, ACutIsJudgedByTheMessagesThatCrossIt) {
     Lab lab("topic clocks\nsend A B\nsettle\nsend B C\nsettle");

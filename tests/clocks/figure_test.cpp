@@ -50,6 +50,15 @@ TEST(ClocksFigure, LightsThePastAndTheFutureOfAnEventAndNothingElse) {
     EXPECT_TRUE(bandOf(figureOf(lab), "past/A").isEmpty()) << "nothing is pointed at";
 }
 
+TEST(ClocksFigure, RemembersThatADeliveredMessageWasHeldBack) {
+    const Lab lab(
+        "topic clocks\norder causal\nbroadcast A\ndeliver A->B\nbroadcast B\n"
+        "deliver B->C\nsettle");
+    const Figure figure = figureOf(lab);
+    EXPECT_NE(findMark(figure, "held/4"), nullptr);
+    EXPECT_EQ(findMark(figure, "held/2"), nullptr);
+}
+
 // A log in which each event receives a message from the one before it.
 std::string tokenRingLog(int processes, int events) {
     std::string script = "topic clocks\nservers";

@@ -161,10 +161,10 @@ Panel ordersPanel(const group::World& world, const ViewState& view) {
                            messageName(world, *id) + ", but " + setup.label(*lack.begin()) +
                            " has not";
     }
-    VerdictRow blocked{"Blocked", {"no", "blocked"}};
+    VerdictRow blocked{"Progress", {"yes", "blocked", Ink::yes}, "So far, delivery is not blocked"};
     if (isBlocked(world))
-        blocked = {"Blocked",
-                   {"yes", "blocked", Ink::no},
+        blocked = {"Progress",
+                   {"blocked", "blocked", Ink::no},
                    "A message is held back, and nothing more is on its way"};
     return verdictListPanel(
         "orders",

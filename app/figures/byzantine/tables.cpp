@@ -43,15 +43,15 @@ Table valuesTable(const bft::World& world, const Extent& extent) {
         table.rows.push_back(std::move(row));
     }
     table.columns.push_back({"decision"});
-    table.rows.push_back({"diagonal", "The diagonal is for the commander's order."});
+    table.rows.push_back({"diagonal", "The diagonal shows the commander's order."});
     if (world.faults() > 1)
-        table.rows.push_back({"majorities", "Each other value is a majority from OM(1)."});
+        table.rows.push_back({"majorities", "The other values are majorities from OM(1)."});
     return table;
 }
 
 StateValue countCell(int count, int needed, std::string_view fact, Ink ink) {
-    return {std::to_string(count) + '/' + std::to_string(needed), fact,
-            count >= needed ? ink : Ink::none};
+    if (count >= needed) return {std::to_string(count) + " ✓", fact, ink};
+    return {std::to_string(count) + '/' + std::to_string(needed), fact, Ink::none};
 }
 
 Table::Row entryRow(const bft::World& world, ServerId id, std::size_t number) {
@@ -60,7 +60,8 @@ Table::Row entryRow(const bft::World& world, ServerId id, std::size_t number) {
     const auto votes = [&](MessageKind kind, int needed, const char* fact) {
         const bft::Tally* tally = findTally(entry, kind, replica.view);
         StateValue cell = countCell(tally ? tally->messages : 0, needed, fact, kindInk(kind));
-        cell.tip = "Matching votes in this replica's view, and the number needed.";
+        cell.tip =
+            "Matching votes in this replica's view. It needs " + std::to_string(needed) + '.';
         for (const bft::Tally& one : entry.tallies) {
             if (one.kind != kind) continue;
             cell.tip += revealing(fact, '\n' + valueText(world, one.request) + " in view " +
@@ -154,8 +155,8 @@ StateValue viewVotesCell(const bft::World& world, const bft::Replica& replica) {
     if (view == 0) return {"–", viewFact};
     StateValue cell = countCell(votesFor(view), quorum(world), viewFact, Ink::yes);
     cell.tip = "The view change messages that this replica holds" +
-               revealing(viewFact, " for view " + std::to_string(view)) +
-               ", and the number needed.";
+               revealing(viewFact, " for view " + std::to_string(view)) + ". A new view needs " +
+               std::to_string(quorum(world)) + '.';
     return cell;
 }
 

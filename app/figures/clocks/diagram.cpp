@@ -4,8 +4,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "clocks/cut.h"
+#include "clocks/events.h"
 #include "clocks/history.h"
 #include "drawing/bounds.h"
 #include "figures/clocks/scene.h"
@@ -66,7 +68,7 @@ public:
         addPendingMessages();
         if (world_.given.value) addGivenMessages(*world_.given);
         if (!isImportedLog(moment) && moment.after->messagesSent() > 0)
-            addLostMessages(moment, 4 * fitting);
+            addPastIncidents(moment, 4 * fitting);
         sequence.groupLanes(world_.cluster);
         if (const auto hovered = eventOf(world_, state.hovered))
             sequence.focusOn(numberOf(*hovered));
@@ -261,9 +263,26 @@ private:
         }
     }
 
-    // The world forgets a lost message, so it comes from the recent steps.
-    void addLostMessages(const Moment& moment, Step lookBack) {
+    void markAsReleased(MessageId id) {
+        for (SequenceMessage& message : sequence.messages) {
+            if (message.status != Status::delivered || message.id != ItemId("message", id))
+                continue;
+            message.ink = Ink::candidate;
+            message.description += " It was held back first.";
+            if (!hasLabels_ || !message.name.empty()) continue;
+            message.name = "was held back";
+            message.labelId = {"held", id};
+        }
+    }
+
+    // The world forgets that a message was lost or held back, so that comes from the recent steps.
+    void addPastIncidents(const Moment& moment, Step lookBack) {
+        std::set<MessageId> held;
         const auto add = [&](const Event& event, Step, const World& before, const World& after) {
+            if (event.kind == &model::events.held && !view_.needs.still) {
+                for (const model::Process& process : after.processes)
+                    if (!process.held.empty()) held.insert(process.held.back().message);
+            }
             const auto id = lostIn(event);
             if (!id) return;
             const GraphMessage ends = messageIn(event);
@@ -276,6 +295,8 @@ private:
             message.description = "A message from " + eventLabel(world_, sent) + " was lost.";
         };
         visitRecentEvents<World>(moment, lookBack, add);
+        for (const MessageId id : held)
+            markAsReleased(id);
     }
 
     void addPendingMessages() {
@@ -289,8 +310,10 @@ private:
             message.description = "A message in transit from " +
                                   eventLabel(world_, packet.body.sent) + " to " +
                                   step_.label(packet.to) + '.';
-            // A frame's legend explains the dotted arrow.
-            if (hasLabels_ && !view_.needs.still && world_.cluster.packets.size() <= maxLabeled)
+            // A frame's legend explains the dotted arrow. Beside a held message, this label
+            // could be mistaken for that message's.
+            if (hasLabels_ && !view_.needs.still && world_.cluster.packets.size() <= maxLabeled &&
+                (!view_.needs.spareRoom || world_.at(packet.to).held.empty()))
                 message.name = transitText(packet.body.stamps);
         }
         for (const ServerId id : world_.cluster.servers()) {

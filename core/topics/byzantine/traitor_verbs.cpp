@@ -145,9 +145,12 @@ void playSend(World& world, const Action& action, const Playing& playing) {
     readExtraMessage(world, action, message);
     Actor traitor(world, action.a, playing);
     traitor.send(action.b, message);
-    traitor.say(events.lied,
-                "{traitor} sends {to} an extra {kind} that says {value}.",
-                action.a, action.b, kindOf(message), message.value);
+    traitor.say(
+        events.lied,
+        action.b == world.clientId()
+            ? "{traitor} sends the {to} an extra {kind} that says {value}."
+            : "{traitor} sends {to} an extra {kind} that says {value}.",
+        action.a, action.b, kindOf(message), message.value);
 }
 // [send]
 

@@ -95,6 +95,22 @@ Value pastOf(const World& world, const EventId& event) {
     return list.value();
 }
 
+// A duplicate does not count as late.
+Value isLate(const World& world, const EventId& event) {
+    if (!world.has(event)) return {};
+    if (world.event(event).heard.empty()) return "no";
+    const EventId sent = world.event(event).heard.front().sent;
+    bool wasKnown = false;
+    for (std::uint32_t n = event.number - 1; n > 0; --n) {
+        const Occurrence& earlier = world.event({event.process, n});
+        if (earlier.past[sent.process.index] < sent.number) break;
+        if (!earlier.heard.empty() && earlier.heard.front().sent == sent)
+            return "no";
+        wasKnown = true;
+    }
+    return wasKnown ? "yes" : "no";
+}
+
 Value textIn(const World& world, const EventId& event) {
     const Symbol text =
         world.has(event) ? world.event(event).text : Symbol::none;
@@ -174,12 +190,18 @@ FactTable<World> facts() {
           stampOf<&Stamps::vector>},
          {"hybrid.EVENT", stamp, "", "The hybrid timestamp of EVENT.",
           stampOf<&Stamps::hybrid>}});
-    facts.addOf(eachAskedEvent,
-                {{"past.EVENT", list, "",
-                  "The events that happened before EVENT.", pastOf},
-                 {"in-cut.EVENT", word, "yes no",
-                  "Whether EVENT is inside the cut.", isInCut},
-                 {"text.EVENT", text, "", "The log text of EVENT.", textIn}});
+    facts.addOf(
+        eachAskedEvent,
+        {{"past.EVENT", list, "", "The events that happened before EVENT.",
+          pastOf},
+         {"in-cut.EVENT", word, "yes no", "Whether EVENT is inside the cut.",
+          isInCut},
+         {"late.EVENT", word, "yes no",
+          FactMeaning(
+              "Whether EVENT receives a message late",
+              ": its send event was already in the receiver's causal past."),
+          isLate},
+         {"text.EVENT", text, "", "The log text of EVENT.", textIn}});
     facts.addOf(eachAskedPair,
                 {{"order.EVENT.EVENT", word, "before after concurrent same",
                   FactMeaning("The order of EVENT relative to EVENT",

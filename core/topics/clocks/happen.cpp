@@ -17,6 +17,18 @@ std::uint64_t correctLamport(const World& world, ServerId id,
     return std::max(world.at(id).stamps.lamport, received) + 1;
 }
 
+// A run with causal delivery or clock skew is about another kind of clock, so
+// its local events and sends do not mention their Lamport timestamps.
+bool isAboutOtherClocks(const World& world) {
+    const Process& first = world.processes.front();
+    const auto isSkewed = [&](const Process& other) {
+        return other.shown - other.readAt != first.shown - first.readAt ||
+               other.rate != first.rate;
+    };
+    return world.isCausal() || std::any_of(world.processes.begin(),
+                                           world.processes.end(), isSkewed);
+}
+
 void sayReceived(const World& world, EventId event, const Letter& letter,
                  std::uint64_t correct, Out& out) {
     const ServerId sender = letter.sent.process;
@@ -160,6 +172,8 @@ void happen(World& world, ServerId process, const Playing& playing) {
                            "Event {number} occurs locally at {process}. Its "
                            "physical timestamp is {lamport}. A Lamport clock "
                            "would add 1 to its counter instead.")
+            : isAboutOtherClocks(world)
+                ? Sentence("Event {number} occurs locally at {process}.")
                 : "Event {number} occurs locally at {process} [Lamport "
                   "timestamp {lamport}].",
             event.number, process, world.at(process).stamps.lamport);
@@ -178,6 +192,9 @@ void send(World& world, ServerId from, ServerId to, const Playing& playing) {
                            "the sender's event {number}, and the message "
                            "carries physical timestamp {lamport}. A Lamport "
                            "clock would add 1 to its counter instead.")
+            : isAboutOtherClocks(world)
+                ? Sentence("{sender} sends a message to {receiver}. This is "
+                           "the sender's event {number}.")
                 : "{sender} sends a message to {receiver}. This is the "
                   "sender's event {number} [Lamport timestamp {lamport}].",
             from, to, event.number, stamps.lamport);
@@ -198,6 +215,9 @@ void broadcast(World& world, ServerId from, const Playing& playing) {
                            "processes. This is its event {number}, and every "
                            "copy carries physical timestamp {lamport}. A "
                            "Lamport clock would add 1 to its counter instead.")
+            : isAboutOtherClocks(world)
+                ? Sentence("{sender} broadcasts a message to the other "
+                           "processes. This is its event {number}.")
                 : "{sender} broadcasts a message to the other processes. This "
                   "is its event {number} [Lamport timestamp {lamport}].",
             from, event.number, stamps.lamport);
