@@ -19,6 +19,12 @@ inline bool isSlideText(const Mark& mark) {
 }
 
 // Also true of choices' cards, formulas, the footer and the slide number.
-inline bool isOutsideDiagram(const Mark& mark) { return mark.id.kind().starts_with("slide-"); }
+inline bool isOutsideDiagram(const Mark& mark) {
+    for (const char* kind :
+         {"slide-bar", "slide-card", "slide-choice", "slide-footer", "slide-formula",
+          "slide-headline", "slide-number", "slide-row", "slide-rule", "slide-votes"})
+        if (mark.id.kind() == kind) return true;
+    return isSlideText(mark);
+}
 
 }  // namespace lockstep::drawing

@@ -5,9 +5,9 @@ scenarios:
     chart: queue
     actions: [request, slow, crash]
     settings: [policy, arrivals, servers]
-    panels: [queues, totals]
+    panels: [queues]
     rules: [A request arrives, A server receives a request, A request ends]
-    moments: [{at: balance.picked, label: First request}, {at: balance.queued, label: A request waits}, queue-grows, long-queue]
+    moments: [{at: balance.picked, label: First request}, queue-grows, long-queue]
     result: Round robin ignores load, so requests pile up at slow server b.
     try: Change the algorithm to Least connections.
     script: |
@@ -17,7 +17,7 @@ scenarios:
       arrivals 6
       service 150..450 ms
       given b slow=3
-      run until queue.b >= 13
+      run until queue.b >= 12
       expect queue.a < 4 and queue.c < 4
   - name: Least connections
     id: least-connections
@@ -25,7 +25,7 @@ scenarios:
     chart: queue
     actions: [request, slow, crash]
     settings: [policy, arrivals, servers]
-    panels: [queues, totals]
+    panels: [queues]
     rules: [A request arrives, A server receives a request, A request ends]
     moments: [{at: balance.picked, label: First request}, short-queues, less-for-busy]
     result: Slow server b got the fewest requests, and its queue stayed short.
@@ -504,7 +504,7 @@ situations:
   - id: long-queue
     after: balance.queued
     per: server
-    follows: queue-grows
+    follows: backlog
     if: queue.{server} >= 12
     while: queue.{server} >= 8
     tone: trouble
@@ -524,10 +524,19 @@ situations:
       - Queue grows
     headline: Server {server} is not keeping up, so its queue grows.
     why: Requests reach it faster than it finishes them.
+  - id: backlog
+    after: balance.queued
+    per: server
+    if: queue.{server} >= 5
+    while: queue.{server} >= 2
+    tone: trouble
+    label: Backlog
+    headline: Server {server} has a backlog.
+    why: Requests wait in its queue until a worker is free.
   - id: caught-up
     after: balance.finished
     per: server
-    follows: queue-grows
+    follows: backlog
     if: queue.{server} = 0
     tone: recovery
     label:

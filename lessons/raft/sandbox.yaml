@@ -7,7 +7,7 @@ scenarios:
     settings: [servers, election-timeout, loss]
     panels: [cluster, logs]
     rules: [Server starts an election, Message has a higher term, Server receives RequestVote, Candidate receives a vote, Leader replicates its log, Follower receives AppendEntries, Leader receives a reply]
-    moments: [raft.election_started, {at: raft.vote_granted, label: First vote}, raft.leader_elected, steady]
+    moments: [raft.election_started, raft.leader_elected, steady]
     result: S3 timed out first, won a majority, and now leads term 1.
     try: Crash S3, and see which server takes over.
     script: |
@@ -68,7 +68,7 @@ scenarios:
     panels: [cluster, logs]
     rules: [Server starts an election, Message has a higher term, Server receives RequestVote, Candidate receives a vote, Leader replicates its log, Follower receives AppendEntries, Leader receives a reply]
     opens: leaders != none and messages = none
-    moments: [network.partitioned, two-leaders, {at: raft.committed, label: x=4 committed}, network.healed, {at: lost-write, label: x=3 discarded}]
+    moments: [network.partitioned, two-leaders, {at: raft.committed, label: x=4 committed}, {at: network.healed, label: Healed}, {at: lost-write, label: x=3 lost}]
     result: The majority committed x=4. The minority's x=3 was discarded.
     try: Cut off the leader, send two commands, and heal the network.
     script: |
@@ -433,11 +433,11 @@ situations:
     why: Each server votes once per term, so the cluster must wait for another election.
   - id: rivals
     after: raft.vote_denied
-    if: "{voter}.role = candidate and {candidate}.role = candidate and {voter}.term = {candidate}.term"
+    if: "{voter}.role = candidate and {candidate}.role = candidate and {voter}.term = {term} and {candidate}.term = {term}"
     times: 1
     since: raft.election_started
     label: Rival candidates
-    headline: "{candidate} and {voter} compete for the votes of term <{voter}.term>."
+    headline: "{candidate} and {voter} compete for the votes of term {term}."
     why: Each has voted for itself, so the other servers decide.
   - id: elections-fail
     after: raft.election_started
@@ -474,6 +474,7 @@ situations:
   - id: steady
     after: raft.heartbeat_sent
     while: leaders = {server} and same(*.term) and same(*.commit) and same(*.terms) and cuts = none and partition = none
+    times: 2
     label: Stable leader
     headline: "{server} keeps its leadership by sending heartbeats."
     why: Each heartbeat that arrives resets a follower's election timer.

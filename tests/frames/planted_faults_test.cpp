@@ -8,6 +8,7 @@
 
 #include "frames/sources.h"
 #include "lesson/sandbox.h"
+#include "session/playback/situation.h"
 #include "support/paths.h"
 
 namespace lockstep::frames {
@@ -71,6 +72,18 @@ void replaceText(Frame& frame, std::string_view from, const std::string& to) {
 TEST(PlantedFaults, TheBreakerIsClosedUnderAnOpenBreaker) {
     EXPECT_THAT(failuresWith(reportedRun("breaker-outage"), keepingLine("breaker.call_passed")),
                 Contains(Check::sentence));
+}
+
+TEST(PlantedFaults, ASituationStaysAfterItHasEnded) {
+    std::optional<session::Narration> kept;
+    const auto keepsSituation = [&](Frame& frame) {
+        if (!kept && frame.narration.situation) {
+            kept = frame.narration;
+            kept->event = &kept->situation->event;
+        }
+        if (kept && kept->step <= frame.run->step()) frame.narration = *kept;
+    };
+    EXPECT_THAT(failuresWith("topic raft\ncrash S1\n", keepsSituation), Contains(Check::sentence));
 }
 
 TEST(PlantedFaults, TheHighestScoreStaysWhileTheScoresChange) {

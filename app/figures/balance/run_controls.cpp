@@ -130,13 +130,17 @@ std::vector<FormField::Choice> conditionChoices() {
 void addRunControls(const Figure& figure, const Scene& scene, Controls& controls) {
     controls["clients"] = {"Click to send a request.", Cursor::hand,
                            [](Point) { return Response{Edit{{"request"}}}; }};
-    // With many servers, one copy of the world is cheaper than reading each server's values.
-    const auto world = std::make_shared<const core::World>(scene.after);
+    // While many servers are redrawn in every frame, only the one under the pointer opens its form.
+    const bool isBusy =
+        scene.isFullSpeed() && isCrowded(scene.after) && scene.size() > maxServerRows;
     for (std::size_t i = 0; i < scene.size(); ++i) {
         const ServerId id = serverAt(i);
-        controls[{"server", scene.name(id)}] = {
-            "Click to change the weight, speed or health.", Cursor::hand,
-            [world, id](Point) { return showForm(serverForm(serverValues(*world, id))); }};
+        if (isBusy && scene.view.hovered.name() != scene.name(id)) continue;
+        controls[{"server", scene.name(id)}] = {"Click to change the weight, speed or health.",
+                                                Cursor::hand,
+                                                [values = serverValues(scene.after, id)](Point) {
+                                                    return showForm(serverForm(values));
+                                                }};
     }
     for (const Mark& mark : figure.marks) {
         if (mark.id.kind() != "request" || mark.role != Role::entry) continue;

@@ -11,7 +11,7 @@ namespace lockstep::figures::balance {
 namespace {
 
 constexpr double maxPlottedQueue = 40;
-constexpr double plottedServiceTimes = 160;
+constexpr double plottedServiceTimes = 100;
 constexpr double microsPerSecond = 1e6;
 constexpr double waitingTitleWidth = 84;
 constexpr double waitingLabelWidth = 84;
@@ -88,7 +88,11 @@ void addWaitingPlot(Figure& figure, const Scene& scene, const Rect& area,
         Mark& mark = addMark(figure, {"waiting", scene.name(id)}, Role::decoration, Layer::table);
         mark.reveals = "queue.SERVER";
         mark.add("line", queueLine(scene, id, x, y, end), stroked(scene.ink(id), 1.8));
-        mark.add("end", Circle{end, plotDot / 2}, filled(scene.ink(id)));
+        // An arrowhead says that the queue is off the scale.
+        mark.add("end",
+                 waiting > y.last ? Shape(arrowHead(end, {0, -1}, 2 * plotDot, 2 * plotDot))
+                                  : Circle{end, plotDot / 2},
+                 filled(scene.ink(id)));
         // The labels keep the cards' order, so they never trade places.
         const std::string name = scene.names.shortened(scene.label(id), waitingLabelWidth / 2,
                                                        size::small, Weight::semibold);

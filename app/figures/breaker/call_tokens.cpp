@@ -93,7 +93,8 @@ private:
 
     TokenLook lookOf(const Entry& entry) const {
         TokenLook look = tokenOf(entry, size_);
-        look.note = noteOf(entry);
+        // Several wires leave the caller, whose last result already says that a call was rejected.
+        if (!hasGatePerHost(scene_) || entry.kind != Kind::rejected) look.note = noteOf(entry);
         return look;
     }
 

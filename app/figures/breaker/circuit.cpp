@@ -265,7 +265,9 @@ private:
         const Duration waited = entry.at - log[i].at;
         const bool isTimed = log[i].call == entry.call && log[i].begins() &&
                              (waited.count() > 0 || (entry.kind != Kind::slow && !entry.isLate));
-        const std::string time = waited.count() > 0 ? "after " + shortTime(waited) : "at once";
+        const std::string time =
+            waited.count() > 0 ? (hasGatePerHost(scene_) ? "in " : "after ") + shortTime(waited)
+                               : "at once";
         const char* fact = entry.kind == Kind::timedOut ? "dial.timeout" : "dial.service";
         const Phrase wait = revealing(fact, isTimed ? time : "");
         const char* word = entry.usedFallback ? "fallback" : outcomeOf(entry.kind).word;

@@ -103,6 +103,8 @@ bool TimelineModel::fitScenario() {
         std::int64_t gap = length;
         for (std::size_t i = 1; i < outline->moments.size(); ++i)
             gap = std::min(gap, offset(outline->moments[i]) - offset(outline->moments[i - 1]));
+        // A long wait before the first moment would crowd them all to one side.
+        if (2 * (offset(outline->moments.front()) - offset(outline->opening)) > length) gap = 0;
         return static_cast<double>(gap) / static_cast<double>(length + 1);
     };
     const double inTime = smallestGap(false);

@@ -210,6 +210,17 @@ FactTable<World> facts() {
     return facts;
 }
 
+void Topic::visitGauges(const World& world, const GaugeSink& sink) {
+    if (world.servers.size() <= mostCharted)
+        return DeclaredTopic::visitGauges(world, sink);
+    const auto& all = declared().gauges;
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        const auto value =
+            all[i].ofWorld ? all[i].ofWorld(world) : std::nullopt;
+        if (value) sink(i, {}, *value);
+    }
+}
+
 std::vector<DeclaredGauge<World>> gauges() {
     return {
         {"p50", "p50 latency", "ms", latency<50>},

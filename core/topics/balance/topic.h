@@ -68,6 +68,8 @@ struct Topic : DeclaredTopic<Topic, World> {
         visitAgendas(world, visit,
                      [](const auto& agenda, auto see) { agenda.visit(see); });
     }
+    // Skips the gauges of single servers at once if there are too many.
+    static void visitGauges(const World& world, const GaugeSink& sink);
     // The first of each agenda is enough to find what is next.
     template <class Visit>
     static void visitEarliest(const World& world, Visit visit) {

@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <fmt/format.h>
+#include <gmock/gmock.h>
+
+#include "frames/scenario_checks.h"
+#include "lesson/link_ids.h"
+#include "lesson/run.h"
+#include "session/playback/story.h"
+
+namespace lockstep::frames {
+namespace {
+
+using ::testing::Contains;
+using ::testing::IsEmpty;
+using ::testing::Not;
+
+class Scenarios : public ::testing::TestWithParam<std::string> {};
+
+TEST_P(Scenarios, ReachTheirKeyMomentsAndHaveNoDeadButton) {
+    const lesson::Sandbox& content = lesson::builtInSandbox(GetParam());
+    EXPECT_FALSE(content.situations.empty());
+    for (std::size_t i = 0; i < content.scenarios.size(); ++i)
+        EXPECT_THAT(problemsOfScenario(GetParam(), content, i), IsEmpty())
+            << content.scenarios[i].id;
+}
+
+INSTANTIATE_TEST_SUITE_P(Topics, Scenarios, ::testing::ValuesIn(topicIds()),
+                         [](const auto& topic) { return topic.param; });
+
+std::shared_ptr<Timeline> storyRun(const std::string& script) {
+    std::vector<Fault> errors;
+    auto run = lesson::playScript({script, {}}, topics(), errors);
+    for (const Fault& error : errors)
+        ADD_FAILURE() << error.message;
+    return run;
+}
+
+std::vector<std::string> situationsOf(session::Story& story, const Timeline& run) {
+    std::vector<std::string> ids;
+    for (Step step = 1; step <= run.stepCount(); ++step)
+        if (const auto situation = story.beginningAt(step)) ids.push_back(situation->spec->id.name);
+    return ids;
+}
+
+std::vector<std::string> situationsIn(const std::string& script) {
+    const auto run = storyRun(script);
+    const std::uint64_t digest = run->world().digest();
+    session::Story story(*run);
+    std::vector<std::string> ids = situationsOf(story, *run);
+    EXPECT_EQ(run->world().digest(), digest);
+    return ids;
+}
+
+constexpr const char* overloadedPool =
+    "topic balance\nservers web db\narrivals 10\nservice 100 ms\ngiven db slow=6\n";
+
+TEST(Situations, AQueueGrowsAndThenDrains) {
+    const auto ids = situationsIn(std::string(overloadedPool) + "run 8 s\nslow db x1\nrun 20 s\n");
+    EXPECT_THAT(ids, Contains("queue-grows"));
+    EXPECT_THAT(ids, Contains("caught-up"));
+    EXPECT_THAT(situationsIn("topic balance\narrivals 2\nservice 100 ms\nrun 30 s\n"),
+                Not(Contains("queue-grows")));
+}
+
+TEST(Situations, AQueueAtItsLimitDoesNotKeepGrowing) {
+    const auto run = storyRun(std::string(overloadedPool) + "queue 7\nrun 20 s\n");
+    const auto situation = session::Story(*run).at(run->step());
+    ASSERT_TRUE(situation);
+    EXPECT_EQ(situation->headline(run->world()), "Server db has a backlog.");
+}
+
+TEST(Situations, ProposersThatRetryAtOnceLivelock) {
+    std::string script =
+        "topic paxos\nacceptors 1\npropose P1 x\ndeliver prepare P1->A1\ndeliver promise "
+        "A1->P1\npropose P2 y\n";
+    for (int round = 0; round < 4; ++round)
+        script += fmt::format(
+            "deliver prepare P{0}->A1\ndeliver promise A1->P{0}\ndeliver accept P{1}->A1\ndeliver "
+            "nack A1->P{1}\nprepare P{1}\n",
+            2 - round % 2, 1 + round % 2);
+    EXPECT_THAT(situationsIn(script), Contains("livelock"));
+}
+
+TEST(Situations, FollowTheRunToAnotherBranch) {
+    const auto run = storyRun(std::string(overloadedPool) + "run 30 s\n");
+    session::Story story(*run);
+    const auto original = situationsOf(story, *run);
+    run->seek(300);
+    ASSERT_EQ(run->act({Verb::crash, {1}, {}}), "");
+    run->runUntil(std::chrono::seconds(40));
+    session::Story fresh(*run);
+    EXPECT_EQ(situationsOf(story, *run), situationsOf(fresh, *run));
+    EXPECT_NE(situationsOf(story, *run), original);
+}
+
+class OpenScenario : public ::testing::Test {
+protected:
+    void open(const std::string& topic, const std::string& id) {
+        ASSERT_EQ(simulation.sandbox.openTopic(*topics().find(topic)), "");
+        ASSERT_EQ(simulation.sandbox.openScenario(lesson::findScenario(topic, id).index), "");
+    }
+    void runFor(Duration duration) {
+        simulation.run.advance(simulation.run.timeline().time() + duration, 1000);
+    }
+    std::string fact(const std::string& name) const {
+        return script::readFacts(simulation.run.timeline(), Glob(name)).front().second;
+    }
+    // Takes the first entry if the button opens a menu, and returns the number of clicks.
+    int click(const std::string& label) {
+        for (const auto& button : simulation.sandbox.view().buttons) {
+            if (!button.action.isMain || button.label != label) continue;
+            const auto offers = session::offersFor(button.action, simulation.run.timeline());
+            EXPECT_EQ(simulation.sandbox.act(offers.front().action), "");
+            return session::actsAtOnce(button.action, offers) ? 1 : 2;
+        }
+        ADD_FAILURE() << label;
+        return 0;
+    }
+
+    session::Simulation simulation{topics()};
+};
+
+TEST_F(OpenScenario, StartsAfterItsSetUpAndContinuesAfterTheUsersAction) {
+    open("raft", "leader-crashes");
+    EXPECT_EQ(fact("leaders"), "S3");
+    const Step opening = simulation.run.timeline().step();
+    click("Send a command");
+    EXPECT_EQ(simulation.run.timeline().step(), opening + 1);
+    EXPECT_FALSE(simulation.run.story()->outline());
+    runFor(std::chrono::milliseconds(1));
+    EXPECT_EQ(fact("S3.role"), "down");
+    EXPECT_EQ(fact("S3.terms"), "1");
+    simulation.run.undo();
+    EXPECT_EQ(simulation.run.timeline().step(), opening);
+}
+
+TEST_F(OpenScenario, KeepsTheTimeOfAnInterruptedWait) {
+    open("breaker", "outage");
+    for (int i = 0; i < 2; ++i) {
+        runFor(std::chrono::milliseconds(300));
+        ASSERT_EQ(simulation.sandbox.act("succeed"), "");
+    }
+    const Timeline& run = simulation.run.timeline();
+    EXPECT_EQ(run.timeAt(run.find("breaker.dependency_down", 1)), std::chrono::seconds(1));
+    EXPECT_EQ(run.find("breaker.dependency_down", 2), 0U);
+}
+
+TEST_F(OpenScenario, PartitionsWritesOnBothSidesAndHealsInFiveClicks) {
+    open("raft", "first-election");
+    runFor(std::chrono::milliseconds(300));
+    int clicks = click("Partition the network");
+    runFor(std::chrono::seconds(1));
+    clicks += click("Send a command");
+    clicks += click("Send a command");
+    runFor(std::chrono::milliseconds(100));
+    EXPECT_NE(fact("S3.log"), "none");
+    EXPECT_NE(fact("S1.log"), "none");
+    clicks += click("Heal the network");
+    EXPECT_LE(clicks, 5);
+}
+
+TEST(ClientMoves, ShowEachClientOnceOnEachSide) {
+    const std::string requests = "request ann\nrequest bob\nrequest cat\nrequest dan\n";
+    const auto run = storyRun("topic balance\nservers a b c d\npolicy ring-hash\n" + requests +
+                              requests + "down d\n" + requests);
+    figures::View view{laptopSize, false};
+    view.panels = {"moves"};
+    const drawing::Figure figure = buildFigure(diagramsOf(*run), run->moment(), view);
+    EXPECT_EQ(std::count_if(figure.marks.begin(), figure.marks.end(),
+                            [](const drawing::Mark& mark) { return mark.id.kind() == "client"; }),
+              8);
+    ASSERT_TRUE(findMark(figure, "moves"));
+    EXPECT_EQ(findMark(figure, "moves")->description.text, "1 of 4 returning clients moved.");
+}
+
+}  // namespace
+}  // namespace lockstep::frames
