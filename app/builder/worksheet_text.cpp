@@ -12,6 +12,7 @@
 #include "script/action_text.h"
 #include "script/split.h"
 #include "session/sandbox/sandbox_settings.h"
+#include "session/task/action_sentence.h"
 
 namespace lockstep::builder {
 namespace {
@@ -43,38 +44,6 @@ std::string messageRoute(MessageId id, const AnyWorld& world, bool mustArrive) {
         route = name(one.fromRole, one.from) + "→" + name(one.toRole, one.to);
     });
     return route;
-}
-
-// Empty for an action that has to be quoted as a script line.
-std::string actionSentence(const std::string& line, const Setup& setup) {
-    struct Form {
-        std::string_view action;  // the topic and the verb
-        std::size_t arguments;
-        const char* sentence;
-    };
-    static constexpr Form forms[] = {
-        {"raft timeout", 1, "{first} times out"},
-        {"raft heartbeat", 1, "{first} sends heartbeats"},
-        {"raft request", 2, "A client sends {last} to {first}"},
-        {"paxos propose", 2, "{first} is asked to propose {last}"},
-        {"balance request", 0, "A request arrives"},
-        {"ring add", 1, "{first} joins"},
-        {"ring remove", 1, "{first} leaves"},
-        {"ring lookup", 1, "A client looks up {first}"},
-        {"chord lookup", 2, "{first} looks up key {last}"},
-        {"byzantine traitor", 1, "{first} becomes a traitor"},
-        {"byzantine order", 1, "The commander's order is {first}"},
-    };
-    const std::vector<std::string> words = script::splitAt(line, " ");
-    for (const Form& form : forms) {
-        if (words.size() != form.arguments + 1 ||
-            form.action != setup.scenario.topic + ' ' + words[0])
-            continue;
-        if (form.arguments == 0) return form.sentence;
-        return text::message(form.sentence, {{"first", withDisplayNames(words[1], setup)},
-                                             {"last", withDisplayNames(words.back(), setup)}});
-    }
-    return {};
 }
 
 struct WorksheetInput {
@@ -113,7 +82,8 @@ WorksheetInput worksheetInput(const Action& action, bool isManual, const AnyWorl
         if (!isManual || verb.unlisted) return {};
     }
     const std::string line = toText(action, topic, setup);
-    if (std::string sentence = actionSentence(line, setup); !sentence.empty())
+    const auto displayName = [&](const std::string& word) { return withDisplayNames(word, setup); };
+    if (std::string sentence = session::actionSentence(line, setup, displayName); !sentence.empty())
         return {std::move(sentence)};
     return {"“" + withDisplayNames(line, setup) + "”", WorksheetInput::Kind::action};
 }
@@ -219,9 +189,7 @@ std::string startingLog(const std::string& log) {
     return "the log [" + text::join(entries, ", ") + ']';
 }
 
-std::string startingValue(const Setting& setting, const Setup& setup) {
-    if (setting.name == "log") return startingLog(setting.value);
-    if (setting.name == "voted") return "votedFor = " + setup.label(setting.value);
+std::string startingAssignment(const Setting& setting, const Setup& setup) {
     std::string name = setting.name;
     if (const std::size_t dot = name.find('.'); dot != std::string::npos)
         name = name.substr(0, dot) + '[' + setup.label(name.substr(dot + 1)) + ']';
@@ -231,6 +199,25 @@ std::string startingValue(const Setting& setting, const Setup& setup) {
         name.starts_with("accepted") && equals != std::string::npos)
         value = value.substr(equals + 1) + " (" + value.substr(0, equals) + ')';
     return name + " = " + value;
+}
+
+std::string startingValue(const Setting& setting, const Setup& setup) {
+    if (setting.name == "log") return startingLog(setting.value);
+    if (setting.name == "voted") return "votedFor = " + setup.label(setting.value);
+    return startingAssignment(setting, setup);
+}
+
+// The note as version 0.6.0 worded it, which is how its figures name the author's rewording.
+std::string releasedStartingState(const Setup& setup) {
+    std::map<std::string, std::vector<std::string>> values;
+    for (const Given& given : setup.scenario.givens)
+        for (const Setting& setting : given.settings)
+            values[given.server].push_back(startingAssignment(setting, setup));
+    std::vector<std::string> sentences;
+    sentences.reserve(values.size());
+    for (const auto& [server, own] : values)
+        sentences.push_back(setup.label(server) + " starts with " + text::list(own, "and") + '.');
+    return text::join(sentences, " ");
 }
 
 // "tells=L1:retreat,L2:nothing", or "traitor=yes". Empty for any other setting.
@@ -252,6 +239,9 @@ std::vector<std::string> startingState(const Document& document, bool hasSequenc
     const Setup& setup = document.run->setup();
     const bool drawsGivens = figures::frameTraitsOf(setup.scenario.topic).drawsGivens;
     if (drawsGivens || (document.frames.size() > 1 && !hasSequenceDiagram)) return {};
+    if (const std::string released = releasedStartingState(setup);
+        document.wording.contains(released) || document.worksheetWording.contains(released))
+        return {released};
     std::map<std::string, std::vector<std::string>> values;
     std::vector<std::string> sentences;
     for (const Given& given : setup.scenario.givens) {

@@ -82,7 +82,7 @@ add_library(lockstep_session STATIC
     task/target_picker.cpp
     task/task_drafts.cpp
     task/task_state.cpp
-    task/task_text.cpp
+    task/task_text.cpp task/action_sentence.cpp
     trial/answer_comparison.cpp
     trial/comparison_run.cpp
     trial/contrast_text.cpp

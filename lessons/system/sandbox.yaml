@@ -489,6 +489,7 @@ causes:
   - {events: breaker.closed, after: retry.succeeded}
   - {events: [balance.hung, server.crashed], after: system.incident}
   - {events: [system.incident, system.morning]}
+  - {events: shard.view_decided, after: shard.suspected}
 routine: [queue.published, network.lost, retry.gave_up, queue.done, queue.failed, queue.shown, shard.answered, shard.gave_up, shard.cache_healed]
 situations:
   - id: storm

@@ -42,7 +42,8 @@ void checkScreen(const session::Simulation& simulation, const lesson::Sandbox::E
         scenario.rules.empty() || scenario.suggestion.empty())
         problems.emplace_back(
             "It must name its actions, settings, panels, rules and a thing to try.");
-    figures::View view{laptopSize, false};
+    constexpr drawing::Size besideButtons{728, 503};  // on the desktop, at 1366 by 768
+    figures::View view{besideButtons, false};
     view.minScale = 1;
     view.panels = simulation.sandbox.panels();
     view.state.needs = figures::needsOf(figures::ShownIn::sandbox);

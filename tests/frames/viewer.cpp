@@ -72,7 +72,10 @@ Viewer::Viewer(const std::string& topic, const lesson::Sandbox& content, std::si
     connect();
 }
 
-const session::TimelineView& Viewer::timeline() { return timeline_.update(timelineWidth); }
+const session::TimelineView& Viewer::timeline() {
+    constexpr double desktopWidth = 660;
+    return timeline_.update(desktopWidth);
+}
 
 void Viewer::connect() {
     frame_.run = &simulation_.run.timeline();

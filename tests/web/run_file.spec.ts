@@ -65,7 +65,7 @@ test('a saved run opens at its violation, and refuses what it did not record', a
 
     await expect(page).toHaveURL(/#\/run\//);
     await page.reload();
-    await expect(button(page, /^Violated: /)).toBeVisible();
+    await expect(button(page, / is violated$/)).toBeVisible();
 });
 
 test('a run that is too large for a link says so, and can be downloaded', async ({ page }) => {
@@ -150,7 +150,7 @@ test.describe('on a phone', () => {
         await choose(page, recordFailingRun(), 'Open a file…');
         await expect(narration(page)).toContainText('duplicate id');
         await expectAccessible(page);
-        await button(page, /^Violated: /).tap();
+        await button(page, / is violated$/).tap();
         await expect(page.locator('.invariant .bad')).toBeInViewport();
     });
 });

@@ -213,9 +213,9 @@ test('the search can be canceled, and finds the failure that a flaw causes', asy
     await expect.poll(() => page.workers().length).toBe(0);
     await page.getByRole('checkbox', { name: /vote.*restart|restart.*vote/i }).check();
     await button(page, 'Search for a violation').click();
-    await button(page, /^Violated: /).click({ timeout: 120_000 });
+    await button(page, / is violated$/).click({ timeout: 120_000 });
     await button(page, 'Restore the rule').click();
-    await expect(button(page, /^Violated: /)).toHaveCount(0);
+    await expect(button(page, / is violated$/)).toHaveCount(0);
     await chooseFrom(page, 'Menu', 'Simulation');
     await expect(button(page, /invariants hold/)).toBeVisible();
 });

@@ -15,13 +15,13 @@ namespace {
 namespace orders = lockstep::queue;
 namespace shard = lockstep::shard;
 
-// An order has the number of the call that placed it, so that it can be followed from a server.
+// An order has the number of its message, as in the narration.
 TokenLook orderLook(const core::World& world, std::int64_t number) {
     const auto message = static_cast<orders::Number>(number);
     const std::string call = std::to_string(world.callers[message - 1]);
     const bool isPoisoned = world.orders.isPoisoned(message);
     return {.id = {"order", message},
-            .text = isPoisoned ? call + '!' : call,
+            .text = std::to_string(message) + (isPoisoned ? "!" : ""),
             .ink = isPoisoned ? Ink::no : Ink::series(2),
             .description = fmt::format("Message {}, the order of call {}.", message, call)};
 }
@@ -125,6 +125,10 @@ Hops orderHops(const Events& events, const core::World& world) {
                             {"queue"},
                             {serverId(world, event.server("consumer"))},
                             0.8});
+        } else if (is(orders::events.failed)) {
+            hops.push_back({orderLook(world, message()),
+                            {serverId(world, event.server("consumer"))},
+                            {"queue"}});
         } else if (is(orders::events.shown)) {
             hops.push_back({orderLook(world, message()),
                             {serverId(world, event.server("consumer")), Hop::Part::entry},
@@ -147,7 +151,8 @@ Panel ordersPanel(const Moment& moment, const ViewState& view) {
     StationGraph graph{
         .hopsOf = [&world](const Events& events) { return orderHops(events, world); },
         .widestToken =
-            std::to_string(world.clients.made) + (world.orders.poisoned.empty() ? "" : "!")};
+            std::to_string(std::max<std::size_t>(world.clients.made, world.callers.size())) +
+            (world.orders.poisoned.empty() ? "" : "!")};
     for (std::size_t i = 0; i < world.pool.servers.size(); ++i) {
         const ItemId& server = graph.inputs.emplace_back(serverId(world, serverAt(i)));
         graph.links.push_back({{"way", "queue", server.name()}, server, "queue"});

@@ -118,6 +118,10 @@ void SceneBuilder::addButton(DiagramScene& scene, bool mayMove) {
     if (checked_.lock() != scene.timeline) canAdd_ = hasVariableNodes(scene);
     checked_ = scene.timeline;
     if (!canAdd_) return;
+    // A scenario that is not about its size offers the button only if it needs no restart.
+    const bool isUnlisted = simulation_.sandbox.content().showsServerCount == false &&
+                            scene.timeline->step() > 0 && own == scene.controls.items.end();
+    if (isUnlisted && addNodeEdit(scene).actions.empty()) return;
     // Set up's editors and a diagram without its main panel have no place for it.
     if (const drawing::Mark* place = findMark(scene.figure, figures::addButtonPlace)) {
         const drawing::Rect strip = boundsOf(*place);

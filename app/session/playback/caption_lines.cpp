@@ -124,6 +124,8 @@ bool CaptionLines::headlineHoldsAt(const Timeline& timeline, Time time) const {
 
 void CaptionLines::followSituation(const Beat& beat, const Timeline& timeline) {
     if (situation_ == beat.situation) return;
+    // The event that was told before the situation does not come back.
+    if (tellsSituation_ && headline_ && !headline_->truth.lasts) headline_.reset();
     situation_ = beat.situation;
     tellsSituation_ = false;
     situationLine_.reset();

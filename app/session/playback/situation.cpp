@@ -61,7 +61,7 @@ std::string firstWithFacts(const std::vector<lesson::Reference>& templates,
 }  // namespace
 
 void Situation::visitFacts(const AnyWorld& world, const Glob& glob, const FactSink& sink) const {
-    if (glob.mayStartWith("event")) {
+    if (glob.exactPart(0) == "event") {
         for (const NamedField& field : namedFields(event)) {
             const std::string name = "event." + std::string(field.name);
             const bool isDuration = field.value.kind == Field::Kind::duration;

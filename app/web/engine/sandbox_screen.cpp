@@ -257,7 +257,7 @@ msg::SandboxStatus SandboxScreen::statusView() const {
         return {.text = session::describeInvariants(timeline), .isViolated = false};
     const Break first = session::firstViolation(timeline).value();
     const char* title = stage_.topic().invariants[static_cast<std::size_t>(first.invariant)].title;
-    return {.text = text::message("Violated: {invariant}", {{"invariant", title}}),
+    return {.text = text::message("“{invariant}” is violated", {{"invariant", title}}),
             .isViolated = true,
             .canRestore = tab_ == msg::Tab::invariants && session::hasFlaws(timeline, first.step)};
 }

@@ -15,7 +15,7 @@ using drawing::Ink;
 
 // A title alone, such as "No write is lost", would read as the opposite of what happened.
 static QString badgeText(const QString& title) {
-    return InvariantLight::tr("Violated: %1").arg(title);
+    return InvariantLight::tr("“%1” is violated").arg(title);
 }
 
 InvariantLight::InvariantLight(const Look& look, const InvariantSpec& invariant, QWidget* parent)
