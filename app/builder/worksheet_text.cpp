@@ -7,12 +7,12 @@
 #include "base/text.h"
 #include "builder/forks.h"
 #include "builder/replay.h"
+#include "figures/action_sentence.h"
 #include "figures/frame_traits.h"
 #include "kernel/label.h"
 #include "script/action_text.h"
 #include "script/split.h"
 #include "session/sandbox/sandbox_settings.h"
-#include "session/task/action_sentence.h"
 
 namespace lockstep::builder {
 namespace {
@@ -83,7 +83,7 @@ WorksheetInput worksheetInput(const Action& action, bool isManual, const AnyWorl
     }
     const std::string line = toText(action, topic, setup);
     const auto displayName = [&](const std::string& word) { return withDisplayNames(word, setup); };
-    if (std::string sentence = session::actionSentence(line, setup, displayName); !sentence.empty())
+    if (std::string sentence = figures::actionSentence(line, setup, displayName); !sentence.empty())
         return {std::move(sentence)};
     return {"“" + withDisplayNames(line, setup) + "”", WorksheetInput::Kind::action};
 }

@@ -5,7 +5,7 @@ if(NOT TARGET lockstep_kernel)
 endif()
 lockstep_folders_with(LOCKSTEP_FIGURE_TOPICS "${CMAKE_CURRENT_SOURCE_DIR}" CMakeLists.txt)
 
-add_library(lockstep_figures_catalog STATIC aliases.cpp caption.cpp catalog.cpp chart.cpp kit/legend.cpp
+add_library(lockstep_figures_catalog STATIC action_sentence.cpp aliases.cpp caption.cpp catalog.cpp chart.cpp kit/legend.cpp
   emphasis.cpp kit/graph.cpp header_edits.cpp panel_layout.cpp
   kit/marks.cpp kit/names.cpp kit/packets.cpp plain.cpp kit/table_layout.cpp kit/widgets.cpp
   kit/sequence.cpp kit/sequence_layout.cpp kit/sequence_marks.cpp kit/sequence_reader.cpp

@@ -38,9 +38,7 @@ add_library(lockstep_session STATIC
     playback/pacing.cpp
     playback/playback.cpp playback/playback_instant.cpp
     playback/resting_instant.cpp
-    playback/sentence_truth.cpp
-    playback/situation.cpp
-    playback/story.cpp
+    playback/sentence_truth.cpp playback/situation.cpp playback/story.cpp
     playback/timeline_layout.cpp playback/reached_milestones.cpp
     playback/timeline_model.cpp
     presentation/live_headline.cpp
@@ -67,9 +65,7 @@ add_library(lockstep_session STATIC
     sandbox/sandbox_controller.cpp sandbox/sandbox_scenarios.cpp
     sandbox/sandbox_rules.cpp
     sandbox/sandbox_settings.cpp
-    sandbox/sandbox_visibility.cpp
-    sandbox/scenario_screen.cpp
-    sandbox/scenario_script.cpp
+    sandbox/sandbox_visibility.cpp sandbox/scenario_screen.cpp sandbox/scenario_script.cpp
     sandbox/setting_scale.cpp
     sandbox/violation_search.cpp
     set_up/reach_search.cpp set_up/saved_set_ups.cpp
@@ -82,7 +78,7 @@ add_library(lockstep_session STATIC
     task/target_picker.cpp
     task/task_drafts.cpp
     task/task_state.cpp
-    task/task_text.cpp task/action_sentence.cpp
+    task/task_text.cpp
     trial/answer_comparison.cpp
     trial/comparison_run.cpp
     trial/contrast_text.cpp

@@ -157,14 +157,6 @@ void Timeline::noteBreaks(Branch& branch) {
     }
 }
 
-void Timeline::noteGauges(Branch& branch) {
-    world_->visitGauges([&](std::size_t gauge, ServerId server, double value) {
-        auto& points = branch.series[{gauge, server}];
-        if (!points.empty() && points.back().value == value) return;
-        points.push_back({step_, world_->now(), value});
-    });
-}
-
 // --- Moving -----------------------------------------------------------------
 
 const Timeline::Branch& Timeline::owner(int number, Step step) const {

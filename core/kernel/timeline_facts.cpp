@@ -42,6 +42,14 @@ Value Timeline::brokenValue() const {
     return ids.value();
 }
 
+void Timeline::noteGauges(Branch& branch) {
+    world_->visitGauges([&](std::size_t gauge, ServerId server, double value) {
+        auto& points = branch.series[{gauge, server}];
+        if (!points.empty() && points.back().value == value) return;
+        points.push_back({step_, world_->now(), value});
+    });
+}
+
 void Timeline::visitFacts(const Glob& glob, const FactSink& sink) const {
     const auto say = [&](std::string_view name, const Value& value) {
         if (glob.matches(name)) sink(name, value);

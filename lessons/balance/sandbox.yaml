@@ -67,7 +67,7 @@ scenarios:
     settings: [health-check, fall, next-server]
     panels: [servers, totals]
     rules: [A request arrives, A server receives a request, A request ends, Active health checks]
-    moments: [server.crashed, undetected-crash, out-of-rotation]
+    moments: [undetected-crash, {at: balance.checked, label: First failed check}, out-of-rotation]
     result: Requests to b failed until three health checks had found it down.
     try: Restart b, and count the checks before it returns.
     script: |
@@ -554,14 +554,15 @@ situations:
     why: The load balancer considers it healthy, and the requests that it sends there fail.
   - id: backup
     after: balance.picked
-    follows: out-of-rotation
-    if: backup.{server} = yes
+    if: overall.open < 100 and backup.{server} = yes
+    times: 1
+    since: [balance.found_up, balance.came_back, balance.up]
     tone: recovery
     label: Backup takes over
     headline: Backup server {server} takes over.
     why: A backup gets a request only when no primary server can take it.
   - id: out-of-rotation
-    after: [balance.found_down, balance.disabled, balance.ejected]
+    after: [balance.found_down, balance.ejected]
     per: server
     while: health.{server} != up and panic = off
     tone: recovery

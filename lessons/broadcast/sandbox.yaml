@@ -44,7 +44,7 @@ scenarios:
     settings: [protocol]
     panels: [cluster, queues, orders]
     rules: ["Reliable: broadcast m", "Reliable: m arrives", "Causal: delivery"]
-    moments: [broadcast.sent, broadcast.sent, different-orders, {at: broadcast.held, label: C holds back}, caught-up]
+    moments: [broadcast.sent, broadcast.sent, different-orders, caught-up]
     result: Every node delivered m1 first, but they disagree on the order of m2 and m3.
     try: Open the scenario “Sequencer” to see how nodes can agree on a single order.
     script: |
@@ -418,6 +418,7 @@ rules:
         events: [broadcast.delivered]
         values: "{message}"
 milestones:
+  - {event: broadcast.held, label: Held back}
   - {event: broadcast.sent, label: ["{node} sends {message}", Broadcast]}
   - {event: broadcast.agreed, label: "Priority {priority}", headline: "{message} gets the final priority {priority}."}
   - {event: broadcast.delivered, label: ["{node} delivers {message}", Delivery], headline: "{node} delivers {message}."}

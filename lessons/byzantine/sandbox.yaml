@@ -38,9 +38,9 @@ scenarios:
     description: The commander and L6 both lie. OM(2) takes three rounds and 156 messages, and the five loyal lieutenants agree.
     actions: [order, traitor, tell]
     settings: [faults]
-    panels: [cluster, values]
+    panels: [cluster]
     rules: [The commander in OM(m), A lieutenant in OM(m), A lieutenant decides, A traitor]
-    moments: [byzantine.ordered, byzantine.lied, conflict, {at: byzantine.decided, label: First decision}, agreement]
+    moments: [byzantine.ordered, byzantine.lied, conflict, agreement]
     result: All five loyal lieutenants attack, despite two traitors.
     try: Set “Traitors to tolerate” to 1, and see whether two rounds are enough.
     script: |

@@ -251,6 +251,7 @@ rules:
       - text: keep every tagged item from both
       - text: "if either removed it: keep a tombstone"
 milestones:
+  - {event: eventual.nothing_to_remove, label: Nothing removed, headline: "{server} has nothing to remove."}
   - {event: eventual.updated, with: number, label: "Update at {server}", headline: "{server} changes the counter to {value}."}
   - {event: eventual.updated, label: "Update at {server}", headline: ["{server} writes {value}.", "{server} inserts '{words}'."]}
   - {event: eventual.lost_at_once, label: Write discarded, headline: "{server}'s write is discarded immediately."}

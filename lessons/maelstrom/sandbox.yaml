@@ -210,6 +210,7 @@ rules:
       - text: "on timeout: return an error"
         flaws: [stale-fallback]
 milestones:
+  - {event: flaw.switched, label: Code changed, headline: "The nodes now run different code."}
   - {event: maelstrom.requested, label: "Request to {server}", headline: ["{client} sends “{request}” to {server}.", "{client} sends a request to {server}."]}
   - {event: maelstrom.acknowledged, label: "{server} responds", headline: ["{server} acknowledges “{request}”.", "{server} acknowledges {client}'s request."]}
   - {event: maelstrom.timed_out, label: "{client} times out", headline: "{client} times out waiting for {server}."}

@@ -108,7 +108,7 @@ scenarios:
     settings: [acceptors, alpha]
     panels: [cluster, slots]
     rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)", Multi-Paxos leader, Reconfiguration]
-    moments: [paxos.leading, paxos.reconfigured, {at: paxos.members_prepared, label: New acceptors asked}, paxos.chosen, paxos.chosen]
+    moments: [paxos.leading, paxos.reconfigured, paxos.chosen, paxos.chosen]
     result: The log itself handed slot 4 to A3, A4, and A5.
     try: Crash A1 and A2, and propose a value.
     script: |

@@ -28,7 +28,7 @@ scenarios:
     settings: [acknowledge, visibility]
     panels: [queue, log]
     rules: [Idle consumer receives a message, Consumer processes a message, Message times out or is returned]
-    moments: [{at: queue.taken, label: W1 receives it}, server.crashed, queue.shown, redelivered]
+    moments: [server.crashed, queue.shown, redelivered]
     result: The crash delayed the message, but did not lose it.
     try: Acknowledge before processing, send a message, and crash W2.
     script: |
@@ -271,6 +271,7 @@ rules:
         events: [queue.timed_out]
         values: "call {call}"
 milestones:
+  - {event: queue.cured, label: Bug fixed}
   - {event: queue.published, label: "Message {message} queued"}
   - {event: queue.refused, label: "Message {message} rejected", headline: "The queue is full and rejects message {message}."}
   - {event: queue.blocked, label: "Message {message} blocked"}

@@ -26,7 +26,7 @@ scenarios:
     panels: [cluster, logs]
     rules: [Server starts an election, Message has a higher term, Server receives RequestVote, Candidate receives a vote]
     opens: leaders != none and messages = none
-    moments: [{at: no-leader, label: S3 crashes}, raft.election_started, raft.leader_elected]
+    moments: [no-leader, raft.election_started, raft.leader_elected]
     result: The other servers elected a new leader for term 2.
     try: Restart S3, and watch it rejoin as a follower.
     script: |
@@ -46,7 +46,7 @@ scenarios:
     panels: [cluster, logs]
     rules: [Leader replicates its log, Follower receives AppendEntries, Leader receives a reply]
     opens: leaders != none and messages = none
-    moments: [raft.request_accepted, {at: raft.entries_appended, label: First replica}, raft.committed, caught-up]
+    moments: [raft.request_accepted, raft.committed, caught-up]
     result: All five servers committed the same commands in the same order.
     try: Crash two followers, and then send another command.
     script: |
@@ -458,10 +458,10 @@ situations:
     headline: "The cluster finally has a leader: {server}."
     why: It collected its votes for term {term} before another election interrupted it.
   - id: no-leader
-    after: [server.crashed, raft.stepped_down]
+    after: server.crashed
     while: leaders = none and count(*.role = candidate) = 0 and count(*.role = precandidate) = 0
     tone: trouble
-    label: No leader
+    label: "{server} crashes"
     headline: The cluster has no leader.
     why: It cannot accept commands until a follower times out and wins an election.
   - id: caught-up

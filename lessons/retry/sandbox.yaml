@@ -97,7 +97,7 @@ scenarios:
     settings: [layers, attempts, budget]
     panels: [layers, graph]
     rules: [Client gets the result, Client considers a retry, A call backs off]
-    moments: [{at: retry.backs_off, label: First failure}, multiplied, {at: retry.gave_up, label: Client gives up}]
+    moments: [{at: retry.backs_off, label: Error}, multiplied, {at: retry.gave_up, label: Client gives up}]
     opens: dependency = down
     result: One call sent 3 × 3 × 3 = 27 attempts to a database that was down.
     try: Set Maximum attempts to 2, and call again.
@@ -369,6 +369,7 @@ rules:
         events: [retry.backs_off]
         values: "{delay} before attempt {next}"
 milestones:
+  - {event: retry.succeeded, label: "Call {call} succeeds"}
   - {event: retry.crashed, label: Service crashes, headline: "The service crashes during call {call}."}
   - {event: retry.gave_up, label: "Call {call} fails", headline: "The client gives up on call {call} after attempt {attempts}."}
   - {event: retry.dependency_down, label: Service down}

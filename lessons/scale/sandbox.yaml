@@ -224,6 +224,7 @@ rules:
         values: "by {time}"
       - text: "keep accepting new jobs"
 milestones:
+  - {event: scale.waits, with: idle, label: "Job {job} waits", headline: "Job {job} waits although W{idle} is idle."}
   - {event: scale.rejected, label: "Job {job} rejected"}
   - {event: scale.stalled, label: Stall}
   - {event: scale.measured_anew, label: Measurements reset}

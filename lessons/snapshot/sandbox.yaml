@@ -8,7 +8,7 @@ scenarios:
     settings: [servers]
     panels: [cluster, ledger]
     rules: [Process records its state, Marker-sending rule, Marker-receiving rule (channel c), Transfer arrives on channel c, Termination]
-    moments: [snapshot.state_recorded, snapshot.state_recorded, snapshot.transfer_recorded, all-recorded, snapshot.complete]
+    moments: [snapshot.state_recorded, snapshot.state_recorded, snapshot.transfer_recorded, snapshot.complete]
     result: "The snapshot found all $300: $265 in balances and $35 in transit."
     try: Start another snapshot, and drop one of its markers.
     script: |
@@ -28,7 +28,7 @@ scenarios:
     settings: [servers, transfer-every, topology]
     panels: [cluster, ledger]
     rules: [Process records its state, Marker-sending rule, Marker-receiving rule (channel c), Transfer arrives on channel c, Termination]
-    moments: [snapshot.state_recorded, snapshot.transfer_recorded, all-recorded, snapshot.complete]
+    moments: [snapshot.state_recorded, snapshot.transfer_recorded, snapshot.complete]
     result: The snapshot found all $400, although the transfers never stopped.
     try: Start another snapshot at a different branch, and compare the totals.
     script: |
@@ -144,7 +144,7 @@ scenarios:
     settings: [servers]
     panels: [cluster, ledger]
     rules: [Process records its state, Marker-sending rule, Marker-receiving rule (channel c), Transfer arrives on channel c, Termination]
-    moments: [snapshot.state_recorded, snapshot.transfer_sent, {at: snapshot.markers_sent, label: Late markers}, snapshot.state_recorded, snapshot.complete]
+    moments: [snapshot.state_recorded, {at: snapshot.markers_sent, label: Late markers}, snapshot.state_recorded, snapshot.complete]
     result: The snapshot shows $325 instead of $300, because it counted $25 twice.
     try: Step back to “A records $100”, and send A's markers before the transfer.
     script: |

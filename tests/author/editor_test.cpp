@@ -470,9 +470,9 @@ TEST_F(LessonEditor, AddStopCapturesEveryTopic) {
         const lesson::Sandbox& content = session().sandbox().content();
         for (const lesson::Sandbox::Button& action : content.actions) {
             if (action.isInMenu) continue;
-            EXPECT_EQ(
-                workspace().actionBar().button(action.verb.name)->isVisible(),
-                lockstep::session::isActionShown(action.verb.name, content, session().timeline()))
+            const std::string& name = action.line.empty() ? action.verb.name : action.line.text;
+            EXPECT_EQ(workspace().actionBar().button(name)->isVisible(),
+                      lockstep::session::isActionShown(name, content, session().timeline()))
                 << action.label;
         }
     }

@@ -53,7 +53,7 @@ TEST_F(NewFigure, APartitionEndsOnItsCommitAndBecomesOneSpaceTimeDiagram) {
         "S3\nrun 100 ms\nrequest S3 x=8\nrun 2 s\n");
     expectLegible("partition");
     const std::vector<std::string> proposed = captions();
-    EXPECT_THAT(proposed, ::testing::Contains("S3 wins 3 of 5 votes and leads term 2."));
+    EXPECT_THAT(proposed, ::testing::Contains("There are two leaders: S1 and S3."));
     EXPECT_EQ(proposed.back(), "A majority stores entry 1, so it is committed.");
 
     editor->showPanel("space-time", true);
@@ -112,9 +112,9 @@ TEST_F(NewFigure, TheMainScenariosAreLegible) {
     }
 }
 
-TEST_F(NewFigure, TrafficHasNoCaptionUntilPoliciesAreCompared) {
+TEST_F(NewFigure, TrafficIsCaptionedByItsSituationAndPoliciesCanBeCompared) {
     start("topic balance\nservers a b c\narrivals 6\nservice 150..450 ms\nslow b x3\nrun 20 s\n");
-    EXPECT_THAT(captions(), ::testing::ElementsAre(""));
+    EXPECT_THAT(captions(), ::testing::ElementsAre("Requests now wait a long time at server b."));
     const auto form = comparisonMenu(*editor).buttons.at(0).press().form;
     EXPECT_NE(form->submit({"random", "", "", "", "1 s"}, 0).error, "");
     figures::FormValues values;

@@ -85,7 +85,7 @@ TEST(RingGestures, AddMoveAndLookUp) {
 TEST(RingSandbox, OpensOnARebalanceOfThreeServersWithOnePointEach) {
     const std::string scenario = Driver("topic ring").sandbox.content().scenarios[0].script.text;
     Driver user(scenario);
-    EXPECT_EQ(user.timeline().step(), 2U);
+    EXPECT_EQ(user.timeline().step(), 3U);
     EXPECT_EQ(user.fact("owner.k2"), "D");
     EXPECT_EQ(user.fact("servers"), "A B C D");
     EXPECT_EQ(user.fact("points.D"), "1");
@@ -246,9 +246,9 @@ TEST(RingGestures, TheHistogramStandsForItsNearestKey) {
 
 TEST(RingImbalance, IsRoundedButNotDownToARoundLimit) {
     const std::string header = "topic ring\nservers a b\nscheme mod\nhash number\nkeys ";
-    EXPECT_THAT(Driver(header + "3").textOf("shares"), ::testing::HasSubstr(" 1.33 ×"));
-    EXPECT_THAT(Driver(header + "19").textOf("shares"), ::testing::HasSubstr(" 1.053 ×"));
-    EXPECT_THAT(Driver(header + "5").textOf("shares"), ::testing::HasSubstr(" 1.2 ×"));
+    EXPECT_THAT(Driver(header + "3").textOf("shares"), ::testing::EndsWith(" 1.33"));
+    EXPECT_THAT(Driver(header + "19").textOf("shares"), ::testing::EndsWith(" 1.053"));
+    EXPECT_THAT(Driver(header + "5").textOf("shares"), ::testing::EndsWith(" 1.2"));
 }
 
 }  // namespace

@@ -59,11 +59,12 @@ TEST_F(TimelinePages, AnUpcomingMilestoneIsLabeledAndCanBeVisited) {
 
 TEST_F(TimelinePages, AnActionChangesWhatIsAheadButNotTheScale) {
     open("raft");
-    EXPECT_EQ(view().ticks.back().label, "800 ms");
+    EXPECT_EQ(view().ticks.back().label, "20 steps");
     ASSERT_EQ(run.act("crash S3"), "");
+    EXPECT_EQ(view().ticks.back().label, "20 steps");
     EXPECT_EQ(stepLabeled("S3 elected"), 0U);
     EXPECT_EQ(stepLabeled("S3 crashes"), 1U);
-    EXPECT_EQ(view().lanes.size(), 1U);
+    EXPECT_TRUE(view().lanes.empty()) << "no recorded step was left behind";
     run.advance(std::chrono::milliseconds(900), 1000);
     EXPECT_EQ(view().ticks.front().label, "800");
     EXPECT_EQ(view().ticks.back().label, "1600 ms");

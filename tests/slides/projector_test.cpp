@@ -143,7 +143,8 @@ TEST(LiveRun, HeartbeatsGetNoTextButAnActionDoesAtOnce) {
     projector.presentRun("raft");
     projector.run("next");
     projector.run("next");
-    const std::string elected = projector.headline();
+    projector.run("next");
+    const std::string elected = "S3 keeps its leadership by sending heartbeats.";
     projector.run("play");
     for (int frame = 0; frame < 200; ++frame)
         projector.tick();

@@ -10,6 +10,7 @@
 #include "window/panels/header_bar.h"
 #include "window/presenting/presenting.h"
 #include "window/sections/sections.h"
+#include "window/tour_panel.h"
 #include "window/widgets/entry_button.h"
 #include "window/widgets/section_page.h"
 

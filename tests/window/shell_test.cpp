@@ -92,7 +92,7 @@ TEST_F(Shell, OneClickSendsTheNextCommandToTheLeader) {
     EXPECT_NE(form(), nullptr);
 }
 
-TEST_F(Shell, TheLeaderComesFirstAndTwoLeadersAreAChoice) {
+TEST_F(Shell, TheLeaderComesFirstAndTwoLeadersTakeTurns) {
     enter();
     const QString name = leader();
     QMenu* targets = pressAction("crash");
@@ -103,8 +103,11 @@ TEST_F(Shell, TheLeaderComesFirstAndTwoLeadersAreAChoice) {
     targets->actions().front()->trigger();
     targets->close();
     session().run().advance(std::chrono::seconds(2), 10'000);
-    ASSERT_NE(targets = pressAction("request"), nullptr);
-    EXPECT_EQ(targets->actions().size(), 2);
+    ASSERT_EQ(pressAction("request"), nullptr);
+    ASSERT_EQ(pressAction("request"), nullptr);
+    const Timeline& run = session().timeline();
+    EXPECT_EQ(run.actionAt(run.step()).verb, run.actionAt(run.step() - 1).verb);
+    EXPECT_NE(run.actionAt(run.step()).a, run.actionAt(run.step() - 1).a);
 }
 
 TEST_F(Shell, QuickActionsTakeTurnsWithoutAForm) {
@@ -151,6 +154,7 @@ TEST_F(Shell, WithReducedMotionTheCaptionTellsAPickAtOnceAsThePictureDoes) {
 TEST_F(Shell, WithoutMilestonesTheButtonGoesFromPickToPick) {
     window->look().setReducedMotion(false);
     window->startTopic(*catalog.find("balance"), false);
+    session().run().setStory(nullptr);  // as on a lesson's page
     for (int request = 1; request <= 8; ++request) {
         type(']');
         EXPECT_TRUE(
@@ -180,11 +184,11 @@ TEST_F(Shell, NextMilestoneStopsAtAViolationAndFinishesTheBallot) {
     }
 }
 
-TEST_F(Shell, TheNarrationNamesASettingByItsLabel) {
+TEST_F(Shell, TheNarrationTellsWhatASettingChanges) {
     window->startTopic(*catalog.find("balance"), false);
     ASSERT_TRUE(session().run().step());
     ASSERT_EQ(session().act(u"policy least-connections"_s), QString());
-    EXPECT_TRUE(workspace().narration().what().contains(u"Algorithm"_s));
+    EXPECT_TRUE(workspace().narration().what().contains(u"switches to Least connections"_s));
 }
 
 TEST_F(Shell, ALateChangeCanBeRerunFromTheStart) {

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The requests as tokens: on the links, in the queues, with the workers, and on their way back.
-#include <fmt/format.h>
 #include <algorithm>
 #include <cmath>
 #include <map>
@@ -237,10 +236,10 @@ private:
         return !scene_.isFullSpeed() || token == scene_.view.animation.followed;
     }
 
-    TokenLook lookOf(core::RequestNumber request, Ink ink, std::string_view state) const {
+    TokenLook lookOf(core::RequestNumber request, Ink ink, const std::string& state) const {
         const std::string number = std::to_string(request);
         TokenLook look{{"request", request}, {}, ink};
-        look.description = fmt::format("Request {} {}.", number, state);
+        look.description = "Request " + number + ' ' + state + '.';
         look.size = {fullSpeedToken, fullSpeedToken};
         if (!isDetailed(look.id)) return look;
         look.size = {travelingToken, travelingToken};
@@ -474,8 +473,7 @@ void addTraffic(Figure& figure, const Scene& scene, const Layout& layout) {
     if (layout.hasCards() && !scene.isFullSpeed() && !scene.view.needs.still)
         addVerdicts(figure, scene, layout);
     if (layout.hasCards()) addTrays(figure, scene, layout, traffic.counts());
-    if (!layout.waitingPlot.isEmpty())
-        addWaitingPlot(figure, scene, layout.waitingPlot, traffic.counts());
+    addWaitingPlot(figure, scene, layout.waitingPlot, traffic.counts());
     traffic.draw(figure);
 }
 

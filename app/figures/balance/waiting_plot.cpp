@@ -61,7 +61,7 @@ Path queueLine(const Scene& scene, ServerId id, const Axis& x, const Axis& y, Po
 void addWaitingPlot(Figure& figure, const Scene& scene, const Rect& area,
                     const TokenCounts& tokens) {
     const auto& service = scene.after.settings.service;
-    if (!service) return;
+    if (!service || area.isEmpty()) return;
     const double span =
         axisTop(std::max(1.0, plottedServiceTimes * plotSeconds(service->low + service->high) / 2));
     const double now = std::max(

@@ -37,7 +37,11 @@ void addTierPartition(Figure& figure, const TierGraph& graph, const TierLayout& 
         addZigzag(addMark(figure, {"partition", band}, Role::decoration, Layer::links), {box.x, y},
                   {box.right(), y});
         if (band > 1) continue;
-        addPill(addMark(figure, "partition", Role::note, Layer::labels, {layout.middle, y},
+        // On a phone, a quorum's members are listed where the middle of the gap is.
+        constexpr double narrowBand = 360;
+        const double x =
+            box.width < narrowBand ? box.right() - pillSize("partition").width / 2 : layout.middle;
+        addPill(addMark(figure, "partition", Role::note, Layer::labels, {x, y},
                         "No messages cross the network partition."),
                 "name", "partition", {});
     }

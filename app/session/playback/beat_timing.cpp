@@ -22,7 +22,7 @@ constexpr double exampleSlowDown = 4;
 constexpr double recoveryPerStep = 0.9;
 
 constexpr double phaseSeconds = 1.5;
-constexpr double situationSeconds = 2.8;  // its reason has to be read too
+
 constexpr double routineWait = 0.5;
 constexpr double secondsBetweenReplies = 0.5;
 constexpr double never = std::numeric_limits<double>::infinity();
@@ -88,8 +88,7 @@ public:
         for (Beat& beat : beats_) {
             slowDown =
                 beat.isInExample ? exampleSlowDown : std::max(1.0, slowDown * recoveryPerStep);
-            beat.hold = (beat.beginsSituation ? situationSeconds : holdFor(beat.importance)) *
-                        beat.decisions;
+            beat.hold = holdFor(beat.importance) * beat.decisions;
             if (beat.motion > 0 && beat.headline == beat.step && !beat.isSpotlit)
                 beat.hold = std::max(
                     0.0, std::max(beat.hold, readingSeconds) - (beat.motion - beat.decidedAt));
@@ -107,6 +106,10 @@ public:
             }
             if (!next.isByClock && beat.until == beat.time)
                 beat.travel = secondsBeforeStepByHand(beat, repeats);
+            // A situation stays after the holds, which a step with two decisions needs for itself.
+            if (beat.beginsSituation)
+                beat.travel =
+                    std::max(beat.travel, beat.decisions > 1 ? milestoneSeconds : readingSeconds);
             if (beat.hold > 0 && tellsSending(beat))
                 beat.travel = std::max(beat.travel, readingSeconds);
         }

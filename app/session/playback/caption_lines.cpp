@@ -115,11 +115,12 @@ void CaptionLines::Line::keepTexts(const Timeline& timeline) const {
 }
 
 bool CaptionLines::headlineHoldsAt(const Timeline& timeline, Time time) const {
-    if (!headline_ || !headline_->truth.lasts || time <= timeline.timeAt(timeline.step()))
-        return true;
+    const bool lasts = tellsSituation_ || (headline_ && headline_->truth.lasts);
+    if (!lasts || time <= timeline.timeAt(timeline.step())) return true;
     if (!waitingWorld_) waitingWorld_ = timeline.world().clone();
     waitingWorld_->setNow(std::max(time, timeline.time()));
-    return headline_->truth.holds(*waitingWorld_);
+    if (tellsSituation_) return situation_->holds(*waitingWorld_);
+    return headline_ && headline_->truth.holds(*waitingWorld_);
 }
 
 void CaptionLines::followSituation(const Beat& beat, const Timeline& timeline) {
@@ -135,8 +136,9 @@ void CaptionLines::followSituation(const Beat& beat, const Timeline& timeline) {
 }
 
 bool CaptionLines::tellsSituation(const Timeline& timeline, const StepProgress& progress) const {
-    return tellsSituation_ &&
-           (situation_->step != timeline.step() || (!progress.timing && !progress.isFirstHold));
+    if (!tellsSituation_ || situation_->step != timeline.step()) return tellsSituation_;
+    if (progress.timing || progress.isFirstHold) return false;
+    return !progress.isBeforeSending || decisionsOf(timeline.events(), timeline.world()).size() < 2;
 }
 
 Narration CaptionLines::narrateSituation(const Timeline& timeline, Citations citations) const {
@@ -195,7 +197,8 @@ void CaptionLines::reach(const Beat& beat, const Timeline& timeline, double dela
         const bool isRead =
             !headline_ ||
             headline_->age >= (headline_->truth.lasts ? longReadingSeconds : readingSeconds);
-        tellsSituation_ = tellsSituation_ || (isRead && beat.untilNextHeadline >= readingSeconds);
+        tellsSituation_ =
+            tellsSituation_ || (isRead && beat.untilNextHeadline >= projectedReadingSeconds);
         return;
     }
     if (pending_ || std::min(beat.untilNextHeadline, beat.trueSeconds) - delay < readingSeconds)
@@ -276,6 +279,7 @@ Narration CaptionLines::narrate(const Timeline& timeline, const lesson::View& vi
         return unlessHidden(std::move(text), view);
     };
     if (tellsSituation(timeline, progress)) {
+        if (progress.time && !headlineHoldsAt(timeline, *progress.time)) return {};
         Narration text = narrateSituation(timeline, citations);
         if (text.situation) return text;
     }

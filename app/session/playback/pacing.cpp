@@ -199,7 +199,8 @@ Beat Pacer::classify(const TracedStep& step) {
     if (beat.importance >= Importance::phase && beat.motion == 0 && step.events.size() > 1)
         beat.decisions = static_cast<int>(decisionsOf(step.events, trace_->world()).size());
     // The event is told first, and then what it means.
-    if (beat.beginsSituation) beat.decisions = hasOwnHold && beat.motion == 0 ? 2 : 1;
+    if (beat.beginsSituation && (hasOwnHold || (beat.motion > 0 && pace_.isProjected)))
+        beat.decisions = 2;
     return beat;
 }
 

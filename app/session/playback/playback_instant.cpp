@@ -36,8 +36,10 @@ figures::Spotlight Playback::spotlight(const lesson::View& view) const {
         return {};
     const Beat& beat = playing_ ? currentBeat() : pacer().untimedAt(timeline.step());
     // A situation is about the whole picture.
-    return beat.isSpotlit && !beat.beginsSituation ? figures::spotlightOn(timeline.moment())
-                                                   : figures::Spotlight();
+    const bool tellsSituation =
+        beat.beginsSituation && (!playing_ || lines_.tellsSituation(timeline, progress(view)));
+    return beat.isSpotlit && !tellsSituation ? figures::spotlightOn(timeline.moment())
+                                             : figures::Spotlight();
 }
 
 void Playback::showSentMessages() {

@@ -233,9 +233,12 @@ SituationPointer Story::tryToBegin(const Spec& spec, const Event& event) {
     }
     situation.isRepeated = ++state_.tellings[&spec] > maxTellings;
     auto begun = std::make_shared<const Situation>(std::move(situation));
-    if (begun->lasts()) state_.lasting.push_back(begun);
+    // Playback does not stop for a repeated one, so it must not displace what is being read.
+    const bool waits = begun->isRepeated && !state_.lasting.empty();
+    if (begun->lasts())
+        state_.lasting.insert(waits ? state_.lasting.begin() : state_.lasting.end(), begun);
     if (state_.lasting.size() > maxLastingSituations) state_.lasting.erase(state_.lasting.begin());
-    return begun;
+    return waits ? nullptr : begun;
 }
 
 }  // namespace lockstep::session

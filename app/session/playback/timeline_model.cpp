@@ -93,7 +93,8 @@ void TimelineModel::traceUntil(Step first, std::int64_t offset) {
 bool TimelineModel::fitScenario() {
     constexpr double legibleGap = 0.06;  // of the page
     const auto outline = simulation_.sandbox.outline();
-    if (!outline || outline->moments.empty()) return false;
+    if (!outline || outline->moments.empty() || timeline().step() > outline->ending.step)
+        return false;
     const auto offset = [this](const ScenarioOutline::Point& at) {
         return offsetOf(at.step, at.time);
     };
@@ -193,7 +194,11 @@ void TimelineModel::placeMilestones(std::vector<TimelineMilestone> all, const La
 
 const TimelineView& TimelineModel::update(double width, const LabelWidth& measure) {
     width_ = std::max(1.0, width);
-    if (!isLaidOut()) chooseScale();
+    // A scenario's own scale would be too fine for what follows it.
+    const auto outline = simulation_.sandbox.outline();
+    const bool leavesScenario = outline && !outline->moments.empty() && pageStart_ == origin_ &&
+                                offsetOf(timeline().step(), timeline().time()) >= origin_ + span_;
+    if (!isLaidOut() || leavesScenario) chooseScale();
     if (showsWholeRun_) {
         isInSteps_ = true;
         span_ = roundSpanAbove(timeline().stepCount());

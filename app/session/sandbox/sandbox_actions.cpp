@@ -7,6 +7,7 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "script/split.h"
 #include "session/diagram/message_labels.h"
 #include "session/run/run_editor.h"
 #include "session/sandbox/quick_actions.h"
@@ -154,8 +155,17 @@ Offer untargetedOffer(const SandboxAction& action, Verb verb, const Timeline& ti
     return result;
 }
 
+// The names in the button's action may have been given other labels.
+std::string labelOfComplete(const SandboxAction& button, const Setup& setup) {
+    const std::vector<std::string> names = script::splitAt(button.verb, " ");
+    std::vector<std::string> words = script::splitAt(button.label, " ");
+    for (std::string& word : words)
+        if (std::count(names.begin() + 1, names.end(), word) > 0) word = setup.label(word);
+    return text::join(words, " ");
+}
+
 Offer completeOffer(const SandboxAction& button, const Timeline& timeline) {
-    Offer offer{button.label};
+    Offer offer{labelOfComplete(button, timeline.setup())};
     const auto action =
         possibleAction(button.verb, timeline.topic().info(), timeline.world(), offer.refusal);
     if (!action) return offer;
@@ -181,7 +191,7 @@ std::vector<SandboxAction> mainActionsFirst(const lesson::Sandbox& content,
         if (!button.line.empty()) {
             const SandboxAction own{.verb = button.line.text,
                                     .label = button.label,
-                                    .tooltip = button.label,
+                                    .tooltip = {},
                                     .isMain = !button.isInMenu,
                                     .isComplete = true};
             next = actions.insert(next, own) + (own.isMain ? 1 : 0);

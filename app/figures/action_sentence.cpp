@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "session/task/action_sentence.h"
+#include "figures/action_sentence.h"
 
 #include "base/message.h"
 #include "script/split.h"
 
-namespace lockstep::session {
+namespace lockstep::figures {
 
 std::string actionSentence(const std::string& line, const Setup& setup,
                            FunctionRef<std::string(const std::string&)> displayName) {
@@ -38,4 +38,4 @@ std::string actionSentence(const std::string& line, const Setup& setup,
     return {};
 }
 
-}  // namespace lockstep::session
+}  // namespace lockstep::figures
