@@ -208,17 +208,19 @@ std::string defaultCaption(const Document& document, const Frame& frame,
             headlines.push_back(headlineAt(run, step));
         return text::join(headlines, " ");
     }
-    const session::SituationPointer situation = session::Story(run).at(run.step());
-    if (situation && situation->step == run.step() && run.currentBreaks().empty())
-        return situation->headline(run.world());
+    // A situation only replaces a caption. A new one would take space from a saved figure's panels.
+    const auto situationOr = [&](std::string caption) {
+        const auto situation = session::Story(run).beginningAt(run.step());
+        return situation && run.currentBreaks().empty() ? situation->headline(run.world())
+                                                        : std::move(caption);
+    };
     const Event* event = session::milestoneEvent(run.events());
     const auto weight = event ? event->kind->weight : lockstep::Weight::small;
     if (weight == lockstep::Weight::milestone || !run.currentBreaks().empty())
-        return headlineAt(run, run.step());
+        return situationOr(headlineAt(run, run.step()));
     const bool isChosen = weight == lockstep::Weight::plain && !run.atTip();
-    if (!isChosen && !isManualStep(run, run.step()))
-        return situation ? situation->headline(run.world()) : std::string();
-    return withEventLabel(session::narrate(run, Citations::omit).what, run.moment());
+    if (!isChosen && !isManualStep(run, run.step())) return {};
+    return situationOr(withEventLabel(session::narrate(run, Citations::omit).what, run.moment()));
 }
 
 }  // namespace lockstep::builder

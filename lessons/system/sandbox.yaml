@@ -463,7 +463,7 @@ rules:
       - text: "if confirmed: acknowledge the order"
         events: [system.stored, queue.acknowledged]
         flaws: [acknowledges-first]
-      - text: "else: return it to the queue"
+      - text: "else: requeue or dead-letter it"
         events: [system.not_stored, queue.shown, queue.dead]
   - title: Shard replicates a write
     code: shard/replicate#suspect

@@ -112,9 +112,9 @@ TEST_F(NewFigure, TheMainScenariosAreLegible) {
     }
 }
 
-TEST_F(NewFigure, TrafficIsCaptionedByItsSituationAndPoliciesCanBeCompared) {
+TEST_F(NewFigure, TrafficHasNoCaptionUntilPoliciesAreCompared) {
     start("topic balance\nservers a b c\narrivals 6\nservice 150..450 ms\nslow b x3\nrun 20 s\n");
-    EXPECT_THAT(captions(), ::testing::ElementsAre("Requests now wait a long time at server b."));
+    EXPECT_THAT(captions(), ::testing::ElementsAre(""));
     const auto form = comparisonMenu(*editor).buttons.at(0).press().form;
     EXPECT_NE(form->submit({"random", "", "", "", "1 s"}, 0).error, "");
     figures::FormValues values;

@@ -22,8 +22,12 @@ test('every topic steps forward and back, and has all its tabs', async ({ page }
         .locator('.cards a')
         .evaluateAll((cards) => cards.map((card) => card.getAttribute('href') ?? ''));
     for (const link of links) {
+        await page.goto('#/sandbox');
+        await expect(position(page)).toHaveCount(0);
         await page.goto(link);
-        await expect(position(page)).toContainText('Step 0');
+        await expect(position(page)).toContainText('Step ');
+        // A scenario opens after its set-up.
+        const opening = Number(/\d+/.exec(await position(page).innerText())?.[0]);
         const sandbox = readFileSync(
             `${root}/lessons/${link.split(/[/?]/)[2] ?? ''}/sandbox.yaml`,
             'utf8',
@@ -36,7 +40,7 @@ test('every topic steps forward and back, and has all its tabs', async ({ page }
         await expect(diagram(page).locator('[data-i]').first()).toBeAttached();
         const start = await stateMarkup(page);
         await page.keyboard.press('ArrowRight');
-        await expect(position(page)).toContainText('Step 1 ');
+        await expect(position(page)).toContainText(`Step ${opening + 1} `);
         await button(page, 'Back').click();
         await expect.poll(() => stateMarkup(page), link).toBe(start);
         await page.getByLabel('Timeline').press('End');

@@ -19,6 +19,7 @@ test('the ring opens on a join, and tells its result once the keys have landed',
 }) => {
     await page.goto('#/sandbox/ring');
     const caption = page.getByRole('log');
+    await expect(caption).toContainText('k2 belongs to C', { timeout: 10_000 });
     await expect(caption).toContainText('D joins the ring.', { timeout: 10_000 });
     await expect(caption).toContainText('moves 3 of 12 keys', { timeout: 15_000 });
 });

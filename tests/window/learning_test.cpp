@@ -200,7 +200,7 @@ TEST_F(Learning, EveryListHasTheSameGroupsNamesAndOrder) {
         return texts;
     };
     const QStringList groups = labelsIn(page().overview().courses(), u"heading"_s);
-    EXPECT_EQ(groups.size(), 7);
+    EXPECT_EQ(groups.size(), 6);
     QStringList names;
     QStringList taught;
     for (const LearnCard* card : courses()) {
@@ -216,9 +216,9 @@ TEST_F(Learning, EveryListHasTheSameGroupsNamesAndOrder) {
     QStringList topics;
     for (const auto* entry : window->sheet()->findChildren<window::EntryButton*>())
         topics << entry->accessibleName();
-    // Chord is taught in a main topic's course, but it is listed first in its own group.
+    // Chord is taught in a main topic's course, but it is listed last in its own group.
     const QString chord = QString::fromStdString(catalog.find("chord")->info().title);
-    taught.move(taught.indexOf(chord), taught.indexOf(u"Sharding"_s) - 1);
+    taught.move(taught.indexOf(chord), taught.indexOf(u"Eventual consistency"_s));
     EXPECT_EQ(topics.join(u'|').toStdString(), taught.join(u'|').toStdString());
 
     window->sections().showPresent();

@@ -38,7 +38,7 @@ void addTierPartition(Figure& figure, const TierGraph& graph, const TierLayout& 
                   {box.right(), y});
         if (band > 1) continue;
         // On a phone, a quorum's members are listed where the middle of the gap is.
-        constexpr double narrowBand = 360;
+        constexpr double narrowBand = 430;
         const double x =
             box.width < narrowBand ? box.right() - pillSize("partition").width / 2 : layout.middle;
         addPill(addMark(figure, "partition", Role::note, Layer::labels, {x, y},

@@ -49,6 +49,9 @@ StepEntry entryOf(const Scene& scene, const StepSection& section, std::string_vi
     const std::string_view body = jsonMember(line, "body");
     // A line that is not a message has stopped the run, and is shown as it was printed.
     if (other.empty() || body.empty()) return {{}, line};
+    // The setup messages only list the nodes' ids, which a diagram with other labels does not show.
+    if (jsonMember(line, "src") == "\"c0\"" && !scene.after.setup->scenario.labels.empty())
+        return {"from " + other, jsonMember(body, "type")};
     // c0 only starts the nodes, so its responses are not part of the history.
     const auto isClient = [](std::string_view name) { return name.starts_with("\"c"); };
     const std::string_view recipient = jsonMember(line, "dest");

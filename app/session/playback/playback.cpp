@@ -142,7 +142,8 @@ void Playback::showCurrentStep() {
     step_ = beat.step;
     const double reading = isProjected_ ? projectedReadingSeconds : readingSeconds;
     // The user knows what they did, so a slider does not stop the clock, and a crash only briefly.
-    held_ = beat.isSpotlit && !isReleased_ ? beat.hold - reading : beat.hold;
+    const double ownHold = beat.beginsSituation ? beat.hold / beat.decisions : beat.hold;
+    held_ = beat.isSpotlit && !isReleased_ ? ownHold - reading : beat.hold;
     // A scenario waits while its introduction is read.
     if (pace_ == Pace::Kind::guided && !target_ && traveled_ == 0 && run_.story() &&
         run_.story()->opensAt(beat.step))

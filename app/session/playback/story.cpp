@@ -233,8 +233,9 @@ SituationPointer Story::tryToBegin(const Spec& spec, const Event& event) {
     }
     situation.isRepeated = ++state_.tellings[&spec] > maxTellings;
     auto begun = std::make_shared<const Situation>(std::move(situation));
-    // Playback does not stop for a repeated one, so it must not displace what is being read.
-    const bool waits = begun->isRepeated && !state_.lasting.empty();
+    // Growth stalls and resumes often, so its repeats must not displace what is being read.
+    const bool waits =
+        begun->isRepeated && !spec.growingFact.name.empty() && !state_.lasting.empty();
     if (begun->lasts())
         state_.lasting.insert(waits ? state_.lasting.begin() : state_.lasting.end(), begun);
     if (state_.lasting.size() > maxLastingSituations) state_.lasting.erase(state_.lasting.begin());
