@@ -475,7 +475,7 @@ milestones:
   - {event: balance.crashed, label: Balancer crashes}
   - {event: balance.rejected, label: Request rejected, headline: "The client gets an error for request {request}."}
   - {event: balance.disabled, label: "{server} marked down", headline: "Server {server} is marked down for {time}."}
-  - {event: balance.found_down, label: "{server} unhealthy", headline: "Health checks take server {server} out of rotation."}
+  - {event: balance.found_down, label: "{server} unhealthy", headline: "Health checks mark server {server} as unhealthy."}
   - {event: balance.found_up, label: "{server} healthy", headline: "Server {server} passes its health checks and returns."}
   - {event: balance.ejected, label: "{server} ejected", headline: "Outlier detection ejects server {server} for {time}."}
   - {event: balance.came_back, label: "{server} returns", headline: "Server {server} returns to the rotation."}
@@ -501,6 +501,13 @@ causes:
   - {events: balance.came_back, after: balance.ejected}
   - {events: balance.crashed, after: [balance.down, balance.disabled, balance.found_down, balance.ejected]}
 situations:
+  - id: panic
+    after: [balance.found_down, balance.ejected, balance.disabled, balance.down]
+    while: panic = on
+    tone: trouble
+    label: Panic mode
+    headline: The load balancer is in panic mode.
+    why: Too few servers are healthy, so it also uses the unhealthy ones.
   - id: long-queue
     after: balance.queued
     per: server

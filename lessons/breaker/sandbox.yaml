@@ -467,11 +467,11 @@ situations:
     after: breaker.opened
     per: breaker
     follows: recovered
-    if: dependency = up
+    if: event.failures > 0
     tone: trouble
     label: Opens again
-    headline: "{breaker} opens again after its recovery."
-    why: A successful probe does not prove that every later call will succeed.
+    headline: "{breaker} opens again after an earlier recovery."
+    why: A breaker opens whenever its trip rule is met.
   - id: recovered
     after: breaker.closed
     per: breaker

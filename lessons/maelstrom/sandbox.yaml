@@ -245,7 +245,7 @@ situations:
     tone: recovery
     label: All nodes agree
     headline: Every node now has the same values.
-    why: Each node passed on every value that was new to it.
+    why: The values spread from each node to its neighbors.
   - id: relayed
     after: maelstrom.received
     if: dial.program = example and event.type = gossip

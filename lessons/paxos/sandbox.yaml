@@ -2,12 +2,12 @@
 scenarios:
   - name: One proposer
     id: one-proposer
-    description: A single ballot goes through both phases without interruption.
+    description: The acceptors must agree on one value. P1 first asks them to ignore older ballots, and then to accept x.
     actions: [propose, crash, partition]
     settings: [proposers, acceptors, backoff]
     panels: [cluster]
     rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)"]
-    moments: [{at: paxos.prepared, label: "Phase 1: prepare"}, {at: paxos.issued, label: "Phase 2: accept"}, paxos.chosen, paxos.learned]
+    moments: [{at: paxos.prepared, label: Phase 1}, {at: paxos.promised, label: First promise}, {at: paxos.issued, label: Phase 2}, paxos.chosen, paxos.learned]
     result: A majority promised and then accepted, so x is chosen for good.
     try: Propose another value, and see why x stays chosen.
     script: |

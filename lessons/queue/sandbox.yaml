@@ -1,7 +1,7 @@
 scenarios:
   - name: Producer and consumers
     id: producer-and-consumers
-    description: Two consumers share a steady stream of messages, and the queue absorbs the bursts.
+    description: Two consumers share an uneven stream of messages, and the queue absorbs the bursts.
     actions: [publish, crash]
     settings: [arrivals, consumers, service]
     panels: [queue]

@@ -2,7 +2,7 @@
 scenarios:
   - name: First election
     id: first-election
-    description: Five servers start as followers. The first to time out requests votes and becomes the leader.
+    description: Each ring is a follower's election timer. The first server to time out starts a new term and requests votes.
     actions: [request, crash, partition]
     settings: [servers, election-timeout, loss]
     panels: [cluster, logs]
@@ -459,11 +459,11 @@ situations:
     why: It collected its votes for term {term} before another election interrupted it.
   - id: no-leader
     after: server.crashed
-    while: leaders = none and count(*.role = candidate) = 0 and count(*.role = precandidate) = 0
+    while: leaders = none and {server}.role = down and count(*.role = candidate) = 0 and count(*.role = precandidate) = 0
     tone: trouble
     label: "{server} crashes"
-    headline: The cluster has no leader.
-    why: It cannot accept commands until a follower times out and wins an election.
+    headline: "{server} crashes, and the cluster has no leader."
+    why: No server accepts commands until a follower times out and wins an election.
   - id: caught-up
     after: raft.commit_learned
     if: same(*.commit) and same(*.terms) and flaws = none

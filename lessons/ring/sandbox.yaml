@@ -2,14 +2,14 @@
 scenarios:
   - name: A server joins
     id: a-server-joins
-    description: A lookup of k2 walks clockwise to C. Then D joins and takes over that arc. Click a key to look it up, or the ring to add a server.
+    description: A lookup of k2 walks clockwise to C. Then D joins and takes over part of C's arc. Click a key to look it up, or the ring to add a server.
     chart: moved
     actions: [add, remove, trace]
     settings: [scheme, vnodes, keys]
     panels: [ring, shares]
     rules: [Look up a key, A server joins, A server leaves, After any change]
     moments: [ring.owner_found, ring.keys_moved, ring.owner_found]
-    result: D took over one arc from C, so only 3 of the 12 keys moved.
+    result: D took over part of C's arc, so only 3 of the 12 keys moved.
     try: Remove a server, and see where its keys go.
     script: |
       topic ring

@@ -9,7 +9,7 @@ scenarios:
     rules: [A job arrives, A worker starts a job, A worker finishes a job]
     moments: [{at: scale.waits, label: A job waits}, long-queue, drained]
     opens: time >= 20 s and waiting = 0
-    result: At 90% utilization, these jobs spent more time waiting than running.
+    result: At about 90% utilization, these jobs spent more time waiting than running.
     try: Add a fourth worker, and watch the queue shrink.
     script: |
       topic scale

@@ -328,7 +328,7 @@ situations:
     if: dial.directory = slots and dial.replicas = 1 and salts = none
     label: "{kind} {key}"
     headline: "{key} hashes to slot <slot.{key}>, so the {kind} goes to {shard}."
-    why: "{client}'s routing table says which shard owns each slot."
+    why: "{client} keeps its own copy of the router's table of slots."
   - id: straggler
     after: shard.scan_counted
     if: event.left = 1

@@ -66,10 +66,11 @@ TEST_F(Sandbox, EveryTopicOpensWithALargeDiagramItsActionsAndAFewSettings) {
         const lesson::Sandbox& content = session().sandbox().content();
         for (const lesson::Sandbox::Button& action : content.actions) {
             if (action.isInMenu) continue;
-            const QPushButton* button = workspace().actionBar().button(action.verb.name);
+            const std::string& name = action.line.empty() ? action.verb.name : action.line.text;
+            const QPushButton* button = workspace().actionBar().button(name);
             ASSERT_NE(button, nullptr) << action.label;
             EXPECT_EQ(button->isVisible(),
-                      session::isActionShown(action.verb.name, content, session().timeline()))
+                      session::isActionShown(name, content, session().timeline()))
                 << action.label;
         }
         EXPECT_EQ(side().rules().isVisible(), !content.rules.empty());

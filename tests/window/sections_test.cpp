@@ -89,7 +89,7 @@ TEST_F(StartSections, WatchedAndChangedTopicsResumeAfterARelaunch) {
     EXPECT_EQ(statusOf(u"Raft"_s), QString());
     choose(u"Raft"_s);
     session().sandbox().openScenario(1);
-    for (int count = 0; count < 60; ++count)
+    for (Step count = session().timeline().step(); count < 60; ++count)
         session().run().step();
     const std::uint64_t watched = digest();
     window->startTopic(*catalog.find("paxos"));

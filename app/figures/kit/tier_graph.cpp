@@ -37,10 +37,13 @@ void addTierPartition(Figure& figure, const TierGraph& graph, const TierLayout& 
         addZigzag(addMark(figure, {"partition", band}, Role::decoration, Layer::links), {box.x, y},
                   {box.right(), y});
         if (band > 1) continue;
-        // On a phone, a quorum's members are listed where the middle of the gap is.
+        // The names of quorums are below the last row, and may reach the middle of the gap.
         constexpr double narrowBand = 430;
-        const double x =
-            box.width < narrowBand ? box.right() - pillSize("partition").width / 2 : layout.middle;
+        const bool isBelowRows = std::all_of(layout.rows.begin(), layout.rows.end(),
+                                             [](const auto& row) { return row.band == 0; });
+        const double x = isBelowRows && box.width < narrowBand
+                             ? box.x + pillSize("partition").width / 2
+                             : layout.middle;
         addPill(addMark(figure, "partition", Role::note, Layer::labels, {x, y},
                         "No messages cross the network partition."),
                 "name", "partition", {});

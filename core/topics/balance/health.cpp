@@ -199,7 +199,7 @@ void runChecks(World& world, const Playing& playing) {
                 ServerId{i});
         } else {
             say(playing, events.foundDown,
-                "The load balancer takes {server} out of rotation. The server "
+                "The load balancer marks {server} as unhealthy. The server "
                 "is failing its health checks.",
                 ServerId{i});
         }

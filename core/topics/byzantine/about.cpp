@@ -66,7 +66,7 @@ std::vector<FlawSpec> flawSpecs() {
 }  // namespace
 
 TopicInfo about() {
-    TopicInfo info{"byzantine", "Byzantine faults", "Fault tolerance",
+    TopicInfo info{"byzantine", "Byzantine faults", "Fundamentals",
                    "How nodes can agree even though some of them lie.", "view"};
     info.usualServers = 4;
     info.fewestServers = 3;

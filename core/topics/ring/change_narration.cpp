@@ -30,7 +30,7 @@ void reportModMoved(const World& world, const Playing& playing) {
     // rule: ring/schemes#mod
     say(playing, events.keysMoved,
         "The change moves {moved} of {keys} keys to a new owner. When N "
-        "changes, hash mod N changes for most keys. The expected number of "
+        "changes, hash mod N can change for any key. The expected number of "
         "moves is about {expected}.",
         std::uint64_t{change.moved.size()}, change.keyCount, change.expected);
 }
