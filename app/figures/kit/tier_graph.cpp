@@ -38,12 +38,13 @@ void addTierPartition(Figure& figure, const TierGraph& graph, const TierLayout& 
                   {box.right(), y});
         if (band > 1) continue;
         // The names of quorums are below the last row, and may reach the middle of the gap.
-        constexpr double narrowBand = 430;
-        const bool isBelowRows = std::all_of(layout.rows.begin(), layout.rows.end(),
-                                             [](const auto& row) { return row.band == 0; });
-        const double x = isBelowRows && box.width < narrowBand
-                             ? box.x + pillSize("partition").width / 2
-                             : layout.middle;
+        double lastRow = 0;
+        for (const auto& row : layout.rows)
+            lastRow = std::max(lastRow, row.y);
+        const double reach =
+            std::max(layout.voterSize.height / 2, layout.laneOffset) + 3 * tierLineHeight;
+        const bool isCovered = !graph.fills.empty() && y > lastRow && y < lastRow + reach;
+        const double x = isCovered ? box.x + pillSize("partition").width / 2 : layout.middle;
         addPill(addMark(figure, "partition", Role::note, Layer::labels, {x, y},
                         "No messages cross the network partition."),
                 "name", "partition", {});
