@@ -462,7 +462,7 @@ situations:
     while: leaders = none and {server}.role = down and count(*.role = candidate) = 0 and count(*.role = precandidate) = 0
     tone: trouble
     label: "{server} crashes"
-    headline: "{server} crashes, and the cluster has no leader."
+    headline: "{server} crashes. The cluster has no leader."
     why: No server accepts commands until a follower times out and wins an election.
   - id: caught-up
     after: raft.commit_learned

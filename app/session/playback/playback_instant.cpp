@@ -95,7 +95,8 @@ void Playback::updateLines() const {
     // Someone who steps wants to read about that step, unless it is routine.
     const bool isStepped = isStepping() && beat.importance >= Importance::plain;
     if (isStepped || explanation_ || !timeline.currentBreaks().empty()) beat.headline = beat.step;
-    if (explanation_ || (isStepping() && !beat.beginsSituation && !isReleased_))
+    // A run that is opened at a step, as by a link, tells that step.
+    if (explanation_ || (isStepping() && (!beat.beginsSituation || isReleased_)))
         beat.situation.reset();
     lines_.show(beat, timeline);
 }

@@ -15,6 +15,8 @@ constexpr Step storyCheckpointSteps = 256;
 constexpr std::size_t maxStoryCheckpoints = 12;
 constexpr std::size_t maxLastingSituations = 8;
 constexpr int maxTellings = 2;
+// With more, replaying every step and reading its facts would cost frames.
+constexpr std::size_t maxStoryServers = 256;
 
 bool listsName(const std::vector<lesson::Reference>& list, std::string_view name) {
     return std::any_of(list.begin(), list.end(),
@@ -51,7 +53,9 @@ bool Story::Growth::continues(double value, Time now) const {
 }
 
 SituationPointer Story::at(Step step) {
-    if (content_.situations.empty() || step == 0) return nullptr;
+    if (content_.situations.empty() || step == 0 ||
+        timeline_.start().serverCount() > maxStoryServers)
+        return nullptr;
     readUpTo(step);
     return step <= state_.step ? steps_[step - origin_ - 1].situation : nullptr;
 }

@@ -213,7 +213,9 @@ std::vector<std::string> Stage::panelNames(const figures::Diagram& drawn) const 
         if (std::count(all.begin(), all.end(), panel.name) > 0) wanted.push_back(panel.name);
     for (const std::string& name : sandbox.panels())
         if (std::count(all.begin(), all.end(), name) > 0) wanted.push_back(name);
-    for (const std::string& name : sandbox.example() ? standard : std::vector<std::string>())
+    // The other panels are offered once the user has begun to experiment.
+    const bool offersAll = sandbox.example() && !sandbox.isUnchangedScenario(timeline());
+    for (const std::string& name : offersAll ? standard : std::vector<std::string>())
         if (std::count(wanted.begin(), wanted.end(), name) == 0) wanted.push_back(name);
     return wanted.empty() ? standard : wanted;
 }
