@@ -210,11 +210,16 @@ export function Diagram({
     }, []);
 
     const listTitle = takesAnswers ? 'Choose an item to answer' : store.command('items').label;
-    const hidesPanels = panels.some((panel) => !panel.isShown);
+    // The tabs resize the diagram, which can change the panels that fit. So that this cannot go on
+    // forever, the tabs stay until the window or the list of panels changes.
+    const tabbedLayout = useRef('');
+    const layout = [innerWidth, innerHeight, isEnlarged, ...panels.map(({ name }) => name)].join();
+    if (panels.some((panel) => !panel.isShown)) tabbedLayout.current = layout;
+    const hasTabs = tabbedLayout.current === layout;
     return (
         <div class={`diagram ${isEnlarged ? 'enlarged' : ''}`} data-zoomed={isZoomed}>
             {isEnlarged && <NoticeRows />}
-            {hidesPanels && (
+            {hasTabs && (
                 <div class="panel-tabs" role="group" aria-label="Diagram panels">
                     {panels.map(({ name, label, isShown }) => (
                         <button
