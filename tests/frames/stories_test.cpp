@@ -81,6 +81,17 @@ TEST(Situations, ProposersThatRetryAtOnceLivelock) {
     EXPECT_THAT(situationsIn(script), Contains("livelock"));
 }
 
+TEST(Situations, APanickingBalancerDoesNotAvoidAnUnhealthyServer) {
+    EXPECT_THAT(situationsIn("topic balance\nservers a b\npanic 60 %\nfall 1\ncrash a\ncheck\n"),
+                ::testing::ElementsAre("panic"));
+}
+
+TEST(Situations, AMinorityOfTheKeysIsNotCalledMost) {
+    const std::string script = "topic ring\nservers a b\nscheme mod\nkeys 5\nremove a\n";
+    EXPECT_THAT(situationsIn(script), IsEmpty());
+    EXPECT_THAT(session::narrate(*storyRun(script)).why, Not(::testing::HasSubstr("most")));
+}
+
 TEST(Situations, FollowTheRunToAnotherBranch) {
     const auto run = storyRun(std::string(overloadedPool) + "run 30 s\n");
     session::Story story(*run);
