@@ -142,8 +142,9 @@ bool Playback::canExplain(const lesson::View& view) const {
     const Event* event = headline.event;
     const bool isDecision = headline.breaksPromise || (event && isDecisionEvent(*event));
     if (!isDecision || headline.step == 0) return false;
-    // Finding the causes replays the run, but a message always has a sender.
-    const bool isAnswer = event && event->cause > run_.timeline().start().messagesSent();
+    // Finding the causes replays the run, but a delivered message always has a sender.
+    const bool isAnswer = event && run_.timeline().actionAt(headline.step).verb == Verb::deliver &&
+                          event->cause > run_.timeline().start().messagesSent();
     return isAnswer || !causesOfHeadline().isEmpty();
 }
 
