@@ -41,7 +41,7 @@ scenarios:
       queues separate
       run 10 s
       run until waiting = 0
-      run until waiting >= 10
+      run until waiting >= 8
       run until working < 3
       expect waiting > 0
   - name: Amdahl's law
