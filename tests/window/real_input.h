@@ -3,6 +3,7 @@
 #pragma once
 
 #include <QFile>
+#include <QScrollArea>
 #include <QWindow>
 
 #include "window/lesson/page.h"
@@ -64,6 +65,9 @@ protected:
     }
     void clickOn(QWidget* widget, bool isDouble = false) {
         ASSERT_TRUE(widget && widget->isVisible());
+        for (QWidget* outer = widget->parentWidget(); outer; outer = outer->parentWidget())
+            if (auto* area = qobject_cast<QScrollArea*>(outer))
+                area->ensureWidgetVisible(widget, 0, 0);
         clickAt(widget, widget->rect().center(), isDouble);
     }
     void clickMark(stage::Stage& stage, const QString& mark) {
