@@ -11,6 +11,7 @@
 #include "window/learn/learn_page.h"
 #include "window/lesson/panel.h"
 #include "window/opened_window.h"
+#include "window/runs/bookmarks.h"
 #include "window/runs/last_runs.h"
 
 namespace lockstep::testing {
@@ -251,6 +252,26 @@ TEST_F(ReleasedData, Version060ResumesEachTopic) {
     open();
     resume("paxos", 6, 0.01);
     EXPECT_EQ(scenarioId(), "a-late-proposer");
+}
+
+TEST_F(ReleasedData, AnOldBookmarkResumesTheRunThatItSaved) {
+    constexpr Step saved = 12;
+    openHomeOf("0.6.0");
+    std::size_t rewritten = 0;
+    for (const auto& topic : catalog.topics()) {
+        const std::string id = topic->info().id;
+        std::ofstream(bookmarkOf(id))
+            << "# kept topic " << id << "\n# kept step " << saved
+            << "\n# kept scenario 0\n# kept when 2027-01-01T23:00:00.000Z\n";
+        const auto released = window::playReleasedScenario(catalog, id, 1);
+        ASSERT_TRUE(released) << id;
+        window::goToBookmark(*released, saved);
+        window->startTopic(*topic, false);
+        EXPECT_EQ(session().timeline().world().digest(), released->world().digest()) << id;
+        if (!session().sandbox().scenario()) ++rewritten;
+    }
+    EXPECT_GT(rewritten, 0U);
+    EXPECT_LT(rewritten, catalog.topics().size());
 }
 
 TEST_F(ReleasedData, ABookmarkOfAnUnknownScenarioIsReported) {

@@ -9,6 +9,7 @@
 #include "script/recording.h"
 #include "session/playback/story.h"
 #include "window/lesson/panel.h"
+#include "window/runs/bookmarks.h"
 #include "window/runs/run_files.h"
 #include "window/stage_view.h"
 #include "window/start_page.h"
@@ -314,8 +315,6 @@ bool RunKeeper::resume(const TopicInterface& topic) {
 }
 
 void RunKeeper::openBookmark(const TopicInterface& topic, const std::string& scenario, Step step) {
-    // A scenario that was left playing for hours would take too long to replay.
-    constexpr Step maxSteps = 50'000;
     session::SandboxController& sandbox = session_.sandbox();
     if (!sandbox.openTopic(topic).empty()) return;
     const lesson::LinkTarget found = lesson::findScenario(topic.info().id, scenario);
@@ -324,11 +323,16 @@ void RunKeeper::openBookmark(const TopicInterface& topic, const std::string& sce
         return;
     }
     if (found.index > 0 && !sandbox.openScenario(found.index).empty()) return;
-    session_.run().change([last = std::min(step, maxSteps)](Timeline& timeline) {
-        timeline.seek(std::min(last, timeline.stepCount()));
-        while (timeline.step() < last)
-            if (!timeline.stepClock()) break;
-    });
+    session_.run().change([step](Timeline& timeline) { goToBookmark(timeline, step); });
+
+    // If the scenario has been rewritten since an old bookmark was saved, the old run opens
+    // instead.
+    std::shared_ptr<Timeline> released =
+        playReleasedScenario(session_.catalog(), topic.info().id, lesson::numberInLink(scenario));
+    if (!released || step == 0) return;
+    goToBookmark(*released, step);
+    if (released->world().digest() != session_.timeline().world().digest())
+        session_.run().adopt(std::move(released), {});
 }
 
 void RunKeeper::bringBack(const QString& kept) {
