@@ -2,6 +2,8 @@
 #include "svg/writer.h"
 
 #include <algorithm>
+#include <array>
+#include <charconv>
 #include <cmath>
 #include <cstdint>
 #include <utility>
@@ -21,15 +23,45 @@ using namespace drawing;
 
 constexpr double invisibleOpacity = 0.004;
 
+// Most of a diagram's markup is numbers. Whole hundredths are much faster to format than doubles,
+// and give the same digits unless the rounding is close.
+void appendNumber(std::string& out, double value) {
+    constexpr double largestQuick = 1e7;
+    const double rounded = std::round(value * 100);
+    const bool isClear = std::abs(value) < largestQuick && std::abs(value * 100 - rounded) < 0.499;
+    if (!isClear) {
+        out += text::decimal(value, 2);
+        return;
+    }
+    const auto hundredths = static_cast<unsigned>(std::abs(rounded));
+    std::array<char, sizeof "-10000000.00"> digits{};
+    char* end = digits.data();
+    if (rounded < 0) *end++ = '-';
+    end = std::to_chars(end, digits.data() + digits.size() - sizeof ".0", hundredths / 100).ptr;
+    if (hundredths % 100 != 0) {
+        *end++ = '.';
+        *end++ = static_cast<char>('0' + hundredths / 10 % 10);
+        if (hundredths % 10 != 0) *end++ = static_cast<char>('0' + hundredths % 10);
+    }
+    out.append(digits.data(), end);
+}
+
 std::string pathData(const Path& path) {
     std::string data;
+    const auto add = [&data](char before, Point point) {
+        data += before;
+        appendNumber(data, point.x);
+        data += ' ';
+        appendNumber(data, point.y);
+    };
     for (const PathStep& step : path.steps)
         switch (step.verb) {
-            case Verb::move: data += 'M' + svgPoint(step.to); break;
-            case Verb::line: data += 'L' + svgPoint(step.to); break;
+            case Verb::move: add('M', step.to); break;
+            case Verb::line: add('L', step.to); break;
             case Verb::curve:
-                data += 'C' + svgPoint(step.control1) + ' ' + svgPoint(step.control2) + ' ' +
-                        svgPoint(step.to);
+                add('C', step.control1);
+                add(' ', step.control2);
+                add(' ', step.to);
                 break;
             case Verb::close: data += 'Z'; break;
         }
@@ -138,11 +170,9 @@ std::string groupOf(const Mark& mark, const std::string& id, SvgParts& parts, bo
 }  // namespace
 
 std::string svgNumber(double value) {
-    // Integers are much faster to format, and give the same digits unless the rounding is close.
-    const double hundredths = std::round(value * 100);
-    const bool isClear = std::abs(value) < 1e9 && std::abs(value * 100 - hundredths) < 0.499;
-    return isClear ? text::fixedPoint(static_cast<std::int64_t>(hundredths), 100)
-                   : text::decimal(value, 2);
+    std::string number;
+    appendNumber(number, value);
+    return number;
 }
 std::string svgPoint(Point point) { return svgNumber(point.x) + ' ' + svgNumber(point.y); }
 

@@ -115,7 +115,11 @@ struct PackLesson {
 std::vector<PackLesson> withFrontMatter(std::vector<LessonFile> files) {
     std::vector<PackLesson> lessons;
     for (LessonFile& file : files) {
-        Meta meta = readLesson(file).lesson.meta;
+        // The pages are most of the work, and built-in ones have no errors.
+        const std::string head = file.text.substr(0, file.text.find("\n## "));
+        Meta meta =
+            (file.embedded ? readLesson(file.name, head) : readLesson(file))
+                .lesson.meta;
         lessons.push_back({std::move(file), std::move(meta)});
     }
     return lessons;
@@ -266,8 +270,8 @@ private:
         for (const LessonFile& file : course->practice)
             reading_.pack.practice.push_back(file);
         if (isPractice) return true;
-        for (const PackLesson& lesson : withFrontMatter(course->lessons))
-            add(lesson.file, lesson.meta.id, entry.place);
+        for (const LessonFile& file : course->lessons)
+            add(file, builtInLessonId(file.name), entry.place);
         return true;
     }
 
@@ -357,7 +361,13 @@ std::optional<Pack> builtInPack(const std::string& topic) {
     pack.course = readCourse(pack.file).course;
     pack.practice = ofTopic(embeddedPracticeFiles());
     pack.glossaries = ofTopic(embeddedGlossaries());
-    auto lessons = withFrontMatter(ofTopic(embeddedLessonFiles()));
+    std::vector<LessonFile> files;
+    for (const std::string& id : embeddedLessonIds()) {
+        if (!id.starts_with(topic + '/')) continue;
+        if (auto file = embeddedLessonFile(id))
+            files.push_back(std::move(*file));
+    }
+    auto lessons = withFrontMatter(std::move(files));
     const auto rank = [&](const Meta& meta) {
         return std::tuple(meta.isLecture, meta.isLecture && meta.topic != topic,
                           meta.isLecture ? meta.minutes : meta.order);

@@ -151,3 +151,16 @@ for (const [width, height] of [
         await expectAccessible(page);
     });
 }
+
+// With one such rule, Chromium restyles the whole page whenever the diagram gains an element.
+test('no rule that depends on :has() applies to every element', async ({ page }) => {
+    await page.goto(elected);
+    await expect(server(page, 'S3')).toBeVisible();
+    const css = await page.evaluate(() =>
+        [...document.styleSheets]
+            .flatMap((sheet) => [...sheet.cssRules].map((rule) => rule.cssText))
+            .join('\n'),
+    );
+    expect(css).toContain(':has(');
+    expect(css.match(/:has\([^{]* \*( \{|,)/g)).toBeNull();
+});

@@ -251,11 +251,22 @@ figures::View Stage::figureView(drawing::Size pixels) const {
     if (view.panels.empty() && !setUp.isOpen() && !liveFigures_) view.panels = sandbox.panels();
     view.highlights.insert(view.highlights.end(), highlights_.begin(), highlights_.end());
     if (preferredPanel_.empty()) return view;
-    std::vector<std::string> names =
-        panelNames(diagramFor(topicFigures(), timeline().moment(), view));
+    const figures::Diagram drawn = diagramFor(topicFigures(), timeline().moment(), view);
+    std::vector<std::string> names = panelNames(drawn);
     const auto preferred = std::find(names.begin(), names.end(), preferredPanel_);
     if (preferred == names.end()) return view;
     std::rotate(names.begin(), preferred, preferred + 1);
+    // A scenario's panel can be another view of a standard one, so the two sets are never mixed.
+    const std::vector<std::string> own = sandbox.panels();
+    const auto isOwn = [&](const std::string& name) {
+        return std::count(own.begin(), own.end(), name) > 0;
+    };
+    const auto isOwnView = [&](const figures::Panel& panel) {
+        return panel.kind == figures::PanelKind::extra && isOwn(panel.name);
+    };
+    if (std::any_of(drawn.panels.begin(), drawn.panels.end(), isOwnView))
+        std::erase_if(names,
+                      [&](const auto& name) { return isOwn(name) != isOwn(preferredPanel_); });
     view.panels = std::move(names);
     return view;
 }

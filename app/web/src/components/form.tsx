@@ -24,6 +24,9 @@ const FIELD = {
 
 const clamp = (value: number, min: number, max: number) => Math.max(min, Math.min(value, max));
 
+const isStacked = ({ fields }: Form) =>
+    fields.length === 1 || fields.some(({ kind }) => kind === 'paragraph');
+
 function FormError({ error }: { error: string }) {
     return error ? (
         <p class={`bad small ${caseClass(error)}`} role="alert">
@@ -293,7 +296,7 @@ export function FormPopup({ form, send, anchor, takesPressOutside = () => false 
         >
             <form
                 ref={ref}
-                class={`form stack ${isEditor ? 'form-editor' : form.fields.length > 0 ? '' : 'menu'} ${form.isWide ? 'is-wide' : ''}`}
+                class={`form stack ${isEditor ? 'form-editor' : form.fields.length > 0 ? '' : 'menu'} ${form.isWide ? 'is-wide' : ''} ${isStacked(form) ? 'is-stacked' : ''}`}
                 onSubmit={submit}
             >
                 {form.details.length > 0 && (
