@@ -91,6 +91,8 @@ struct Instant {
     bool isNarrated = true;        // otherwise, nothing that the step changed is lit
     // The time on screen, if it may be after the step. See TopicFigures::followsClock.
     std::optional<lockstep::Time> time = {};
+    // During the first of a step's two holds, what is being told. Its later effects can wait.
+    const EventKind* firstDecision = nullptr;
 };
 
 // What a topic may know about how it is being viewed.

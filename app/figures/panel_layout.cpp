@@ -149,7 +149,7 @@ PanelLayout layOutPanels(const std::vector<const Panel*>& panels, Size space, do
         all.begin(), all.end(), [&](const auto& a, const auto& b) { return fitOf(a) < fitOf(b); });
     const auto [fit, preferredFit] = fitOf(best);
     // A single column can be a little narrower than it asks for, so that its text keeps its size.
-    constexpr double narrowestShare = 0.88;
+    constexpr double narrowestShare = 0.86;
     Size least = totalSize(best, tightSpacing, footer);
     const auto isBeside = [](const Placement& one) { return one.dock == Dock::right; };
     if (narrowing == Narrowing::allowed && std::none_of(best.begin(), best.end(), isBeside))

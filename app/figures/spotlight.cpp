@@ -53,17 +53,17 @@ std::optional<bool> isInSpotlight(const drawing::Mark& mark, const Spotlight& sp
 
 Spotlight spotlightOn(const Moment& moment) {
     Spotlight spotlight;
+    // A milestone may rest on a quorum that another event of its step has completed.
     for (const Event& event : *moment.events)
-        if (event.kind->weight == lockstep::Weight::milestone)
+        if (event.kind->weight == lockstep::Weight::milestone || !event.deciders.empty())
             addServersIn(event, spotlight.servers);
     // Without messages, one step can involve several servers, as a request's retry does.
     if (!spotlight.servers.empty() && moment.after->messagesSent() == 0)
         for (const Event& event : *moment.events)
             addServersIn(event, spotlight.servers);
-    // A milestone may rest on a quorum that another event of its step has completed.
+
     const ServerSet deciders = decidersOf(*moment.events);
-    for (const ServerId decider : deciders)
-        spotlight.servers.insert(decider);
+
     if (deciders.empty()) addMessagesOf(moment, spotlight);
     const Events violations = violationsBetween(*moment.before, *moment.after);
     if (violations.empty()) return spotlight;
@@ -98,7 +98,7 @@ bool restsBeforeSending(const Moment& moment, const std::vector<std::string>& em
 
 void unlightNodes(drawing::Figure& figure) {
     for (drawing::Mark& mark : figure.marks) {
-        if (mark.role != drawing::Role::node) continue;
+        if (mark.role != drawing::Role::node && mark.of.kind() != "server") continue;
         const auto isHalo = [](const drawing::Part& part) {
             return part.key == "halo" && (part.style.fill == drawing::Paint(drawing::Ink::lit) ||
                                           part.style.stroke == drawing::Paint(drawing::Ink::lit));

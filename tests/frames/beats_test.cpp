@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 
 #include <algorithm>
+#include <set>
 
 #include "frames/sources.h"
 #include "lesson/run.h"
@@ -55,6 +56,22 @@ TEST(Beats, TwoDecisionsInOneStepGetTwoHolds) {
     ASSERT_LT(first + 1, held.end());
     EXPECT_EQ(first[1].first, first->first);
     EXPECT_THAT(first[1].second, HasSubstr("truncates its log"));
+}
+
+TEST(Beats, TheLogWaitsWhileALeaderStepsDown) {
+    const std::string script =
+        testing::readFile(testing::sourceFolder() / "tests/frames/runs/raft-heal.lockstep");
+    std::set<bool> whileSteppingDown;
+    std::set<bool> whileTruncating;
+    scriptSource("heal", script, 70).watch([&](const Frame& frame) {
+        if (!frame.isHeld) return;
+        const bool isDeleted =
+            findMark(frame.figure, drawing::ItemId("discarded", "S3", 1).key()) != nullptr;
+        if (frame.narration.what.ends_with("steps down.")) whileSteppingDown.insert(isDeleted);
+        if (frame.narration.what.starts_with("S3 truncates")) whileTruncating.insert(isDeleted);
+    });
+    EXPECT_EQ(whileSteppingDown, std::set{false});
+    EXPECT_EQ(whileTruncating, std::set{true});
 }
 
 TEST(Beats, StepRestsOnTheDecisionUntilTheUserAsksForItsMessages) {

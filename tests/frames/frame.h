@@ -25,9 +25,10 @@ struct Frame {
     bool isHeld = false;    // playback has stopped the clock for a decision
     bool isAtRest = false;  // nothing is playing or moving
     bool isAsking = false;
-    // Empty unless the headline is a milestone, and the timeline has just been laid out.
+    bool beginsMilestone = false;  // the headline is a milestone, told for the first time
+    // Only in such a frame. It is missing if the story leaves this milestone off the timeline.
     std::optional<std::string> timelineLabel = {};
-    std::shared_ptr<const session::Situation> situation = {};  // that begins at that label's step
+    std::optional<std::string> storyLabel = {};  // of the key moment or situation at that step
     bool marksMilestone = false;  // the timeline shows this step's milestone as reached
     std::optional<std::string> slideText = {};  // in a video, what is written beside the diagram
     std::optional<drawing::Figure> page = {};   // of a saved figure: all of its frames, as exported

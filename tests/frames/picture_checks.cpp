@@ -10,6 +10,7 @@
 
 #include "drawing/spoilers.h"
 #include "frames/frame.h"
+#include "session/playback/situation.h"
 
 namespace lockstep::frames {
 namespace {
@@ -94,6 +95,14 @@ void checkSharedPlaces(const Frame& frame, Findings& findings) {
     }
 }
 
+// Most situations are about the whole system, and name no single token.
+bool namesField(const session::Situation& situation, std::string_view field) {
+    const auto& headlines = situation.spec->headlines;
+    return std::all_of(headlines.begin(), headlines.end(), [&](const lesson::Reference& headline) {
+        return headline.name.find(fmt::format("{{{}}}", field)) != std::string::npos;
+    });
+}
+
 void checkIdentities(const Frame& frame, Findings& findings) {
     std::set<std::string> seen;
     for (const Mark& mark : frame.figure.marks) {
@@ -112,8 +121,7 @@ void checkIdentities(const Frame& frame, Findings& findings) {
     const Mark* mark = token.empty() ? nullptr : findMark(frame.figure, token.key());
     const std::string* label = mark ? textOf(*mark, "text") : nullptr;
     const auto number = label ? firstNumberIn(*label) : std::nullopt;
-    // A situation is about the whole system, and names no single token.
-    if (!number || line.situation) return;
+    if (!number || (line.situation && !namesField(*line.situation, subject->name))) return;
     // Another event may move another token, unless some event says that the two are one object.
     bool movesOther = false;
     bool isSameObject = false;

@@ -119,6 +119,17 @@ TEST(PlantedFaults, AnotherAcceptorIsLit) {
                 Contains(Check::subject));
 }
 
+TEST(PlantedFaults, AnAcceptorsRowIsLitByAStepThatIsNotTold) {
+    const auto lightRow = [](Frame& frame) {
+        frame.view.state.instant.isNarrated = true;
+        const drawing::Figure lit = buildFigure(*frame.topic, frame.run->moment(), frame.view);
+        for (drawing::Mark& mark : frame.figure.marks)
+            if (mark.id.kind() == "registers") mark = *findMark(lit, mark.id.key());
+    };
+    EXPECT_THAT(failuresWith(reportedRun("paxos-lost-accepts"), lightRow),
+                Contains(Check::subject));
+}
+
 TEST(PlantedFaults, TheTimelineNamesAnotherServer) {
     const auto mislabel = [](Frame& frame) {
         if (frame.timelineLabel) frame.timelineLabel = "S1 truncates log";

@@ -99,7 +99,7 @@ void checkSentence(const session::Narration& line, const Frame& frame, Findings&
 
 bool glows(const drawing::Mark& mark) {
     const auto isHalo = [](const drawing::Part& part) { return part.key == "halo"; };
-    return mark.role == drawing::Role::node && mark.lit &&
+    return (mark.role == drawing::Role::node || mark.of.kind() == "server") && mark.lit &&
            std::any_of(mark.parts.begin(), mark.parts.end(), isHalo);
 }
 
@@ -185,7 +185,7 @@ void checkCauses(const Frame& frame, Findings& findings) {
     const session::Narration& line = frame.narration;
     const Timeline& run = *frame.run;
     if (!line.event || line.step != run.step() || line.step == 0 || line.breaksPromise ||
-        line.event->kind->weight != Weight::milestone || !frame.timelineLabel)
+        !frame.beginsMilestone)
         return;
     const auto report = [&](const std::string& why) {
         findings.push_back(
@@ -210,10 +210,8 @@ void checkCauses(const Frame& frame, Findings& findings) {
 void checkTimelineLabel(const Frame& frame, Findings& findings) {
     const Event* milestone = session::milestoneEvent(frame.run->events());
     if (!frame.timelineLabel || !milestone || frame.narration.breaksPromise) return;
-    const std::string wanted =
-        frame.situation && !frame.situation->isRepeated
-            ? frame.situation->label(frame.run->setup())
-            : session::milestoneText(*milestone, frame.run->setup(), contentOf(frame)).label;
+    const std::string wanted = frame.storyLabel.value_or(
+        session::milestoneText(*milestone, frame.run->setup(), contentOf(frame)).label);
     if (*frame.timelineLabel != wanted && *frame.timelineLabel != session::violationLabel) {
         findings.push_back(
             {Check::subject, fmt::format("the timeline says “{}” under “{}”", *frame.timelineLabel,

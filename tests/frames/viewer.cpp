@@ -139,22 +139,27 @@ void Viewer::rebuild() {
         frame_.figure.claims = std::make_shared<std::vector<drawing::Claim>>();
 }
 
-// The label of the headline's milestone, the first time that it is told.
-std::optional<std::string> Viewer::timelineLabel() {
+void Viewer::noteMilestone() {
     const session::Narration& line = frame_.narration;
-    if (lessonView_ || !line.event || line.event->kind->weight != Weight::milestone ||
-        line.step != frame_.run->step() ||
-        (line.step == labeledStep_ && line.event->kind == labeledKind_))
-        return std::nullopt;
-    // The story decides which milestones the timeline has, and what they are called.
-    session::Story& story = *simulation_.run.story();
-    if (story.isRoutine(*line.event->kind) || story.outline()) return std::nullopt;
-    frame_.situation = story.beginningAt(line.step);
+    frame_.timelineLabel = frame_.storyLabel = std::nullopt;
+    frame_.beginsMilestone = !lessonView_ && line.event &&
+                             line.event->kind->weight == Weight::milestone &&
+                             line.step == frame_.run->step() &&
+                             (line.step != labeledStep_ || line.event->kind != labeledKind_);
+    if (!frame_.beginsMilestone) return;
     labeledStep_ = line.step;
     labeledKind_ = line.event->kind;
+
+    session::Story& story = *simulation_.run.story();
+    const session::SituationPointer situation = story.beginningAt(line.step);
+    const session::ScenarioOutline::Point* moment = story.keyMomentAt(line.step);
+    if (situation && !situation->isRepeated)
+        frame_.storyLabel = situation->label(frame_.run->setup());
+    if (moment) frame_.storyLabel = moment->label;
+    if (moment || (!story.outline() && !story.isRoutine(*line.event->kind)))
+        frame_.timelineLabel = "";
     for (const session::TimelineMilestone& milestone : timeline_.update(timelineWidth).milestones)
-        if (milestone.step == line.step) return milestone.label;
-    return "";
+        if (milestone.step == line.step) frame_.timelineLabel = milestone.label;
 }
 
 bool Viewer::marksMilestone() {
@@ -180,7 +185,7 @@ void Viewer::look() {
     frame_.isAsking = page.isAsking || page.work;
     frame_.isHeld = playback.isPlaying() && !frame_.view.state.spotlight.servers.empty();
     frame_.isAtRest = !playback.isAnimating();
-    frame_.timelineLabel = timelineLabel();
+    noteMilestone();
     frame_.marksMilestone = !lessonView_ && marksMilestone();
     sink_(frame_);
 }

@@ -56,7 +56,7 @@ private:
     void watchWhile(double seconds, const std::function<bool()>& continues);
     void connect();
     void rebuild();
-    std::optional<std::string> timelineLabel();
+    void noteMilestone();
     bool marksMilestone();
 
     session::Simulation simulation_{topics()};

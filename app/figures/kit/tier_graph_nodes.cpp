@@ -73,8 +73,10 @@ private:
         cells.lit = node.isLit;
         const Rect row = moved(united(layout_.cell(index, 0), layout_.cell(index, 1)), center * -1);
         if (node.isLit || !node.remark.full.empty()) {
-            cells.add("lit", Box{grown(row, 4), 11}, filled(Ink::lit)).reveals =
-                node.isLit ? "" : node.remarkFact;
+            cells
+                .add(node.remark.full.empty() ? "halo" : "lit", Box{grown(row, 4), 11},
+                     filled(Ink::lit))
+                .reveals = node.isLit ? "" : node.remarkFact;
         }
         for (std::size_t column = 0; column < node.registers.size(); ++column)
             if (!node.registers[column].isUnused) addRegister(cells, index, column);

@@ -262,7 +262,6 @@ Table logTable(const Scene& scene, bool showsCommands) {
 }
 
 Table liveLogTable(const Scene& scene, bool showsIndexes, bool isOpenEnded) {
-    constexpr double minCommandWidth = 42;
     Table table = logTable(scene, true);
     ReplicatedLog& log = table.log.value();
     log.entries = [&world = scene.after, tinted = log.entries](std::size_t row, Index first,
@@ -284,7 +283,10 @@ Table liveLogTable(const Scene& scene, bool showsIndexes, bool isOpenEnded) {
     if (!showsIndexes) log.markerNames = {};
     if (!isOpenEnded) return table;
     // Nobody knows what will come, so all columns are alike, and none has to give way.
-    log.widthOf = [width = std::max(minCommandWidth, scene.room.cell)](Index) {
+    // A plain cell has its term on a line of its own, so short commands all get the same width.
+    constexpr double minCommandWidth = 46;
+    const double commandWidth = scene.room.cell - textWidth("1", size::small, Weight::bold);
+    log.widthOf = [width = std::max(minCommandWidth, commandWidth)](Index) {
         return ReplicatedLog::Widths{width};
     };
     table.columns.clear();

@@ -6,6 +6,7 @@
 #include "figures/kit/owner_ink.h"
 #include "figures/kit/tally_dots.h"
 #include "figures/raft/draft.h"
+#include "raft/events.h"
 
 namespace lockstep::figures::raft {
 namespace {
@@ -20,7 +21,7 @@ bool isBeforeFirstElection(const protocol::World& world) {
 // itself and asks for enough space to label every server and message.
 std::vector<Placement> clusterPlacements(const Room& room, bool isOpenEnded) {
     constexpr Size aloneWithThree{360, 280};
-    constexpr Size aloneWithMore{415, 335};
+    constexpr Size aloneWithMore{415, 305};
     constexpr Size preferredAlone{700, 470};
     constexpr Size preferredWide{560, 340};
     constexpr Size preferredTall{420, 470};
@@ -117,6 +118,12 @@ Diagram raftFrame(Panel cluster, const Scene& scene, const ViewState& view) {
     return diagram;
 }
 
+// A leader steps down first, and only then changes its log.
+Scene logScene(const Scene& scene, const Instant& instant) {
+    if (instant.firstDecision != &protocol::events.steppedDown) return scene;
+    return {StepOf(scene.before), scene.firstIndex, scene.room};
+}
+
 Diagram raftDiagram(const Moment& moment, const ViewState& view) {
     const Scene scene{moment, view.firstColumn, roomFor(*moment.after, view.reserved)};
     const auto servers = std::make_shared<const ServerGraph>(describeCluster(moment, scene));
@@ -134,7 +141,7 @@ Diagram raftDiagram(const Moment& moment, const ViewState& view) {
     }
     return {quietWords(scene.after),
             describe(scene.after),
-            {cluster, liveLogsPanel(scene, view),
+            {cluster, liveLogsPanel(logScene(scene, view.instant), view),
              stillServerGraphPanel("cluster", servers, moment, view),
              stillTablePanel("logs", logTable(scene, false), view), statesPanel(scene, view),
              electionQuorumsPanel(scene, view), indexesPanel(scene, view)}};

@@ -76,7 +76,7 @@ public:
         if (scene_.keys().size() > maxDots && !isFrame_) addHistogram(figure_, scene_, *this);
         addKeys();
         if (scene_.isLookup && !scene_.view.needs.blanks)
-            addWalk(figure_, scene_, *this, pin_ + disc_ + 7);
+            addWalk(figure_, scene_, *this, pin_ + disc_ + 7, hasTicks_ ? resultBadgeSize / 2 : 0);
         addMiddle();
         placeLabels();
         if (scene_.isSetUp && showsPositions(scene_) && isNumbered(rule()))

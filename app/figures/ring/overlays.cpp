@@ -34,7 +34,7 @@ std::function<Point(double)> addHop(Mark& mark, double top, const std::string& k
 }  // namespace
 
 // Clockwise from the key, with a cross at each point that the lookup skips.
-void addWalk(Figure& figure, const Scene& scene, const RingFace& face, double out) {
+void addWalk(Figure& figure, const Scene& scene, const RingFace& face, double out, double endGap) {
     const protocol::Placement& placement = scene.placement();
     Mark& mark =
         addMark(figure, "lookup", Role::decoration, Layer::links, {}, describeLookup(scene));
@@ -62,7 +62,15 @@ void addWalk(Figure& figure, const Scene& scene, const RingFace& face, double ou
         std::lerp(ends[whole], ends[whole + 1], reached - static_cast<double>(whole));
     if (head > start || placement.table.empty())
         mark.add("stem", segment(face.at(start), face.at(start, out)), stroked(Ink::text, 1.6));
-    if (head > start) face.addArrow(mark, start, head - start, out, stroked(Ink::text, 2.4), 11);
+    // A walk that is shorter than an arrowhead has only its line.
+    constexpr double headSize = 11;
+    const Style line = stroked(Ink::text, 2.4);
+    const double sweep = std::min(head, ends.back() - face.degreesFor(endGap)) - start;
+    if (sweep >= face.degreesFor(headSize)) {
+        face.addArrow(mark, start, sweep, out, line, headSize);
+    } else if (head > start) {
+        mark.add("hop", segment(face.at(start, out), face.at(head, out)), line);
+    }
     double last = -360;
     for (const double degrees : skipped) {
         if (degrees > head || degrees < last + face.degreesFor(10)) continue;

@@ -211,7 +211,8 @@ struct Chips {
 // The flow's first places must be the bins.
 void drawChips(Figure& figure, TokenFlow& flow, const Scene& scene, const Chips& chips);
 
-void addWalk(Figure& figure, const Scene& scene, const RingFace& face, double out);
+// The arrow stops `endGap` short of its point, where a badge is in its way.
+void addWalk(Figure& figure, const Scene& scene, const RingFace& face, double out, double endGap);
 void addHandovers(Figure& figure, const Scene& scene, const RingFace& face, double out);
 void addPositionScale(Figure& figure, std::uint32_t ringSize, RingFace& face, double out);
 std::vector<LegendItem> circleLegend(const Scene& scene);

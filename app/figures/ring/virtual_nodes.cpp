@@ -101,7 +101,8 @@ void addResultBadge(Figure& figure, const Scene& scene, RingFace& face) {
         scene.hidesOwners() || showsPositions(scene))
         return;
     const std::string name = elided(scene.label(holders[0].server), 70, size::small, Weight::bold);
-    const Size size{std::max(18.0, textWidth(name, size::small, Weight::bold) + 8), 18};
+    const Size size{std::max(resultBadgeSize, textWidth(name, size::small, Weight::bold) + 8),
+                    resultBadgeSize};
     const double degrees = degreesOfEntry(scene.placement(), holders[0].at);
     const Point place = RingFace::beside(face.at(degrees),
                                          tickedBandHalf(face.radius) + tickOverhang, degrees, size);

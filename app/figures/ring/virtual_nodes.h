@@ -12,6 +12,8 @@ inline constexpr double tickOverhang = 4;  // beyond the band
 // False in Set up and on a worksheet, where each point must be a named disc.
 bool hasVirtualNodes(const Scene& scene);
 double tickedBandHalf(double radius);
+inline constexpr double resultBadgeSize = 18;
+
 // Reserves the badge's place in the face. The letters are hidden with `lettersFact`.
 void addVirtualNodes(Figure& figure, const Scene& scene, RingFace& face,
                      std::string_view lettersFact);

@@ -60,11 +60,12 @@ std::string hashLine(const Scene& scene, bool isFound) {
         case Scheme::ring:
         case Scheme::bounded: {
             const protocol::Position position = positionOfKey(placement, key);
+            const std::string verb = placement.keys->pins.contains(key) ? "is at" : "hashes to";
             if (isLaidOutByHand(placement))
-                return "hashes to position " + positionText(position, placement.plan.points);
+                return verb + " position " + positionText(position, placement.plan.points);
             // Rounded down, as in the narration.
             const std::uint64_t share = (position >> 32) * 10'000 >> 32;
-            return fmt::format("hashes to {}.{:02}%", share / 100, share % 100);
+            return fmt::format("{} {}.{:02}%", verb, share / 100, share % 100);
         }
         case Scheme::mod:
             return modText(scene, key, scene.size()) + " = " +

@@ -110,10 +110,12 @@ void Playback::tick(double seconds) {
 }
 
 Pace Playback::paceSetting() const {
-    return {pace_,        pace_ == Pace::Kind::guided ? topicSpeed_ : speed_,
-            timeStep_,    animation().followed,
-            isProjected_, 0,
-            false,        run_.story()};
+    return {.kind = pace_,
+            .speed = pace_ == Pace::Kind::guided ? topicSpeed_ : speed_,
+            .timeStep = timeStep_,
+            .followed = animation().followed,
+            .isProjected = isProjected_,
+            .story = run_.story()};
 }
 
 Pacer& Playback::pacer() const {
@@ -342,7 +344,10 @@ bool Playback::spend(double& seconds) {
     if (waited < holdLeft) return false;
     held_ = beat.hold;
     isReleased_ = true;
-    if (stopsForResult_) return false;
+    if (stopsForResult_) {
+        take(seconds);  // tokens that are still on their way must not freeze for this frame
+        return false;
+    }
     const double travelLeft = beat.travel * (1 - traveled_);
     const double moved = take(travelLeft);
     traveled_ = moved < travelLeft ? traveled_ + moved / beat.travel : 1;

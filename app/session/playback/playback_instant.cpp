@@ -72,9 +72,13 @@ StepProgress Playback::progress(const lesson::View& view) const {
 
 figures::Instant Playback::instant(const lesson::View& view) const {
     const Timeline& timeline = run_.timeline();
-    return {progress(view).isBeforeSending,
-            (!playing_ || hasJumped_ || lines_.detail() == timeline.step()) && !showsResult(),
-            run_.shownTime()};
+    const StepProgress now = progress(view);
+    const auto told = now.isFirstHold ? lines_.toldEvent(timeline, now) : std::nullopt;
+    return {.isBeforeSending = now.isBeforeSending,
+            .isNarrated =
+                (!playing_ || hasJumped_ || lines_.detail() == timeline.step()) && !showsResult(),
+            .time = run_.shownTime(),
+            .firstDecision = told ? timeline.events()[*told].kind : nullptr};
 }
 
 Playback::Phase Playback::phase() const {

@@ -45,6 +45,13 @@ std::string stepAndTime(Step step, Time time) {
                          {{"step", step}, {"time", time == Time() ? "0 ms" : toShortText(time)}});
 }
 
+// Keeps the list in order, with one milestone for each step.
+void setMilestone(std::vector<TimelineMilestone>& all, const TimelineMilestone& milestone) {
+    std::erase_if(all, [&](const auto& other) { return other.step == milestone.step; });
+    const auto isLater = [&](const auto& other) { return other.step > milestone.step; };
+    all.insert(std::find_if(all.begin(), all.end(), isLater), milestone);
+}
+
 }  // namespace
 
 bool TimelineModel::hidesEvents() const {
@@ -248,12 +255,9 @@ std::vector<TimelineMilestone> TimelineModel::candidates(Step first, Step end) c
     if (!violation || violation->step < first || violation->step >= end) return found;
     if (story && story->keyMomentAt(violation->step)) return found;
     const Step step = violation->step;
-    std::erase_if(found, [step](const auto& other) { return other.step == step; });
     for (TimelineMilestone& other : found)
         other.rank = std::max(other.rank, 1);
-    const auto isLater = [step](const auto& other) { return other.step > step; };
-    found.insert(std::find_if(found.begin(), found.end(), isLater),
-                 {step, placeOf(step), drawing::Ink::no, 0, true});
+    setMilestone(found, {step, placeOf(step), drawing::Ink::no, 0, true});
     return found;
 }
 
@@ -272,11 +276,7 @@ void TimelineModel::addStory(std::vector<TimelineMilestone>& found, Step first, 
     const Step last = std::min<Step>(end - 1, timeline().step() + maxTracedSteps);
     for (const Step step : story.milestonesIn(first, last)) {
         const SituationPointer situation = story.beginningAt(step);
-        if (!situation) continue;
-        std::erase_if(found, [step](const auto& other) { return other.step == step; });
-        const auto isLater = [step](const auto& other) { return other.step > step; };
-        found.insert(std::find_if(found.begin(), found.end(), isLater),
-                     {step, placeOf(step), situation->ink()});
+        if (situation) setMilestone(found, {step, placeOf(step), situation->ink()});
     }
 }
 
