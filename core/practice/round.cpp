@@ -48,12 +48,12 @@ std::string explainRound(const exercises::Role& role,
     titles.reserve(others.size());
     for (const std::size_t other : others)
         titles.emplace_back(role.rules[other].title);
-    return text::message(
-        titles.empty() ? "**Rule: {title}.** {text}"
-                       : "**Rule: {title}.** {text} Also applied: {others}.",
-        {{"title", rule.title},
-         {"text", rule.text},
-         {"others", text::join(titles, "; ")}});
+    return text::message(titles.empty()
+                             ? "**Rule: {title}.** {text}"
+                             : "**Rule: {title}.** {text} See also: {others}.",
+                         {{"title", rule.title},
+                          {"text", rule.text},
+                          {"others", text::join(titles, "; ")}});
 }
 
 std::string writeRound(const exercises::Role& role, const exercises::Rule& rule,

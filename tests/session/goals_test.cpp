@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Goals and comparisons, as students see them. To proofread their text in every lesson, run this
-// program with --gtest_output=json.
+// Goals, feedback and comparisons, as students see them. To proofread their text in every lesson,
+// run this program with --gtest_output=json.
 #include <gmock/gmock.h>
 
 #include <set>
@@ -12,9 +12,11 @@
 #include "lesson/reader.h"
 #include "lesson/run.h"
 #include "lesson/sheet_builder.h"
+#include "practice/problem.h"
 #include "practice/round.h"
 #include "session/task/goal_checklist.h"
 #include "session/task/goal_controls.h"
+#include "session/task/sheet_text.h"
 #include "session/trial/comparison_run.h"
 #include "support/paths.h"
 
@@ -83,6 +85,70 @@ protected:
     lesson::Lesson lesson_;
 };
 using Comparisons = Goals;
+using PracticeText = Goals;
+
+// The feedback on each single mistake.
+void addFeedback(const exercises::Sheet& sheet, std::set<std::string>& lines) {
+    lines.insert({sheet.note, sheet.node.caption});
+    for (std::size_t at = 0; at < sheet.items.size(); ++at) {
+        const exercises::Item& item = sheet.items[at];
+        if (item.isGiven) continue;
+        lines.insert(item.reason);
+        std::set<std::string> guesses{"", sheet.items.front().answer, sheet.items.back().answer,
+                                      sheet.isMarking ? "yes" : "1"};
+        for (const exercises::Option& option : item.options)
+            guesses.insert(option.value);
+        for (const std::string& guess : guesses) {
+            exercises::Values values = exercises::solutionOf(sheet);
+            values[at] = guess;
+            const exercises::Check check = exercises::check(sheet, values);
+            if (check.isCorrect()) continue;
+            lines.insert({describeCheck(sheet, check).verdict, check.explanation.title,
+                          check.explanation.text});
+        }
+    }
+}
+
+void addProblemText(const practice::Problem& problem, std::set<std::string>& lines) {
+    for (const lesson::Piece& piece : problem.lesson.pages.front().pieces)
+        if (const auto* prose = std::get_if<lesson::Prose>(&piece))
+            lines.insert(lesson::plainText(prose->nodes));
+    const lesson::Ask& ask = problem.ask();
+    for (const auto* nodes : {&ask.text, &ask.hint, &ask.otherwise, &ask.explain})
+        lines.insert(lesson::plainText(*nodes));
+    for (const lesson::Choice& choice : ask.choices)
+        lines.insert(lesson::plainText(choice.feedback));
+    if (problem.key.sheet) addFeedback(*problem.key.sheet, lines);
+}
+
+TEST_F(PracticeText, IsWellFormed) {
+    constexpr std::uint64_t seeds = 6;
+    const exercises::Registry registry = exercises::allExercises();
+    std::vector<practice::Source> sources;
+    for (const exercises::Role& role : registry.roles)
+        for (std::size_t rule = 0; rule < role.rules.size(); ++rule)
+            sources.push_back({practice::sourceIdOf(role, rule), {}, {}, &role, rule});
+    for (const auto& folder :
+         std::filesystem::directory_iterator(testing::sourceFolder() / "lessons")) {
+        const std::string course = folder.path().filename().string();
+        for (const practice::Question& question : practice::builtInQuestions(course))
+            sources.push_back({course + '/' + question.id, {}, question});
+    }
+    for (const practice::Source& source : sources) {
+        std::set<std::string> lines;
+        for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+            const auto problem = practice::makeProblem(source, seed, catalog_);
+            ASSERT_TRUE(problem) << source.id << ", seed " << seed;
+            addProblemText(*problem, lines);
+        }
+        std::string text;
+        for (const std::string& line : lines) {
+            EXPECT_THAT(line, Not(ContainsRegex("[$][{]|[a-z] [,.]( |$)| at The "))) << source.id;
+            text += line + '\n';
+        }
+        RecordProperty(source.id, text);
+    }
+}
 
 TEST_F(Goals, ButtonsAreNotInTheOrderOfTheSolution) {
     const lesson::Goal& goal = readGoal(

@@ -21,8 +21,11 @@ std::string laneWarning(const Lanes::Lane& lane) {
     std::vector<std::string> violated;
     const auto& invariants = run.topic().info().invariants;
     for (std::size_t i = 0; i < invariants.size(); ++i)
-        if ((run.brokenSoFar() >> i & 1U) != 0) violated.emplace_back(invariants[i].title);
-    if (!violated.empty()) return "Violated: " + text::list(violated);
+        if ((run.brokenSoFar() >> i & 1U) != 0)
+            violated.push_back("“" + std::string(invariants[i].title) + "”");
+    if (!violated.empty())
+        return (violated.size() == 1 ? "Violates the invariant " : "Violates the invariants ") +
+               text::list(violated);
     if (!lane.run.problem.empty()) return "This run did not finish: " + lane.run.problem;
     if (lane.run.skipped.empty()) return {};
     return text::message("Skipped {count} ({first})",

@@ -111,7 +111,9 @@ std::optional<ComparisonRun> ComparisonRun::startConsequence(const lesson::Lesso
     comparison.question_ = consequence.isHarmful
                                ? "What would your decision cause?"
                                : "Your decision breaks a rule, but no harm was found this time.";
-    comparison.remark_ = "How your run ends: " + consequence.summary;
+    const bool namesRun = consequence.summary.find("this run") != std::string::npos ||
+                          consequence.summary.starts_with("We ");
+    comparison.remark_ = (namesRun ? "" : "How your run ends: ") + consequence.summary;
     comparison.runNames_ = {"after the correct decision", "after your decision"};
     if (consequence.panels.empty())
         comparison.view_.panels =

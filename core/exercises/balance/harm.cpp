@@ -65,12 +65,13 @@ private:
             return false;
         return report(
             wrong().up(id) ? "active" : "failed", id,
-            fmt::format(
-                "In this run, server {} {}. You send it {} instead of {}.",
-                label_,
-                wrong().up(id) ? "has hung and will never respond" : "is dead",
-                text::count(server.picks - before, "request"),
-                right().server(id).picks - before));
+            fmt::format("In this run, server {} {}. You send it {}, whereas a "
+                        "correct load balancer sends {}.",
+                        label_,
+                        wrong().up(id) ? "has hung and will never respond"
+                                       : "has crashed",
+                        text::count(server.picks - before, "request"),
+                        right().server(id).picks - before));
     }
 
     bool losesRequests(const std::string& cause) {

@@ -37,7 +37,7 @@ void askRouting(Sheet& sheet, const Routing& routing, const World& after) {
         addDecision(
             sheet, stateRow, "turns", "0|1|2|3",
             std::to_string(after.turn.left),
-            fmt::format("Server {} has {} before this request, which uses one.",
+            fmt::format("Server {} had {} left, and this request uses one.",
                         routing.answer(),
                         text::count(after.turn.left + 1, "turn")))
             .label = "Turns left afterward";
@@ -177,9 +177,10 @@ struct HealthInput {
                         text::count(was.failuresInARow + 1, "failure"),
                         *settings.outlierFailures);
         if (server.ejected) {
-            reason +=
-                fmt::format(" Ejection number {0} lasts {0} × {1}.",
-                            server.backoff, toText(settings.ejectionTime));
+            reason += fmt::format(
+                " This is the server's ejection number {0}, so it lasts {0} × "
+                "{1}.",
+                server.backoff, toText(settings.ejectionTime));
         } else if (server.failuresInARow == 0) {
             reason += fmt::format(
                 " But ejecting {} of {} servers would exceed the limit.",
@@ -231,9 +232,10 @@ struct HealthInput {
             tried.size() >= limit
                 ? fmt::format("The request has had {}, which is the limit.",
                               text::count(limit, "attempt"))
-                : fmt::format("The rotation continues after {}, but skips {}, "
-                              "where this request has already failed.",
-                              last, text::list(tried)));
+                : fmt::format(
+                      "The last pick was {}. The rotation continues from there "
+                      "and skips {}, where this request has already failed.",
+                      last, text::list(tried)));
     }
 };
 

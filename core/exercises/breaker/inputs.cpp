@@ -193,9 +193,11 @@ Analysis analyze(const Input& input) {
     const bool isIgnored = state == State::open ||
                            rules.lateOutcomes == core::LateOutcomes::ignored;
     if (input.isLate() && isIgnored)
-        return {Branch::lateIgnored,
-                fmt::format("Call {} began before the breaker last became {}.",
-                            input.call.number, stateText(state))};
+        return {
+            Branch::lateIgnored,
+            fmt::format(
+                "Call {} began before the breaker last entered the {} state.",
+                input.call.number, stateText(state))};
     if (state != State::closed) {
         Analysis result = analyzeProbe(input);
         if (input.isLate()) result.branch = Branch::lateCounted;

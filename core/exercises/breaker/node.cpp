@@ -242,9 +242,9 @@ void addStateDecisions(Sheet& sheet, const Input& input) {
                 std::to_string(input.after.failuresInARow),
                 input.isLate() ? reason
                 : input.result->failed
-                    ? fmt::format(
-                          "An error or a timeout adds 1 to the count of {}.",
-                          count)
+                    ? fmt::format("An error or a timeout adds 1 to the failure "
+                                  "count, which was {}.",
+                                  count)
                     : "A success ends the run of failures, however long it "
                       "was.");
     } else if (input.result) {

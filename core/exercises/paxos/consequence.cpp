@@ -284,9 +284,9 @@ Consequence findConsequence(Consequence decisions, ServerId node, Timeline& run,
     } else if (stall) {
         fact = run.setup().name(stall->from) + ".phase";
         result.summary = text::message(
-            "Agreement holds here, but progress suffers. With only one quorum "
-            "answering ({quorum}), {proposer} cannot finish this ballot. After "
-            "the correct decision, it does.",
+            "Agreement holds here, but progress suffers. If only one quorum "
+            "({quorum}) responds, {proposer} cannot finish this ballot. After "
+            "the correct decision, it can.",
             {{"quorum", acceptorNames(bad.world(), stall->to)},
              {"proposer", run.setup().label(stall->from)}});
     } else {

@@ -69,8 +69,8 @@ const char* appendReason(Variable variable, const ServerStep& step,
                        append.leaderCommit > append.lastIndex()
                    ? "This request verifies your log up to index {end}, so you "
                      "can commit up to min({leaderCommit}, {end})."
-                   : "Only a leaderCommit above your commitIndex of {commit} "
-                     "can change it, and this one is {leaderCommit}.";
+                   : "Your commitIndex stays at {commit}, because the "
+                     "leaderCommit of {leaderCommit} is no higher.";
     }
     if (log == step.after.log)
         return "Nothing in the request is new or conflicts with your log. Only "

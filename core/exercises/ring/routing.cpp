@@ -115,8 +115,9 @@ Explanation Routing::explain(const std::string& key, std::size_t rank,
         return say("Use the current ring", "{server} is not on the ring.");
     for (std::size_t earlier = 0; earlier < rank; ++earlier)
         if (holder(key, earlier) == chosen)
-            return say("Replicas need distinct servers",
-                       "{server} already has one, so skip its other points.");
+            return say(
+                "Replicas need distinct servers",
+                "{server} already has a replica, so skip its other points.");
     const auto& points = placement->ring.points();
     const auto place = positionOfKey(*placement, key);
     const std::size_t first = placement->ring.find(place);
