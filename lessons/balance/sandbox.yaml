@@ -1,7 +1,7 @@
 scenarios:
   - name: One slow server
     id: one-slow-server
-    description: Round robin keeps sending server b a third of the requests, so its queue grows.
+    description: Round robin sends requests to the three servers in turn, but server b takes three times as long to finish each one.
     chart: queue
     actions: [request, slow, crash]
     settings: [policy, arrivals, servers]
@@ -27,7 +27,7 @@ scenarios:
     settings: [policy, arrivals, servers]
     panels: [queues]
     rules: [A request arrives, A server receives a request, A request ends]
-    moments: [{at: balance.picked, label: First request}, short-queues, less-for-busy]
+    moments: [less-for-busy, short-queues, small-share]
     result: Slow server b got the fewest requests, and its queue stayed short.
     try: Change the algorithm to Round robin.
     script: |
@@ -47,7 +47,7 @@ scenarios:
     settings: [policy, arrivals, servers]
     panels: [servers, totals]
     rules: [A request arrives, A server receives a request, A request ends]
-    moments: [{at: balance.picked, label: First request}, short-queues, weighted]
+    moments: [weighted, large-share, short-queues]
     result: Server a got three of every five requests, to match its speed.
     try: Change the algorithm to Round robin, and watch b and c.
     script: |
@@ -68,7 +68,7 @@ scenarios:
     panels: [servers, totals]
     rules: [A request arrives, A server receives a request, A request ends, Active health checks]
     moments: [undetected-crash, {at: balance.checked, label: First failed check}, out-of-rotation]
-    result: Requests to b failed until three health checks had found it down.
+    result: Requests to b failed until it had missed three health checks.
     try: Restart b, and count the checks before it returns.
     script: |
       topic balance
@@ -83,13 +83,13 @@ scenarios:
       expect failed.b > 0
   - name: A backup server
     id: a-backup-server
-    description: Servers a and b have crashed. Once health checks find them down, the backup server c takes over. Restart one to take the traffic back.
+    description: Servers a and b crash. Once health checks find them down, the backup server c takes over.
     chart: shares
     actions: [request, crash]
     settings: [health-check, fall, arrivals]
     panels: [servers, totals]
     rules: [A request arrives, A server receives a request, A request ends, Active health checks]
-    moments: [{at: server.crashed, label: a and b crash}, undetected-crash, {at: balance.found_down, label: Both unhealthy}, backup]
+    moments: [server.crashed, undetected-crash, {at: balance.found_down, label: Both unhealthy}, backup]
     result: With both primary servers down, backup server c takes the traffic.
     try: Restart server a, and watch the traffic return to it.
     script: |
@@ -112,7 +112,7 @@ scenarios:
     settings: [policy, clients, servers]
     panels: [servers, totals]
     rules: [A request arrives, A server receives a request, A request ends]
-    moments: [{at: balance.picked, label: First request}, sticky, lopsided]
+    moments: [sticky, lopsided, queue-grows]
     result: Each client kept its server, but the load is uneven.
     try: Slow down the busiest server. Do its clients move?
     script: |
@@ -132,7 +132,7 @@ scenarios:
     settings: [policy, choices, arrivals]
     panels: [servers, totals]
     rules: [A request arrives, A server receives a request, A request ends]
-    moments: [{at: balance.picked, label: First request}, two-choices, short-queues]
+    moments: [two-choices, both-busy, short-queues]
     result: Comparing only two servers at a time kept every queue short.
     try: Change the algorithm to Random, and watch the queues.
     script: |
@@ -568,6 +568,20 @@ situations:
     label: Backup takes over
     headline: Backup server {server} takes over.
     why: A backup gets a request only when no primary server can take it.
+  - id: no-servers
+    after: balance.rejected
+    while: count(health.* = up) = 0 and panic = off
+    tone: trouble
+    label: No servers
+    headline: No server is in rotation.
+    why: The load balancer rejects every request until a server returns.
+  - id: several-down
+    after: balance.found_down
+    while: health.{server} = checked-down and count(health.* = checked-down) >= 2 and panic = off
+    tone: trouble
+    label: Servers excluded
+    headline: Server {server} and at least one other are out of rotation.
+    why: They failed their health checks, so they get no new requests.
   - id: out-of-rotation
     after: [balance.found_down, balance.ejected]
     per: server
@@ -578,48 +592,132 @@ situations:
       - Server excluded
     headline: New requests now avoid server {server}.
     why: The load balancer has seen it fail, and has taken it out of rotation.
-  - id: less-for-busy
-    after: balance.finished
-    while: dial.policy = least-connections and flaws = none
-    times: 45
-    label: Load evens out
-    headline: Requests go where the fewest are open.
-    why: A slow server holds its requests longer, so it is picked less often.
-  - id: weighted
-    after: balance.finished
-    while: (dial.policy = smooth-weighted-round-robin or dial.policy = weighted-round-robin) and overall.open < 12 and overall.failed = 0 and flaws = none
-    times: 30
-    label: Shares match weights
-    headline: The servers take turns in proportion to their weights.
-    why: A server with twice the weight gets twice as many requests.
   - id: lopsided
-    after: balance.finished
+    after: balance.picked
     follows: sticky
-    if: requests >= 36 and dial.policy = source-hash and share.{server} > 0.5 and count(health.* = up) >= 3
+    if: requests >= 15 and dial.policy = source-hash and share.{server} > 0.5 and count(health.* = up) >= 3
     tone: trouble
     label: Uneven load
     headline: Server {server} has received most of the requests.
     why: Hashing looks only at the client, and ignores how busy a server is.
-  - id: sticky
-    after: balance.finished
-    while: dial.policy = source-hash and overall.failed = 0
-    times: 12
-    since: [balance.down, balance.up, balance.added, balance.found_down, balance.found_up, server.crashed]
-    label: Clients stick
-    headline: Each client keeps going to the same server.
-    why: A client's hash never changes, so its server changes only when the pool does.
-  - id: two-choices
+  - id: small-share
     after: balance.picked
-    if: dial.policy = two-choices and dial.choices = 2 and flaws = none
-    times: 12
-    label: Two compared
-    headline: The load balancer compares only two random servers.
-    why: Picking the less busy one is enough to avoid most long queues.
+    follows: less-for-busy
+    if: requests >= 50 and dial.policy = least-connections and share.{server} < 0.25 and count(weight.* >= 0) = 3
+    label: Smaller share
+    headline: Server {server} has received under a quarter of the requests.
+    why: An equal split would have given it a third.
+  - id: large-share
+    after: balance.picked
+    follows: weighted
+    if: requests >= 20 and dial.policy = smooth-weighted-round-robin and share.{server} > 0.5 and weight.{server} > 1 and count(weight.* > 1) = 1
+    label: Larger share
+    headline: Server {server} has received most of the requests.
+    why: It has the highest weight.
+  - id: both-busy
+    after: balance.queued
+    follows: two-choices
+    if: requests >= 15 and dial.policy = two-choices and dial.slow-start = none and flaws = none and count(active.* = 0) > 0 and count(health.* != up) = 0 and count(backup.* = yes) = 0 and retried = 0
+    label: Unlucky sample
+    headline: A request waits although another server is idle.
+    why: The random sample did not include an idle server.
   - id: short-queues
-    after: balance.finished
+    after: balance.picked
+    if: dial.service != none and dial.policy != source-hash and count(state.* != well) = 0
     while: overall.open < 100 and count(queue.* >= 4) = 0
-    times: 20
-    since: [balance.failed, balance.rejected, balance.dropped, balance.timed_out]
+    times: 36
+    since: [balance.failed, balance.rejected, balance.dropped, balance.timed_out, dial.turned]
     label: Short queues
     headline: No server has a long queue.
     why: Each request waits behind only a few others, if any.
+  # Each algorithm's steady state. It begins only when it would hide no trouble.
+  - id: in-turn
+    after: balance.picked
+    if: dial.policy = round-robin and dial.service != none and count(queue.* >= 5) = 0 and count(state.* = crashed) = 0
+    while: dial.policy = round-robin
+    since: [balance.rejected, balance.crashed]
+    times: 3
+    label: Taking turns
+    headline: The available servers take turns.
+    why: Round robin ignores how busy each server is.
+  - id: at-random
+    after: balance.picked
+    if: (dial.policy = random or (dial.choices = 1 and (dial.policy = two-choices or dial.policy = ewma))) and dial.service != none and count(queue.* >= 5) = 0 and count(state.* = crashed) = 0
+    while: dial.policy = random or (dial.choices = 1 and (dial.policy = two-choices or dial.policy = ewma))
+    since: [balance.rejected, balance.crashed]
+    times: 3
+    label: Random picks
+    headline: Each request goes to a random server.
+    why: The algorithm ignores load, so a busy server may get several requests in a row.
+  - id: weighted
+    after: balance.picked
+    if: (dial.policy = weighted-round-robin or dial.policy = smooth-weighted-round-robin) and dial.service != none and count(queue.* >= 5) = 0 and count(state.* = crashed) = 0
+    while: (dial.policy = weighted-round-robin or dial.policy = smooth-weighted-round-robin) and flaws = none
+    since: [balance.rejected, balance.crashed]
+    times: 3
+    label: Weighted turns
+    headline: The servers take turns according to their weights.
+    why: A higher weight earns a server more turns, however busy it is.
+  - id: dynamic
+    after: balance.picked
+    if: dial.policy = dynamic-weighted-round-robin and dial.service != none and count(queue.* >= 5) = 0 and count(state.* = crashed) = 0
+    while: dial.policy = dynamic-weighted-round-robin
+    since: [balance.rejected, balance.crashed]
+    times: 3
+    label: Dynamic weights
+    headline: The load balancer favors servers that respond quickly.
+    why: It calculates each server's weight from its last three response times.
+  - id: less-for-busy
+    after: balance.picked
+    if: dial.policy = least-connections and dial.service != none and count(queue.* >= 5) = 0 and count(state.* = crashed) = 0
+    while: dial.policy = least-connections and flaws = none
+    since: [balance.rejected, balance.crashed]
+    times: 3
+    label: Least busy first
+    headline: The load balancer favors the least busy servers.
+    why: A slow server keeps its requests open longer, so it is picked less often.
+  - id: load-per-weight
+    after: balance.picked
+    if: dial.policy = weighted-least-connections and dial.service != none and count(queue.* >= 5) = 0 and count(state.* = crashed) = 0
+    while: dial.policy = weighted-least-connections
+    since: [balance.rejected, balance.crashed]
+    times: 3
+    label: Load per weight
+    headline: The load balancer compares load relative to weight.
+    why: It divides each server's count of open requests by its weight, and favors the lowest.
+  - id: two-choices
+    after: balance.picked
+    if: dial.policy = two-choices and dial.service != none and count(queue.* >= 5) = 0 and count(state.* = crashed) = 0
+    while: dial.policy = two-choices and dial.choices > 1
+    since: [balance.rejected, balance.crashed]
+    times: 3
+    label: Random samples
+    headline: The load balancer compares a random sample of servers.
+    why: It favors the least busy server in the sample.
+  - id: low-latency
+    after: balance.picked
+    if: dial.policy = ewma and dial.service != none and count(queue.* >= 5) = 0 and count(state.* = crashed) = 0
+    while: dial.policy = ewma and dial.choices > 1
+    since: [balance.rejected, balance.crashed]
+    times: 3
+    label: Fastest first
+    headline: The load balancer favors fast, lightly loaded servers.
+    why: It scores a random sample of servers by recent latency and open requests.
+  - id: sticky
+    after: balance.picked
+    if: (dial.policy = source-hash or dial.policy = ring-hash or dial.policy = maglev) and dial.service != none and count(queue.* >= 5) = 0 and count(state.* = crashed) = 0
+    while: dial.policy = source-hash or dial.policy = ring-hash or dial.policy = maglev
+    since: [balance.rejected, balance.crashed]
+    times: 3
+    label: Sticky sessions
+    headline: Each client's hash determines its server.
+    why: A client keeps its server, however busy, as long as the same servers are available.
+  - id: bounded
+    after: balance.picked
+    if: dial.policy = bounded-hash and dial.service != none and count(queue.* >= 5) = 0 and count(state.* = crashed) = 0
+    while: dial.policy = bounded-hash
+    since: [balance.rejected, balance.crashed]
+    times: 3
+    label: Bounded loads
+    headline: Each client keeps its server unless that server is full.
+    why: A request skips any server that is unavailable or has reached its load bound.

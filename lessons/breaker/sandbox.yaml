@@ -2,13 +2,13 @@
 scenarios:
   - name: Trip and recover
     id: trip-and-recover
-    description: Three failures in a row open the breaker for 2 s, and one successful probe closes it.
+    description: A circuit breaker stops calls to a failing service, the dependency. It opens after three failures in a row, and tries again 2 s later.
     actions: [succeed, fail, down, up]
     settings: [trip, wait, errors]
     panels: [graph, states, calls]
     rules: [A call arrives, While closed or disabled, A call finishes, Breaker checks its trip rule, While open, While half-open]
     moments: [dial.turned, breaker.opened, fails-fast, breaker.half_opened, breaker.closed]
-    result: The breaker rejected calls for 2 s, and closed after a good probe.
+    result: The breaker blocked calls for 2 s, and closed once a probe succeeded.
     try: Stop the dependency, and see what a failed probe does.
     script: |
       topic breaker
@@ -31,7 +31,7 @@ scenarios:
     panels: [graph, states, calls]
     rules: [A call arrives, While closed or disabled, A call finishes, Breaker checks its trip rule, While open, While half-open]
     moments: [breaker.opened, breaker.closed, flapping]
-    result: Chance failures keep opening the breaker, which rejects good calls too.
+    result: Random failures keep opening the breaker, which rejects good calls too.
     try: Require 10 failures in a row under the trip rule.
     script: |
       topic breaker
@@ -45,7 +45,7 @@ scenarios:
       run until state = open
   - name: Outage
     id: outage
-    description: The dependency is down, so every probe fails. Start the dependency to see the breaker recover.
+    description: The dependency goes down and stays down, so every probe fails and the breaker reopens.
     actions: [down, up]
     settings: [trip, wait, fallback]
     panels: [graph, states, calls]
@@ -111,7 +111,7 @@ scenarios:
     rules: [A call arrives, While closed or disabled, A call finishes, Breaker checks its trip rule, While open, While half-open]
     moments: [breaker.dependency_down, breaker.opened, isolated]
     result: Only b's breaker opened, and calls to a and c kept working.
-    try: Use one breaker for all hosts instead.
+    try: Start over with Breaker scope set to Whole service.
     script: |
       topic breaker
       servers a b c
@@ -132,7 +132,7 @@ scenarios:
     settings: [throttle, capacity, arrivals]
     panels: [graph, throttle]
     rules: [Adaptive throttling]
-    moments: [{at: breaker.turned_away, label: Overloaded}, {at: breaker.throttled, label: First call throttled}, throttling]
+    moments: [{at: breaker.turned_away, label: Overloaded}, {at: breaker.throttled, label: Call throttled}, throttling]
     result: The caller rejects many calls itself, which spares the dependency.
     try: Raise the capacity, and watch the throttle open up.
     script: |
@@ -471,7 +471,7 @@ situations:
     tone: trouble
     label: Opens again
     headline: "{breaker} opens again after an earlier recovery."
-    why: A breaker opens whenever its trip rule is met.
+    why: A successful probe does not prove that the dependency has stopped failing.
   - id: recovered
     after: breaker.closed
     per: breaker
@@ -479,7 +479,7 @@ situations:
     tone: recovery
     label: Closes
     headline: "{breaker} is closed, and calls flow again."
-    why: Enough probes succeeded for it to trust the dependency.
+    why: The probe results suggest that the dependency has recovered.
   - id: isolated
     after: breaker.call_refused
     while: dial.scope = host and count(state.* = open) = 1 and count(state.* = closed) >= 1 and flaws = none

@@ -2,14 +2,14 @@
 scenarios:
   - name: One proposer
     id: one-proposer
-    description: The acceptors must agree on one value. P1 first asks them to ignore older ballots, and then to accept x.
+    description: Three acceptors must agree on one value. Proposer P1 needs a majority twice, first to promise and then to accept x.
     actions: [propose, crash, partition]
     settings: [proposers, acceptors, backoff]
     panels: [cluster]
     rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)"]
-    moments: [{at: paxos.prepared, label: Phase 1}, {at: paxos.promised, label: First promise}, {at: paxos.issued, label: Phase 2}, paxos.chosen, paxos.learned]
+    moments: [phase-1, first-promise, phase-2, final, paxos.learned]
     result: A majority promised and then accepted, so x is chosen for good.
-    try: Propose another value, and see why x stays chosen.
+    try: Propose two more values. Can either replace x?
     script: |
       topic paxos
       proposers 1
@@ -66,7 +66,7 @@ scenarios:
     settings: [proposers, acceptors, backoff]
     panels: [cluster]
     rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)"]
-    moments: [server.crashed, {at: paxos.issued, label: 3 of 5 promise}, paxos.chosen]
+    moments: [server.crashed, {at: phase-2, label: 3 of 5 promise}, final]
     result: Three of five acceptors were enough to choose x.
     try: Crash a third acceptor, and propose again.
     script: |
@@ -109,7 +109,7 @@ scenarios:
     panels: [cluster, slots]
     rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)", Multi-Paxos leader, Reconfiguration]
     moments: [paxos.leading, paxos.reconfigured, paxos.chosen, paxos.chosen]
-    result: The log itself handed slot 4 to A3, A4, and A5.
+    result: A command in the log made A3, A4 and A5 the acceptors for slot 4.
     try: Crash A1 and A2, and propose a value.
     script: |
       topic paxos
@@ -394,3 +394,34 @@ situations:
       - "{value} chosen"
       - Value chosen
     headline: Enough acceptors have responded, and {value} is chosen.
+  - id: phase-1
+    after: paxos.prepared
+    if: dial.proposers = 1 and dial.multi = off and flaws = none and event.ballot = 1.P1
+    times: 1
+    label: Phase 1
+    headline: "Phase 1: {proposer} asks the acceptors for promises."
+    why: Each attempt to get a value chosen is a numbered ballot. Ballot 1.P1 is round 1 of proposer P1.
+  - id: first-promise
+    after: paxos.promised
+    follows: phase-1
+    if: "{acceptor}.accepted = none and flaws = none"
+    label: First promise
+    headline: "{acceptor} promises to reject any ballot below {ballot}."
+    why: This shuts out older attempts. It also reports that it has not accepted any value yet.
+  - id: phase-2
+    after: paxos.issued
+    follows: phase-1
+    if: count(*.accepted != none) = 0 and dial.quorum1 = majority and flaws = none
+    label: Phase 2
+    headline: "Phase 2: {proposer} asks the acceptors to accept {value}."
+    why: A majority, or quorum, has promised. None of them reported an earlier value, so {proposer} may use its own.
+  - id: final
+    after: paxos.chosen
+    follows: phase-2
+    if: dial.quorum1 = majority and dial.quorum2 = majority and flaws = none and broken = none
+    tone: recovery
+    label:
+      - "{value} chosen"
+      - Value chosen
+    headline: A majority has accepted {value}, so it is chosen.
+    why: Any two majorities overlap, so a later ballot will find {value} in phase 1 and must keep it.

@@ -2,13 +2,13 @@
 scenarios:
   - name: First election
     id: first-election
-    description: Each ring is a follower's election timer. The first server to time out starts a new term and requests votes.
+    description: Five servers need one leader. Each ring is a random timer. The first server to time out starts a new term and asks for votes.
     actions: [request, crash, partition]
     settings: [servers, election-timeout, loss]
-    panels: [cluster, logs]
+    panels: [cluster]
     rules: [Server starts an election, Message has a higher term, Server receives RequestVote, Candidate receives a vote, Leader replicates its log, Follower receives AppendEntries, Leader receives a reply]
     moments: [raft.election_started, raft.leader_elected, steady]
-    result: S3 timed out first, won a majority, and now leads term 1.
+    result: S3 timed out first and won a majority, so no rival can win term 1.
     try: Crash S3, and see which server takes over.
     script: |
       topic raft
@@ -23,7 +23,7 @@ scenarios:
     description: The heartbeats stop, so the followers time out and elect a new leader.
     actions: [request, crash, partition]
     settings: [servers, election-timeout, loss]
-    panels: [cluster, logs]
+    panels: [cluster]
     rules: [Server starts an election, Message has a higher term, Server receives RequestVote, Candidate receives a vote]
     opens: leaders != none and messages = none
     moments: [no-leader, raft.election_started, raft.leader_elected]
@@ -70,7 +70,7 @@ scenarios:
     opens: leaders != none and messages = none
     moments: [network.partitioned, two-leaders, {at: raft.committed, label: x=4 committed}, {at: network.healed, label: Healed}, {at: lost-write, label: x=3 lost}]
     result: The majority committed x=4. The minority's x=3 was discarded.
-    try: Cut off the leader, send two commands, and heal the network.
+    try: Isolate the leader, send a command to each side, and heal.
     script: |
       topic raft
       servers 5
@@ -92,7 +92,7 @@ scenarios:
     description: Two candidates get two votes each. Randomized timeouts break the tie in a later term.
     actions: [timeout, crash, partition]
     settings: [servers, election-timeout, loss]
-    panels: [cluster, logs]
+    panels: [cluster]
     rules: [Server starts an election, Message has a higher term, Server receives RequestVote, Candidate receives a vote]
     opens: S5.role = down
     moments: [rivals, split-vote, raft.election_started, tie-broken]
@@ -477,4 +477,4 @@ situations:
     times: 2
     label: Stable leader
     headline: "{server} keeps its leadership by sending heartbeats."
-    why: Each heartbeat that arrives resets a follower's election timer.
+    why: A heartbeat is a periodic message that resets a follower's timer before it can start an election.

@@ -2,14 +2,14 @@
 scenarios:
   - name: A server joins
     id: a-server-joins
-    description: A lookup of k2 walks clockwise to C. Then D joins and takes over part of C's arc. Click a key to look it up, or the ring to add a server.
+    description: Keys and servers have positions on a ring, and each key belongs to the next server clockwise. Watch k2 as server D joins.
     chart: moved
     actions: [add, remove, trace]
     settings: [scheme, vnodes, keys]
     panels: [ring, shares]
     rules: [Look up a key, A server joins, A server leaves, After any change]
-    moments: [ring.owner_found, ring.keys_moved, ring.owner_found]
-    result: D took over part of C's arc, so only 3 of the 12 keys moved.
+    moments: [ring.owner_found, arc-taken, ring.owner_found]
+    result: D took 3 keys from C's arc. The other 9 keys did not have to move.
     try: Remove a server, and see where its keys go.
     script: |
       topic ring
@@ -26,7 +26,7 @@ scenarios:
       expect moved = 3
   - name: Find a key
     id: find-a-key
-    description: The lookup walks clockwise to the owner and two more replicas. Then click the ring to add a server.
+    description: Each server has three points on the ring. A lookup walks clockwise until it has found three different servers.
     actions: [add, remove, trace]
     settings: [replicas, vnodes, servers]
     panels: [ring, shares]
@@ -108,8 +108,8 @@ scenarios:
     settings: [bound, scheme, keys]
     panels: [ring, shares]
     rules: [Look up a key]
-    moments: [ring.key_hashed, {at: ring.searched, label: Full server skipped}, ring.owner_found]
-    result: k11 passed a full server, so no server exceeds its bound.
+    moments: [ring.key_hashed, {at: ring.searched, label: First server}, {at: ring.points_passed, label: Full server skipped}, ring.owner_found]
+    result: k11 skipped a full server, so no server exceeds its bound.
     try: Raise the load bound, and see which keys move back.
     script: |
       topic ring
@@ -167,6 +167,8 @@ settings:
   - name: vnodes
     label: Virtual nodes
     tooltip: How many points a server has on the ring for each unit of weight.
+    changes:
+      - {say: "The number of virtual nodes changes to {value}."}
     main: yes
     when: (dial.scheme = ring or dial.scheme = bounded) and dial.hash != crc32 and dial.hash != md5-ketama
     no-effect:
@@ -349,7 +351,7 @@ milestones:
   - {event: ring.keys_moved, label: No keys move}
   - {event: ring.rebalanced, with: moved, label: ["{moved} of {keys} reassigned", Keys reassigned]}
   - {event: ring.rebalanced, label: New keys}
-  - {event: ring.key_hashed, label: ["Lookup of {key}", Lookup], headline: "{key} hashes to {percent}% of the way around the ring."}
+  - {event: ring.key_hashed, label: ["Lookup of {key}", Lookup], headline: "{key} is {percent}% of the way around the ring."}
   - {event: ring.owner_found, label: ["{key} → {server}", Owner found]}
   - {event: ring.no_owner, label: No owner}
   - {event: ring.read_past_the_end, label: Lookup crashes, headline: "The lookup of {key} reads from an empty ring."}
@@ -384,3 +386,12 @@ situations:
     label: Even shares
     headline: The servers now own similar shares of the keys.
     why: None is more than 30% above the average.
+  - id: arc-taken
+    after: ring.keys_moved
+    if: dial.scheme = ring and flaws = none and event.taken > 1 and moved = {taken} and points.{server} = 1 and count(points.* > 0) > 1
+    times: 1
+    label:
+      - "{server} joins"
+      - Server joins
+    headline: Only the {taken} keys on {server}'s arc move.
+    why: "{server} is now their next server clockwise. Every other key keeps its owner."

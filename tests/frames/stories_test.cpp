@@ -69,6 +69,19 @@ TEST(Situations, AQueueAtItsLimitDoesNotKeepGrowing) {
     EXPECT_EQ(situation->headline(run->world()), "Server db has a backlog.");
 }
 
+TEST(Situations, EveryBalancingAlgorithmHasASteadyState) {
+    for (const std::string policy :
+         {"random", "round-robin", "weighted-round-robin", "smooth-weighted-round-robin",
+          "dynamic-weighted-round-robin", "least-connections", "weighted-least-connections",
+          "two-choices", "ewma", "source-hash", "ring-hash", "bounded-hash", "maglev"}) {
+        const auto run = storyRun("topic balance\npolicy " + policy +
+                                  "\narrivals 8\nservice 300 ms\nrun 30 s\n");
+        session::Story story(*run);
+        for (Step step = run->find("balance.picked", 3); step <= run->stepCount(); ++step)
+            ASSERT_TRUE(story.at(step)) << policy << ", step " << step;
+    }
+}
+
 TEST(Situations, ProposersThatRetryAtOnceLivelock) {
     std::string script =
         "topic paxos\nacceptors 1\npropose P1 x\ndeliver prepare P1->A1\ndeliver promise "

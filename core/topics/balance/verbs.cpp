@@ -58,8 +58,12 @@ void takeOut(World& world, const Action& action, const Playing& playing) {
     world.allUsable = {};
     stopWatching(world);
     say(playing, events.takenOut,
-        "{server} is removed from the pool. It gets no new requests, but any "
-        "open requests can finish.",
+        world.up(action.a) && !world.server(action.a).hangs
+            ? "{server} is removed from the pool. It gets no new requests, but "
+              "any "
+              "open requests can finish."
+            : "{server} is removed from the pool. It is not responding, and "
+              "gets no new requests.",
         action.a);
 }
 
@@ -253,8 +257,8 @@ const std::vector<DeclaredVerb<World>> verbsOfServers{
                               {{"max", highestSpeed}});
      }},
     {BalanceVerb::hang, "hang", ofServer, "Hang",
-     "Makes the server accept requests but never respond, until it is "
-     "restarted.",
+     "Makes the server accept requests but never respond, until it crashes and "
+     "restarts.",
      [](World& world, const Action& action, const Playing& playing) {
          world.server(action.a).hangs = true;
          say(playing, events.hung,

@@ -98,7 +98,7 @@ void sayHalfOpen(const Breaker& breaker, bool onCall, const Circumstances& by) {
     } else if (seemsOver && !isEarly) {
         by.say(events.halfOpened,
                "{breaker} becomes half-open. Its wait of {wait} is over, so it "
-               "tests for recovery with a probe limit of {probes}.",
+               "allows test calls, or probes, up to a limit of {probes}.",
                by.who, wait, by.rules.probes);
     } else {
         by.say(events.halfOpened,
@@ -147,8 +147,12 @@ bool opensByRate(Breaker& breaker, Tally tally, const Circumstances& by) {
     open(breaker, by);
     if (failing) {
         by.say(events.opened,
-               "{breaker} opens with a failure rate of {failures} in {calls}. "
-               "Its failure threshold is {threshold}%.",
+               tally.calls == 1
+                   ? "{breaker} opens because the only call that it counted "
+                     "failed. A rate of {failures} in {calls} meets its "
+                     "failure threshold of {threshold}%."
+                   : "{breaker} opens because {failures} of {calls} calls "
+                     "failed. Its failure threshold is {threshold}%.",
                by.who, by.guard, tally.failures, tally.calls,
                percent(by.rules.failureRate));
     } else {

@@ -32,7 +32,7 @@ bool throttleLetsThrough(World& world, Throttle& throttle, CallNumber number,
     }
     say(playing, events.throttled,
         "The throttle rejects call {call} at random. With requests = "
-        "{requests} and accepts = {accepts}, the rejection probability is "
+        "{requests} and accepts = {accepts}, the rejection probability was "
         "{percent}%.",
         number, counts.requests, counts.accepts, chance / 10'000);
     return false;

@@ -297,10 +297,11 @@ void prepare(Proposer& proposer, Outbox& out) {
             "Prepare request covers every slot that it has not learned [§3].",
             proposer, proposer.ballot, request.instances);
     } else {
-        out.say(events.ballotPrepared,
-                "{proposer} starts ballot {ballot} and sends Prepare requests. "
-                "It picks a round above any it has used or seen [§2.5].",
-                proposer, proposer.ballot);
+        out.say(
+            events.ballotPrepared,
+            "{proposer} starts ballot {ballot} and sends Prepare requests. It "
+            "picks a round number higher than any it has used or seen [§2.5].",
+            proposer, proposer.ballot);
     }
     sendPrepare(proposer, request, out);
     ++proposer.attempts;

@@ -188,11 +188,16 @@ void sayElected(const Server& node, Outbox& out) {
             node.id, node.currentTerm, tally.votes, tally.servers,
             tally.oldVotes, tally.oldServers);
     } else if (won) {
-        out.say(events.leaderElected,
-                "{server} becomes the leader of term {term}. It has {votes} of "
-                "{servers} votes and needed {needed} [§5.2].",
-                node.id, node.currentTerm, tally.votes, tally.servers,
-                out.quorum(node.configuration.members()));
+        out.say(
+            events.leaderElected,
+            out.has(Flaw::halfQuorum) || out.has(Flaw::allMustAgree)
+                ? "{server} becomes the leader of term {term}. It has {votes} "
+                  "of "
+                  "{servers} votes and needed {needed} [§5.2]."
+                : "{server} becomes the leader of term {term}. It has {votes} "
+                  "of {servers} votes, and {needed} is a majority [§5.2].",
+            node.id, node.currentTerm, tally.votes, tally.servers,
+            out.quorum(node.configuration.members()));
     } else {
         out.say(events.leaderElected,
                 {flaw,

@@ -17,8 +17,8 @@ Sentence belongs(Scheme scheme) {
     switch (scheme) {
         case Scheme::ring:
             // rule: ring/hash_ring#find-owner
-            return "{key} belongs to {server}. The search ended at one of that "
-                   "server's points.";
+            return "{key} belongs to {server}. That is the first server "
+                   "clockwise from the key.";
         case Scheme::bounded:
             // rule: ring/schemes#bounded
             return "{key} belongs to {server}. It is the first server "
@@ -182,19 +182,23 @@ private:
 
     void tellHash() {
         const Scheme scheme = placement_.plan.scheme;
-        if (!placement_.keys->pins.contains(text_))
-            reportWrapping(world_, key_, playing_);
+        const bool isPinned = placement_.keys->pins.contains(text_);
+        if (!isPinned) reportWrapping(world_, key_, playing_);
         if (scheme == Scheme::rendezvous) {
             tellScores();
         } else if (usesRing(scheme) && countsPositions()) {
             // rule: ring/hashing#hash-key
             say(playing_, events.keyHashed,
-                "{key} hashes to position {position}.", key_, written(place()));
+                isPinned ? "{key} is at position {position}."
+                         : "{key} hashes to position {position}.",
+                key_, written(place()));
         } else if (usesRing(scheme)) {
             // rule: ring/hashing#hash-key
             say(playing_, events.keyHashed,
-                "{key} hashes to a position {percent}% of the way around the "
-                "ring.",
+                isPinned ? "{key} is {percent}% of the way around the ring."
+                         : "{key} hashes to a position {percent}% of the way "
+                           "around the "
+                           "ring.",
                 key_, percentRound(world_, place()));
         } else {
             // rule: ring/hashing#hash-key
