@@ -133,6 +133,7 @@ void readScreen(Sandbox::Example& scenario, Fields& fields, Faults& faults) {
         [&](Fields& one) { return readButton(one, faults); });
     scenario.settings = readReferences(fields, "settings");
     scenario.panels = readReferences(fields, "panels");
+    scenario.laterPanels = readReferences(fields, "later-panels");
     scenario.rules = readReferences(fields, "rules");
     scenario.opensWhen = fields.code("opens", false);
     scenario.moments = readNamesOrMaps<Sandbox::KeyMoment>(

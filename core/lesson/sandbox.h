@@ -53,7 +53,8 @@ struct Sandbox {
         std::vector<Button> actions = {};
         std::vector<Reference> settings = {};
         std::vector<Reference> panels = {};
-        std::vector<Reference> rules = {};  // by title
+        std::vector<Reference> laterPanels = {};  // shown once the user acts
+        std::vector<Reference> rules = {};        // by title
         Code opensWhen = {};  // the steps before this holds are its set-up
         std::vector<KeyMoment> moments = {};
         // If given, playback stops at the end of the script, and shows these.

@@ -6,6 +6,7 @@ scenarios:
     actions: [request, crash, partition]
     settings: [servers, election-timeout, loss]
     panels: [cluster]
+    later-panels: [logs]
     rules: [Server starts an election, Message has a higher term, Server receives RequestVote, Candidate receives a vote, Leader replicates its log, Follower receives AppendEntries, Leader receives a reply]
     moments: [raft.election_started, raft.leader_elected, steady]
     result: S3 timed out first and won a majority, so no rival can win term 1.
@@ -24,6 +25,7 @@ scenarios:
     actions: [request, crash, partition]
     settings: [servers, election-timeout, loss]
     panels: [cluster]
+    later-panels: [logs]
     rules: [Server starts an election, Message has a higher term, Server receives RequestVote, Candidate receives a vote]
     opens: leaders != none and messages = none
     moments: [no-leader, raft.election_started, raft.leader_elected]
@@ -93,6 +95,7 @@ scenarios:
     actions: [timeout, crash, partition]
     settings: [servers, election-timeout, loss]
     panels: [cluster]
+    later-panels: [logs]
     rules: [Server starts an election, Message has a higher term, Server receives RequestVote, Candidate receives a vote]
     opens: S5.role = down
     moments: [rivals, split-vote, raft.election_started, tie-broken]

@@ -395,3 +395,7 @@ situations:
       - Server joins
     headline: Only the {taken} keys on {server}'s arc move.
     why: "{server} is now their next server clockwise. Every other key keeps its owner."
+sentences:
+  - {events: ring.searched, with: correct}
+  - {events: ring.searched, with: number, say: "The search reaches a point of server {server}, at {percent}%."}
+  - {events: ring.points_passed, with: points, say: The lookup skips each full server that it meets.}

@@ -27,6 +27,14 @@ TEST_P(Scenarios, ReachTheirKeyMomentsAndHaveNoDeadButton) {
 INSTANTIATE_TEST_SUITE_P(Topics, Scenarios, ::testing::ValuesIn(topicIds()),
                          [](const auto& topic) { return topic.param; });
 
+TEST(ScenarioPanels, TheLogsAppearOnceTheUserActs) {
+    session::Simulation simulation(topics());
+    ASSERT_EQ(simulation.sandbox.openTopic(*topics().find("raft")), "");
+    EXPECT_THAT(simulation.sandbox.panels(), ::testing::ElementsAre("cluster"));
+    ASSERT_EQ(simulation.run.act("crash S1"), "");
+    EXPECT_THAT(simulation.sandbox.panels(), ::testing::ElementsAre("cluster", "logs"));
+}
+
 std::shared_ptr<Timeline> storyRun(const std::string& script) {
     std::vector<Fault> errors;
     auto run = lesson::playScript({script, {}}, topics(), errors);

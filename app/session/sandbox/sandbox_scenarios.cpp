@@ -93,6 +93,10 @@ std::vector<std::string> SandboxController::panels() const {
     if (!example_) return names;
     for (const lesson::Reference& panel : example_->panels)
         names.push_back(panel.name);
+    const Origin* origin = originOf(run_.timeline());
+    if (names.empty() || !origin || !origin->hasUserActions) return names;
+    for (const lesson::Reference& panel : example_->laterPanels)
+        names.push_back(panel.name);
     return names;
 }
 
