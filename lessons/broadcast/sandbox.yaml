@@ -2,13 +2,13 @@
 scenarios:
   - name: Sequencer
     id: sequencer
-    description: B and C broadcast at the same time, but every node must deliver the messages in the same order. Each message waits until the sequencer, A, numbers it.
+    description: Messages can arrive in any order, but all nodes must deliver them (pass them to the application) in one order. A, the sequencer, chooses it.
     actions: [broadcast, {verb: crash, label: Crash a node}]
     settings: [servers, protocol, send-to]
     panels: [cluster, queues]
     rules: ["Sequencer: broadcast m", "Sequencer: numbering", "Sequencer: delivery"]
-    moments: [broadcast.sent, broadcast.sent, numbered, numbered, same-order]
-    result: Every node delivered m1 and then m2, in the order that the sequencer chose.
+    moments: [broadcast.sent, broadcast.sent, numbered, {at: broadcast.held, label: C holds both}, same-order]
+    result: C had m2 before m1, but every node delivered in the sequencer's order.
     try: Crash the sequencer, A, and then broadcast another message.
     script: |
       topic broadcast
@@ -44,7 +44,7 @@ scenarios:
     settings: [protocol]
     panels: [cluster, queues, orders]
     rules: ["Reliable: broadcast m", "Reliable: m arrives", "Causal: delivery"]
-    moments: [broadcast.sent, broadcast.sent, different-orders, caught-up]
+    moments: [broadcast.sent, different-orders, too-early, caught-up]
     result: Every node delivered m1 first, but they disagree on the order of m2 and m3.
     try: Open the scenario “Sequencer” to see how nodes can agree on a single order.
     script: |
@@ -102,14 +102,14 @@ scenarios:
   - name: No relaying
     id: no-relaying
     description: With this flaw, B does not forward the message. A crashes before reaching C, so the surviving nodes disagree.
-    actions: [broadcast, crash-midway]
+    actions: [{label: Fix the flaw, do: flaw no-relay off}, broadcast, crash-midway]
     settings: [servers]
     panels: [cluster, queues]
     rules: ["Reliable: broadcast m", "Reliable: m arrives", "Reliable: delivery"]
     opens: broadcasts = 1
     moments: [{at: network.dropped, label: Copy to C lost}, server.crashed, {at: broadcast.not_relayed, label: B does not relay}]
     result: B delivered m1, but C never will, because no node relayed it.
-    try: Step back to “A crashes”, switch off the flaw, and continue.
+    try: Step back to “A crashes”, fix the flaw, and continue.
     script: |
       topic broadcast
       servers A B C
@@ -123,13 +123,13 @@ scenarios:
   - name: Senders deliver immediately
     id: senders-deliver-immediately
     description: With this flaw, B and C each deliver their own message first, without waiting for the sequencer.
-    actions: [broadcast]
+    actions: [{label: Fix the flaw, do: flaw self-delivery off}, broadcast]
     settings: [servers]
     panels: [cluster, queues]
     rules: ["Sequencer: broadcast m", "Sequencer: numbering", "Sequencer: delivery"]
     moments: [broadcast.sent, broadcast.sent, {at: broadcast.numbered, label: m1 numbered}, {at: broadcast.numbered, label: m2 numbered}]
     result: B and C each delivered their own message first, so their orders differ.
-    try: Switch off the flaw, and then broadcast from B and C again.
+    try: Fix the flaw, and then broadcast from B and C again.
     script: |
       topic broadcast
       servers A B C
@@ -143,13 +143,13 @@ scenarios:
   - name: No tie-breaker
     id: no-tie-breaker
     description: With this flaw, two messages with Lamport time 1 stay in order of arrival, which differs between A and C.
-    actions: [broadcast]
+    actions: [{label: Fix the flaw, do: flaw no-tie-break off}, broadcast]
     settings: [servers]
     panels: [cluster, queues]
     rules: ["Lamport: broadcast m", "Lamport: timestamp t arrives", "Lamport: delivery"]
     moments: [broadcast.sent, broadcast.sent, {at: broadcast.tied, label: Tie at B}, {at: broadcast.delivered, label: A delivers}, {at: broadcast.delivered, label: C delivers}]
     result: A and C kept the tied messages in order of arrival, so their orders differ.
-    try: Step back to “C sends m2”, switch off the flaw, and continue.
+    try: Step back to “C sends m2”, fix the flaw, and continue.
     script: |
       topic broadcast
       servers A B C
@@ -182,13 +182,13 @@ scenarios:
   - name: Skipping a tentative message
     id: skipping-a-tentative-message
     description: With this flaw, an ISIS node delivers a message as soon as its priority is final. A and C each deliver their own message first.
-    actions: [broadcast]
+    actions: [{label: Fix the flaw, do: flaw skip-tentative off}, broadcast]
     settings: [servers]
     panels: [cluster, queues]
     rules: ["ISIS: propose", "ISIS: agree", "ISIS: final(m, p) arrives", "ISIS: delivery"]
     moments: [broadcast.sent, broadcast.sent, broadcast.delivered, broadcast.delivered]
     result: A did not wait for the final priority of m2, so A and C disagree.
-    try: Step back to “C sends m2”, switch off the flaw, and continue.
+    try: Step back to “C sends m2”, fix the flaw, and continue.
     script: |
       topic broadcast
       servers A B C
@@ -440,6 +440,7 @@ situations:
     tone: recovery
     label: Same order
     headline: All nodes have delivered the same messages in the same order.
+    why: This is called total order. Replicas that apply updates in one order stay identical.
   - id: different-orders
     after: broadcast.delivered
     if: total = no and (dial.protocol = relay or dial.protocol = fifo or dial.protocol = causal)
@@ -504,7 +505,3 @@ situations:
     if: "{node}.deliveries <= 4 and {node}.deliveries > 1"
     label: "{node} delivers"
     headline: "{node} has now delivered <{node}.delivered>."
-  - id: delivery
-    after: broadcast.delivered
-    label: "{node} delivers"
-    headline: "{node} delivers {message}."

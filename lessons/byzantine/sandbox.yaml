@@ -2,13 +2,13 @@
 scenarios:
   - name: Play the traitor
     id: play-the-traitor
-    description: The commander, C, orders an attack, but the traitor L3 tells L2 that the order was to retreat. Each lieutenant follows the majority of what it hears.
+    description: Loyal lieutenants must agree on the order from their commander, C, although anyone might lie. They compare what they heard, but L3 is a traitor.
     actions: [order, traitor, tell]
     settings: [servers, faults]
     panels: [cluster, values]
     rules: [The commander in OM(m), A lieutenant in OM(m), A lieutenant decides, A traitor]
     moments: [byzantine.ordered, reports, byzantine.lied, conflict, agreement]
-    result: L3's lie was outvoted, so both loyal lieutenants obey the order to attack.
+    result: L3's lie was outvoted 2 to 1, so both loyal lieutenants attack.
     try: Make L1 a traitor that also tells L2 to retreat, and then order another attack.
     script: |
       topic byzantine
@@ -35,7 +35,7 @@ scenarios:
       expect L1.decision = retreat
   - name: Seven generals, two traitors
     id: seven-generals-two-traitors
-    description: The commander and L6 both lie. OM(2) takes three rounds and 156 messages, and the five loyal lieutenants agree.
+    description: The commander and L6 both lie. The oral messages algorithm for two traitors, OM(2), takes three rounds and 156 messages.
     actions: [order, traitor, tell]
     settings: [faults]
     panels: [cluster]
@@ -132,13 +132,13 @@ scenarios:
   - name: Quorums of f + 1
     id: quorums-of-f-1
     description: With this flaw, the traitor R0 and any one backup form a quorum. R3 executes y at number 1, while the others execute x.
-    actions: [request, tell]
+    actions: [{label: Fix the flaw, do: flaw small-quorum off}, request, tell]
     settings: [servers]
     panels: [cluster, log]
     rules: [Pre-prepare, Prepare, Commit, Execute, A traitor]
     moments: [byzantine.lied, equivocation, {at: byzantine.executed, label: x executed}, diverged]
     result: R1 executed x and R3 executed y, because their quorums share only R0.
-    try: Step back to “R0 lies”, switch off the flaw, and continue.
+    try: Step back to “R0 lies”, fix the flaw, and continue.
     script: |
       topic byzantine
       protocol pbft
@@ -152,14 +152,14 @@ scenarios:
   - name: Counting a sender twice
     id: counting-a-sender-twice
     description: With this flaw, the traitor R0 fills R3's quorums with its own extra votes. R3 executes y at number 1, where the others executed x.
-    actions: [request, send]
+    actions: [{label: Fix the flaw, do: flaw double-count off}, request, send]
     settings: [servers]
     panels: [cluster, log]
     rules: [Commit, Execute, A traitor]
     opens: completed = 2 and messages = none
     moments: [{at: byzantine.lied, label: Extra prepare}, {at: byzantine.lied, label: Extra commit}, {at: byzantine.executed, label: R3 executes y}, {at: byzantine.reply_received, label: R3 replies}]
     result: R3 counted R0's repeated votes as a quorum and executed y instead of x.
-    try: Step back to “Extra commit”, switch off the flaw, and continue.
+    try: Step back to “Extra commit”, fix the flaw, and continue.
     script: |
       topic byzantine
       protocol pbft
@@ -176,13 +176,13 @@ scenarios:
   - name: No commit phase
     id: no-commit-phase
     description: With this flaw, R3 executes x when no other replica has prepared it. The others change views without R3 and give the same number to y.
-    actions: [request, partition]
+    actions: [{label: Fix the flaw, do: flaw skip-commit off}, request, partition]
     settings: [wait]
     panels: [cluster, log]
     rules: [Pre-prepare, Prepare, Commit, Execute, View change, Starting a new view, A backup receives a new view]
     moments: [{at: byzantine.executed, label: R3 executes x}, network.partitioned, byzantine.new_view, {at: byzantine.executed, label: R2 executes y}]
     result: The new view never learned that R3 had executed x, and it reused number 1.
-    try: Step back to before R3 executes x, switch off the flaw, and continue.
+    try: Step back to before R3 executes x, fix the flaw, and continue.
     script: |
       topic byzantine
       protocol pbft
@@ -209,13 +209,13 @@ scenarios:
   - name: Trusting the first reply
     id: trusting-the-first-reply
     description: With this flaw, the client accepts a result that the traitor R3 made up before any replica executed the request.
-    actions: [request, send]
+    actions: [{label: Fix the flaw, do: flaw one-reply off}, request, send]
     settings: [servers]
     panels: [cluster, replies]
     rules: [The client sends a request, Pre-prepare, Prepare, Commit, Execute, The client receives a reply, A traitor]
     moments: [byzantine.lied, byzantine.accepted, {at: byzantine.executed, label: x executed}, {at: byzantine.reply_received, label: True result}]
     result: The client accepted the traitor's 99, although the true result is 1.
-    try: Step back to “R3 lies”, switch off the flaw, and continue.
+    try: Step back to “R3 lies”, fix the flaw, and continue.
     script: |
       topic byzantine
       protocol pbft
@@ -228,14 +228,14 @@ scenarios:
   - name: An unchecked new view
     id: an-unchecked-new-view
     description: With this flaw, the traitor R1 becomes the primary and replaces x with y at number 1. R3, which missed x, executes y there.
-    actions: [request, tell, timeout]
+    actions: [{label: Fix the flaw, do: flaw unchecked-view off}, request, tell]
     settings: [wait]
     panels: [cluster, views]
     rules: [Commit, Execute, View change, Starting a new view, A backup receives a new view, A traitor]
     opens: R1.role = changing
     moments: [changing-view, byzantine.new_view, {at: byzantine.view_entered, label: View accepted}, {at: byzantine.executed, label: R3 executes y}]
     result: The backups trusted the new view, so R3 executed y where the others have x.
-    try: Step back to “View change”, switch off the flaw, and continue.
+    try: Step back to “View change”, fix the flaw, and continue.
     script: |
       topic byzantine
       protocol pbft
@@ -488,7 +488,7 @@ milestones:
   - {event: byzantine.prepared, label: "{replica} prepared", headline: "{replica} has prepared {request} and multicasts a commit."}
   - {event: byzantine.turned, label: ["{traitor} turns traitor", New traitor], headline: "{traitor} is now a traitor."}
   - {event: byzantine.lied, label: "{traitor} lies", headline: "{traitor} lies to {to}."}
-  - {event: byzantine.ordered, label: "Order: {value}", headline: ["{commander} has to send the order {value} to everyone.", "The order is {value}."]}
+  - {event: byzantine.ordered, label: "Order: {value}", headline: ["{commander} has to send the order '{value}' to everyone.", "The order is {value}."]}
   - {event: byzantine.defaulted, label: Message missing, headline: "{general} is missing a message, so it uses retreat."}
   - {event: byzantine.decided, label: "{general}: {value}"}
   - {event: byzantine.requested, label: ["Request {request}", Request], headline: "The client sends request {request} to {primary}."}
@@ -515,7 +515,7 @@ situations:
     since: byzantine.ordered
     label: Agreement
     headline: All the loyal lieutenants have decided on {value}.
-    why: Each one used the reports of the others as well as the order that it received.
+    why: Each one held a vote among the order that it received and the others' reports.
   - id: traitor-commands
     after: byzantine.ordered
     if: traitors contains {commander}
@@ -599,7 +599,7 @@ situations:
     since: byzantine.view_change
     label: Execute
     headline: Number {number} is committed, so replicas can execute it.
-    why: The client accepts a result once f + 1 replicas have sent the same reply.
+    why: The client accepts a result once the matching replies outnumber the possible traitors.
   - id: commit-phase
     after: byzantine.prepared
     per: number

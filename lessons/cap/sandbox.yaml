@@ -1,22 +1,29 @@
 scenarios:
   - name: Quorum reads and writes
     id: quorum-reads-and-writes
-    description: One client writes, and then another reads. Each waits for a majority of the servers, so their quorums overlap.
+    description: Three servers store x. Every read or write waits for a quorum, here any two of them, and a read takes the newest value. S3 is about to miss a write.
     actions: [{verb: write, label: Write, quick: yes, arguments: "x={n}"}, read, crash]
     settings: [mode, read-quorum, write-quorum]
     panels: [cluster, history]
     rules: [Client starts an operation, Client chooses a version, Server handles a request, Client finishes an operation]
-    moments: [cap.asked, {at: cap.answered, label: Write succeeds}, cap.asked, overlap, {at: cap.answered, label: Read returns 1}]
-    result: C2 saw C1's write, because any two majorities share a server.
-    try: Crash one server and read again. Then crash a second one.
+    opens: C1.answer = ok and messages = none
+    moments: [server.crashed, {at: partial-write, label: x=2}, {at: server.restarted, label: S3 up}, {at: server.crashed, label: S1 down}, newest-wins]
+    result: S3 was stale, but C2 still read 2, because S2 was in both quorums.
+    try: Crash S2 and read. Then set the read quorum to 1, and read again.
     script: |
       topic cap
       clients 2
+      mode quorum
       write C1 x=1
-      settle
+      run 50 ms
+      crash S3
+      write C1 x=2
+      run 50 ms
+      restart S3
+      crash S1
       read C2 x
-      run until C2.answer = 1
-      expect linearizable = yes
+      run until overall.open = 0
+      expect C2.answer = 2 and S3.kv.x = 1
   - name: A read during a write
     id: a-read-during-a-write
     description: One client writes while another reads. The read may return either value, and the history stays linearizable.
@@ -25,7 +32,7 @@ scenarios:
     panels: [cluster, history]
     rules: [Client starts an operation, Client chooses a version, Server handles a request, Client finishes an operation]
     opens: time >= 300 ms
-    moments: [cap.asked, {at: cap.written_back, label: C1 finds x=1}, {at: cap.answered, label: Read returns 1}]
+    moments: [cap.asked, {at: cap.written_back, label: C1 finds x=1}, {at: cap.answered, label: x=2 written}, {at: cap.answered, label: Read returns 1}]
     result: The read overlapped the write, so returning the old value is linearizable.
     try: Read again. Now that the write has finished, the result must be 2.
     script: |
@@ -120,7 +127,7 @@ scenarios:
       expect hints = 0
   - name: Clock skew
     id: clock-skew
-    description: S1's clock is fast, so an earlier write wins over a later one.
+    description: C1 takes its timestamps from S1, whose clock is fast, so an earlier write wins over a later one.
     chart: stale
     actions: [{label: C2 writes price=12, do: write C2 price=12}, read]
     settings: [mode, conflict]
@@ -392,3 +399,15 @@ situations:
     label: Quorums overlap
     headline: "{client} hears from a majority, and finds {row}."
     why: Any two majorities share a server. {client} writes the value back, so that later reads find it too.
+  - id: partial-write
+    after: cap.answered
+    if: "{client}.answer = ok and lost = 0 and dial.mode = quorum and dial.replicas = all and dial.write-quorum = majority and flaws = none and not same(*.kv.{key})"
+    label: Write succeeds
+    headline: "{client}'s write of {key}={value} succeeds before the replicas agree."
+    why: A majority has acknowledged it, so {client} does not wait for the rest.
+  - id: newest-wins
+    after: cap.answered
+    if: "{client}.answer = {value} and stale = 0 and dial.read-quorum = majority and dial.conflict = last-write and dial.mode = quorum and dial.replicas = all and dial.write-quorum = majority and flaws = none and not same(*.kv.{key})"
+    label: Newest wins
+    headline: "{client} reads {key}={value}, the newest value in its quorum."
+    why: Any two majorities share a server, so the read cannot miss a completed write.

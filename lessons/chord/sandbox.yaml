@@ -2,22 +2,23 @@
 scenarios:
   - name: A lookup
     id: a-lookup
-    description: A key belongs to the next node clockwise. To find key 54, each node forwards the query along a shortcut called a finger.
+    description: A key belongs to the next node clockwise. Each node keeps shortcuts, called fingers, that reach 1, 2, 4, … 32 IDs ahead. n1 looks for key 54.
     actions: [{label: Look up 54, do: lookup n1 54}, lookup, {verb: crash, label: Crash a node}]
     settings: [routing]
     panels: [ring, fingers, arrows]
     rules: [Look up a key, n.find_successor(key), Closest preceding node]
     moments: [{at: chord.lookup_started, label: Hop 1}, {at: chord.forwarded, label: Hop 2}, {at: chord.resolved, label: Hop 3}, chord.lookup_done]
-    result: n1's finger skipped half the ring, so the query reached n56 in 3 hops.
+    result: Fingers skipped n14 and n43, so the lookup took 3 hops instead of 5.
     try: Set Routing to Successors only, and look up 54 again.
     script: |
       topic chord
-      servers n1 n14 n21 n38 n48 n56
+      servers n1 n14 n34 n43 n51 n58
       stabilize-every never
-      given n56 keys=54
+      successors 2
+      given n58 keys=54
       lookup n1 54
       run until lookup != running
-      expect owner = n56 and hops = 3
+      expect owner = n58 and hops = 3
   - name: Finger tables
     id: finger-tables
     description: n8 looks up key 54, as in Figure 4 of the 2003 Chord paper. Select a node to see its fingers.
@@ -169,7 +170,7 @@ scenarios:
       expect n21.successor = n32 and n32.predecessor = n21
   - name: No wraparound
     id: no-wraparound
-    description: With this flaw, n56 does not see that key 60 lies between itself and n1, so the query goes in circles.
+    description: With this flaw, n56 does not see that key 60 lies between itself and n1, so the query overshoots.
     actions: [{label: Fix the flaw, do: flaw no-wraparound off}, {label: Look up 60, do: lookup n8 60}]
     settings: [routing]
     panels: [ring, fingers, arrows]
@@ -474,4 +475,10 @@ situations:
     if: dial.routing = fingers and flaws = none and lookup = running
     label: Hop to {next}
     headline: "{node} forwards the query for {key} to {next}."
-    why: Of the nodes in its finger table, {next} is the closest one before {key}.
+    why: "{next} is its farthest finger before {key}. A finger past the key might skip the owner."
+  - id: owner-found
+    after: chord.resolved
+    if: flaws = none and lookup = running and stable = yes
+    label: Owner found
+    headline: "{node} sees that its successor, {next}, owns {key}."
+    why: A node's successor is the next node clockwise, which owns every key in between.

@@ -1,13 +1,13 @@
 scenarios:
   - name: A message and its reply
     id: a-message-and-its-reply
-    description: A and B share no clock, so each numbers its events with a counter, called a Lamport clock. A's message carries 3, so B's clock jumps from 1 to 4.
+    description: A and B share no clock, so each timestamps its events with a counter, called a Lamport clock. Every message carries its timestamp.
     actions: [event, send]
     settings: [servers]
     panels: [events, lamport]
     rules: [Local event, Send a message, Receive a message]
     moments: [clocks.event, clocks.sent, {at: clocks.received, label: B jumps to 4}, {at: clocks.sent, label: B replies}, {at: clocks.received, label: A jumps to 6}]
-    result: Timestamps increase along every arrow, so causes come before effects.
+    result: Each receiver jumped past the sender, so causes have lower timestamps.
     try: Add three local events at B, and then send a message from B to A.
     script: |
       topic clocks
@@ -87,7 +87,7 @@ scenarios:
       expect vector.Cleo-1 = 1 0 0 and vector.Cleo-2 = 1 1 0
   - name: Clock skew
     id: clock-skew
-    description: A's clock is 50 ms fast, and its message pulls B's hybrid clock ahead.
+    description: A hybrid clock combines physical time with a counter. A's clock is 50 ms fast, and its message pulls B's hybrid clock ahead.
     actions: [event, send, clock]
     settings: [drift]
     panels: [events, hybrid, physical]
@@ -108,7 +108,7 @@ scenarios:
       expect hybrid.B-2 > hybrid.A-1 and hybrid.A-2 > hybrid.B-4
   - name: Inconsistent cut
     id: inconsistent-cut
-    description: The cut includes a payment's receive event but not its send event.
+    description: A cut divides each process's events into past and future. This one includes a payment's receive event but not its send event.
     actions: [{label: Include both events, do: snapshot Bank=1 Shop=1}, {label: Include only the send, do: snapshot Bank=1 Shop=0}, send]
     settings: [servers]
     panels: [events, lamport]

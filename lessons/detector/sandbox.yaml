@@ -1,18 +1,19 @@
 scenarios:
   - name: Crash or pause?
     id: crash-or-pause
-    description: S1 monitors heartbeats with a fixed timeout and with a phi detector, which adapts to past delays. S2 crashes and S3 only pauses, but both fall silent.
-    actions: [{label: Pause S3 for 2 s, do: pause S3 2 s}, {label: Crash S3, do: crash S3}, {label: Restart S2, do: restart S2}]
-    settings: [timeout, threshold]
-    panels: [cluster, timeout, phi]
+    description: S2 and S3 send S1 a heartbeat message every second. After 3 s of silence, S1 suspects a crash. S2 will crash, but S3 will only pause.
+    actions: [{label: Pause S3 for 6 s, do: pause S3 6 s}, {label: Crash S3, do: crash S3}, {label: Restart S2, do: restart S2}]
+    settings: [timeout, interval]
+    panels: [cluster, timeout]
     rules: ["Server, every interval", Monitor receives a heartbeat, Monitor receives no heartbeat]
     moments: [heartbeats, server.crashed, detector.paused, false-alarm, detector.trusted]
     result: S1 suspected both servers, because a pause looks exactly like a crash.
-    try: Pause S3 for 2 s, and see which detector raises a false alarm.
+    try: Raise the timeout to 10 s, and pause S3 again. Then crash it. What is the cost?
     script: |
       topic detector
       servers 3
       latency 250..400 ms
+      acceptable-pause 60 s
       run 2500 ms
       crash S2
       pause S3 6 s
@@ -83,13 +84,13 @@ scenarios:
     id: lease-holder-pauses
     description: C1 pauses just before a write, and its lease passes to C2. When C1 resumes, it still believes that it holds the lease.
     chart: false-alarms
-    actions: [acquire, write, pause]
+    actions: [acquire, write, {label: Turn off fencing, do: flaw no-fencing}]
     settings: [lease]
     panels: [cluster]
     rules: [Lock service receives a request, Lease runs out, Client writes, Storage receives a write]
     moments: [detector.paused, expired-unaware, detector.lease_granted, detector.write_rejected]
     result: Storage rejected C1's late write, because its fencing token was too old.
-    try: Step back to “Lease expires”, break the fencing rule, and continue.
+    try: Step back to “Lease expires”, turn off fencing, and continue.
     script: |
       topic detector
       servers Lock Storage C1 C2
@@ -105,12 +106,34 @@ scenarios:
       write C2
       run until writes.rejected = 1
       expect writer = C2
+  - name: Phi accrual detector
+    id: phi-accrual-detector
+    description: Phi measures how unusual a silence is, given the past gaps between heartbeats. S1 suspects a server when its phi reaches 8.
+    actions: [{label: Pause S3 for 1.5 s, do: pause S3 1500 ms}, {label: Restart S2, do: restart S2}]
+    settings: [timeout, threshold]
+    panels: [cluster, timeout, phi]
+    rules: ["Server, every interval", Monitor receives a heartbeat, Monitor receives no heartbeat]
+    moments: [server.crashed, detector.suspected_by_phi, detected]
+    result: The heartbeats had been regular, so phi detected the crash first.
+    try: Pause S3 for 1.5 s, and see which detector raises a false alarm.
+    script: |
+      topic detector
+      servers 3
+      latency 250..400 ms
+      run 2500 ms
+      crash S2
+      run until S2.by-timeout = suspected
+      expect detection.phi < detection.timeout
 
 actions:
   - verb: crash
     label: Crash a server
+    prefer: monitored
+    role: monitored
   - verb: pause
     label: Pause a server
+    prefer: monitored
+    role: monitored
   - verb: restart
     label: Restart a server
     menu: yes

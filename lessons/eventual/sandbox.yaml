@@ -1,7 +1,7 @@
 scenarios:
   - name: Shared shopping list
     id: shared-shopping-list
-    description: Ann, Bob, and Cem each add an item to their own replica of a list. Gossip merges the replicas in the background.
+    description: Ann, Bob, and Cem each add an item to their own replica of a list. The replicas then gossip, sending their lists to random peers to be merged.
     actions: [add, remove, partition]
     settings: [gossip, fanout, loss]
     panels: [cluster, status]
@@ -23,7 +23,7 @@ scenarios:
       expect Ann.value contains eggs
   - name: Network partition
     id: network-partition
-    description: During a partition, Ann removes milk and Bob adds eggs. Their replicas merge after the network heals.
+    description: During a partition, Bob adds eggs and Ann removes milk, which leaves a deletion marker called a tombstone.
     actions: [add, remove, partition]
     settings: [gossip, loss]
     panels: [cluster, status]

@@ -2,15 +2,15 @@
 scenarios:
   - name: Broadcast
     id: broadcast
-    description: These example nodes run a broadcast program, which you can replace with your own. Every value must reach every node.
+    description: Each node runs an example program that you can replace. It spreads values by gossip, telling only its neighbors (thick lines).
     actions: [{verb: broadcast, label: Broadcast a value, quick: yes, arguments: "{n}"}, {verb: partition, label: Partition the network, quick: yes}, finish]
-    settings: [servers, workload, loss]
+    settings: [servers, workload, topology]
     panels: [cluster]
     rules: [Example node learns a new value]
     opens: count(*.status = running) = 3 and messages = none
     moments: [maelstrom.requested, new-value, relayed, all-values]
-    result: The client told only n1, and gossip carried the value to every node.
-    try: Cut off n2, broadcast another value, and then heal the network.
+    result: n1 and n2 are not neighbors, so 42 reached n2 by way of n0.
+    try: Cut off n2, broadcast a value at n1, and then heal the network.
     script: |
       topic maelstrom
       servers 3
@@ -236,8 +236,8 @@ situations:
     after: maelstrom.received
     if: dial.program = example and event.type = broadcast and not same(*.state.values)
     label: "{server} has the value"
-    headline: "{server} stores the value, but the nodes are not yet in sync."
-    why: A node gossips each new value to its neighbors, and they pass it on.
+    headline: "{server} stores the value, and must now spread it."
+    why: It gossips only to its neighbors, which the Topology setting assigns.
   - id: all-values
     after: maelstrom.received
     follows: new-value
@@ -245,7 +245,7 @@ situations:
     tone: recovery
     label: All nodes agree
     headline: Every node now has the same values.
-    why: The values spread from each node to its neighbors.
+    why: Each node passed new values on to its neighbors, which acknowledge them with gossip_ok.
   - id: relayed
     after: maelstrom.received
     if: dial.program = example and event.type = gossip

@@ -1,7 +1,7 @@
 scenarios:
   - name: Routing by hash slot
     id: routing-by-hash-slot
-    description: A client hashes each key to a slot and sends the write to the shard that owns the slot.
+    description: The data is split among three servers, called shards. Each key hashes to one of 16,384 slots, and each shard owns a range of slots.
     actions: [put, get, add]
     settings: [servers, directory]
     panels: [cluster]
@@ -30,21 +30,23 @@ scenarios:
     rules: [Source shard moves keys to a target, Client sends a request, Shard receives a request]
     opens: value.ivan = 6 and open = 0
     moments: [shard.added, {at: shard.row_stored, label: First row copied}, rebalanced]
-    result: S4 took over a quarter of the slots. All other rows stayed in place.
+    result: S4 took over a quarter of the slots, so only two of the eight rows moved.
     try: Read alice. The client's stale routing table causes a redirect.
     script: |
       topic shard
       directory slots
       put alice 3
       put bob 4
-      put carol 5
+      put dave 5
       put erin 8
-      put heidi 2
+      put leo 2
+      put mia 7
+      put zoe 1
       put ivan 6
       settle
       add S4
       run until moving = none
-      expect slots.S4 = 4096 and owner.alice = S4 and cached.C1.alice != S4
+      expect slots.S4 = 4096 and rows.S4 = 2 and owner.alice = S4 and cached.C1.alice != S4
   - name: Range scan
     id: range-scan
     description: With range partitioning, a scan queries only the shards whose ranges it overlaps. One of them is slow.
@@ -92,7 +94,7 @@ scenarios:
       expect transaction = committed and value.ann = 90 and value.bob = 110
   - name: Primary crashes
     id: primary-crashes
-    description: Each shard has two replicas. A primary crashes during a read, and its follower takes over.
+    description: Each shard has two replicas. The primary S3 has just crashed, so a read must wait for its follower to take over.
     chart: load
     actions: [{label: Read foo, do: get foo}, put, crash]
     settings: [replicas, detection, timeout]
@@ -349,3 +351,9 @@ situations:
     label: Rebalanced
     headline: Rebalancing is complete.
     why: Clients keep their old routing tables until a redirect or a timeout corrects them.
+  - id: no-response
+    after: shard.timed_out
+    tone: trouble
+    label: "{client} times out"
+    headline: "{client} has had no response from {shard}."
+    why: It cannot tell whether the server is down, slow, or unreachable.

@@ -2,24 +2,22 @@
 scenarios:
   - name: Money in transit
     id: money-in-transit
-    description: Three bank branches must count their $300 while money is moving between them. Marker messages tell each branch when to record its balance.
+    description: Three bank branches must count their $300 while $20 is moving between them. Each records its balance, and then sends the others a marker message.
     chart: in-transit
     actions: [snapshot, transfer, drop]
     settings: [servers]
     panels: [cluster, ledger]
     rules: [Process records its state, Marker-sending rule, Marker-receiving rule (channel c), Transfer arrives on channel c, Termination]
-    moments: [snapshot.state_recorded, snapshot.state_recorded, snapshot.transfer_recorded, snapshot.complete]
-    result: "The snapshot found all $300: $265 in balances and $35 in transit."
+    moments: [snapshot.transfer_sent, {at: snapshot.state_recorded, label: A records}, {at: caught, label: In transit}, {at: snapshot.state_recorded, label: B records}, snapshot.complete]
+    result: The balances show only $280, but the snapshot also caught the $20 in transit.
     try: Start another snapshot, and drop one of its markers.
     script: |
       topic snapshot
       servers A B C
       transfer B A 20
-      transfer C A 15
       snapshot A
-      transfer A B 10
       run until snapshot = complete
-      expect recorded-total = 300 and recorded-transit = 35
+      expect recorded-total = 300 and recorded-transit = 20
   - name: A busy bank
     id: a-busy-bank
     description: Four branches keep sending money during the snapshot.
@@ -62,7 +60,7 @@ scenarios:
       expect recorded-total = 400 and markers = 4
   - name: A single token
     id: a-single-token
-    description: In Example 2.1 of the paper, two processes pass one token, shown here as $1. The snapshot finds it exactly once.
+    description: In Example 2.1 of Chandy and Lamport's paper, two processes pass one token, shown here as $1. The snapshot finds it exactly once.
     actions: [snapshot, {label: Pass the token to p, do: transfer q p 1}]
     settings: [latency]
     panels: [cluster, ledger]
@@ -81,7 +79,7 @@ scenarios:
       expect recorded-total = 1 and recorded-transit = 1
   - name: A state that never occurred
     id: a-state-that-never-occurred
-    description: As in Figures 7 and 8 of the paper, p sends first, but the snapshot shows only q's message as sent.
+    description: As in Figures 7 and 8 of Chandy and Lamport's paper, p sends first, but the snapshot shows only q's message as sent.
     chart: in-transit
     actions: [snapshot, transfer]
     settings: [latency]
@@ -103,13 +101,13 @@ scenarios:
     id: channels-are-not-recorded
     description: With this flaw, processes record only their balances. The snapshot misses the $20 in transit.
     chart: in-transit
-    actions: [snapshot, transfer]
+    actions: [{label: Fix the flaw, do: flaw no-channel-state off}, snapshot, transfer]
     settings: [servers]
     panels: [cluster, ledger]
     rules: [Process records its state, Marker-sending rule, Marker-receiving rule (channel c), Transfer arrives on channel c, Termination]
     moments: [snapshot.state_recorded, snapshot.transfer_missed, snapshot.complete]
     result: The snapshot shows only $280, because it missed the $20 in transit.
-    try: Step back to “A records $100”, switch off the flaw, and continue.
+    try: Step back to “A records $100”, fix the flaw, and continue.
     script: |
       topic snapshot
       servers A B C
@@ -270,6 +268,14 @@ situations:
     label: Snapshot complete
     headline: This time, the snapshot finishes, with a total of ${total}.
     why: A marker has arrived on every channel.
+  - id: caught
+    after: snapshot.transfer_recorded
+    if: flaws = none and dial.duplicate = 0 %
+    times: 1
+    since: snapshot.complete
+    label: "${amount} in transit"
+    headline: Neither recorded balance will include this ${amount}.
+    why: It arrived after {process} recorded but ahead of {from}'s marker, so it counts as in transit.
   - id: all-recorded
     after: snapshot.state_recorded
     while: snapshot = running and count(*.status = unrecorded) = 0 and flaws = none

@@ -73,11 +73,12 @@ std::optional<Votes> clientVotes(const StepOf<bft::World>& step) {
             if (reply == before.replies.at(from.index)) continue;
             Votes votes{repliersWith(requests[i], reply), repliersWith(before, reply),
                         step.after.faults() + 1, requests[i].result == reply};
-            votes.text =
-                votes.isComplete
-                    ? "Result accepted"
-                    : revealing(neededFact, fmt::format("{} of {} matching replies",
-                                                        votes.voters.size(), votes.needed));
+            const int count = votes.voters.size();
+            const std::string progress =
+                count > votes.needed
+                    ? fmt::format("{} matching replies", count)
+                    : fmt::format("{} of {} matching replies", count, votes.needed);
+            votes.text = votes.isComplete ? "Result accepted" : revealing(neededFact, progress);
             return votes;
         }
     }

@@ -27,7 +27,9 @@ StateValue valueCell(const bft::World& world, ServerId i, ServerId j) {
 }
 
 Table valuesTable(const bft::World& world, const Extent& extent) {
-    Table table{"EACH LIEUTENANT'S VALUES IN OM(" + std::to_string(world.faults()) + ')'};
+    Table table{world.faults() > 1
+                    ? "EACH LIEUTENANT'S VALUES IN OM(" + std::to_string(world.faults()) + ')'
+                    : "WHAT EACH LIEUTENANT HEARD"};
     table.minCellWidth =
         std::max(extent.valueWidth, StateValue{world.nodeCount() > 5 ? "any" : "anything"}.width());
     ServerSet lieutenants = world.nodes();

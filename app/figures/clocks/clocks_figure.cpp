@@ -79,7 +79,8 @@ Diagram clocksDiagram(const Moment& moment, const ViewState& state) {
     for (Panel& panel : panels)
         if (state.needs.miniature && (panel.name == "lamport" || panel.name == "vector"))
             panel.kind = PanelKind::essential;
-    panels.push_back({"events", {{Dock::center, minimum, preferred}}, draw});
+    panels.push_back(
+        withAddButtonPlace({"events", {{Dock::center, minimum, preferred}}, draw}, state));
     return {
         world.eventCount > 0
             ? "These events have already happened. Point at one to see its causal past and future."
@@ -147,7 +148,7 @@ Panel spaceTimeFrame(const Moment& moment, Step first, const ViewState& state) {
 
 void addTo(FigureCatalog& catalog) {
     catalog.add({.topic = "clocks",
-                 .diagram = withAddButtonPlace(clocksDiagram),
+                 .diagram = clocksDiagram,
                  .legend = clocksLegend,
                  .measure = measure,
                  .emblem = emblem,

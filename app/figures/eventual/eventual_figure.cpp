@@ -88,6 +88,14 @@ Diagram eventualDiagram(const Moment& moment, const ViewState& view) {
     return diagram;
 }
 
+// The button goes below the replicas, which are not the first panel.
+Diagram diagramWithAddButton(const Moment& moment, const ViewState& view) {
+    Diagram diagram = eventualDiagram(moment, view);
+    for (Panel& panel : diagram.panels)
+        if (panel.name == "cluster") panel = withAddButtonPlace(std::move(panel), view);
+    return diagram;
+}
+
 Figure eventualLegend(Size room) {
     const auto chip = [](bool isNew, bool isRemoved) {
         return [=](Mark& mark) {
@@ -141,7 +149,7 @@ void emblem(Mark& mark) {
 
 void addTo(FigureCatalog& catalog) {
     catalog.add({.topic = "eventual",
-                 .diagram = withAddButtonPlace(eventualDiagram),
+                 .diagram = diagramWithAddButton,
                  .legend = eventualLegend,
                  .charts = charts(),
                  .measure = measureReplicas,

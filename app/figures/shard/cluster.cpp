@@ -334,10 +334,11 @@ CardGraph clusterOf(const Moment& moment, const ViewState& view) {
         {222, 84}, 440, [step, focus](Figure& figure, const NodeGraph& graph, const Rect& area) {
             addDecision(figure, step, focus, graph, area);
         }};
+    constexpr double minWidth = 401;  // keeps labels at 11 px on a 375 px phone
     const double heads =
         cluster.inset.minimum.width + 56 * static_cast<double>(world.clients.size() + 1);
     cluster.placement = {
-        Dock::center, {std::max({410.0, heads, column * servers}) + 8, 322}, {650, 350}};
+        Dock::center, {std::max({minWidth, heads, column * servers}) + 8, 322}, {650, 350}};
     cluster.decorate = [&world](Figure& figure, const NodeGraph& graph) {
         addTraysAndMoves(figure, graph, world);
     };

@@ -16,7 +16,7 @@ void saySubmitted(Member& member, BroadcastId id) {
             member.self(), member.name(id));
     }
     member.say(events.sent,
-               "{node} broadcasts {message}. No node can deliver it until it "
+               "{node} broadcasts {message}. Nodes must hold it back until it "
                "has a sequence number.",
                member.self(), member.name(id));
 }

@@ -178,9 +178,9 @@ void giveOrder(Actor& general, Symbol order) {
     general.say(
         events.ordered,
         general.isTraitor()
-            ? "{commander} is supposed to send the order {value} to every "
+            ? "{commander} is supposed to send the order '{value}' to every "
               "lieutenant."
-            : "{commander} sends the order {value} to every lieutenant.",
+            : "{commander} sends the order '{value}' to every lieutenant.",
         commander, order);
     sendOrder(general, {commander}, order);
     general.restart(general.world.roundTimer, general.world.settings.timeout);

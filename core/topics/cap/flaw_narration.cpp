@@ -37,6 +37,10 @@ void sayAcknowledgments(const World& world, const Client& client, Outbox& out) {
                  "{copies}. A correct client would wait for a write quorum of "
                  "{quorum}."},
                 client.self, client.answered, world.writeQuorum());
+    } else if (world.settings.handoff) {
+        out.say(events.counted,
+                "{client} has acknowledgments from or on behalf of {copies}.",
+                client.self, client.answered);
     } else {
         out.say(events.counted,
                 "{client} counts the acknowledgments so far: {copies}.",

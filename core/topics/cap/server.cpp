@@ -57,8 +57,8 @@ void sayStored(const World& world, const Write& write, ServerId client,
         out.say(events.stored, "{server} stores {row}.", out.self(), write.row);
     } else {
         out.say(events.older,
-                "{server} already has {row} or a higher version. It keeps "
-                "what it has.",
+                "{server} ignores the write of {row}. Its stored version is "
+                "at least as high.",
                 out.self(), write.row);
     }
 }

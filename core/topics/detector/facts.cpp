@@ -6,6 +6,7 @@
 #include "detector/score.h"
 #include "detector/swim.h"
 #include "detector/topic.h"
+#include "kernel/topic_helpers.h"
 
 namespace lockstep::detector {
 namespace {
@@ -153,6 +154,14 @@ Value attackersFact(const World& world, const World&) {
     return count;
 }
 
+Value monitoredFact(const World& world, const World&) {
+    ServerSet monitored;
+    for (const ServerId id : world.cluster.servers()) {
+        if (isWatched(world, id)) monitored.insert(id);
+    }
+    return namesOf(*world.setup, monitored);
+}
+
 void addGeneralsFacts(FactTable<World>& facts) {
     using enum FactKind;
     facts.addOf(whileRunning<Protocol::generals>,
@@ -249,6 +258,10 @@ FactTable<World> facts() {
          {"suspicion", time, "",
           "How long a SWIM member has to refute a suspicion.",
           [](const World& world) -> Value { return suspicionTime(world); }}});
+    facts.addOf(
+        whileRunning<Protocol::heartbeat>,
+        {{"monitored", list, "SERVER",
+          "The servers that send heartbeats to the monitor.", monitoredFact}});
     addServerFacts(facts);
     addGeneralsFacts(facts);
     addLeaseFacts(facts);

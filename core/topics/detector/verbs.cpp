@@ -42,8 +42,10 @@ void resume(World& world, const Action& action, const Playing& playing) {
     server.pause.stop();
     server.steady = world.cluster.now;
     say(playing, events.resumed,
-        "{server} resumes, unaware that it was paused. Messages waiting to be "
-        "read: {count}.",
+        server.unread.empty()
+            ? Sentence("{server} resumes, unaware that it was paused.")
+            : "{server} resumes, unaware that it was paused. It first reads "
+              "the messages that arrived in the meantime.",
         action.a, static_cast<std::uint32_t>(server.unread.size()));
     for (const auto& packet : server.unread)
         Topic::receive(world, packet, playing);

@@ -175,8 +175,7 @@ void gossip(World& world, const Playing& playing) {
     });
     say(playing, events.round,
         "Gossip round {round} begins. Every replica that has data sends its "
-        "state to {fanout} of its neighbors, chosen at random. Senders in this "
-        "round: {count}.",
+        "state to {fanout} of its neighbors, chosen at random.",
         world.rounds, world.settings.fanout, telling);
 }
 
