@@ -37,6 +37,7 @@ public:
     StationTokens(TokenFlow& flow, const StationLayout& layout) : flow_(flow), layout_(layout) {}
 
     void read(const MovingStep& step, Hops hops) {
+        if (!step.isSlow) dropRoundTrips(hops);
         const std::vector<MotionPhase> phases = phasesOf(hops);
         const double unit = step.isSlow ? slowHopSeconds : fastHopSeconds;
         for (std::size_t i = 0; i < hops.size(); ++i) {
@@ -82,6 +83,29 @@ private:
         MotionPhase phase;
         double order;
     };
+
+    bool isSingleSlot(const Hop::Stop& stop) const {
+        const auto box = layout_.find(stop.station);
+        const Station* station = box ? layout_.boxes[*box].station : nullptr;
+        return station && station->slots == 1 && station->cells == 1 &&
+               stop.part == Hop::Part::inside;
+    }
+
+    // A poison message can leave its slot and return many times during one hop. Its token could
+    // keep up only by jumping, so at full speed it stays in the slot.
+    void dropRoundTrips(Hops& hops) const {
+        for (auto out = hops.begin(); out != hops.end();) {
+            const auto back = std::find_if(
+                out + 1, hops.end(), [&](const Hop& hop) { return hop.look.id == out->look.id; });
+            if (back != hops.end() && back->to.station == out->from.station &&
+                isSingleSlot(out->from) && isSingleSlot(back->to)) {
+                hops.erase(back);
+                out = hops.erase(out);
+            } else {
+                ++out;
+            }
+        }
+    }
 
     // A token on its way to the unlisted end of a queue is not counted there yet.
     void addPlaces() {

@@ -8,6 +8,7 @@
 #include "balance/events.h"
 #include "figures/system/scene.h"
 #include "queue/events.h"
+#include "system/events.h"
 
 namespace lockstep::figures::system {
 namespace {
@@ -125,8 +126,11 @@ Hops orderHops(const Events& events, const core::World& world) {
                             {"queue"},
                             {serverId(world, event.server("consumer"))},
                             0.8});
-        } else if (is(orders::events.failed)) {
-            hops.push_back({orderLook(world, message()),
+        } else if (is(core::events.notStored)) {
+            // Only the failure of a poison order names its message.
+            const Field* failed = event.find("message");
+            if (!failed) continue;
+            hops.push_back({orderLook(world, failed->value),
                             {serverId(world, event.server("consumer"))},
                             {"queue"}});
         } else if (is(orders::events.shown)) {

@@ -7,6 +7,7 @@
 #include "figures/kit/still_panel.h"
 #include "figures/retry/call_tokens.h"
 #include "figures/system/scene.h"
+#include "shard/events.h"
 
 namespace lockstep::figures::system {
 namespace {
@@ -81,11 +82,19 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
 StepTiming timeStep(const Events& events, const AnyWorld& after) {
     const auto& world = after.as<core::World>();
     const bool isExample = figures::retry::startsExample(events, world.clients);
-    return longerOf(
+    const StepTiming tokens = longerOf(
         timingOf(
             events, [&](const Events& some) { return requestHops(some, world); }, isExample),
         timingOf(
             events, [&](const Events& some) { return orderHops(some, world); }, isExample));
+    // A new primary needs time to slide to the front of its row, even if no token moves.
+    constexpr double swapSeconds = 0.3;
+    const bool changesPrimary = hasEvent(events, lockstep::shard::replicaEvents.promoted) ||
+                                hasEvent(events, lockstep::shard::replicaEvents.steppedDown);
+    if (!changesPrimary) return tokens;
+    return longerOf(
+        tokens,
+        {.slow = swapSeconds, .fast = swapSeconds, .cues = std::vector<double>(events.size())});
 }
 
 Figure legend(Size room) {
@@ -96,7 +105,7 @@ Figure legend(Size room) {
         "the whole system",
         {{"",
           {{"Call 7", "its request at a server", token("7", Ink::request)},
-           {"Order 7", "placed by call 7", token("7", Ink::series(2))},
+           {"Order 7", "the seventh that was placed", token("7", Ink::series(2))},
            {"Backing off", "waiting for its next attempt",
             token("7", Ink::candidate, TokenLook::Fill::hollow)},
            {"Abandoned request", "its client has given up",
