@@ -1,7 +1,7 @@
 scenarios:
   - name: Normal traffic
     id: normal-traffic
-    description: One purchase passes through five services. Its trace shows where the time goes.
+    description: One purchase passes through five services. Its trace is a timeline of the work that each one does.
     actions: [request, slow, crash]
     settings: [arrivals, timeout]
     panels: [trace, services]
@@ -23,7 +23,7 @@ scenarios:
     rules: [A service receives a request, A service calls another service, A service finishes, Find the critical path]
     moments: [trace-starts, long-span, slow-request]
     opens: step >= 1
-    result: The front and cart spans are long only because they wait for stock.
+    result: The front and cart spans are long mainly because they wait for stock.
     try: Fix stock, and send another request.
     script: |
       topic observe
@@ -54,7 +54,7 @@ scenarios:
     settings: [offset, arrivals]
     panels: [log, services]
     rules: [A service receives a request, A service calls another service, A service finishes]
-    moments: [trace-starts, skewed-log, observe.answered]
+    moments: [{at: observe.requested, label: Order placed}, skewed-log, observe.answered]
     result: Sorted by timestamp, the log shows the payment before the order.
     try: Fix pay's clock, and send another request.
     script: |
@@ -65,7 +65,7 @@ scenarios:
       expect log.1 = pay front cart stock mail
   - name: Failing payments
     id: failing-payments
-    description: Half of all payments start to fail, which burns the error budget and triggers a page.
+    description: Half of all payments start to fail. An alert should page an engineer before the error budget runs out.
     chart: burn
     actions: [{label: Fix pay, do: errors pay 0 %}, request]
     settings: [alert, objective, arrivals]
@@ -106,14 +106,22 @@ settings:
     main: yes
   - name: errors
     label: Error rate
+    changes:
+      - {to: pay 50 %, say: Half of all payments now fail., label: Payments fail}
+      - {to: pay 0 %, say: Payments stop failing., label: Pay fixed}
+      - {say: "A service's error rate changes ({value})."}
     tooltip: A service, and the percentage of its requests that fail at random.
     main: yes
   - name: propagation
     label: Propagate trace header
+    changes:
+      - {to: cart on, say: The cart service now forwards the header., label: Cart fixed}
     tooltip: Whether a service includes the traceparent header in the calls that it makes.
     main: yes
   - name: offset
     label: Clock offset
+    changes:
+      - {to: pay 0 ms, say: The pay service's clock is now correct., label: Clock fixed}
     tooltip: A service, and how far its clock is ahead. A negative offset means that it is behind.
     main: yes
   - name: timeout
@@ -273,7 +281,7 @@ situations:
     tone: trouble
     label: Users see errors
     headline: Failed requests have used some of the error budget.
-    why: The budget is the share of requests that the SLO allows to fail.
+    why: The budget is how many requests may fail. The burn rate is how fast it is spent.
   - id: slow-request
     after: observe.answered
     if: took.{request} > 500
@@ -298,13 +306,13 @@ situations:
     why: It calls no other service, so its whole span is its own work.
   - id: trace-starts
     after: observe.requested
-    if: requests = 1 and dial.sampling = all
+    if: requests = 1 and dial.sampling = all and dial.offset = front 0 ms
     label: Trace starts
     headline: A trace follows this request through the services.
     why: "Each service records a span: the start and end of its part of the request."
   - id: child-span
     after: observe.began
-    if: requests = 1 and dial.sampling = all and event.service = cart and trace.1 = front cart
+    if: requests = 1 and dial.sampling = all and dial.offset = front 0 ms and event.service = cart and trace.1 = front cart
     label: Child span
     headline: The cart service adds its span to the same trace.
     why: The call from front carried the trace ID in its traceparent header.

@@ -1,12 +1,12 @@
 scenarios:
   - name: Producer and consumers
     id: producer-and-consumers
-    description: Two consumers share an uneven stream of messages, and the queue absorbs the bursts.
+    description: A producer sends messages in bursts. A queue holds them until one of two consumers is free.
     actions: [publish, crash]
     settings: [arrivals, consumers, service]
     panels: [queue]
     rules: [Producer publishes a message, Idle consumer receives a message, Consumer processes a message]
-    moments: [{at: queue.published, label: First message}, backlog, drained]
+    moments: [{at: queue.published, label: First message}, first-ack, backlog, drained]
     result: The queue absorbed a burst, and the producer never had to wait.
     try: Crash a consumer, and watch the backlog grow.
     script: |
@@ -30,7 +30,7 @@ scenarios:
     rules: [Idle consumer receives a message, Consumer processes a message, Message times out or is returned]
     moments: [server.crashed, queue.shown, redelivered]
     result: The crash delayed the message, but did not lose it.
-    try: Acknowledge before processing, send a message, and crash W2.
+    try: Set Acknowledge to Before processing, send a message, and crash W2 at once.
     script: |
       topic queue
       style queue
@@ -52,7 +52,7 @@ scenarios:
     moments: [{at: queue.failed, label: First failure}, poison, queue.dead]
     opens: step >= 1
     result: Message 2 is set aside, so it no longer wastes the consumers' time.
-    try: Fix the bug, and then redrive the message.
+    try: Fix the bug, and click Redrive to put the message back in the queue.
     script: |
       topic queue
       style queue
@@ -346,6 +346,12 @@ situations:
     label: Processed at last
     headline: "{consumer} processes message {message} after a redelivery."
     why: The queue keeps each message until a consumer acknowledges it.
+  - id: first-ack
+    after: queue.acknowledged
+    if: event.message = 1 and receives.1 = 1 and message-state.1 = done and dial.acknowledge = after and flaws = none
+    label: First ack
+    headline: "{consumer} sends an ack, so the queue deletes message 1."
+    why: An ack (acknowledgment) means “done”. If its timer runs out, the queue takes the message back.
   - id: steady
     after: queue.done
     if: queue.waiting = 0

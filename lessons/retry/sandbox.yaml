@@ -2,7 +2,7 @@
 scenarios:
   - name: Exponential backoff
     id: exponential-backoff
-    description: The service is down, so one client doubles its delay after every attempt.
+    description: The service is down. The client backs off, waiting twice as long before each new retry.
     chart: attempts
     actions: [call, down, up]
     settings: [backoff, base, attempts]
@@ -45,12 +45,12 @@ scenarios:
       expect gaveup = 0 and retries >= 3
   - name: Thundering herd
     id: thundering-herd
-    description: Twelve clients call at once and overflow the queue. Without jitter, their retries collide too.
+    description: Twelve simultaneous calls overflow the queue. Without jitter (random delays), so do their retries.
     actions: [call, {label: Add jitter, do: jitter full}]
     settings: [jitter, clients, attempts]
     panels: [timeline, graph]
     rules: [Service receives an attempt, Client considers a retry, A call backs off]
-    moments: [{at: retry.dropped, label: Queue overflows}, herd, {at: retry.gave_up, label: Clients give up}]
+    moments: [overflow, herd, {at: retry.gave_up, label: Clients give up}]
     result: Half of the calls failed, although the service was idle most of the time.
     try: Add jitter, and call again.
     script: |
@@ -427,6 +427,14 @@ situations:
     label: Retries collide
     headline: "Thundering herd: the clients retry at the same instant."
     why: They failed together and waited equally long, so the queue overflows again.
+  - id: overflow
+    after: retry.dropped
+    if: event.attempt = 1 and dial.clients >= 5 and dial.arrivals = none
+    times: 1
+    tone: trouble
+    label: Queue overflows
+    headline: The clients all call at once, and the queue overflows.
+    why: The service rejects every attempt that does not fit.
   - id: spread
     after: retry.succeeded
     follows: herd
@@ -465,7 +473,7 @@ situations:
     times: 1
     tone: recovery
     label: Retry succeeds
-    headline: A retry saves call {call}.
+    headline: Call {call} succeeds on a retry.
     why: The user sees a slower response instead of an error.
   - id: outage
     after: retry.gave_up

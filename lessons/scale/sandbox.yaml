@@ -1,27 +1,26 @@
 scenarios:
   - name: Shared queue
     id: shared-queue
-    description: Three workers share one queue at 90% utilization, so bursts of jobs have to wait.
+    description: Three workers can finish 30 jobs per second, and only 27 arrive. Why do jobs still wait?
     chart: queue
     actions: [job, stall, measure]
     settings: [workers, arrivals, queues]
     panels: [workers, metrics]
     rules: [A job arrives, A worker starts a job, A worker finishes a job]
-    moments: [{at: scale.waits, label: A job waits}, long-queue, drained]
+    moments: [all-busy, long-queue, drained]
     opens: time >= 20 s and waiting = 0
-    result: At about 90% utilization, these jobs spent more time waiting than running.
-    try: Add a fourth worker, and watch the queue shrink.
+    result: With workers about 90% busy, a 100 ms job waits over 250 ms on average.
+    try: Add a fourth worker, reset the measurements, and compare the wait.
     script: |
       topic scale
-      seed 14
+      seed 1202
       workers 3
       arrivals 27
       run 20 s
       run until waiting = 0
-      run until waiting >= 10
+      run until waiting >= 8
       run until waiting = 0
-      run 100 ms
-      expect busy > 0.88 and busy < 0.92 and wait > 100 ms
+      expect busy > 0.88 and busy < 0.92 and wait > 250 ms
   - name: Separate queues
     id: separate-queues
     description: Each job goes to a random worker. Watch a worker sit idle while jobs wait for another.
@@ -41,7 +40,7 @@ scenarios:
       queues separate
       run 10 s
       run until waiting = 0
-      run until waiting >= 8
+      run until waiting >= 10
       run until working < 3
       expect waiting > 0
   - name: Amdahl's law
@@ -255,7 +254,7 @@ situations:
     tone: trouble
     label: Backlog builds
     headline: A backlog has built up, although the load is below capacity.
-    why: Only spare capacity can clear the backlog from a burst or a delay.
+    why: Capacity is an average. For a while, jobs arrived faster than they finished.
   - id: drained
     after: scale.finished
     follows: [long-queue, overload]
@@ -263,7 +262,14 @@ situations:
     tone: recovery
     label: Backlog drains
     headline: The workers have caught up.
-    why: The less spare capacity they have, the longer this takes.
+    why: Only spare capacity clears a backlog, so busier workers take longer to recover.
+  - id: all-busy
+    after: scale.waits
+    follows: drained
+    if: waiting = 1 and dial.queues = shared and dial.arrivals != none and flaws = none and predicted.wait != none
+    label: A job waits
+    headline: Job {job} must wait, because no worker is free.
+    why: Jobs arrive at random, so they sometimes come in bursts.
   - id: idle-worker
     after: [scale.waits, scale.finished]
     if: waiting >= 3

@@ -1,24 +1,26 @@
 scenarios:
   - name: Server hangs
     id: server-hangs
-    description: S2 accepts requests but never responds. Timeouts and retries keep the calls succeeding.
+    description: Server S2 is about to stop responding. Clients wait 600 ms for a response, and then retry.
     chart: queue
     actions: [hang, {label: Take S2 out of rotation, do: down S2}, call]
     settings: [timeout, attempts, health-check]
     panels: [requests]
     rules: [Client makes an attempt, Load balancer gets a request, Attempt fails or times out]
-    moments: [balance.hung, {at: retry.timed_out, label: First timeout}, saved, masked]
-    result: No call failed, but those that reached the hung server were slow.
+    moments: [balance.hung, timeout, saved, masked]
+    opens: time >= 400 ms
+    result: No call failed, but the slowest 5% (p95) took over 900 ms instead of 200 ms.
     try: Set Maximum attempts to 1, and watch calls fail.
     script: |
       topic system
+      breaker off
       arrivals 4
       service 200 ms
       timeout 600 ms
       run 500 ms
       hang S2
       run 5 s
-      expect gaveup = 0 and overall.p95 > 600 ms
+      expect gaveup = 0 and overall.p95 > 900 ms
   - name: Online store
     id: online-store
     description: Calls become orders, which pass through a queue into three database shards.
@@ -52,7 +54,7 @@ scenarios:
     moments: [{at: dial.turned, label: Spike begins}, overload, {at: dial.turned, label: Spike ends}, storm]
     opens: time >= 1500 ms
     result: The spike is over, but retries keep the servers overloaded.
-    try: Shed late requests, and watch the goodput return.
+    try: Shed late requests, and watch calls succeed again.
     script: |
       topic system
       breaker off
@@ -102,7 +104,7 @@ scenarios:
     moments: [balance.hung, {at: queue.poisoned, label: Poison message}, {at: shard.promoted, label: Failover}]
     opens: time >= 4500 ms
     result: After three incidents, over 98% of calls have still succeeded.
-    try: Turn on health checks before the sale at 02:00, and play on.
+    try: Set Maximum deliveries to 2 to get rid of the poison order, and play on.
     script: |
       topic system
       arrivals 6
@@ -112,7 +114,6 @@ scenarios:
       replicas 2
       work 50 ms
       visibility 2 s
-      receives 2
       night
       run 15500 ms
       expect available > 0.98 and count(role.* = primary) = 3
@@ -555,6 +556,14 @@ situations:
     label: Backlog drained
     headline: The consumers have caught up with the orders.
     why: The queue held the backlog until they could handle it.
+  - id: poison
+    after: system.not_stored
+    times: 3
+    if: dial.receives = none and event.message > 0 and flaws = none
+    tone: trouble
+    label: Endless retries
+    headline: A poison order keeps failing and coming back.
+    why: With no limit on deliveries, it wastes the consumers' time indefinitely.
   - id: masked
     after: retry.succeeded
     if: event.attempt > 1 and dial.timeout != none
@@ -563,14 +572,22 @@ situations:
     since: [retry.gave_up, system.degraded, breaker.opened]
     label: Failure masked
     headline: A server is hung, but retries hide it from the users.
-    why: "The price is latency: a call sent there must time out before it is retried."
+    why: A call that is sent there must time out before it can try another server.
+  - id: timeout
+    after: retry.timed_out
+    if: count(state.* = hangs) > 0 and dial.attempts > 1
+    times: 1
+    tone: trouble
+    label: First timeout
+    headline: Call {call} gets no response, so its attempt times out.
+    why: The client abandons that request (×), because a hung server might never respond.
   - id: saved
     after: retry.succeeded
     if: event.attempt > 1 and wasted = 0
     times: 1
     tone: recovery
     label: Retry succeeds
-    headline: A retry saves call {call}.
+    headline: Call {call} succeeds on a retry.
     why: The user sees a slower response instead of an error.
   - id: first-order
     after: queue.published

@@ -111,7 +111,7 @@ TEST(RetryFigure, HidesTheCountsButNotTheCallsWhileAQuestionIsOpen) {
                  "received", "3 attempts");
     expectHidden(Lab("topic retry\nclients 4\ncall"), "peak", "crowd", "4 new calls");
     expectHidden(Lab("topic retry\nattempts 3\nlayers 2\ndown\ncall\nrun 5 s"), "attempts",
-                 "level/3", "9 attempts");
+                 "level/3", "9 incoming");
     expectHidden(Lab("topic retry\nattempts 3\ncall\nlose\nrun 100 ms\nsucceed"), "duplicates",
                  "duplicates", "1 duplicate");
 }

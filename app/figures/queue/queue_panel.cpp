@@ -122,8 +122,9 @@ Station deadLetterStation(const core::World& world) {
     return station;
 }
 
-// What the queue knows about a consumer's message: it is hidden until a timer runs out.
-Station slotStation(const Step& step, const core::World& settled, ServerId id) {
+// What the queue knows about a consumer's message: it is hidden until a timer runs out. A live
+// run has no text to explain the two copies, so it shows only the timer while the consumer has one.
+Station slotStation(const Step& step, const core::World& settled, ServerId id, bool isLive) {
     const core::World& world = step.after;
     Station slot{
         .id = slotId(world, id), .form = Station::Form::row, .slots = 1, .isServer = false};
@@ -131,6 +132,8 @@ Station slotStation(const Step& step, const core::World& settled, ServerId id) {
     if (const core::Hidden* hidden = hiddenFor(world.queue, id)) {
         slot.tokens.push_back({hiddenLook(world, hidden->message)});
         slot.tokens.back().look.work = countdownOf(hidden->until);
+        if (isLive && hidden->message == world.queue.consumers[id.index].message)
+            slot.tokens.back().look.text = {};
     }
     const core::Consumer& consumer = settled.queue.consumers[id.index];
     const auto isTimeout = [&](const Event& event) {
@@ -142,7 +145,9 @@ Station slotStation(const Step& step, const core::World& settled, ServerId id) {
         const int receives = core::messageOf(settled, hidden->message).receives;
         if (receives > 1)
             slot.note(fmt::format("delivery {}", receives), Ink::no, "receives.NUMBER");
-        slot.note("hidden " + shortTime(hidden->until.due - hidden->until.started));
+        slot.note(isLive && hidden->message == consumer.message
+                      ? "ack timer"
+                      : "hidden " + shortTime(hidden->until.due - hidden->until.started));
     } else if (consumer.message != 0) {
         slot.note(consumer.acknowledged ? "deleted" : "timed out", Ink::no);
     } else {
@@ -190,7 +195,7 @@ Station producerStation(const core::World& world) {
 
 // A consumer and the queue's slot for it share a row.
 void addConsumers(StationGraph& graph, const Step& step, const core::World& settled,
-                  const std::vector<std::uint32_t>& partitions) {
+                  const std::vector<std::uint32_t>& partitions, bool isLive) {
     const core::World& world = step.after;
     const std::size_t count = consumerCount(world);
     const std::size_t rows = std::min(count, maxConsumerRows);
@@ -209,7 +214,7 @@ void addConsumers(StationGraph& graph, const Step& step, const core::World& sett
                                    partitionId(partitions[row]),
                                    slotId(world, id)});
         }
-        slots.stations.push_back(slotStation(step, settled, id));
+        slots.stations.push_back(slotStation(step, settled, id, isLive));
         const Station& consumer =
             consumers.stations.emplace_back(consumerStation(world, settled, id, hasPartition));
         const ItemId way("way", world.setup->name(id));
@@ -310,10 +315,17 @@ Hops messageHops(const Events& events, const core::World& world) {
 Panel queuePanel(const Moment& moment, const ViewState& view) {
     const auto& world = moment.after->as<core::World>();
     const auto& settled = settledMoment(moment, view).after->as<core::World>();
-    StationGraph graph{
-        .hopsOf = [&world](const Events& events) { return messageHops(events, world); },
-        .widestToken = widestMessage(world),
-        .canAddServer = true};
+    const bool isLive = view.needs.spareRoom;
+    const auto hopsOf = [&world, isLive](const Events& events) {
+        Hops hops = messageHops(events, world);
+        for (Hop& hop : hops) {
+            const bool staysInSlot =
+                hop.from.station == hop.to.station && hop.to.station.kind() == "slot";
+            if (isLive && staysInSlot) hop.look.text = {};
+        }
+        return hops;
+    };
+    StationGraph graph{.hopsOf = hopsOf, .widestToken = widestMessage(world), .canAddServer = true};
     graph.needsTokenText =
         world.settings.keys || world.queue.partitions > 1 || !world.poisoned.empty();
     const std::vector<std::uint32_t> partitions = visiblePartitions(world);
@@ -333,7 +345,7 @@ Panel queuePanel(const Moment& moment, const ViewState& view) {
     graph.columns = {{{producerStation(settled)}, 4, 58}, std::move(lines)};
     graph.groups.push_back(
         {"queue", world.runsCalls() ? "Design 2: message queue" : "Message queue", 1, 2});
-    addConsumers(graph, moment, settled, partitions);
+    addConsumers(graph, moment, settled, partitions, isLive);
     if (hasDoneNode(world)) {
         Station done = doneStation("processed", "Done", world.queue.done, "", "done");
         graph.columns.push_back({{std::move(done)}, 2});

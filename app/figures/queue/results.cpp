@@ -94,7 +94,7 @@ std::vector<Note> callTotals(const core::World& world) {
     const core::Answers& answers = world.chain.answers;
     std::vector<Note> totals{
         {text::count(answers.served, "call") + " answered", Ink::muted, "calls.done"}};
-    if (answers.served > 0)
+    if (answers.served > 0 && !world.runsQueue())
         totals.push_back({"calls took " + meanLatency(answers), Ink::muted, "calls.latency"});
     return totals;
 }
@@ -107,12 +107,21 @@ std::vector<Note> messageTotals(const core::World& world) {
     if (queue.twice > 0)
         totals.push_back({fmt::format("{} duplicated", queue.twice), Ink::no, "twice"});
     if (queue.lost > 0) totals.push_back({fmt::format("{} lost", queue.lost), Ink::no, "lost"});
-    if (world.runsCalls() && queue.answers.served > 0)
-        totals.push_back(
-            {"publishing took " + meanLatency(queue.answers), Ink::muted, "queue.latency"});
     if (const auto age = core::ageOfOldest(world, world.cluster.now))
         totals.push_back({fmt::format("oldest {}: {}", noun, shortTime(*age)), Ink::muted, "age"});
     return totals;
+}
+
+// Each design has its own row. Their latencies are below the clients and the producer.
+void addTotalsByDesign(Figure& figure, const core::World& world, const Rect& area) {
+    Rect row{area.x, area.y, area.width, area.height / 2};
+    const auto addRow = [&](const char* design, std::vector<Note> totals) {
+        totals.front().text = design + totals.front().text;
+        addTotals(figure, totals, row);
+        row.y += row.height;
+    };
+    addRow("Design 1: ", callTotals(world));
+    addRow("Design 2: ", messageTotals(world));
 }
 
 ValueTable frameTotals(const core::World& world) {
@@ -157,12 +166,17 @@ Panel logPanel(const Moment& moment, const ViewState& view) {
 
 Panel totalsPanel(const core::World& world, const ViewState& view) {
     if (view.needs.still) return valuesPanel("totals", "", frameTotals(world), view);
-    std::vector<Note> totals = world.runsCalls() ? callTotals(world) : std::vector<Note>();
-    if (world.runsQueue())
-        for (Note& total : messageTotals(world))
-            totals.push_back(std::move(total));
+    constexpr double width = 415;
+    constexpr double rowGap = 4;
+    if (world.runsCalls() && world.runsQueue()) {
+        return {"totals",
+                {{Dock::bottom, {width, 2 * totalsRowHeight + rowGap}}},
+                drawWith(addTotalsByDesign, std::cref(world)),
+                PanelKind::optional};
+    }
+    const std::vector<Note> totals = world.runsCalls() ? callTotals(world) : messageTotals(world);
     return {"totals",
-            {{Dock::bottom, {415, totalsRowHeight}}},
+            {{Dock::bottom, {width, totalsRowHeight}}},
             drawWith(addTotals, totals),
             PanelKind::optional};
 }

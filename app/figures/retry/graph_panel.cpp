@@ -155,7 +155,8 @@ void addServiceNotes(Station& service, const Scene& scene, std::uint64_t sent) {
         service.note("capacity: " + text::decimal(capacity, 1) + " attempts/s", Ink::muted, {},
                      "received");
     } else {
-        service.note(text::count(sent, "attempt") + " sent", Ink::text, "attempts", "received");
+        service.note(text::count(sent, "attempt") + " sent here", Ink::text, "attempts",
+                     "received");
     }
     const Ink ink = world.doneAgain > 0 ? Ink::no : Ink::text;
     if (world.setup->scenario.labels.contains("effects") || settings.keys ||

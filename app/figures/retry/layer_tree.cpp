@@ -64,7 +64,8 @@ void addTree(Figure& figure, const Scene& scene, bool isBlank, const Rect& area)
         const Level& level = levels[depth];
         const std::uint64_t received = (made + level.leaves - 1) / level.leaves;
         const Phrase count =
-            revealing("attempts", text::count(received, depth == 0 ? "call" : "attempt"));
+            revealing("attempts", depth == 0 ? text::count(received, "call")
+                                             : text::grouped(received) + " incoming");
         Mark& mark = addMark(figure, {"level", depth + 1}, Role::note, Layer::nodes, {},
                              scene.layerLabel(depth) + ": " + count);
         // Before the first call, the shape of the tree would answer how many attempts it makes.

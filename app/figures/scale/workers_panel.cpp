@@ -196,10 +196,9 @@ Panel workersPanel(const Moment& moment, const ViewState& view) {
     // The title only sums up what the rows say.
     if (!view.needs.abbreviations || rows < workersPresent(world))
         graph.groups.push_back({"workers", workersTitle(settled, shown), graph.columns.size()});
-    workers.stations.back().note((isErlang(world) ? "mean " : "") +
-                                     shortTime(world.settings.service) +
-                                     (isErlang(world) ? "" : " per job"),
-                                 Ink::muted, {}, "service");
+    workers.stations.back().note(
+        (isErlang(world) ? "~" : "") + shortTime(world.settings.service) + " per job", Ink::muted,
+        {}, "service");
     graph.columns.push_back(std::move(workers));
     Station done =
         doneStation("done", world.setup->label("Done"), world.totals.finished, "job", "finished");

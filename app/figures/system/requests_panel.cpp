@@ -260,6 +260,16 @@ std::int64_t highestCall(const core::World& world, const ViewState& view) {
                                   view.needs.spareRoom ? perSecond * seconds : 0);
 }
 
+// Explains the crosses while there are any.
+std::string serversTitle(const StationGraph::Column& servers, const ViewState& view) {
+    std::string title = text::noun(servers.stations.size(), "Server");
+    if (view.needs.still) return title;
+    for (const Station& server : servers.stations)
+        for (const Station::Token& token : server.tokens)
+            if (token.look.id.kind() == "abandoned") return title + " (× = timed out)";
+    return title;
+}
+
 }  // namespace
 
 Panel requestsPanel(const Moment& moment, const ViewState& view) {
@@ -302,7 +312,7 @@ Panel requestsPanel(const Moment& moment, const ViewState& view) {
              balance::healthy(world.pool, id) ? linkTo(server) : LinkState::unused});
     }
     addRequests(servers.stations, world);
-    graph.groups.push_back({{"heading", "servers"}, text::noun(count, "Server"), stages.size()});
+    graph.groups.push_back({{"heading", "servers"}, serversTitle(servers, view), stages.size()});
     graph.columns.push_back(std::move(servers));
     return stationPanel("requests", std::move(graph), moment, view, Dock::center,
                         world.hasShards() ? 450 : 620);
