@@ -53,6 +53,8 @@ constexpr ItemAlias mergers[] = {
     {"stem/*", {"server/$1"}},
     {"votes/*", {"votes/$1", "server/$1"}},
     {"quorum/*", {"quorum/$1"}},
+    {"total/calls.latency", {"callers"}},
+    {"total/queue.latency", {"senders"}},
     {"total/*", {"total/more"}},
     {"call/*", {"omitted/earlier call/*", "waiting/more", "requests/*/more"}},
 
