@@ -44,6 +44,16 @@ constexpr const char* nothing = "The simulation advances by one step.";
 
 }  // namespace
 
+std::string messageKindInProse(std::string kind) {
+    if (!kind.starts_with("pre-"))
+        std::replace(kind.begin(), kind.end(), '-', ' ');
+    return kind;
+}
+
+std::string nodeInProse(const std::string& label) {
+    return label == "client" ? "the client" : label;
+}
+
 std::string quietStep(const Moment& moment) {
     if (!moment.history || !moment.before || moment.step == 0) return nothing;
     return quietStep(moment.history->actionAt(moment.step), *moment.before);
@@ -58,13 +68,13 @@ std::string quietStep(const Action& action, const AnyWorld& before) {
     };
     before.visitMessages([&](const MessageView& message) {
         if (message.id != action.n) return;
-        std::string kind = message.kind;
-        std::replace(kind.begin(), kind.end(), '-', ' ');
+        const std::string receiver = name(message.toRole, message.to);
+
         words = text::message(
             "{receiver} receives the {kind} message from {sender}.",
-            {{"receiver", name(message.toRole, message.to)},
-             {"kind", kind},
-             {"sender", name(message.fromRole, message.from)}});
+            {{"receiver", receiver == "client" ? "The client" : receiver},
+             {"kind", messageKindInProse(message.kind)},
+             {"sender", nodeInProse(name(message.fromRole, message.from))}});
     });
     return words;
 }

@@ -16,4 +16,9 @@ std::string quietStep(const Moment& moment);
 // The same of an action that comes next in this world.
 std::string quietStep(const Action& action, const AnyWorld& before);
 
+// A kind of message as it reads in a sentence: "view change", "pre-prepare".
+std::string messageKindInProse(std::string kind);
+// A node that is called "client" needs an article.
+std::string nodeInProse(const std::string& label);
+
 }  // namespace lockstep

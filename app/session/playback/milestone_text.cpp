@@ -11,6 +11,7 @@
 #include "kernel/network_events.h"
 #include "kernel/network_play.h"
 #include "kernel/step_trace.h"
+#include "kernel/step_words.h"
 #include "session/playback/situation.h"
 #include "session/sandbox/sandbox_settings.h"
 #include "session/sandbox/sandbox_visibility.h"
@@ -187,8 +188,7 @@ std::string messageNoun(const Field& id, const AnyWorld* world) {
     world->visitMessages([&](const MessageView& message) {
         if (message.id == id.value && noun != message.kind) noun = message.kind + (' ' + noun);
     });
-    std::replace(noun.begin(), noun.end(), '-', ' ');
-    return noun;
+    return messageKindInProse(noun);
 }
 
 const char* learnerTemplate(const Event& event) {
@@ -217,6 +217,8 @@ Telling describeForLearner(const Event& event, const Setup& setup, Citations cit
         *findEventField(fields, "groups") = partitionSidesText(event.field("groups"), setup);
     if (std::string* message = findEventField(fields, "message"))
         *message = messageNoun(event.field("message"), before);
+    for (const char* end : {"from", "to"})
+        if (std::string* node = findEventField(fields, end)) *node = nodeInProse(*node);
     if (event.kind == &network::duplicated) telling.why.clear();
     if (std::string filled = fillTemplate(pattern, fields); !filled.empty())
         telling.what = std::move(filled);

@@ -121,9 +121,10 @@ Pick pickLeastConnections(Pool& pool) {
                       "server after adjusting for slow start. Open requests "
                       "before this pick: {scores}."};
     }
-    return Choice{{*best},
-                  "Request {request} goes to {server}, which has the lowest "
-                  "count of open requests. Counts before this pick: {scores}."};
+    return Choice{
+        {*best},
+        "Request {request} goes to {server} because no available server has "
+        "a lower count of open requests. Counts before this pick: {scores}."};
 }
 // [least-connections]
 

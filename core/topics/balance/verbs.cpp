@@ -60,8 +60,7 @@ void takeOut(World& world, const Action& action, const Playing& playing) {
     say(playing, events.takenOut,
         world.up(action.a) && !world.server(action.a).hangs
             ? "{server} is removed from the pool. It gets no new requests, but "
-              "any "
-              "open requests can finish."
+              "any open requests can finish."
             : "{server} is removed from the pool. It is not responding, and "
               "gets no new requests.",
         action.a);

@@ -190,10 +190,9 @@ void sayElected(const Server& node, Outbox& out) {
     } else if (won) {
         out.say(
             events.leaderElected,
-            out.has(Flaw::halfQuorum) || out.has(Flaw::allMustAgree)
+            !out.usesMajority()
                 ? "{server} becomes the leader of term {term}. It has {votes} "
-                  "of "
-                  "{servers} votes and needed {needed} [§5.2]."
+                  "of {servers} votes and needed {needed} [§5.2]."
                 : "{server} becomes the leader of term {term}. It has {votes} "
                   "of {servers} votes, and {needed} is a majority [§5.2].",
             node.id, node.currentTerm, tally.votes, tally.servers,

@@ -197,8 +197,7 @@ private:
             say(playing_, events.keyHashed,
                 isPinned ? "{key} is {percent}% of the way around the ring."
                          : "{key} hashes to a position {percent}% of the way "
-                           "around the "
-                           "ring.",
+                           "around the ring.",
                 key_, percentRound(world_, place()));
         } else {
             // rule: ring/hashing#hash-key
