@@ -1,7 +1,7 @@
 scenarios:
   - name: Quorum reads and writes
     id: quorum-reads-and-writes
-    description: Three servers store x. Every read or write waits for a quorum, here any two of them, and a read takes the newest value. S3 is about to miss a write.
+    description: Three servers store x on disk. Every read or write waits for a quorum, here any two of them, and a read takes the newest value. S3 is about to miss a write.
     actions: [{verb: write, label: Write, quick: yes, arguments: "x={n}"}, read, crash]
     settings: [mode, read-quorum, write-quorum]
     panels: [cluster, history]

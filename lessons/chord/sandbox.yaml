@@ -12,13 +12,13 @@ scenarios:
     try: Set Routing to Successors only, and look up 54 again.
     script: |
       topic chord
-      servers n1 n14 n34 n43 n51 n58
+      servers n1 n14 n34 n43 n51 n56 n61
       stabilize-every never
-      successors 2
-      given n58 keys=54
+      successors 1
+      given n56 keys=54
       lookup n1 54
       run until lookup != running
-      expect owner = n58 and hops = 3
+      expect owner = n56 and hops = 3
   - name: Finger tables
     id: finger-tables
     description: n8 looks up key 54, as in Figure 4 of the 2003 Chord paper. Select a node to see its fingers.

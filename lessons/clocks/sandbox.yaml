@@ -1,7 +1,7 @@
 scenarios:
   - name: A message and its reply
     id: a-message-and-its-reply
-    description: A and B share no clock, so each timestamps its events with a counter, called a Lamport clock. Every message carries its timestamp.
+    description: A and B share no clock, but must order each cause before its effects. Each stamps its events and messages with a counter, called a Lamport clock.
     actions: [event, send]
     settings: [servers]
     panels: [events, lamport]

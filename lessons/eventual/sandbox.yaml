@@ -1,7 +1,7 @@
 scenarios:
   - name: Shared shopping list
     id: shared-shopping-list
-    description: Ann, Bob, and Cem each add an item to their own replica of a list. The replicas then gossip, sending their lists to random peers to be merged.
+    description: Ann, Bob, and Cem each add an item to their own replica of a list. The replicas then gossip, sending their lists to random peers, which add what they lack.
     actions: [add, remove, partition]
     settings: [gossip, fanout, loss]
     panels: [cluster, status]

@@ -2,7 +2,7 @@
 scenarios:
   - name: One proposer
     id: one-proposer
-    description: Three acceptors must agree on one value. Proposer P1 needs a majority twice, first to promise and then to accept x.
+    description: Three acceptors must choose one value for good, and tell the learner, L1. Proposer P1 cannot know whether it has a rival, so it asks for promises first.
     actions: [propose, crash, partition]
     settings: [proposers, acceptors, backoff]
     panels: [cluster]
@@ -407,7 +407,7 @@ situations:
     if: "{acceptor}.accepted = none and flaws = none"
     label: First promise
     headline: "{acceptor} promises to reject any ballot below {ballot}."
-    why: This shuts out older attempts. It also reports that it has not accepted any value yet.
+    why: This shuts out any rival with an older ballot. It also reports that it has not accepted any value yet.
   - id: phase-2
     after: paxos.issued
     follows: phase-1

@@ -322,7 +322,7 @@ situations:
     tone: trouble
     label: Backlog builds
     headline: The queue is holding a backlog for the consumers.
-    why: Messages have arrived faster than they could be processed.
+    why: For a while, messages arrived faster than they could be processed.
   - id: drained
     after: queue.taken
     follows: backlog
@@ -351,7 +351,7 @@ situations:
     if: event.message = 1 and receives.1 = 1 and message-state.1 = done and dial.acknowledge = after and flaws = none
     label: First ack
     headline: "{consumer} sends an ack, so the queue deletes message 1."
-    why: An ack (acknowledgment) means “done”. If its timer runs out, the queue takes the message back.
+    why: An ack (acknowledgment) means “done”. If none came in time, the queue would hand the message out again.
   - id: steady
     after: queue.done
     if: queue.waiting = 0

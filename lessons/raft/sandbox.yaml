@@ -2,14 +2,14 @@
 scenarios:
   - name: First election
     id: first-election
-    description: Five servers need one leader. Each ring is a random timer. The first server to time out starts a new term and asks for votes.
+    description: Five servers need one leader to order their writes. Each ring is a random timer. The first to time out starts a numbered round, or term, and asks for votes.
     actions: [request, crash, partition]
     settings: [servers, election-timeout, loss]
     panels: [cluster]
     later-panels: [logs]
     rules: [Server starts an election, Message has a higher term, Server receives RequestVote, Candidate receives a vote, Leader replicates its log, Follower receives AppendEntries, Leader receives a reply]
     moments: [raft.election_started, raft.leader_elected, steady]
-    result: S3 timed out first and won a majority, so no rival can win term 1.
+    result: S3 won a majority, and each server votes once, so term 1 has one leader.
     try: Crash S3, and see which server takes over.
     script: |
       topic raft

@@ -1,7 +1,7 @@
 scenarios:
   - name: Shared queue
     id: shared-queue
-    description: Three workers can finish 30 jobs per second, and only 27 arrive. Why do jobs still wait?
+    description: Three workers can finish 30 jobs per second, and on average only 27 arrive. They have run for 20 s. Why do jobs still wait?
     chart: queue
     actions: [job, stall, measure]
     settings: [workers, arrivals, queues]
@@ -9,7 +9,7 @@ scenarios:
     rules: [A job arrives, A worker starts a job, A worker finishes a job]
     moments: [all-busy, long-queue, drained]
     opens: time >= 20 s and waiting = 0
-    result: With workers about 90% busy, a 100 ms job waits over 250 ms on average.
+    result: At 90% load, such bursts made the mean wait of the whole run over 250 ms.
     try: Add a fourth worker, reset the measurements, and compare the wait.
     script: |
       topic scale

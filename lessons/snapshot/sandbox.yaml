@@ -9,7 +9,7 @@ scenarios:
     panels: [cluster, ledger]
     rules: [Process records its state, Marker-sending rule, Marker-receiving rule (channel c), Transfer arrives on channel c, Termination]
     moments: [snapshot.transfer_sent, {at: snapshot.state_recorded, label: A records}, {at: caught, label: In transit}, {at: snapshot.state_recorded, label: B records}, snapshot.complete]
-    result: The balances show only $280, but the snapshot also caught the $20 in transit.
+    result: The recorded balances total $280, and the $20 in transit makes $300.
     try: Start another snapshot, and drop one of its markers.
     script: |
       topic snapshot

@@ -1,7 +1,7 @@
 scenarios:
   - name: Server hangs
     id: server-hangs
-    description: Server S2 is about to stop responding. Clients wait 600 ms for a response, and then retry.
+    description: Server S2 is about to stop responding. A call that gets no response in 600 ms makes another attempt, which the balancer may send anywhere.
     chart: queue
     actions: [hang, {label: Take S2 out of rotation, do: down S2}, call]
     settings: [timeout, attempts, health-check]
@@ -572,7 +572,7 @@ situations:
     since: [retry.gave_up, system.degraded, breaker.opened]
     label: Failure masked
     headline: A server is hung, but retries hide it from the users.
-    why: A call that is sent there must time out before it can try another server.
+    why: A call that is sent there must time out before it can try again.
   - id: timeout
     after: retry.timed_out
     if: count(state.* = hangs) > 0 and dial.attempts > 1

@@ -45,7 +45,7 @@ std::vector<Phrase> waitNotes(const group::World& world, ServerId id) {
     }
     if (protocol == Protocol::sequencer) {
         if (head.priority.number == node.expected) return {"has the number, needs the message"};
-        return {"needs sequence number " +
+        return {"still waiting for #" +
                 revealing(deliveredFact, std::to_string(node.expected), "?")};
     }
     const auto earlier = missingPredecessor(world, id, head.id, protocol);

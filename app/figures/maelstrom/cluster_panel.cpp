@@ -33,7 +33,11 @@ void describeLinks(ClusterLayout& layout, const protocol::World& world) {
         return layout.isGrid ? LinkKind::none : LinkKind::plain;
     };
     layout.graph.decorateLink = [&](std::size_t a, std::size_t b, Mark& link) {
-        if (isSuggested(world, a, b)) link.description += " The topology makes them neighbors.";
+        if (!isSuggested(world, a, b)) return;
+        link.description += " The topology makes them neighbors.";
+        for (Part& part : link.parts)
+            if (part.style.stroke == Paint(Ink::line))
+                part.style.stroke = {Ink::line, Ink::muted, 0.5};
     };
 }
 

@@ -68,6 +68,13 @@ bool holdsAt(const SentenceTruth& truth, const AnyWorld& world, Time time) {
     return truth.holds(*later);
 }
 
+// Whether a motion has shown its last event, and ends before a sentence about it could be read.
+bool isInBriefEnding(const figures::StepTiming& timing, double age) {
+    if (timing.cues.empty()) return false;
+    const double last = *std::max_element(timing.cues.begin(), timing.cues.end());
+    return age >= last && timing.slow - last < readingSeconds;
+}
+
 Narration arrivalNarration(const figures::StepTiming& timing) {
     if (timing.token.empty()) return {timing.arrival, {}};
     return {text::message(timing.arrival, {{"number", timing.token.number().value_or(0)}}), {}};
@@ -137,7 +144,8 @@ void CaptionLines::followSituation(const Beat& beat, const Timeline& timeline) {
 
 bool CaptionLines::tellsSituation(const Timeline& timeline, const StepProgress& progress) const {
     if (!tellsSituation_ || situation_->step != timeline.step()) return tellsSituation_;
-    if (progress.timing || progress.isFirstHold) return false;
+    if (progress.isFirstHold) return false;
+    if (progress.timing) return isInBriefEnding(*progress.timing, progress.age);
     return !progress.isBeforeSending || decisionsOf(timeline.events(), timeline.world()).size() < 2;
 }
 

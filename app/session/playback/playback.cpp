@@ -23,6 +23,14 @@ constexpr double clockRedrawSeconds = 0.05;
 constexpr std::array<double, 13> usualSpeeds{0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1,
                                              0.2,   0.5,   1,     2,    5,    10};
 
+double secondsToIntroduce(const Story& story) {
+    constexpr double lettersPerSecond = 25;
+    constexpr double longest = 6;
+    const auto& outline = story.outline();
+    const auto letters = static_cast<double>(outline ? outline->description.size() : 0);
+    return std::clamp(letters / lettersPerSecond, milestoneSeconds, longest);
+}
+
 }  // namespace
 
 bool anythingInFlight(const AnyWorld& world) {
@@ -149,7 +157,7 @@ void Playback::showCurrentStep() {
     // A scenario waits while its introduction is read.
     if (pace_ == Pace::Kind::guided && !target_ && traveled_ == 0 && run_.story() &&
         run_.story()->opensAt(beat.step))
-        held_ = beat.hold - milestoneSeconds;
+        held_ = beat.hold - secondsToIntroduce(*run_.story());
     hasJumped_ = false;
     lines_.show(beat, run_.timeline());
 }
