@@ -55,6 +55,7 @@ constexpr ItemAlias mergers[] = {
     {"quorum/*", {"quorum/$1"}},
     {"total/calls.latency", {"callers"}},
     {"total/queue.latency", {"senders"}},
+    {"total/more", {"total/*"}},
     {"total/*", {"total/more"}},
     {"call/*", {"omitted/earlier call/*", "waiting/more", "requests/*/more"}},
 

@@ -412,13 +412,15 @@ situations:
     after: paxos.issued
     follows: phase-1
     if: count(*.accepted != none) = 0 and dial.quorum1 = majority and flaws = none
+    while: "{proposer}.phase = accepting and {proposer}.ballot = 1.P1 and chosen = none"
     label: Phase 2
     headline: "Phase 2: {proposer} asks the acceptors to accept {value}."
     why: A majority, or quorum, has promised. None of them reported an earlier value, so {proposer} may use its own.
   - id: final
     after: paxos.chosen
     follows: phase-2
-    if: dial.quorum1 = majority and dial.quorum2 = majority and flaws = none and broken = none
+    while: dial.quorum1 = majority and dial.quorum2 = majority and flaws = none and broken = none
+    since: paxos.prepared
     tone: recovery
     label:
       - "{value} chosen"

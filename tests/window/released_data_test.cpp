@@ -243,8 +243,20 @@ TEST_F(ReleasedData, Version060ResumesEachTopic) {
     resume("paxos", 5, 0.01);
     EXPECT_EQ(scenarioId(), "a-late-proposer");
 
-    // From now on, the bookmark names the scenario.
+    // That scenario has been rewritten, so its old run is autosaved from now on.
     session().run().step();
+    const std::uint64_t digest = session().timeline().world().digest();
+    window->close();
+    window.reset();
+    open();
+    window->lastRuns().restore();
+    resume("paxos", 6, 0.01);
+    EXPECT_EQ(session().timeline().world().digest(), digest);
+
+    // A new bookmark names its scenario.
+    ASSERT_EQ(session().sandbox().openScenario(2), "");
+    while (step() < 6)
+        session().run().step();
     window->close();
     window.reset();
     EXPECT_THAT(readFile(bookmarkOf("paxos")),
@@ -268,7 +280,7 @@ TEST_F(ReleasedData, AnOldBookmarkResumesTheRunThatItSaved) {
         window::goToBookmark(*released, saved);
         window->startTopic(*topic, false);
         EXPECT_EQ(session().timeline().world().digest(), released->world().digest()) << id;
-        if (!session().sandbox().scenario()) ++rewritten;
+        if (!session().sandbox().isUnchangedScenario(session().timeline())) ++rewritten;
     }
     EXPECT_GT(rewritten, 0U);
     EXPECT_LT(rewritten, catalog.topics().size());

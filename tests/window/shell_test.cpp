@@ -153,8 +153,13 @@ TEST_F(Shell, WithReducedMotionTheCaptionTellsAPickAtOnceAsThePictureDoes) {
 
 TEST_F(Shell, WithoutMilestonesTheButtonGoesFromPickToPick) {
     window->look().setReducedMotion(false);
+    // A sandbox file from before there were situations.
+    lesson::Sandbox plain = lesson::builtInSandbox("balance");
+    plain.situations.clear();
+    plain.scenarios.front().moments.clear();
+    plain.scenarios.front().result.clear();
+    session().sandbox().define("balance", std::move(plain));
     window->startTopic(*catalog.find("balance"), false);
-    session().run().setStory(nullptr);  // as on a lesson's page
     for (int request = 1; request <= 8; ++request) {
         type(']');
         EXPECT_TRUE(

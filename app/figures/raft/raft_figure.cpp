@@ -21,7 +21,8 @@ bool isBeforeFirstElection(const protocol::World& world) {
 // itself and asks for enough space to label every server and message.
 std::vector<Placement> clusterPlacements(const Room& room, bool isOpenEnded) {
     constexpr Size aloneWithThree{360, 280};
-    constexpr Size aloneWithMore{415, 305};
+    constexpr Size aloneWithFive{415, 305};
+    constexpr Size aloneWithMore{415, 335};
     constexpr Size preferredAlone{700, 470};
     constexpr Size preferredWide{560, 340};
     constexpr Size preferredTall{420, 470};
@@ -32,8 +33,8 @@ std::vector<Placement> clusterPlacements(const Room& room, bool isOpenEnded) {
     constexpr Size ringBesideLogs{280, 350};
     constexpr double twoColumnWidth = 172;
     const auto servers = static_cast<double>(std::max<std::size_t>(room.servers, 3));
-    if (room.last == 0 && !isOpenEnded)
-        return {{Dock::center, servers > 3 ? aloneWithMore : aloneWithThree, preferredAlone}};
+    const Size alone = servers > 5 ? aloneWithMore : servers > 3 ? aloneWithFive : aloneWithThree;
+    if (room.last == 0 && !isOpenEnded) return {{Dock::center, alone, preferredAlone}};
     constexpr double widthAboveLogs = 400;
     const Size wide{widthAboveLogs,
                     servers > 5 ? largeRingHeight : heightWithLogs - logRowHeight * servers};

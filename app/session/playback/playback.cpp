@@ -23,12 +23,13 @@ constexpr double clockRedrawSeconds = 0.05;
 constexpr std::array<double, 13> usualSpeeds{0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1,
                                              0.2,   0.5,   1,     2,    5,    10};
 
-double secondsToIntroduce(const Story& story) {
+// The introduction also stays while the first beat travels.
+double secondsToIntroduce(const Story& story, const Beat& beat) {
     constexpr double lettersPerSecond = 25;
-    constexpr double longest = 6;
+    constexpr double longest = 4.8;  // something must happen within five seconds
     const auto& outline = story.outline();
     const auto letters = static_cast<double>(outline ? outline->description.size() : 0);
-    return std::clamp(letters / lettersPerSecond, milestoneSeconds, longest);
+    return std::max(milestoneSeconds, std::min(letters / lettersPerSecond, longest) - beat.travel);
 }
 
 }  // namespace
@@ -157,7 +158,7 @@ void Playback::showCurrentStep() {
     // A scenario waits while its introduction is read.
     if (pace_ == Pace::Kind::guided && !target_ && traveled_ == 0 && run_.story() &&
         run_.story()->opensAt(beat.step))
-        held_ = beat.hold - secondsToIntroduce(*run_.story());
+        held_ = beat.hold - secondsToIntroduce(*run_.story(), beat);
     hasJumped_ = false;
     lines_.show(beat, run_.timeline());
 }

@@ -65,6 +65,8 @@ public:
     std::string openScenario(std::size_t index, bool plays = false);
     // Continues a run that the user left for another topic.
     void resume(std::shared_ptr<Timeline> timeline, const RunFile& file);
+    // Opens a run of an earlier version of this scenario. It is saved like the user's own work.
+    void openEarlierVersion(std::size_t scenario, std::shared_ptr<Timeline> timeline);
     // Like Run::restart(), but also replays the current scenario's script as far as it still can.
     // A run that was playing keeps playing. This does not ask first.
     std::string restart(const HeaderChange& change);

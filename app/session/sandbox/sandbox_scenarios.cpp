@@ -152,6 +152,13 @@ void SandboxController::resume(std::shared_ptr<Timeline> timeline, const RunFile
     run_.tell("This is where you left off. To start over, choose a scenario.");
 }
 
+void SandboxController::openEarlierVersion(std::size_t scenario,
+                                           std::shared_ptr<Timeline> timeline) {
+    addOrigin(
+        {.timeline = timeline, .scenario = scenario, .isChanged = true, .hasUserActions = true});
+    run_.adopt(std::move(timeline), {});
+}
+
 void SandboxController::addOrigin(Origin origin) {
     std::erase_if(origins_, [](const Origin& old) { return old.timeline.expired(); });
     origins_.push_back(std::move(origin));

@@ -332,7 +332,7 @@ void RunKeeper::openBookmark(const TopicInterface& topic, const std::string& sce
     if (!released || step == 0) return;
     goToBookmark(*released, step);
     if (released->world().digest() != session_.timeline().world().digest())
-        session_.run().adopt(std::move(released), {});
+        sandbox.openEarlierVersion(found.index, std::move(released));
 }
 
 void RunKeeper::bringBack(const QString& kept) {

@@ -23,7 +23,7 @@ std::vector<FlawSpec> flaws() {
         {"no-refutation", "SWIM members never refute a suspicion",
          "A member that was briefly unresponsive is declared dead and stays "
          "dead."},
-        {"no-fencing", "Storage does not check fencing tokens",
+        {"no-fencing", "Storage ignores fencing tokens",
          "A client whose lease has expired can overwrite the next holder's "
          "data."},
     };
