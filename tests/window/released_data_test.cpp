@@ -249,8 +249,8 @@ TEST_F(ReleasedData, Version060ResumesEachTopic) {
     window->close();
     window.reset();
     open();
-    window->lastRuns().restore();
-    resume("paxos", 6, 0.01);
+    ASSERT_TRUE(window->lastRuns().restore());
+    EXPECT_EQ(step(), 6U);
     EXPECT_EQ(session().timeline().world().digest(), digest);
 
     // A new bookmark names its scenario.

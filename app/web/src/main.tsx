@@ -32,6 +32,7 @@ import './styles/sandbox.css';
 
 // The first screen and its fonts come before the other courses.
 const PREFETCH_DELAY_MS = 1500;
+const PREFETCH_GAP_MS = 50;
 
 function resumeFromPlatform(store: Store) {
     const start = store.platform?.resume(
@@ -62,7 +63,11 @@ function startEngine() {
 }
 
 async function prefetchCourses(store: Store) {
-    await store.loadCourses();
+    // Unpacking them all at once would stall the animation.
+    for (const course of allCourses) {
+        await store.loadCourses([course]);
+        await new Promise((resolve) => setTimeout(resolve, PREFETCH_GAP_MS));
+    }
     // A pack's page may now have built-in practice questions to offer.
     if (location.hash.startsWith('#/course/')) store.refresh();
 }
