@@ -60,7 +60,7 @@ void LiveHeadline::follow(bool fades) {
 void LiveHeadline::show(Headline line) {
     if (line.text == shown_.text) return;
     // While a key repeats, a fade would never finish.
-    const bool isSameFrame = age_ == 0 && simulation_.playback.isPlaying();
+    const bool isSameFrame = age_ == 0;
     isFading_ = mayFade_ && (!isFading_ || isSameFrame) && !shown_.text.empty();
     age_ = 0;
     shown_ = std::move(line);
