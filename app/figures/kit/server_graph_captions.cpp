@@ -116,9 +116,12 @@ private:
     std::optional<Rect> findSpot(std::size_t index, Size size, double clearance) const {
         const NodeGraph::Node& node = graph_.nodes[index];
         const double gap = node.radius + 3;
+        // An exact fit must not depend on rounding, which differs between compilers.
+        constexpr double slack = 1e-6;
         for (const Point way : directionsFrom(index)) {
             double reach = gap;
-            while (distanceToRect(node.center, around(node.center + way * reach, size)) < gap)
+            while (distanceToRect(node.center, around(node.center + way * reach, size)) <
+                   gap - slack)
                 reach += 1;
             const Rect rect = around(node.center + way * reach, size);
             if (isFree(rect, index, clearance)) return rect;

@@ -99,8 +99,10 @@ void Playback::updateLines() const {
     // Someone who steps wants to read about that step, unless it is routine.
     const bool isStepped = isStepping() && beat.importance >= Importance::plain;
     if (isStepped || explanation_ || !timeline.currentBreaks().empty()) beat.headline = beat.step;
-    // A run that is opened at a step, as by a link, tells that step.
-    if (explanation_ || (isStepping() && (!beat.beginsSituation || isReleased_)))
+    // A run that is opened at a step, as by a link, tells that step. A presentation that is
+    // reloaded keeps its headline.
+    const bool isLinked = isReleased_ && !isProjected_;
+    if (explanation_ || (isStepping() && (!beat.beginsSituation || isLinked)))
         beat.situation.reset();
     lines_.show(beat, timeline);
 }
