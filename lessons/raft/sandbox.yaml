@@ -469,7 +469,7 @@ situations:
     why: No server accepts commands until a follower times out and wins an election.
   - id: caught-up
     after: raft.commit_learned
-    if: same(*.commit) and same(*.terms) and flaws = none
+    while: same(*.commit) and same(*.terms) and {server}.commit = {index} and leaders != none and flaws = none
     tone: recovery
     label: All logs agree
     headline: Every server knows that entry {index} is committed.

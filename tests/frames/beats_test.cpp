@@ -74,6 +74,17 @@ TEST(Beats, TheLogWaitsWhileALeaderStepsDown) {
     EXPECT_EQ(whileTruncating, std::set{true});
 }
 
+TEST(Beats, ALateRejectionDoesNotStayOverAHealedCluster) {
+    const std::string script =
+        testing::readFile(testing::sourceFolder() / "tests/frames/runs/raft-heal.lockstep");
+    std::set<bool> isInFlight;
+    scriptSource("heal", script, 70).watch([&](const Frame& frame) {
+        if (frame.narration.what.starts_with("S2 rejects"))
+            isInFlight.insert(messagesIn(frame) > 0);
+    });
+    EXPECT_EQ(isInFlight, std::set{true});
+}
+
 TEST(Beats, StepRestsOnTheDecisionUntilTheUserAsksForItsMessages) {
     const auto run = played("topic raft\nservers 3\ntimeout S1\nrun until leaders != none\n");
     run->back();

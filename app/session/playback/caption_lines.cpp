@@ -205,8 +205,13 @@ void CaptionLines::reach(const Beat& beat, const Timeline& timeline, double dela
         const bool isRead =
             !headline_ ||
             headline_->age >= (headline_->truth.lasts ? longReadingSeconds : readingSeconds);
-        tellsSituation_ =
-            tellsSituation_ || (isRead && beat.untilNextHeadline >= projectedReadingSeconds);
+        // A recovery returns sooner, so that a late complaint does not stay over a healthy system.
+        const bool isRecovery =
+            situation_->spec->tone == lesson::Sandbox::Situation::Tone::recovery;
+        const double needed = isRecovery && headline_ && !headline_->truth.lasts
+                                  ? readingSeconds
+                                  : projectedReadingSeconds;
+        tellsSituation_ = tellsSituation_ || (isRead && beat.untilNextHeadline >= needed);
         return;
     }
     if (pending_ || std::min(beat.untilNextHeadline, beat.trueSeconds) - delay < readingSeconds)
