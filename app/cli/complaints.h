@@ -5,10 +5,17 @@
 #include <utility>
 
 #include "cli/console.h"
+#include "script/header_warnings.h"
 #include "script/lines.h"
 #include "script/text.h"
 
 namespace lockstep::cli {
+
+// Prints "FILE:LINE:COLUMN: warning: ..." for each value that is probably a mistake.
+inline void printHeaderWarnings(const std::string& file, const script::Script& parsed) {
+    for (const Fault& warning : script::headerWarnings(parsed))
+        complain(file, {warning.place, "warning: " + warning.message});
+}
 
 // A listener that says on standard error, too, what failed and where.
 template <class Base>

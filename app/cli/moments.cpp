@@ -37,6 +37,7 @@ std::optional<PlayedScript> playText(const std::string& name, const std::string&
         complain(name, faults.front());
         return std::nullopt;
     }
+    printHeaderWarnings(name, *script);
     status = failed;
     // What goes on from there writes more behind it, in UTF-8.
     Fault none;

@@ -62,6 +62,7 @@ int runScript(const Words& words) {
     }
     for (const std::string& remark : script->remarks)
         complain(file + ": " + remark);
+    printHeaderWarnings(file, *script);
     return arguments->has("--json") ? play<script::JsonLines>(file, *script)
                                     : play<script::Transcript>(file, *script);
 }

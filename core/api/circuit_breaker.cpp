@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lockstep/circuit_breaker.h"
 #include "api/caller_clock.h"
+#include "api/ignored_options.h"
+#include "api/open_tickets.h"
 #include "api/validation.h"
 #include "breaker/breaker.h"
 
@@ -30,6 +32,8 @@ breaker::Rules rulesFor(const CircuitBreakerOptions& options) {
 }  // namespace
 
 struct CircuitBreaker::Impl {
+    CircuitBreakerOptions options;
+    OpenTickets permits;
     breaker::Rules rules;
     breaker::Breaker machine;
     Random random;
@@ -79,6 +83,7 @@ Result<CircuitBreaker> CircuitBreaker::create(
     if (check.failed()) return check.error();
 
     auto impl = std::make_unique<Impl>();
+    impl->options = options;
     impl->rules = rulesFor(options);
     impl->random = Random(options.seed);
     return CircuitBreaker(std::move(impl));
@@ -91,12 +96,16 @@ std::optional<CircuitBreaker::Permit> CircuitBreaker::tryAcquire(
     Permit permit;
     permit.period_ = impl_->machine.period;
     permit.started_ = context.now;
+    permit.issuer_ = impl_.get();
+    permit.ticket_ = impl_->permits.open();
     return permit;
 }
 
 void CircuitBreaker::record(const Permit& permit, CallOutcome outcome,
                             Timestamp now) {
     const auto context = impl_->advanceTo(now);
+    if (permit.issuer_ != impl_.get() || !impl_->permits.close(permit.ticket_))
+        return;
     if (outcome == CallOutcome::ignored) {
         breaker::ignoreError(impl_->machine, permit.period_, context);
         return;
@@ -113,6 +122,41 @@ BreakerState CircuitBreaker::state() const {
 
 void CircuitBreaker::reset() {
     breaker::reset(impl_->machine, impl_->at(impl_->clock.now()));
+}
+
+std::vector<std::string> CircuitBreaker::warnings() const {
+    using Options = CircuitBreakerOptions;
+    const Options& options = impl_->options;
+    IgnoredOptions ignored(options);
+    if (options.trip == TripRule::consecutive) {
+        const char* reason =
+            "with TripRule::consecutive; set trip to countWindow or timeWindow";
+        ignored.add("minimumCalls", &Options::minimumCalls, reason);
+        ignored.add("failureRate", &Options::failureRate, reason);
+        ignored.add("slowRate", &Options::slowRate, reason);
+        ignored.add("slowCall", &Options::slowCall, reason);
+    } else {
+        ignored.add("failures", &Options::failures,
+                    "with this trip rule; use TripRule::consecutive");
+    }
+    if (options.trip != TripRule::countWindow)
+        ignored.add("windowSize", &Options::windowSize,
+                    "with this trip rule; use TripRule::countWindow");
+    else if (options.minimumCalls >
+             std::max(options.windowSize, options.probes))
+        ignored.add("minimumCalls", &Options::minimumCalls,
+                    "above windowSize; lower it, or raise windowSize");
+    if (options.trip != TripRule::timeWindow)
+        ignored.add("windowDuration", &Options::windowDuration,
+                    "with this trip rule; use TripRule::timeWindow");
+    if (options.wait == Duration()) {
+        const char* reason = "while wait is 0; raise wait";
+        ignored.add("waitJitter", &Options::waitJitter, reason);
+        ignored.add("seed", &Options::seed, reason);
+    }
+    if (impl_->rules.waitJitter == 0)
+        ignored.add("seed", &Options::seed, "without jitter; set waitJitter");
+    return ignored.lines();
 }
 
 }  // namespace lockstep::api

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <algorithm>
 
+#include "api/ignored_options.h"
 #include "api/validation.h"
 #include "lockstep/hash_ring.h"
 #include "ring/placement.h"
@@ -136,6 +137,19 @@ Result<std::vector<std::string_view>> HashRing::boundedOwners(
 
 const std::vector<Server>& HashRing::servers() const {
     return impl_->options.servers;
+}
+
+std::vector<std::string> HashRing::warnings() const {
+    using Options = HashRingOptions;
+    IgnoredOptions ignored(impl_->options);
+    if (!impl_->isDefaultScheme)
+        ignored.add("virtualNodes", &Options::virtualNodes,
+                    "with this scheme and hash; use HashScheme::ring and "
+                    "HashFunction::xxhash64");
+    if (impl_->options.scheme != HashScheme::maglev)
+        ignored.add("tableSize", &Options::tableSize,
+                    "with this scheme; use HashScheme::maglev");
+    return ignored.lines();
 }
 
 }  // namespace lockstep::api

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lockstep/load_balancer.h"
 #include "api/caller_clock.h"
+#include "api/ignored_options.h"
+#include "api/open_tickets.h"
 #include "api/validation.h"
 #include "balance/pool.h"
 
@@ -11,11 +13,21 @@ namespace {
 constexpr std::uint32_t maxOpenRequests = 1'000'000;
 constexpr Duration maxLatency = std::chrono::hours(1);
 
+bool usesWeights(BalancingPolicy policy) {
+    return policy == BalancingPolicy::weightedRoundRobin ||
+           policy == BalancingPolicy::smoothWeightedRoundRobin ||
+           policy == BalancingPolicy::weightedLeastConnections ||
+           policy == BalancingPolicy::ringHash ||
+           policy == BalancingPolicy::boundedHash ||
+           policy == BalancingPolicy::maglev;
+}
+
 }  // namespace
 
 // The policies keep their state in a world, whose timers never run here.
 struct LoadBalancer::Impl {
-    std::vector<Server> servers;
+    LoadBalancerOptions options;
+    OpenTickets requests;
     Setup setup{Scenario()};
     balance::World world;
     CallerClock clock;
@@ -40,7 +52,7 @@ Result<LoadBalancer> LoadBalancer::create(const LoadBalancerOptions& options,
     if (check.failed()) return check.error();
 
     auto impl = std::make_unique<Impl>();
-    impl->servers = options.servers;
+    impl->options = options;
     balance::World& world = impl->world;
     world.setup = {&impl->setup};
     world.cluster.random = Random(seed);
@@ -74,14 +86,25 @@ Result<Pick> LoadBalancer::pick(Timestamp now, std::string_view key) {
     if (!choice) return refused("no server is available");
     ++world.open;
     ++world.server(choice->server).conns;
-    return Pick{choice->server.index, world.setup->name(choice->server), now};
+    Pick::Ticket ticket;
+    ticket.issuer_ = impl_.get();
+    ticket.number_ = impl_->requests.open();
+    return Pick{choice->server.index, world.setup->name(choice->server), now,
+                ticket};
 }
 
 Status LoadBalancer::finish(const Pick& request, Timestamp now) {
     balance::World& world = impl_->world;
+    // A pick that the caller rebuilt from its fields has no ticket.
+    const Pick::Ticket& ticket = request.ticket;
+    if (ticket.issuer_ && ticket.issuer_ != impl_.get())
+        return refused(
+            "that request is not open here; finish it on the load "
+            "balancer that picked it");
     if (request.index >= world.servers.size() ||
-        request.server != impl_->servers[request.index].name ||
-        world.servers[request.index].conns == 0)
+        request.server != impl_->options.servers[request.index].name ||
+        world.servers[request.index].conns == 0 ||
+        (ticket.issuer_ && !impl_->requests.close(ticket.number_)))
         return refused("that request is not open; finish each pick only once");
 
     balance::Server& server = world.servers[request.index];
@@ -96,11 +119,45 @@ Status LoadBalancer::finish(const Pick& request, Timestamp now) {
 }
 
 Status LoadBalancer::setAvailable(std::string_view server, bool isAvailable) {
-    const auto index = indexOf(impl_->servers, server);
+    const auto index = indexOf(impl_->options.servers, server);
     if (!index) return index.error();
     impl_->world.servers[*index].down = !isAvailable;
     impl_->world.allUsable = {};
     return {};
+}
+
+std::vector<std::string> LoadBalancer::warnings() const {
+    using Options = LoadBalancerOptions;
+    const Options& options = impl_->options;
+    const BalancingPolicy policy = options.policy;
+    IgnoredOptions ignored(options);
+    if (!usesWeights(policy) && hasUnequalWeights(options.servers))
+        ignored.add("weight",
+                    "with this policy; make the weights equal, or use a policy "
+                    "such as weightedLeastConnections");
+    if (policy != BalancingPolicy::twoChoices &&
+        policy != BalancingPolicy::peakEwma)
+        ignored.add("choices", &Options::choices,
+                    "with this policy; use twoChoices or peakEwma");
+    if (options.choices > std::ssize(options.servers))
+        ignored.add("choices", &Options::choices,
+                    "above the number of servers; lower it");
+    if (policy != BalancingPolicy::peakEwma)
+        ignored.add("decay", &Options::decay, "with this policy; use peakEwma");
+    if (options.choices == 1)
+        ignored.add("decay", &Options::decay,
+                    "on a sample of one server; raise choices");
+    if (policy != BalancingPolicy::ringHash &&
+        policy != BalancingPolicy::boundedHash)
+        ignored.add("virtualNodes", &Options::virtualNodes,
+                    "with this policy; use ringHash or boundedHash");
+    if (policy != BalancingPolicy::boundedHash)
+        ignored.add("bound", &Options::bound,
+                    "with this policy; use boundedHash");
+    if (policy != BalancingPolicy::maglev)
+        ignored.add("tableSize", &Options::tableSize,
+                    "with this policy; use maglev");
+    return ignored.lines();
 }
 
 }  // namespace lockstep::api

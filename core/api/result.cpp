@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include <cstdio>
+#include <cstdlib>
 #include <ostream>
 
 #include "lockstep/result.h"
@@ -15,6 +17,11 @@ std::string Diagnostic::toString() const {
 const Diagnostic& Status::error() const {
     static const Diagnostic none;
     return error_ ? *error_ : none;
+}
+
+void Status::abortWithError() const {
+    std::fprintf(stderr, "%s\n", BadResultAccess(error()).what());
+    std::abort();
 }
 
 std::ostream& operator<<(std::ostream& stream, const Diagnostic& diagnostic) {

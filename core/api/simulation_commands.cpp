@@ -5,7 +5,9 @@
 #include "api/validation.h"
 #include "base/message.h"
 #include "base/text.h"
+#include "maelstrom/recording_end.h"
 #include "script/action_text.h"
+#include "script/header_warnings.h"
 #include "script/lines.h"
 #include "script/player.h"
 #include "script/reader.h"
@@ -14,7 +16,7 @@
 namespace lockstep::api {
 namespace {
 
-constexpr Duration longestRun = std::chrono::seconds(1'000'000);
+constexpr Duration maxAdvance = std::chrono::seconds(1'000'000);
 
 Diagnostic conditionFailed(const script::Expression& condition,
                            const FactList& actual) {
@@ -43,9 +45,71 @@ std::vector<script::FactUse> factsTestedBy(const script::Command& command) {
     return {};
 }
 
+// How far a command may advance the clock.
+Duration durationOf(const script::Command& command) {
+    if (const auto* run = std::get_if<script::RunCommand>(&command.what))
+        return run->duration;
+    if (const auto* idle = std::get_if<script::IdleCommand>(&command.what))
+        return idle->duration;
+    if (const auto* wait = std::get_if<script::RunUntilCommand>(&command.what))
+        return wait->within;
+    return {};
+}
+
+// Keeps a command from advancing the clock beyond a program's recording, where
+// the nodes would only seem to be idle.
+class RecordingGuard {
+public:
+    explicit RecordingGuard(Simulation::Impl& run)
+        : run_(run),
+          mayBeRecorded_(run.timeline->topic().info().id == "maelstrom") {}
+
+    void begin(const script::Command& command) {
+        const Duration duration = durationOf(command);
+        command_ = mayBeRecorded_ && duration > Duration() ? &command : nullptr;
+        target_ = run_.timeline->time() + duration;
+    }
+
+    // Earlier versions saved runs that go on past the end. Those must still
+    // open, so the opening script gets only a warning.
+    bool allowsMore(Diagnostic& error) {
+        if (!command_ || !passesEnd()) return true;
+        const std::string problem = text::message(
+            "the program's recording ends at {time}; to go further, run the "
+            "program again with lockstep nodes",
+            {{"time", toText(run_.timeline->time())}});
+        if (run_.scriptEnd) {
+            error = refused(problem);
+            return false;
+        }
+        run_.warnings.push_back("line " + std::to_string(command_->place.line) +
+                                ": " + problem);
+        return true;
+    }
+
+private:
+    bool passesEnd() const {
+        const Timeline& timeline = *run_.timeline;
+        const auto missing = maelstrom::firstUnrecordedTime(
+            timeline.world().as<maelstrom::World>());
+        if (!missing) return false;
+        if (target_ <= std::min(*missing, run_.scriptEnd.value_or(*missing)))
+            return false;
+        const auto* wait =
+            std::get_if<script::RunUntilCommand>(&command_->what);
+        return !wait || !wait->expression.holds(timeline);
+    }
+
+    Simulation::Impl& run_;
+    bool mayBeRecorded_;
+    const script::Command* command_ = nullptr;  // null if it needs no guard
+    Time target_{};
+};
+
 class ErrorListener final : public script::Listener {
 public:
-    explicit ErrorListener(const Timeline& timeline) : timeline_(timeline) {}
+    ErrorListener(const Timeline& timeline, RecordingGuard& guard)
+        : timeline_(timeline), guard_(guard) {}
 
     void expected(const script::Command& /*command*/,
                   const script::Expression& condition, bool holds,
@@ -59,7 +123,8 @@ public:
                                                         " was refused: " + why);
     }
     bool listens() override {
-        if (timeline_.step() <= script::mostSteps) return true;
+        if (timeline_.step() <= script::mostSteps)
+            return guard_.allowsMore(error);
         error =
             api::refused("the run has passed the limit of 10 million steps");
         return false;
@@ -69,6 +134,7 @@ public:
 
 private:
     const Timeline& timeline_;
+    RecordingGuard& guard_;
 };
 
 }  // namespace
@@ -84,15 +150,30 @@ Status Simulation::Impl::canRead(
     return {};
 }
 
+void Simulation::Impl::noteSettings(const script::Command& command) {
+    if (!std::holds_alternative<script::ActCommand>(command.what)) return;
+    ignoredSettings.update(command.text, *timeline);
+    if (!scriptEnd) return;  // the opening script was checked as a whole
+    for (const Fault& warning :
+         script::headerWarnings({&timeline->topic(), {}, {}, {command}}))
+        warnings.push_back(warning.message);
+}
+
 Status Simulation::Impl::play(const std::vector<script::Command>& commands) {
     for (const script::Command& command : commands) {
         if (Status status = canRead(factsTestedBy(command)); !status)
             return status;
     }
-    ErrorListener listener(*timeline);
+    RecordingGuard guard(*this);
+    ErrorListener listener(*timeline, guard);
     script::Player player(*timeline, listener);
     for (const script::Command& command : commands) {
-        if (player.play(command) == script::Outcome::done) continue;
+        guard.begin(command);
+        if (guard.allowsMore(listener.error) &&
+            player.play(command) == script::Outcome::done) {
+            noteSettings(command);
+            continue;
+        }
         listener.error.line = command.place.line;
         listener.error.column = command.place.column;
         return listener.error;
@@ -144,14 +225,14 @@ Status Simulation::seek(std::size_t target) {
 
 Status Simulation::runFor(Duration duration) {
     Validator check;
-    check.range("the duration", duration, {}, longestRun);
+    check.range("the duration", duration, {}, maxAdvance);
     if (check.failed()) return check.error();
     return impl_->play(script::RunCommand{duration});
 }
 
 Status Simulation::runUntil(std::string_view condition, Duration within) {
     Validator check;
-    check.range("the time limit", within, {}, longestRun);
+    check.range("the time limit", within, {}, maxAdvance);
     if (check.failed()) return check.error();
     auto expression = readCondition(condition, *impl_->timeline);
     if (!expression) return expression.error();

@@ -7,6 +7,7 @@
 #include "io/atomic_write.h"
 #include "io/read_file.h"
 #include "kernel/words.h"
+#include "script/header_warnings.h"
 #include "script/reader.h"
 #include "script/recording.h"
 #include "script/saved_text.h"
@@ -75,6 +76,10 @@ Result<Simulation> Simulation::create(const SimulationOptions& options) {
     if (!scenario) return scenario.error();
     auto simulation = fromScript(script::writeHead(*scenario), options.detail);
     if (!simulation) return invalid(simulation.error().message);
+    // The caller never sees that script, so its line numbers would not help.
+    for (std::string& warning : simulation->impl_->warnings)
+        if (warning.starts_with("line "))
+            warning.erase(0, warning.find(": ") + 2);
     return simulation;
 }
 
@@ -87,9 +92,14 @@ Result<Simulation> Simulation::fromScript(std::string_view text,
     auto impl = std::make_unique<Impl>();
     impl->timeline = script::open(*parsed, {isFull, isFull});
     impl->checksInvariants = isFull;
-    impl->warnings = parsed->remarks;
+    impl->warnings = script::allWarnings(*parsed);
+    impl->ignoredSettings.readHeader(*impl->timeline);
     if (const Status status = impl->play(parsed->commands); !status)
         return status.error();
+    Time end{};
+    for (const BranchInfo& one : impl->timeline->branches())
+        end = std::max(end, one.tipTime);
+    impl->scriptEnd = end;
     return Simulation(std::move(impl));
 }
 
@@ -128,7 +138,10 @@ Status Simulation::save(const std::string& path) const {
 }
 
 std::vector<std::string> Simulation::warnings() const {
-    return impl_->warnings;
+    std::vector<std::string> all = impl_->warnings;
+    for (std::string& warning : impl_->ignoredSettings.warnings())
+        all.push_back(std::move(warning));
+    return all;
 }
 
 }  // namespace lockstep::api

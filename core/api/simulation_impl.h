@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "api/ignored_settings.h"
 #include "catalog/catalog.h"
 #include "kernel/timeline.h"
 #include "lockstep/simulation.h"
@@ -23,7 +24,10 @@ std::string cleanScript(std::string_view source);
 struct Simulation::Impl {
     std::unique_ptr<Timeline> timeline;
     std::vector<std::string> warnings;
+    IgnoredSettings ignoredSettings;
     bool checksInvariants = true;
+    // The latest time that the opening script reached, once it has been played.
+    std::optional<Time> scriptEnd;
 
     static const Timeline& of(const Simulation& simulation) {
         return *simulation.impl_->timeline;
@@ -31,6 +35,8 @@ struct Simulation::Impl {
 
     // Without the checks, the fact `broken` would claim that all is well.
     Status canRead(const std::vector<script::FactUse>& facts) const;
+    // Updates the warnings after a command has been played.
+    void noteSettings(const script::Command& command);
     // Stops at the first command that fails.
     Status play(const std::vector<script::Command>& commands);
     Status play(script::AnyCommand command);

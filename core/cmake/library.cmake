@@ -26,7 +26,8 @@ find_package(ZLIB REQUIRED)
 target_link_libraries(lockstep_core PRIVATE fmt::fmt Threads::Threads ZLIB::ZLIB
   "$<BUILD_INTERFACE:${LOCKSTEP_LIBMD}>" "$<BUILD_INTERFACE:${LOCKSTEP_UTF8PROC}>")
 if(LOCKSTEP_SANITIZE)
-  target_link_options(lockstep_core INTERFACE "-fsanitize=${LOCKSTEP_SANITIZE}")
+  set(sanitize_flag "-fsanitize=${LOCKSTEP_SANITIZE}")
+  target_link_options(lockstep_core INTERFACE "${sanitize_flag}")
 endif()
 
 if(NOT PROJECT_IS_TOP_LEVEL)
@@ -49,11 +50,7 @@ endif()
 set(package "${CMAKE_INSTALL_LIBDIR}/cmake/Lockstep")
 set(documents "${CMAKE_INSTALL_DATAROOTDIR}/doc/liblockstep-dev")
 
-include(CMakePackageConfigHelpers)
-configure_package_config_file(cmake/LockstepConfig.cmake.in LockstepConfig.cmake
-  INSTALL_DESTINATION "${package}")
-write_basic_package_version_file(LockstepConfigVersion.cmake
-  COMPATIBILITY AnyNewerVersion)
+include(cmake/library_files.cmake)
 
 install(TARGETS lockstep_core EXPORT LockstepTargets ARCHIVE ${component}
   INCLUDES DESTINATION "${CMAKE_INSTALL_INCLUDEDIR}")
@@ -63,7 +60,8 @@ install(FILES "${CMAKE_CURRENT_BINARY_DIR}/LockstepConfig.cmake"
               "${CMAKE_CURRENT_BINARY_DIR}/LockstepConfigVersion.cmake"
   DESTINATION "${package}" ${component})
 install(DIRECTORY include/lockstep TYPE INCLUDE ${component})
-install(FILES README.md ../LICENSE ../resources/manual/scripts.md
-  DESTINATION "${documents}" ${component})
+install(FILES "${CMAKE_CURRENT_BINARY_DIR}/lockstep.pc"
+  DESTINATION "${CMAKE_INSTALL_LIBDIR}/pkgconfig" ${component})
+install(FILES ${guide_pages} ../LICENSE DESTINATION "${documents}" ${component})
 install(DIRECTORY examples "${reference}" DESTINATION "${documents}" OPTIONAL
   ${component})

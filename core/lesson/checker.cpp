@@ -132,6 +132,7 @@ void checkFile(const LessonFile& file, const Reading& reading,
     warnAboutSkills(lesson, file, warnings);
     warnAboutHtml(file.text, warnings);
     if (found.empty()) warnAboutSkippedPages(lesson, around.catalog, warnings);
+    warnAboutScenarios(lesson, around.catalog, warnings);
     warnAboutIdleActions(lesson, around.catalog, warnings);
     if (found.empty() && options.checkDiagrams) {
         Faults errors;

@@ -13,6 +13,7 @@
 #include "lesson/math.h"
 #include "lesson/run.h"
 #include "lesson/stops.h"
+#include "script/header_warnings.h"
 #include "script/player.h"
 #include "script/reader.h"
 #include "script/text.h"
@@ -144,6 +145,20 @@ void warnAboutIdleActions(const Lesson& lesson, const Catalog& catalog,
                                  script::Outcome::refused)
                 run.reset();
         }
+    }
+}
+
+void warnAboutScenarios(const Lesson& lesson, const Catalog& catalog,
+                        Faults& warnings) {
+    for (const Page& page : lesson.pages) {
+        if (page.scenario.empty()) continue;
+        std::vector<Fault> ignored;  // the rehearsal reports errors
+        const auto header =
+            script::readScript(page.scenario.text, catalog, ignored);
+        if (!header) continue;
+        for (const Fault& warning : script::headerWarnings(*header))
+            warnings.add(page.scenario.body.place(warning.place),
+                         warning.message);
     }
 }
 

@@ -12,6 +12,10 @@ namespace lockstep::lesson {
 void warnAboutIdleActions(const Lesson& lesson, const Catalog& catalog,
                           Faults& warnings);
 
+// Reports the values in a scenario that are probably mistakes, as in `keys 1k`.
+void warnAboutScenarios(const Lesson& lesson, const Catalog& catalog,
+                        Faults& warnings);
+
 // Reports formulas that cannot be typeset as written, and Markdown tables.
 void warnAboutMarkup(const Lesson& lesson, Faults& warnings);
 

@@ -36,6 +36,21 @@ TEST(BalanceBackups, TakeARequestThatEveryPrimaryHasFailed) {
     EXPECT_EQ(lab.fact("broken"), "none");
 }
 
+TEST(BalanceBackups, ShareTheRetriesOfADeadPrimary) {
+    for (const char* policy : {"round-robin", "weighted-round-robin", "least-connections",
+                               "smooth-weighted-round-robin"}) {
+        Lab lab(twoBackups + "next-server on\nmax-fails 0\npolicy " + policy + '\n');
+        lab.plays("crash a\ndown b\nrequest\nfinish 1\nrequest\nfinish 2\nrequest");
+        EXPECT_EQ(lab.fact("picks"), "a c a d a c") << policy;
+    }
+}
+
+TEST(BalanceBackups, RotateSeparatelyFromThePrimaries) {
+    Lab lab(twoBackups);
+    lab.plays("request\ndown a\ndown b\nrequest\nup a\nup b\nrequest\ndown a\ndown b\nrequest");
+    EXPECT_EQ(lab.fact("picks"), "a c b d");
+}
+
 TEST(BalanceBackups, DoNotCountTowardThePanicThresholdOfThePrimaries) {
     Lab lab(twoBackups + "panic 60 %\n");
     lab.plays("request\nfail 1");

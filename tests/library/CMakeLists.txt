@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The public API, through its headers and its archive only.
 lockstep_test(test_library
-  ../cli/process.cpp algorithms_test.cpp packaging_test.cpp simulation_test.cpp
+  ../cli/process.cpp algorithms_test.cpp misuse_test.cpp packaging_test.cpp
+  simulation_test.cpp warnings_test.cpp
   LONG_CASES "*FromAGitUrl*" LIBS Lockstep::core lockstep_sanitizer_flag)
 
 # Gives the linter a compile command for each example.

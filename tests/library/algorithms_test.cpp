@@ -15,6 +15,20 @@ std::vector<std::string> choicesOf(const std::string& topic, const std::string& 
     throw std::runtime_error("no setting " + name);
 }
 
+TEST(LibraryKetama, LeavesTheDefaultPortOutOfTheHash) {
+    const auto ownersWith = [](const std::string& port) {
+        const HashRing ring = take(HashRing::create(
+            {.servers = {{"a" + port}, {"b" + port}}, .hash = HashFunction::ketama}));
+        EXPECT_TRUE(ring.owner("x").ends_with(port));
+        std::string owners;
+        for (int key = 0; key < 100; ++key)
+            owners += ring.owner(std::to_string(key)).front();
+        return owners;
+    };
+    EXPECT_EQ(ownersWith(":11211"), ownersWith(""));
+    EXPECT_NE(ownersWith(":11212"), ownersWith(""));
+}
+
 TEST(LibraryRing, EverySchemeMatchesTheSimulation) {
     const std::vector<std::tuple<std::string, HashScheme, HashFunction>> cases{
         {"scheme ring", HashScheme::ring, HashFunction::xxhash64},

@@ -127,6 +127,43 @@ TEST_P(Consumer, BuildsAProgramWrittenFor060) {
     EXPECT_EQ(run("ninja -C out >&2 && out/homework"), contentOf(folder.path("expected.txt")));
 }
 
+TEST_P(Consumer, BuildsWithPkgConfigAndSeesTheErrorOfAFailedResult) {
+    if (!isInstalled("pkg-config")) GTEST_SKIP() << "needs pkg-config";
+    install();
+    folder.write("main.cpp", R"(#include <lockstep/lockstep.h>
+        int main() { return lockstep::Simulation::create({"rafd"})->step(); })");
+    run("mv 'a b' moved && export PKG_CONFIG_PATH=$(dirname $(find moved -name lockstep.pc)) && " +
+        GetParam() + " -std=c++20 -fno-exceptions main.cpp $(pkg-config --cflags --libs lockstep)");
+    EXPECT_THAT(run("! ./a.out 2>&1"), ::testing::ContainsRegex("failed Result.*rafd"));
+}
+
+TEST_P(Consumer, UsesOnlyTheMajorVersionOfFmtThatBuiltTheLibrary) {
+    install();
+    folder.write("fmt-config.cmake", "add_library(fmt::fmt INTERFACE IMPORTED)\n");
+    const std::string project = R"(cmake_minimum_required(VERSION 3.25)
+        project(demo CXX)
+        include(CMakePackageConfigHelpers)
+        write_basic_package_version_file("${CMAKE_SOURCE_DIR}/fmt-config-version.cmake"
+          VERSION 99.0.0 COMPATIBILITY AnyNewerVersion)
+        list(PREPEND CMAKE_PREFIX_PATH "${CMAKE_SOURCE_DIR}")
+        )";
+    const std::string findLibrary = R"(find_package(Lockstep QUIET)
+        file(WRITE found "${Lockstep_FOUND} ${fmt_VERSION} ${Lockstep_NOT_FOUND_MESSAGE}"))";
+    folder.write("CMakeLists.txt", project + findLibrary);
+    configure(".");
+    EXPECT_THAT(run("grep -v 99 found && rm -r out"), ::testing::StartsWith("1 "));
+    folder.write("CMakeLists.txt", project + "find_package(fmt)\n" + findLibrary);
+    configure(".");
+    EXPECT_THAT(run("cat found"), ::testing::ContainsRegex("^0 99.*needs fmt"));
+}
+
+TEST_P(Consumer, GetsAGuideWithoutDeadLinks) {
+    install();
+    EXPECT_EQ(run(R"(cd 'a b'/share/doc/liblockstep-dev && test -f scripts.md &&
+                     grep -oh ']([^):#]*[.]md' *.md | sort -u)"),
+              "](scripts.md\n");
+}
+
 TEST_P(Consumer, KeepsItsOwnSettingsWithAddSubdirectory) {
     writeParentProject("add_subdirectory(lockstep)\n");
     configure(".");

@@ -40,7 +40,8 @@ TEST(RingPeer, LibmemcachedGivesEachKeyToTheSameServer) {
         {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13}};
     int compared = 0;
     for (const auto& weights : weightings) {
-        const auto servers = serversOf(weights);
+        auto servers = serversOf(weights);
+        servers[0].name = "10.0.1.1:11211";  // the default port is not hashed
         const MemcachedPool peer(servers, MEMCACHED_HASH_MD5);
         const Placement ours = placementOf(HashKind::md5Ketama, servers);
         for (int i = 0; i < 5000; ++i) {

@@ -42,7 +42,8 @@ constexpr std::pair<const char*, const char*> policyTexts[] = {
 // Round robin's next server. One in slow start skips turns until it has saved up a whole pick,
 // which takes at most ten rounds.
 std::optional<ServerId> nextInTurn(const Scene& scene, const core::World& world) {
-    const std::size_t last = world.turn.last.value_or(scene.size() - 1);
+    const std::size_t last =
+        world.rotation(core::runsOnBackups(world)).last.value_or(scene.size() - 1);
     for (std::size_t seen = 0; seen < 10 * scene.size(); ++seen) {
         const ServerId id = serverAt((last + 1 + seen) % scene.size());
         const auto round = static_cast<std::int64_t>(seen / scene.size() + 1);

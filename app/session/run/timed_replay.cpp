@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "session/run/timed_replay.h"
 
+#include "script/header_warnings.h"
 #include "script/reader.h"
 
 namespace lockstep::session {
@@ -43,7 +44,11 @@ Replay replayScript(const std::string& source, const Catalog& catalog,
         if (outcome == script::Outcome::failed && failedExpectLine == 0)
             failedExpectLine = command.place.line;
     }
-    return {Replay::Status::finished, std::move(timeline), {}, failedExpectLine, script->remarks};
+    return {Replay::Status::finished,
+            std::move(timeline),
+            {},
+            failedExpectLine,
+            script::allWarnings(*script)};
 }
 
 std::string replayCommands(const std::string& source, Timeline& timeline,

@@ -17,6 +17,7 @@
 #include "exporting/exporting.h"
 #include "io/file_kind.h"
 #include "packs/install.h"
+#include "script/header_warnings.h"
 #include "script/importing.h"
 #include "script/lines.h"
 #include "script/reader.h"
@@ -174,7 +175,7 @@ OpenedRun openRun(const QByteArray& text, const QString& name, const Catalog& ca
     } else if (!listener.fault.message.empty()) {
         run.fault = inOneLine(name, listener.fault);
     }
-    for (const std::string& remark : script->remarks) {
+    for (const std::string& remark : script::allWarnings(*script)) {
         run.remark +=
             (run.remark.isEmpty() ? name + u": "_s : u"; "_s) + QString::fromStdString(remark);
     }

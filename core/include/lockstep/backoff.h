@@ -5,6 +5,8 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
+#include <vector>
 
 #include "lockstep/result.h"
 
@@ -57,6 +59,8 @@ public:
     [[nodiscard]] std::optional<Duration> next();
     /// Starts the schedule over for another operation, with new jitter.
     void reset();
+    /// Returns one line for each option that was set but has no effect.
+    std::vector<std::string> warnings() const;
 
 private:
     Backoff(const BackoffOptions& options, std::uint64_t seed);

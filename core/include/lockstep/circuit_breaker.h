@@ -6,6 +6,8 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <string>
+#include <vector>
 
 #include "lockstep/result.h"
 
@@ -62,8 +64,8 @@ struct CircuitBreakerOptions {
 /// **Threads.** Use it on one thread at a time, or guard it with a mutex. You
 /// need not hold the mutex during the protected call.
 ///
-/// **Cost.** Each call is amortized O(1). Memory is proportional to the calls
-/// in the window.
+/// **Cost.** Each call is amortized O(1), or O(log N) if N permits are recorded
+/// out of order. Memory is proportional to those and the calls in the window.
 class CircuitBreaker {
 public:
     /// Permission to make one call.
@@ -72,6 +74,8 @@ public:
         Permit() = default;
         std::uint32_t period_ = 0;
         Duration started_{};
+        const void* issuer_ = nullptr;
+        std::uint64_t ticket_ = 0;
     };
 
     /// Creates a closed breaker.
@@ -81,13 +85,16 @@ public:
     /// Returns a permit, or nothing if the call must be rejected.
     [[nodiscard]] std::optional<Permit> tryAcquire(Timestamp now);
     /// Reports how a call ended. Call it once for each permit. The outcome is
-    /// ignored if the state has changed since the permit was issued.
+    /// ignored if the permit or a copy was already recorded, if another breaker
+    /// issued it, or if the state has changed since it was issued.
     void record(const Permit& permit, CallOutcome outcome, Timestamp now);
     /// Returns the state as of the last call. An open breaker becomes half-open
     /// at the first tryAcquire() after its wait.
     BreakerState state() const;
     /// Closes the breaker, and clears its counts.
     void reset();
+    /// Returns one line for each option that was set but has no effect.
+    std::vector<std::string> warnings() const;
 
     /// \cond
     CircuitBreaker(CircuitBreaker&& other) noexcept;

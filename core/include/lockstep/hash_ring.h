@@ -24,7 +24,7 @@ enum class HashScheme {
 /// The hash function. Only `ring` and `modulo` offer a choice.
 enum class HashFunction {
     xxhash64,  ///< The fastest.
-    ketama,    ///< MD5, with the virtual nodes of libmemcached's ketama.
+    ketama,    ///< libmemcached's weighted ketama. Name servers `HOST:PORT`.
     crc32,     ///< With the virtual nodes of nginx's `hash ... consistent`.
 };
 
@@ -74,6 +74,8 @@ public:
         const std::vector<std::string>& keys, double bound = 1.25) const;
     /// Returns the members, in the order in which they were added.
     const std::vector<Server>& servers() const;
+    /// Returns one line for each option that was set but has no effect.
+    std::vector<std::string> warnings() const;
 
     /// \cond
     // A move copies, so that every ring stays usable.

@@ -7,6 +7,8 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <tuple>
+#include <utility>
 #include <vector>
 
 #include "lockstep/result.h"
@@ -41,11 +43,35 @@ struct LoadBalancerOptions {
     int tableSize = 65537;   ///< For Maglev: a prime up to 1,000,003.
 };
 
-/// The server that was picked for a request.
+/// The server that was picked for a request. A structured binding has three
+/// names: `auto [index, server, started] = pick`.
 struct Pick {
+    /// Tells a request from others with the same server and time.
+    class Ticket {
+        friend class LoadBalancer;
+        const void* issuer_ = nullptr;
+        std::uint64_t number_ = 0;
+    };
+
     std::size_t index = 0;  ///< Into LoadBalancerOptions::servers.
     std::string server;     ///< Its name.
     Timestamp started{};    ///< When it was picked.
+    Ticket ticket = {};     ///< Without it, finish() cannot detect a repeat.
+
+    /// \cond
+    template <std::size_t Index>
+    auto& get() & {
+        return std::get<Index>(std::tie(index, server, started));
+    }
+    template <std::size_t Index>
+    const auto& get() const& {
+        return std::get<Index>(std::tie(index, server, started));
+    }
+    template <std::size_t Index>
+    auto&& get() && {
+        return std::move(get<Index>());
+    }
+    /// \endcond
 };
 
 /// Picks a server for each request. The caller sends the request, and decides
@@ -73,10 +99,13 @@ public:
     /// `peakEwma` or `boundedHash` already has a million open requests.
     Result<Pick> pick(Timestamp now, std::string_view key = {});
     /// Ends a request, and records its latency. Call it once for each pick,
-    /// even if the request failed. Refused if the server has no open request.
+    /// even if the request failed. Refused if the pick or a copy of it was
+    /// already finished, or if another load balancer made it.
     Status finish(const Pick& request, Timestamp now);
     /// Takes a server out of the pool or puts it back. Its requests stay open.
     Status setAvailable(std::string_view server, bool isAvailable);
+    /// Returns one line for each option that was set but has no effect.
+    std::vector<std::string> warnings() const;
 
     /// \cond
     LoadBalancer(LoadBalancer&& other) noexcept;
@@ -91,3 +120,13 @@ private:
 };
 
 }  // namespace lockstep::api
+
+/// \cond
+template <>
+struct std::tuple_size<lockstep::api::Pick>
+    : std::integral_constant<std::size_t, 3> {};
+template <std::size_t Index>
+struct std::tuple_element<Index, lockstep::api::Pick>
+    : std::tuple_element<Index, std::tuple<std::size_t, std::string,
+                                           lockstep::api::Timestamp>> {};
+/// \endcond

@@ -4,7 +4,8 @@
 ///
 /// A call that can fail returns a Status or a Result. The library never prints,
 /// exits or throws on bad input, so it also works with `-fno-exceptions`. It
-/// does not recover from running out of memory.
+/// does not recover from running out of memory. Reading the value of a failed
+/// Result is a bug in the caller; see BadResultAccess.
 ///
 /// The types here are plain values: they own their contents, and any number of
 /// threads can read one.
@@ -40,6 +41,21 @@ struct Diagnostic {
     std::string toString() const;
 };
 
+/// Thrown when a program reads the value of a failed Result. A program without
+/// exceptions prints the same text to standard error and aborts.
+class BadResultAccess : public std::bad_optional_access {
+public:
+    /// Keeps the text of the result's diagnostic.
+    explicit BadResultAccess(const Diagnostic& diagnostic)
+        : text_("lockstep: read the value of a failed Result: " +
+                diagnostic.toString()) {}
+    /// Returns one line that includes Diagnostic::toString().
+    const char* what() const noexcept override { return text_.c_str(); }
+
+private:
+    std::string text_;
+};
+
 /// Success, or a diagnostic.
 class [[nodiscard]] Status {
 public:
@@ -54,6 +70,11 @@ public:
     explicit operator bool() const { return ok(); }
     /// Returns the diagnostic. After a success, its message is empty.
     const Diagnostic& error() const;
+
+protected:
+    /// \cond
+    [[noreturn]] void abortWithError() const;
+    /// \endcond
 
 private:
     std::optional<Diagnostic> error_;
@@ -72,16 +93,26 @@ public:
     /// \name The value
     /**@{*/
 
-    /// These require ok(), and otherwise fail as `std::optional::value()` does.
+    /// These require ok(), and otherwise throw BadResultAccess.
     /// A temporary result moves its value out.
-    T& operator*() & { return value_.value(); }
-    const T& operator*() const& { return value_.value(); }
-    T operator*() && { return std::move(value_.value()); }
-    T* operator->() { return &value_.value(); }
-    const T* operator->() const { return &value_.value(); }
+    T& operator*() & { return valueOf(*this); }
+    const T& operator*() const& { return valueOf(*this); }
+    T operator*() && { return std::move(valueOf(*this)); }
+    T* operator->() { return &valueOf(*this); }
+    const T* operator->() const { return &valueOf(*this); }
     /**@}*/
 
 private:
+    template <class Self>
+    static auto& valueOf(Self& self) {
+        if (self.value_) return *self.value_;
+#ifdef __cpp_exceptions
+        throw BadResultAccess(self.error());
+#else
+        self.abortWithError();
+#endif
+    }
+
     std::optional<T> value_;
 };
 

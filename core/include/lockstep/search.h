@@ -60,6 +60,9 @@ struct SearchOptions {
     const std::atomic<bool>* cancel = nullptr;  ///< Set it to stop early.
     /// Called a few times a second, possibly on another thread. Must not throw.
     std::function<void(const SearchProgress&)> onProgress = {};
+
+    /// Returns one line for each option that is set but would have no effect.
+    std::vector<std::string> warnings() const;
 };
 
 /// A run that violates an invariant.

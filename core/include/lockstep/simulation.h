@@ -118,7 +118,8 @@ public:
     /// Writes script() atomically. Name it `*.lockstep` to open it in the app.
     /// Refuses a run that is too large to be opened again.
     Status save(const std::string& path) const;
-    /// Returns notices about the input, such as a suspicious starting state.
+    /// Returns notices about the input, such as a suspicious starting state,
+    /// or a setting that has had no effect because of the other settings.
     std::vector<std::string> warnings() const;
 
     /**@}*/
@@ -135,6 +136,8 @@ public:
     Status seek(std::size_t target);
     /// Advances the clock, by at most a million seconds. After going back,
     /// this skips your recorded actions, and branches where the run differs.
+    /// A run that `lockstep nodes` saved stops where its recording ends, and
+    /// this call, runUntil() and execute() refuse to go further.
     Status runFor(Duration duration);
     /// Advances the clock until a condition holds, such as `leaders != none`.
     /// Fails with `conditionNotMet` once `within` has passed.

@@ -125,18 +125,21 @@ void decideHealth(World& world, const Decision& decision, const Server& was,
 // Updates the rotation and the scores as if the algorithm had picked `to`.
 std::optional<ServerId> decidePick(World& world, const Decision& decision,
                                    Pool& pool) {
-    const Turn turn = world.turn;
+    const Turn active = world.turn;
+    const PausedRotation paused = world.paused;
     const auto servers = world.servers;
     const Pick pick = pickBy(world.settings.policy, pool);
     auto to = world.setup->find(decision["to"]);
     if (pick && decision["to"].empty()) to = pick->server;
     pool.publishScores(to.value_or(ServerId{}));
+    world.turn = active;
+    world.paused = paused;
     if (!to) {
-        world.turn = turn;
         world.servers = servers;
         return to;
     }
     Server& chosen = world.server(*to);
+    const Turn turn = world.resumeRotation(chosen.backup);
     const bool continues = turn.last == to->index && turn.left > 0;
     world.turn = {to->index, (continues ? turn.left : chosen.weight) - 1};
     if (const auto turns = decision.number("turns")) world.turn.left = *turns;

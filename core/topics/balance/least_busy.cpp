@@ -113,7 +113,7 @@ Pick pickLeastConnections(Pool& pool) {
         return pool.load(i, 1) == least && pool.dueInTurn(i, 1) > 0;
     });
     if (!best) return std::nullopt;
-    pool.turn().last = best;
+    pool.advanceTurn().last = best;
     pool.noteConns();
     if (pool.warmsUp()) {
         return Choice{{*best},

@@ -47,7 +47,7 @@ Candidates Pool::usable() const {
 
 std::optional<std::uint16_t> Pool::nextInTurn(
     FunctionRef<bool(std::uint16_t)> takes) const {
-    std::uint16_t at = world_.turn.last.value_or(size() - 1);
+    std::uint16_t at = turn().last.value_or(size() - 1);
     for (bool any = true; any;) {
         any = false;
         for (std::uint16_t seen = 0; seen < size(); ++seen) {

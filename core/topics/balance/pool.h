@@ -100,7 +100,9 @@ public:
         return world_.has(Flaw::staleCounts) ? world_.staleConns[i]
                                              : world_.servers[i].conns;
     }
-    Turn& turn() { return world_.turn; }
+    // The rotation of the group in use. Advance it only for a successful pick.
+    const Turn& turn() const { return world_.rotation(usesBackups_); }
+    Turn& advanceTurn() { return world_.resumeRotation(usesBackups_); }
     Random& random() { return world_.cluster.random; }
     Time now() const { return world_.cluster.now; }
     const Settings& settings() const { return world_.settings; }

@@ -34,7 +34,7 @@ Pick pickRoundRobin(Pool& pool) {
         [&](std::uint16_t i) { return pool.dueInTurn(i, 1) > 0; });
     if (!next) return std::nullopt;
     pool.scored(*next, pool[*next].conns);
-    pool.turn().last = next;
+    pool.advanceTurn().last = next;
     if (pool.warmsUp()) {
         return Choice{{*next},
                       "Request {request} goes to {server}, the next server in "
@@ -53,7 +53,7 @@ Pick pickRoundRobin(Pool& pool) {
 // Each server gets as many consecutive requests as its weight. The shares are
 // correct, but a server with a high weight gets its requests in a burst.
 Pick pickWeightedRoundRobin(Pool& pool) {
-    Turn& turn = pool.turn();
+    Turn turn = pool.turn();
     const bool goesOn = turn.last && turn.left > 0 && pool.usable(*turn.last);
     if (!goesOn) {
         std::int64_t due = 0;
@@ -66,6 +66,7 @@ Pick pickWeightedRoundRobin(Pool& pool) {
     }
     pool.scored(*turn.last, turn.left);
     --turn.left;
+    pool.advanceTurn() = turn;
     return Choice{{*turn.last},
                   "Request {request} goes to {server}, whose turn it is. Each "
                   "server gets as many consecutive turns as its weight. Turns "

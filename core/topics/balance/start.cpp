@@ -92,7 +92,11 @@ std::optional<std::string> readOption(World& world, ServerId id,
                            server.currentWeight);
     if (name == "effective")
         return readInteger(option, 0, server.weight, server.effectiveWeight);
-    if (name == "turn") return readTurn(world, id, option);
+    if (name == "turn") {
+        std::string error = readTurn(world, id, option);
+        world.paused.turn = world.turn;  // the server may be a backup
+        return error;
+    }
     if (name == "latency") return readLatency(server.cost, option.value);
     if (name == "backup") return readYesOrNo(option, server.backup);
     if (name == "broken-check")

@@ -255,9 +255,12 @@ Declaration<World> Topic::declare() {
     about.eventKinds = eventsIn(events);
     about.givens = givenSpecs();
     about.notes = notes();
+    const char* rotations = "primary and backup servers rotate separately";
     about.corrections = {{"0.4.0", "closed",
                           "a client with no think time waits 1 ms after an "
-                          "instant response"}};
+                          "instant response"},
+                         {"0.7.0", "backup", rotations},
+                         {"0.7.0", "backup=yes", rotations}};
     return {about, verbs(), dials, facts(), claims(), gauges()};
 }
 

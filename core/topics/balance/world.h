@@ -4,6 +4,7 @@
 #include <array>
 #include <memory>
 #include <optional>
+#include <utility>
 
 #include "kernel/chunked_list.h"
 #include "kernel/cluster.h"
@@ -185,6 +186,17 @@ struct Turn {
     bool operator==(const Turn&) const = default;
 };
 
+// As in nginx, the primaries and the backups each have their own rotation.
+// World::turn belongs to the group that was picked from last, and this is the
+// other group's. Digests leave it out, so that released digests stay valid.
+struct PausedRotation {
+    static constexpr bool isDerived = true;
+    Turn turn;
+    bool isOfBackups = true;
+
+    bool operator==(const PausedRotation& /*other*/) const { return true; }
+};
+
 // What the invariants go by.
 struct Ghosts {
     // Since all current weights were 0, if nothing interfered: the picks of
@@ -286,7 +298,18 @@ struct World {
     Recent recent;
     requests::LatencyLog latencyLog;
     AllUsable allUsable;
+    PausedRotation paused;
 
+    // The rotation of the backups or of the primaries.
+    const Turn& rotation(bool ofBackups) const {
+        return paused.isOfBackups == ofBackups ? paused.turn : turn;
+    }
+    // Makes that rotation the current one.
+    Turn& resumeRotation(bool ofBackups) {
+        if (paused.isOfBackups == ofBackups)
+            paused = {std::exchange(turn, paused.turn), !ofBackups};
+        return turn;
+    }
     // When an open request came to the server that it is at.
     Time sentAt(Slot slot) const {
         const Time arrived = requests[slot].arrived;

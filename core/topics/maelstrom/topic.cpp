@@ -13,6 +13,7 @@
 #include "maelstrom/facts.h"
 #include "maelstrom/nodes.h"
 #include "maelstrom/output_log.h"
+#include "maelstrom/recording_end.h"
 #include "maelstrom/services.h"
 #include "maelstrom/verbs.h"
 
@@ -206,6 +207,20 @@ Declaration<World> Rules::declare() {
 }
 
 }  // namespace
+
+std::optional<Time> firstUnrecordedTime(const World& world) {
+    if (world.settings.program == Program::example) return std::nullopt;
+    if (world.hasFailed()) return world.cluster.now;
+    const auto scheduled = simulate::next<Rules>(world);
+    if (nextStep(world, scheduled)) return std::nullopt;
+    Time first = scheduled ? scheduled->time : never;
+    for (const ServerId id : world.cluster.servers()) {
+        if (!world.cluster.up(id)) continue;
+        first = std::min(
+            first, world.outputs->quietUntil(world.nodes[id.index].position));
+    }
+    return first;
+}
 
 bool isAtEndOfRecording(const World& world) {
     if (world.settings.program == Program::example || world.hasFailed() ||

@@ -24,6 +24,9 @@ std::uint64_t ketamaPointCount(std::uint32_t weight, std::uint64_t totalWeight,
 
 void addKetamaPoints(std::string_view name, ServerIndex server,
                      std::uint64_t count, std::vector<Point>& points) {
+    // libmemcached leaves memcached's default port out of the hashed name.
+    constexpr std::string_view defaultPort = ":11211";
+    if (name.ends_with(defaultPort)) name.remove_suffix(defaultPort.size());
     std::uint32_t number = 0;
     for (std::uint64_t i = 0; number < count; ++i) {
         const std::string text = std::string(name) + '-' + std::to_string(i);

@@ -201,7 +201,9 @@ Declaration<World> Topic::declare() {
          "colliding points go to the server whose name sorts first"},
         {"0.6.0", "key-positions",
          "mod N and the other schemes without a ring use a key's position as "
-         "its hash"}};
+         "its hash"},
+        {"0.7.0", "md5-ketama",
+         "ketama does not hash the default port, :11211"}};
     return {about, verbs(), dials(), facts(), claims(), gauges()};
 }
 

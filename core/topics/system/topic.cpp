@@ -323,7 +323,9 @@ Declaration<World> Topic::declare() {
     about.givens = balance::Topic::info().givens;
     about.corrections = {{"0.4.0", "fallback",
                           "the fallback answers every failed call and does "
-                          "not count as goodput"}};
+                          "not count as goodput"},
+                         {"0.7.0", "backup=yes",
+                          "primary and backup servers rotate separately"}};
     about.notes = notes();
     return {about, verbs(), dials(), facts(), claims(), gauges()};
 }
