@@ -4,6 +4,7 @@
 // tests/frames/rules lists each line with the sentences that light it. Read any change to the list.
 #include <gmock/gmock.h>
 
+#include <filesystem>
 #include <fstream>
 #include <map>
 #include <set>
@@ -31,12 +32,28 @@ void addPairsOfStep(SentencesByLine& pairs, const Timeline& run, const lesson::S
     }
 }
 
+// Random walks seldom reach some sentences, and they change whenever a scenario does.
+void addPairsOfScripts(SentencesByLine& pairs, const std::string& topic) {
+    for (const auto& file :
+         std::filesystem::directory_iterator(testing::sourceFolder() / "tests/frames/runs")) {
+        if (!file.path().filename().string().starts_with(topic + '-')) continue;
+        std::ostringstream script;
+        script << std::ifstream(file.path()).rdbuf();
+        testing::Lab lab(script.str());
+        ASSERT_EQ(lab.fault(), "") << file.path();
+        Timeline& run = lab.timeline();
+        for (run.seek(0); run.forward();)
+            addPairsOfStep(pairs, run, lesson::builtInSandbox(topic));
+    }
+}
+
 std::string rulePairsOf(const std::string& topic) {
     constexpr std::uint64_t walks = 100;
     constexpr int moves = 60;
     constexpr Step maxSteps = 300;
     const lesson::Sandbox& content = lesson::builtInSandbox(topic);
     SentencesByLine pairs;
+    addPairsOfScripts(pairs, topic);
     for (std::uint64_t seed = 0; seed < walks; ++seed) {
         testing::SandboxWalk walk(topic, seed);
         for (int move = 0; move < moves; ++move)
