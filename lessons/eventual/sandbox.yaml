@@ -261,6 +261,8 @@ milestones:
   - {event: eventual.clock_set, label: Clock set}
   - {event: eventual.sent, label: "{sender} sends"}
 sentences:
+  # A large cluster may be drawn without names, so its last merge is told only as convergence.
+  - {events: eventual.merged, if: "converged = no or count(*.seen >= 0) <= 25"}
   - {events: eventual.converged, if: "converged = yes"}
 servers-label: Replicas
 routine: [eventual.merged, eventual.round]

@@ -20,6 +20,8 @@ constexpr double minGroupWidth = 30;
 constexpr double leastForNumber = 17;
 constexpr double mostCell = 76;
 constexpr double leastForName = 46;  // from here on, a cell is drawn as a round node
+// The sandbox's narration refers to replicas by name, so it also labels smaller, square cells.
+constexpr double minLabeledSquare = 34;
 constexpr std::size_t mostFlying = 1000;
 // With more replicas, the sandbox omits the messages, which would cover the cells' numbers.
 constexpr std::size_t mostWithMessages = 64;
@@ -46,7 +48,8 @@ public:
           world_(step_.after),
           graph_(graphOf(world_, area, 0)),
           showsMessages_(!view.needs.still &&
-                         (!view.needs.spareRoom || world_.cluster.size() <= mostWithMessages)) {
+                         (!view.needs.spareRoom || world_.cluster.size() <= mostWithMessages)),
+          labelsSquares_(view.needs.spareRoom) {
         graph_.isFrame = view.needs.still;
         graph_.isBlank = view.needs.blanks;
         if (!view.needs.still)
@@ -168,17 +171,23 @@ private:
         mark.add("cell", shape,
                  outlined(fill, has ? Ink::request : Ink::line, isNamed ? 1.6 : 1,
                           up ? Dash::solid : Dash::dashed));
+        const bool isLabeledSquare = labelsSquares_ && !isNamed && cell_ >= minLabeledSquare &&
+                                     textWidth(label, size::small) < side;
+        constexpr Point nameOffset{0, -7};
         if (!up) {
             mark.add("down", crossGlyph({}, cell_ * 0.32), stroked(Ink::down, 1.6));
         } else if (isNamed) {
             mark.label("name", step_.names.shortened(label, side - 8, size::small, Weight::bold),
-                       {0, -7}, size::small, Weight::bold, has ? Ink::text : Ink::muted);
+                       nameOffset, size::small, Weight::bold, has ? Ink::text : Ink::muted);
+        } else if (isLabeledSquare) {
+            mark.label("name", label, nameOffset, size::small, Weight::regular, Ink::muted);
         }
         if (up && has && numbers) {
             const std::string full = wave == 0 ? "source" : arrival;
             const bool fits = isNamed && textWidth(full, size::small) <= side - 8;
-            mark.label("wave", fits ? full : std::to_string(wave), {0, isNamed ? 8.0 : 0.0},
-                       size::small, Weight::regular, Ink::text);
+            mark.label("wave", fits ? full : std::to_string(wave),
+                       {0, isNamed || isLabeledSquare ? 8.0 : 0.0}, size::small, Weight::regular,
+                       Ink::text);
         }
         if (mark.lit) mark.add("lit", shape, stroked(Ink::accent, 2.4));
     }
@@ -189,6 +198,7 @@ private:
     const core::World& world_;
     NodeGraph graph_;
     bool showsMessages_;
+    bool labelsSquares_;
     double cell_ = mostCell;
     std::uint32_t lastWave_ = serversByWave(world_).rbegin()->first;
 };
