@@ -108,22 +108,12 @@ Manifest readManifest(const LessonFile& file, Faults& faults) {
 }
 
 struct PackLesson {
+    explicit PackLesson(LessonFile source)
+        : file(std::move(source)), meta(readLessonMeta(file)) {}
+
     LessonFile file;
     Meta meta;
 };
-
-std::vector<PackLesson> withFrontMatter(std::vector<LessonFile> files) {
-    std::vector<PackLesson> lessons;
-    for (LessonFile& file : files) {
-        // The pages are most of the work, and built-in ones have no errors.
-        const std::string head = file.text.substr(0, file.text.find("\n## "));
-        Meta meta =
-            (file.embedded ? readLesson(file.name, head) : readLesson(file))
-                .lesson.meta;
-        lessons.push_back({std::move(file), std::move(meta)});
-    }
-    return lessons;
-}
 
 class PackReader {
 public:
@@ -154,7 +144,8 @@ public:
             faults_.add({1, 1},
                         "the pack exceeds the limit of 500 lessons; split it");
         } else {
-            own_ = withFrontMatter(adopt(std::move(opened.lessons)));
+            for (LessonFile& file : adopt(std::move(opened.lessons)))
+                own_.emplace_back(std::move(file));
             manifest.lessons.empty() ? addAll() : addListed(manifest.lessons);
         }
         for (const Fault& fault : faults_.sorted())
@@ -361,13 +352,12 @@ std::optional<Pack> builtInPack(const std::string& topic) {
     pack.course = readCourse(pack.file).course;
     pack.practice = ofTopic(embeddedPracticeFiles());
     pack.glossaries = ofTopic(embeddedGlossaries());
-    std::vector<LessonFile> files;
+    std::vector<PackLesson> lessons;
     for (const std::string& id : embeddedLessonIds()) {
         if (!id.starts_with(topic + '/')) continue;
         if (auto file = embeddedLessonFile(id))
-            files.push_back(std::move(*file));
+            lessons.emplace_back(std::move(*file));
     }
-    auto lessons = withFrontMatter(std::move(files));
     const auto rank = [&](const Meta& meta) {
         return std::tuple(meta.isLecture, meta.isLecture && meta.topic != topic,
                           meta.isLecture ? meta.minutes : meta.order);

@@ -413,6 +413,14 @@ Reading readLesson(const LessonFile& file) {
     return reading;
 }
 
+Meta readLessonMeta(const LessonFile& file) {
+    // An author's lesson may derive fields, such as minutes, from its pages.
+    if (!file.embedded) return readLesson(file).lesson.meta;
+    const std::string_view text = file.text;
+    const std::string_view head = text.substr(0, text.find("\n## "));
+    return readLesson(file.name, head).lesson.meta;
+}
+
 std::string textWithId(const LessonFile& file) {
     return withFrontMatterField(file.text, "id",
                                 readLesson(file).lesson.meta.id);

@@ -26,6 +26,8 @@ Reading readLesson(std::string file, std::string_view text);
 // Use this one for an author's file: in a course pack, the lesson's id starts
 // with the pack's id.
 Reading readLesson(const LessonFile& file);
+// Only the front matter. This is much faster for a built-in lesson.
+Meta readLessonMeta(const LessonFile& file);
 
 // The file's text with its id written into the front matter, for a copy that
 // must keep its id outside its pack or under another name.

@@ -31,12 +31,9 @@ std::shared_ptr<ShelfLesson> parseLesson(lesson::LessonFile file, std::vector<Fa
     return parsed;
 }
 
-std::shared_ptr<const ShelfLesson> parseFrontMatter(const std::string& id) {
-    const auto file = lesson::embeddedLessonFile(id);
-    const std::string_view whole = file->text;
+std::shared_ptr<const ShelfLesson> entryWithoutPages(const std::string& id) {
     auto entry = std::make_shared<ShelfLesson>();
-    entry->lesson.meta =
-        lesson::readLesson(file->name, whole.substr(0, whole.find("\n## "))).lesson.meta;
+    entry->lesson.meta = lesson::readLessonMeta(*lesson::embeddedLessonFile(id));
     entry->outline.lesson = id;
     return entry;
 }
@@ -118,7 +115,7 @@ const LessonShelf::Contents& LessonShelf::contents() const {
 
 void LessonShelf::readLessons(Contents& all) const {
     for (const std::string& id : lesson::embeddedLessonIds()) {
-        auto lesson = listing_ == Listing::complete ? find(id) : parseFrontMatter(id);
+        auto lesson = listing_ == Listing::complete ? find(id) : entryWithoutPages(id);
         if (!lesson) continue;
         auto& list = lesson->lesson.meta.isLecture ? all.lectures : all.lessons;
         list.push_back(std::move(lesson));
@@ -286,7 +283,7 @@ std::vector<std::string> LessonShelf::addPack(lesson::Pack pack) {
             const std::string id = lesson::builtInLessonId(file.name);
             entry = find(id);
             // The browser may not have downloaded its pages yet.
-            if (!entry) entry = parseFrontMatter(id);
+            if (!entry) entry = entryWithoutPages(id);
         } else {
             const auto own = parseLesson(file, faults);
             own->glossary = terms;
