@@ -35,7 +35,7 @@ struct Item {
     };
 
     std::string id;      // saved with answers, so it must be stable: "c3"
-    std::string label;   // stands alone in a sentence: "S2's entry 4"
+    std::string label;   // part of a saved problem's fingerprint: "Entry 4"
     std::string answer;  // never empty; "yes" or "no" for an item to mark
     // Its cell in a grid, or its lane and its position along the lane.
     std::size_t row = 0;
@@ -50,6 +50,8 @@ struct Item {
     int series = -1;           // colors given items and items to mark
     double position = 0;       // clockwise from the top of a ring, 0 to 1
     std::string anchor = {};   // the diagram item that it sits on: "S2"
+    // Its name inside a sentence: "entry 4". Otherwise, the label is quoted.
+    std::string phrase = {};
 };
 
 struct Arrow {
@@ -111,6 +113,8 @@ struct Consequence {
     // The harm in this run, or what was searched without finding any.
     std::string summary = {};
     std::vector<std::string> panels = {};  // that show it
+    // Whether the summary itself says which run or search it describes.
+    bool hasIntroduction = false;
 };
 
 // Nothing that is drawn, such as the number of blanks or their options, may

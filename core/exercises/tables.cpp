@@ -11,7 +11,7 @@ Item& addBlank(Sheet& sheet, std::string_view row, std::string_view id,
                std::string_view label, std::string_view answer) {
     Item& item = sheet.items.emplace_back();
     item.id = id;
-    item.label = label;
+    item.phrase = item.label = label;
     item.answer = answer;
     while (item.row < sheet.rows.size() && sheet.rows[item.row] != row)
         ++item.row;

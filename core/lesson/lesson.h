@@ -102,6 +102,7 @@ struct SheetItem {
     std::vector<std::size_t> follows;  // earlier items that it copies or adds
     std::string feedback;
     Place place;
+    bool isNamedByCell = false;  // it has a row and a column, but no `label:`
 };
 
 // What a `fill` or `mark` question asks for: a topic's exercise, or items.

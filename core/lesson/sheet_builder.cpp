@@ -124,6 +124,13 @@ exercises::Item makeItem(const SheetItem& source, std::string answer,
     return item;
 }
 
+std::string cellPhrase(const SheetItem& item, const Sheet& sheet) {
+    std::string row = "the “" + item.row + "” row";
+    if (sheet.columns.size() == 1) return row;
+    const std::string column = "the “" + item.column + "” column";
+    return sheet.rows.size() == 1 ? column : column + " of " + row;
+}
+
 Sheet buildFromItems(const Ask& ask, const Timeline& run, Step start,
                      std::vector<Fault>& errors) {
     Sheet sheet;
@@ -155,6 +162,11 @@ Sheet buildFromItems(const Ask& ask, const Timeline& run, Step start,
         }
         sheet.items.push_back(makeItem(source, std::move(answer), sheet));
         sources.push_back(source.follows);
+    }
+    for (std::size_t at = 0; at < sheet.items.size(); ++at) {
+        const SheetItem& source = ask.sheet.items[at];
+        if (source.isNamedByCell)
+            sheet.items[at].phrase = cellPhrase(source, sheet);
     }
     sheet.follows = [sources, answers = exercises::solutionOf(sheet)](
                         std::size_t item, const exercises::Values& values) {

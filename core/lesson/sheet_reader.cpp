@@ -39,8 +39,8 @@ SheetItem readSheetItem(const YamlNode& node, const Ask& ask, Faults& errors) {
     item.anchor = fields.textIfAny("at");
     item.label = fields.textIfAny("label");
     if (item.label.empty()) {
-        const bool hasBoth = !item.row.empty() && !item.column.empty();
-        item.label = item.row + (hasBoth ? ", " : "") + item.column;
+        item.isNamedByCell = !item.row.empty() && !item.column.empty();
+        item.label = item.row + (item.isNamedByCell ? ", " : "") + item.column;
     }
     if (item.label.empty()) item.label = item.id;
     if (item.row.empty() && item.column.empty()) item.column = item.label;

@@ -121,6 +121,15 @@ void addProblemText(const practice::Problem& problem, std::set<std::string>& lin
     if (problem.key.sheet) addFeedback(*problem.key.sheet, lines);
 }
 
+TEST_F(PracticeText, QuotesALabelUnlessItsItemHasAPhrase) {
+    exercises::Sheet sheet;
+    sheet.items = {{"city", "The Hague", "1"}};
+    const exercises::Check check = exercises::check(sheet, {"2"});
+    EXPECT_THAT(describeCheck(sheet, check).verdict, HasSubstr("your answer for “The Hague.”"));
+    sheet.items[0].phrase = "entry 4";
+    EXPECT_THAT(describeCheck(sheet, check).verdict, HasSubstr("check entry 4."));
+}
+
 TEST_F(PracticeText, IsWellFormed) {
     constexpr std::uint64_t seeds = 6;
     const exercises::Registry registry = exercises::allExercises();

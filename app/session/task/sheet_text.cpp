@@ -5,7 +5,6 @@
 
 #include "base/message.h"
 #include "base/text.h"
-#include "kernel/suggestion.h"
 
 namespace lockstep::session {
 
@@ -56,31 +55,9 @@ std::string chosenLabel(const exercises::Item& item, const std::string& value) {
     return value;
 }
 
-// A label is part of a saved problem's fingerprint, so it cannot be reworded at its source.
-std::string labelInProse(const exercises::Sheet& sheet, const exercises::Item& item) {
-    constexpr std::string_view quorumLabel = "the value with ";
-    if (item.row < sheet.rows.size() && item.column < sheet.columns.size()) {
-        const std::string& row = sheet.rows[item.row];
-        const std::string& column = sheet.columns[item.column];
-        if (item.label == row + ", " + column) {
-            if (sheet.columns.size() == 1) return "the “" + row + "” row";
-            const std::string cell = "the “" + column + "” column";
-            return sheet.rows.size() == 1 ? cell : cell + " of the “" + row + "” row";
-        }
-    }
-    if (item.label.starts_with("The ") && sheet.layout != exercises::Sheet::Layout::node)
-        return 't' + item.label.substr(1);
-    if (!item.label.starts_with(quorumLabel)) return item.label;
-    return "the value for quorum {" + item.label.substr(quorumLabel.size()) + '}';
-}
-
-// A label such as "the state after call 2" is a phrase. Any other is quoted from the sheet.
-std::string asSentenceEnd(const std::string& label) {
-    const bool isNumbered =
-        label.starts_with("call ") || label.starts_with("slot ") || label.starts_with("server ");
-    const bool isPhrase =
-        isNumbered || label.starts_with("the ") || label.find("'s ") != std::string::npos;
-    return isPhrase ? label + '.' : "your answer for “" + label + ".”";
+// Includes the period, which goes inside quotation marks.
+std::string asSentenceEnd(const exercises::Item& item) {
+    return item.phrase.empty() ? "your answer for “" + item.label + ".”" : item.phrase + '.';
 }
 
 // After a mistake, only the wrong decisions are explained.
@@ -157,12 +134,11 @@ std::string describeInput(const lesson::Ask& ask, const TaskState& task) {
 AnswerText describeCheck(const exercises::Sheet& sheet, const exercises::Check& check) {
     using exercises::Verdict;
     const bool isClose = check.count(Verdict::mistake) == 1 && check.count(Verdict::correct) > 0;
-    AnswerText result{
-        tallyRows(sheet, check),
-        text::message(
-            isClose ? "Almost. Take another look at {item}" : "Not quite. First, check {item}",
-            {{"item", asSentenceEnd(labelInProse(sheet, sheet.items[*check.firstMistake]))}}),
-        {}};
+    AnswerText result{tallyRows(sheet, check),
+                      text::message(isClose ? "Almost. Take another look at {item}"
+                                            : "Not quite. First, check {item}",
+                                    {{"item", asSentenceEnd(sheet.items[*check.firstMistake])}}),
+                      {}};
     const exercises::Explanation& why = check.explanation;
     addCardLine(result.explanation, why.title.empty() ? "" : why.title + '.', why.text);
     for (const exercises::Explanation::Line& line : why.lines)
@@ -184,12 +160,8 @@ void addSheetResult(const exercises::Sheet& sheet, const exercises::Values& valu
         row.item.reset();
         if (row.status != AnswerRow::Status::wrong) continue;
         const exercises::Item& item = sheet.items[*check.firstMistake];
-        const std::string reason = inSmallLetters(item.reason);
-        const std::string label = inSmallLetters(item.label);
-        const bool namesItem = reason.starts_with(label + ' ') || reason.starts_with(label + "'s");
-        std::string lead = namesItem ? "" : labelInProse(sheet, item) + ':';
-        if (lead.starts_with("the ")) lead.front() = 'T';
-        if (!reason.empty()) addCardLine(row.detail, lead, item.reason);
+        if (!item.reason.empty())
+            addCardLine(row.detail, "Look at " + asSentenceEnd(item), item.reason);
     }
 }
 

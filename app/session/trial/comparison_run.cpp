@@ -38,7 +38,7 @@ std::string changedSettings(const Timeline& run, Step start, Step last) {
 // The first invariant that `run` has violated and `other` has not, or null.
 const char* violatedOnlyIn(const Timeline& run, const Timeline& other) {
     const std::uint32_t bits = run.brokenSoFar() & ~other.brokenSoFar();
-    const auto& invariants = run.topic().info().invariants;
+    const auto& invariants = run.invariants();
     for (std::size_t i = 0; i < invariants.size(); ++i)
         if ((bits >> i & 1U) != 0) return invariants[i].claim;
     return nullptr;
@@ -111,9 +111,8 @@ std::optional<ComparisonRun> ComparisonRun::startConsequence(const lesson::Lesso
     comparison.question_ = consequence.isHarmful
                                ? "What would your decision cause?"
                                : "Your decision breaks a rule, but no harm was found this time.";
-    const bool namesRun = consequence.summary.find("this run") != std::string::npos ||
-                          consequence.summary.starts_with("We ");
-    comparison.remark_ = (namesRun ? "" : "How your run ends: ") + consequence.summary;
+    comparison.remark_ =
+        (consequence.hasIntroduction ? "" : "How your run ends: ") + consequence.summary;
     comparison.runNames_ = {"after the correct decision", "after your decision"};
     if (consequence.panels.empty())
         comparison.view_.panels =

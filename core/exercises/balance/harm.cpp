@@ -21,9 +21,10 @@ public:
     Consequence find() {
         const bool isRouting = mistake_.input == BalanceVerb::request;
         result_.panels = {"servers", "totals"};
-        result_.isHarmful =
-            (play("") && (sendsToBroken() || losesRequests(""))) ||
-            (isRouting ? afterRouting() : afterHealth());
+        result_.hasIntroduction = true;
+        result_.isHarmful = (play("") && (sendsToBroken() ||
+                                          losesRequests("In this run, you"))) ||
+                            (isRouting ? afterRouting() : afterHealth());
         if (result_.isHarmful) return result_;
         play("burst 6\n");
         result_.summary =
@@ -74,16 +75,16 @@ private:
                         right().server(id).picks - before));
     }
 
-    bool losesRequests(const std::string& cause) {
+    bool losesRequests(const std::string& opening) {
         const std::uint64_t errors = wrong().failed + wrong().rejected;
         const std::uint64_t expected = right().failed + right().rejected;
         if (errors <= expected) return false;
         result_.script += wrong().failed > right().failed
                               ? "expect failed > 0\n"
                               : "expect rejected > 0\n";
-        result_.summary = fmt::format(
-            "{}You lose {} that a working server could have handled.", cause,
-            text::count(errors - expected, "request"));
+        result_.summary =
+            fmt::format("{} lose {} that a working server could have handled.",
+                        opening, text::count(errors - expected, "request"));
         return true;
     }
 
@@ -110,8 +111,9 @@ private:
         const ServerId id = mistake_.server;
         if (mistake_.isWrongServer && start_.server(id).down &&
             play("crash " + name_ + '\n') &&
-            losesRequests(fmt::format("An operator shuts down server {}, which "
-                                      "was removed for maintenance. ",
+            losesRequests(fmt::format("In this run, an operator shuts down "
+                                      "server {}, which was removed for "
+                                      "maintenance. You",
                                       label_)))
             return true;
         result_.panels = {"servers"};
@@ -121,10 +123,11 @@ private:
             wrong().server(id).picks > right().server(id).picks)
             return report(
                 "active", id,
-                fmt::format("The client's next request follows its hash to "
-                            "another server, which lacks whatever server {} "
-                            "stored. The session is no longer sticky.",
-                            label_));
+                fmt::format(
+                    "In this run, the client's next request follows "
+                    "its hash to another server, which lacks whatever "
+                    "server {} stored. The session is no longer sticky.",
+                    label_));
         for (const int count : {5, 11}) {
             if (play(repeat(mistake_.repetition, count),
                      repeat(mistake_.correct, count)) &&
@@ -166,8 +169,8 @@ private:
         if (wrong().server(mistake_.server) == right().server(mistake_.server))
             return wrong().retried > right().retried &&
                    overloads(
-                       "Each extra attempt adds load just when servers are "
-                       "failing.",
+                       "In this run, each extra attempt adds load just when "
+                       "servers are failing.",
                        1);
         std::string round =
             mistake_.input == BalanceVerb::check ? "check\n" : "burst 3\n";

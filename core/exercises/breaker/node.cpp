@@ -79,7 +79,8 @@ std::string describeHarm(const Future& future, const Playout& wrong,
             count, correct);
     return fmt::format(
         "{}. Your breaker rejects {}, whereas a correct breaker rejects {}.",
-        wrong.overloads ? "The extra call overloads the recovering service"
+        wrong.overloads
+            ? "In this run, the extra call overloads the recovering service"
         : future.stalls
             ? "In this run, the service recovers, but the probe never ends"
         : future.errors > 0
@@ -120,6 +121,7 @@ Consequence decisionOnly(const Timeline& run, const Input& input,
                        "outage, and a brief glitch. Your decision wasted no "
                        "more calls than the correct one in any of these runs.",
                        {"graph", "calls"}};
+    result.hasIntroduction = true;
     return result;
 }
 

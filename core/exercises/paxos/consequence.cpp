@@ -261,7 +261,8 @@ Consequence findConsequence(Consequence decisions, ServerId node, Timeline& run,
     const auto correct = copyRun(run, run.step(), run.time());
     if (!correct || !runCommands(result.correctScript, *correct) ||
         !runCommands(result.script, run))
-        return {"", "", false, "This decision cannot be played in this run."};
+        return {"", "",  false, "This decision cannot be played in this run.",
+                {}, true};
     const auto wrong = run.world().clone();
     const auto breaks = run.currentBreaks();
     const std::string violation = breaks.empty() ? "" : breaks[0].summary;

@@ -113,7 +113,9 @@ Item& addCell(Sheet& sheet, std::size_t column, std::string id,
               std::string label, std::string answer) {
     sheet.items.push_back({std::move(id), std::move(label), std::move(answer),
                            sheet.rows.size() - 1, column});
-    return sheet.items.back();
+    Item& item = sheet.items.back();
+    item.phrase = item.label;
+    return item;
 }
 
 Item& addGiven(Sheet& sheet, std::size_t column, std::string value) {

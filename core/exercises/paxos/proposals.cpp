@@ -267,7 +267,8 @@ std::optional<Sheet> buildValues(const Request& request, std::string& error) {
         }
         addCell(sheet, world.acceptors.size(), joinAcceptors(world, quorum),
                 "the value with " + sheet.rows.back(),
-                valueText(world, proposedWith(world, quorum, own)));
+                valueText(world, proposedWith(world, quorum, own)))
+            .phrase = "the value for quorum {" + sheet.rows.back() + '}';
     }
     if (options.size() < 2)
         return fail(error,

@@ -145,10 +145,12 @@ void addEntryBlanks(Table& table, const ServerStep& step, std::size_t number,
             return text::message(format,
                                  {{"index", index}, {"request", number}});
         };
-        table.addBlank(index - 1, fill("request{request}-entry{index}"),
-                       fill("Entry {index} after request {request}"),
-                       termText(step.after.log, index),
-                       explainEntry(step, index, flaws));
+        table
+            .addBlank(index - 1, fill("request{request}-entry{index}"),
+                      fill("Entry {index} after request {request}"),
+                      termText(step.after.log, index),
+                      explainEntry(step, index, flaws))
+            .phrase = fill("entry {index} after request {request}");
     }
 }
 
@@ -158,15 +160,15 @@ void addReplyRow(Table& table, const ServerStep& step, const AppendReply& reply,
     const auto& before = step.before.peers[step.sender.index];
     const auto& after = step.after.peers[step.sender.index];
     table.sheet.rows.push_back("Reply " + number);
-    table
-        .addBlank(
-            0, "success" + number, "Success in reply " + number,
-            reply.success ? "true" : "false",
-            {"Check the entry before nextIndex",
-             "The follower accepts a request if both logs have the same term "
-             "at prevLogIndex, which is nextIndex − 1. Index 0 always matches.",
-             {{"nextIndex", std::to_string(before.nextIndex), true}}})
-        .options = {{"true"}, {"false"}};
+    Item& success = table.addBlank(
+        0, "success" + number, "Success in reply " + number,
+        reply.success ? "true" : "false",
+        {"Check the entry before nextIndex",
+         "The follower accepts a request if both logs have the same term "
+         "at prevLogIndex, which is nextIndex − 1. Index 0 always matches.",
+         {{"nextIndex", std::to_string(before.nextIndex), true}}});
+    success.options = {{"true"}, {"false"}};
+    success.phrase = "the success flag in reply " + number;
     Explanation match{"A rejection confirms nothing",
                       "The leader changes matchIndex only when the follower "
                       "accepts a request."};
@@ -416,6 +418,7 @@ std::optional<Sheet> buildCommitted(const Request& request,
                                     "Entry " + std::to_string(index),
                                     index <= leader.commitIndex ? "yes" : "no",
                                     explainCommit(world, leader, index, known));
+        item.phrase = "entry " + std::to_string(index);
         item.text = termText(leader.log, index);
         item.series = static_cast<int>(leader.log.termAt(index)) - 1;
     }

@@ -21,6 +21,7 @@ Item& Table::addBlank(std::size_t column, std::string id, std::string label,
                       std::string answer, Explanation explanation) {
     sheet.items.push_back({std::move(id), std::move(label), std::move(answer),
                            sheet.rows.size() - 1, column});
+    sheet.items.back().phrase = sheet.items.back().label;
     sheet.items.back().reason = explanation.text;
     explanations_.push_back(std::move(explanation));
     return sheet.items.back();
