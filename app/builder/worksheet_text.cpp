@@ -46,6 +46,18 @@ std::string messageRoute(MessageId id, const AnyWorld& world, bool mustArrive) {
     return route;
 }
 
+std::string partitionSentence(const Action& action, const Setup& setup) {
+    const std::string sides = withDisplayNames(setup.symbols.text(symbolOf(action.n)), setup);
+    return "A partition splits the network (" + sides + ')';
+}
+
+std::string settingSentence(const Action& action, const TopicInfo& topic, const Setup& setup) {
+    const DialInfo& setting = topic.dials[action.n];
+    const std::string value(setup.symbols.text(symbolOf(action.m)));
+    return "“" + session::describeSetting(topic, setting).label + "” is set to " +
+           withDisplayNames(session::valueLabel(topic, setting, value), setup);
+}
+
 struct WorksheetInput {
     enum class Kind : std::uint8_t { sentence, arrival, action, loss };
     std::string text;  // empty if the step is not an input
@@ -73,12 +85,16 @@ WorksheetInput worksheetInput(const Action& action, bool isManual, const AnyWorl
         case Verb::crash: return {setup.label(action.a) + " crashes"};
         case Verb::restart:
             return {setup.label(action.a) + " restarts" + (action.n ? " with an empty disk" : "")};
+        case Verb::partition: return {partitionSentence(action, setup)};
+        case Verb::healAll: return {"The network heals"};
+        case Verb::setDial: return {settingSentence(action, topic, setup)};
         default: break;
     }
     if (isTopicVerb(action.verb)) {
         const VerbSpec& verb = topic.verbs[topicVerbIndex(action.verb)];
         const bool isAtServer = !verb.shape.empty() && verb.shape.front() == Argument::server;
-        if (!isManual && isAtServer) return {"A timer fires at " + setup.label(action.a)};
+        // The timer may belong to another server, such as one that monitors this one.
+        if (!isManual && isAtServer) return {"A timer for " + setup.label(action.a) + " fires"};
         if (!isManual || verb.unlisted) return {};
     }
     const std::string line = toText(action, topic, setup);

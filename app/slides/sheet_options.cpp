@@ -41,6 +41,8 @@ std::string blanksWith(const std::string& options, const exercises::Sheet& sheet
         const std::string& name = !row.empty() ? row : !column.empty() ? column : item.label;
         if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
     }
+    for (std::string& name : names)
+        name = "“" + name + "”";
     return text::list(names);
 }
 
@@ -57,7 +59,7 @@ std::string describeOptions(const exercises::Sheet& sheet) {
         const std::string blanks = blanksWith(options, sheet);
         sentences.push_back(blanks.empty()
                                 ? text::message("Options: {options}.", {{"options", options}})
-                                : text::message("{blanks}: {options}.",
+                                : text::message("Options for {blanks}: {options}.",
                                                 {{"blanks", blanks}, {"options", options}}));
     }
     return text::join(sentences, " ");

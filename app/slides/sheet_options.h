@@ -6,7 +6,7 @@
 
 namespace lockstep::slides {
 
-// One sentence for each set of options: "State: closed or open." Empty if there are none.
+// One sentence for each set of options, if any: "Options for “State”: closed or open."
 std::string describeOptions(const exercises::Sheet& sheet);
 
 }  // namespace lockstep::slides

@@ -201,6 +201,8 @@ TEST(WorksheetInputs, IncludeActionsAndTheirTimes) {
 TEST(WorksheetInputs, CommonActionsAreSentences) {
     EXPECT_THAT(worksheetText("topic raft\ntimeout S1\ndrop 1\ndrop 2", "logs"),
                 ::testing::HasSubstr("S1 times out. The messages S1→S2 and S1→S3 are lost."));
+    EXPECT_THAT(worksheetText("topic raft\nservers 3\npartition S1 | S2 S3\nheal", "logs"),
+                ::testing::HasSubstr("splits the network (S1 | S2 S3). The network heals."));
 }
 
 TEST(WorksheetInputs, ManyArrivalsDoNotCrowdOutLaterActions) {
