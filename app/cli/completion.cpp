@@ -13,6 +13,7 @@
 #include "cli/specs.h"
 #include "experiment/built_in.h"
 #include "explorer/bounds.h"
+#include "script/split.h"
 #include "script/text.h"
 
 namespace lockstep::cli {
@@ -91,6 +92,17 @@ std::string topicIn(const std::string& file) {
         if ((word == "topic" || word == "topic:") && in >> bounded >> word) return word;
     }
     return {};
+}
+
+// The names on a script's invariant lines.
+void addInvariantsIn(const std::string& file, Proposals& proposals) {
+    constexpr std::streamsize longestHeader = 65'536;
+    std::string header(longestHeader, ' ');
+    std::ifstream(file).read(header.data(), longestHeader);
+    for (const std::string_view line : script::linesOf(header)) {
+        const auto words = script::splitAt(line, " \t");
+        if (words.size() > 2 && words[0] == "invariant") proposals.add(words[1]);
+    }
 }
 
 // The topics that the line speaks of: the one it names, else all.
@@ -197,8 +209,11 @@ void addChoice(const Choice& choice, const Line& line, Proposals& proposals) {
         case Source::topics:
         case Source::flaws:
         case Source::dials:
-        case Source::variables:
-        case Source::invariants: break;
+        case Source::variables: break;
+        case Source::invariants:
+            for (const std::string& file : line.rest)
+                addInvariantsIn(file, proposals);
+            break;
     }
     const Catalog catalog = allTopics();
     const bool anyTopic = choice.source == Source::topics;

@@ -275,6 +275,7 @@ std::optional<NodesArguments> NodesArguments::read(const Words& words) {
     result.usesMaelstromDefaults = arguments->has("--bin");
     if (stepLimit)
         result.program.stepLimit = std::chrono::ceil<std::chrono::milliseconds>(*stepLimit);
+    result.invariants = arguments->values("--invariant");
     result.script = arguments->value("--script");
     result.output = arguments->value("-o");
     result.json = arguments->has("--json");

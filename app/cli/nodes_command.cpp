@@ -17,6 +17,7 @@
 #include "platform/platform.h"
 #include "script/command_reader.h"
 #include "script/head.h"
+#include "script/invariants.h"
 #include "script/reader.h"
 #include "script/released.h"
 #include "script/text.h"
@@ -68,7 +69,10 @@ public:
         : arguments_(std::move(arguments)), topic_(*catalog_.find(nodes::topicId)) {}
 
     int run() {
-        if (!arguments_.script) return play(arguments_.newSchedule({}));
+        if (!arguments_.script) {
+            nodes::Schedule schedule = arguments_.newSchedule({});
+            return addInvariants(schedule.scenario) ? play(std::move(schedule)) : unreadable;
+        }
         const auto bytes = readInput(*arguments_.script);
         if (!bytes) return unreadable;
         if (const auto kind = io::recognizeWrongFile(*bytes, io::FileFormat::script))
@@ -95,6 +99,26 @@ private:
                                           {{"topic", nodes::topicId}}));
     }
 
+    // Prints an error and returns false if the header or an --invariant is invalid.
+    bool addInvariants(Scenario& header) const {
+        if (arguments_.invariants.empty()) return true;
+        if (std::vector<Fault> faults; !Timeline::start(topic_, header, faults)) {
+            reject(faults);
+            return false;
+        }
+        for (const std::string& condition : arguments_.invariants) {
+            // A saved run already has the invariants that it was recorded with.
+            const auto isSame = [&](const auto& one) { return one->condition() == condition; };
+            if (std::ranges::any_of(header.invariants, isSame)) continue;
+            const std::string error = script::addInvariant(topic_, header, {}, condition);
+            if (error.empty()) continue;
+            return complainOf("nodes",
+                              text::message("--invariant {condition}: {error}",
+                                            {{"condition", shown(condition)}, {"error", error}}));
+        }
+        return true;
+    }
+
     int repeatSavedRun(const std::string& text) {
         std::vector<Fault> faults;
         const auto saved = script::readScript(text, catalog_, faults);
@@ -109,27 +133,21 @@ private:
         nodes::Schedule schedule = nodes::scheduleOf(*timeline);
         schedule.scenario = arguments_.appliedTo(std::move(schedule.scenario));
         schedule.finish = arguments_.time.value_or(schedule.finish);
-        return play(std::move(schedule));
+        return addInvariants(schedule.scenario) ? play(std::move(schedule)) : unreadable;
     }
 
     // The header may leave out the topic. Returns the index of the first line after it.
-    std::size_t readHeader(std::vector<std::string_view> lines, script::Script& header,
+    std::size_t readHeader(const std::vector<std::string_view>& lines, script::Script& header,
                            std::vector<Fault>& faults) const {
-        const std::string topicLine = std::string("topic ") + nodes::topicId;
         const bool hasTopic = std::any_of(lines.begin(), lines.end(), [](std::string_view line) {
             return line.substr(std::min(line.find_first_not_of(' '), line.size()))
                 .starts_with("topic ");
         });
-        if (hasTopic) return script::readHeadLines(lines, catalog_, header, faults);
-        lines.insert(lines.begin(), topicLine);
-        const std::size_t body = script::readHeadLines(lines, catalog_, header, faults);
-        for (Fault& fault : faults)
-            --fault.place.line;
-        for (Setting& setting : header.scenario.dials) {
-            --setting.place.line;
-            --setting.valuePlace.line;
+        if (!hasTopic) {
+            header.topic = &topic_;
+            header.scenario.topic = nodes::topicId;
         }
-        return body - 1;
+        return script::readHeadLines(lines, catalog_, header, faults);
     }
 
     int playScript(const std::string& text) {
@@ -139,10 +157,14 @@ private:
         const std::size_t body = readHeader(lines, header, run.faults);
         if (!run.faults.empty()) return reject(run.faults);
         if (header.topic != &topic_) return rejectTopic();
+        printHeaderWarnings(*arguments_.script, header);
         nodes::Schedule schedule = arguments_.newSchedule(header.scenario);
         if (!nodes::hasSetting(schedule.scenario, "workload")) {
             return rejectScript("the script does not name a workload; add --workload W");
         }
+        script::resolveInvariants(topic_, schedule.scenario, run.faults);
+        if (!run.faults.empty()) return reject(run.faults);
+        if (!addInvariants(schedule.scenario)) return unreadable;
         run.timeline = Timeline::start(topic_, schedule.scenario, run.faults);
         if (!run.timeline) return reject(run.faults);
         const auto commands = script::readCommandLines(lines, body, *run.timeline, run.faults);

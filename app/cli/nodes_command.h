@@ -20,7 +20,8 @@ struct NodesArguments {
     std::optional<int> nodeCount;
     std::optional<std::uint64_t> seed;
     std::optional<Duration> time;
-    std::vector<Setting> settings;  // including the workload
+    std::vector<Setting> settings;        // including the workload
+    std::vector<std::string> invariants;  // their conditions
     std::optional<int> clientsPerNode;
     std::optional<Duration> nemesisInterval;  // set if there are random partitions
     bool usesMaelstromDefaults = false;

@@ -6,13 +6,18 @@ namespace lockstep::cli {
 namespace {
 
 constexpr std::string_view workloadChoices =
-    "echo unique-ids broadcast g-set g-counter pn-counter lin-kv";
+    "echo unique-ids broadcast g-set g-counter pn-counter lin-kv none";
 
 constexpr OptionSpec nodesOptions[] = {
     {.name = "--workload",
      .value = "W",
-     .summary = "echo, unique-ids, broadcast, g-set, g-counter, pn-counter or lin-kv",
+     .summary = "echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, or none for no "
+                "clients",
      .choice = {Source::words, workloadChoices}},
+    {.name = "--invariant",
+     .value = "CONDITION",
+     .summary = "check this after every step, such as 'count(*.state.role = leader) <= 1'",
+     .repeats = true},
     {.name = "--nodes",
      .value = "N",
      .summary = "number of nodes, from 1 to 25 (default: 5)",
@@ -97,6 +102,9 @@ constexpr Example nodesExamples[] = {
      "look for a bug, and save the failing run"},
     {"lockstep nodes --script bug.lockstep -- python3 broadcast.py",
      "repeat that schedule after a fix"},
+    {"lockstep nodes --workload none --invariant 'count(*.state.role = leader) <= 1' -- python3 "
+     "election.py",
+     "test a protocol of your own"},
 };
 
 }  // namespace

@@ -65,7 +65,10 @@ Spotlight spotlightOn(const Moment& moment) {
     const ServerSet deciders = decidersOf(*moment.events);
 
     if (deciders.empty()) addMessagesOf(moment, spotlight);
-    const Events violations = violationsBetween(*moment.before, *moment.after);
+    Events violations = violationsBetween(*moment.before, *moment.after);
+    if (moment.history)
+        for (const Event& violation : moment.history->userViolationsAt(moment.step))
+            violations.push_back(violation);
     if (violations.empty()) return spotlight;
     // If a quorum causes a violation, the evidence is an earlier quorum, so nothing is dimmed.
     if (!deciders.empty()) return {};

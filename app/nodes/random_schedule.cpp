@@ -164,7 +164,8 @@ SchedulePlan randomPlan(const Scenario& scenario, const AnyWorld& start, const T
     const std::uint32_t rate = std::max<std::uint32_t>(settings.rate, 1);
     maelstrom::RequestGenerator generator{.random = Random(scenario.seed),
                                           .isStrict = world.isStrict()};
-    for (Time time = milliseconds(50); time < length && plan.items.size() < world.maxRequests();
+    for (Time time = milliseconds(50);
+         world.hasClients() && time < length && plan.items.size() < world.maxRequests();
          time += generator.pause(rate)) {
         const ServerId node{
             static_cast<std::uint16_t>(generator.random.below(start.serverCount()))};

@@ -24,21 +24,24 @@ bool hasFailed(const Verdict& verdict) {
 
 std::string describeRun(const Timeline& timeline) {
     const auto& world = timeline.world().as<maelstrom::World>();
-    return text::message(
-        "{workload} on {nodes}, seed {seed}: {requests} ({succeeded} succeeded) and {messages} "
-        "between nodes in {time}.\n",
-        {{"workload", workloadOf(timeline)},
-         {"nodes", text::count(world.nodes.size(), "node")},
-         {"seed", timeline.setup().scenario.seed},
-         {"requests", text::count(world.clients.requests.size(), "request")},
-         {"succeeded", world.clients.succeeded},
-         {"messages", text::count(world.peerMessages, "message")},
-         {"time", toShortText(timeline.time())}});
+    return text::message(!world.hasClients()
+                             ? "{nodes}, seed {seed}: {messages} between nodes in {time}.\n"
+                             : "{workload} on {nodes}, seed {seed}: {requests} ({succeeded} "
+                               "succeeded) and {messages} "
+                               "between nodes in {time}.\n",
+                         {{"workload", workloadOf(timeline)},
+                          {"nodes", text::count(world.nodes.size(), "node")},
+                          {"seed", timeline.setup().scenario.seed},
+                          {"requests", text::count(world.clients.requests.size(), "request")},
+                          {"succeeded", world.clients.succeeded},
+                          {"messages", text::count(world.peerMessages, "message")},
+                          {"time", toShortText(timeline.time())}});
 }
 
 std::int64_t wholeMilliseconds(Duration duration) { return duration.count() / 1000; }
 
 std::string describeStatistics(const maelstrom::World& world) {
+    if (!world.hasClients()) return {};
     std::string line = fmt::format("Messages per operation: {:.2f}{}.", messagesPerOperation(world),
                                    world.services.messages > 0 ? ", including services" : "");
     if (const auto latency = propagationLatency(world)) {
@@ -138,6 +141,9 @@ std::string describeError(const Verdict& verdict) {
 std::string describeVerdict(const Timeline& timeline, const Verdict& verdict) {
     switch (verdict.kind) {
         case VerdictKind::passed:
+            if (!timeline.world().as<maelstrom::World>().hasClients() &&
+                timeline.setup().scenario.invariants.empty())
+                return "The run finished. It has no invariants to check.";
             return verdict.isUndecided ? "No violation was found, but one key's history was too "
                                          "large to check completely."
                                        : "All invariants hold.";
@@ -145,7 +151,7 @@ std::string describeVerdict(const Timeline& timeline, const Verdict& verdict) {
         case VerdictKind::programError: return "The run stopped at " + describeError(verdict) + '.';
         case VerdictKind::violated: break;
     }
-    const auto& invariant = timeline.topic().info().invariants[verdict.invariant];
+    const auto& invariant = timeline.invariants()[verdict.invariant];
     return text::message("The invariant {id} is violated at step {step} ({time}). {explanation}",
                          {{"id", invariant.id},
                           {"step", verdict.step},
@@ -192,7 +198,7 @@ std::string toJson(const Report& report) {
     json.key("seed").literal(std::to_string(timeline.setup().scenario.seed));
     json.key("step").number(verdict.step).key("time_ms").literal(toMilliseconds(verdict.time));
     if (verdict.kind == VerdictKind::violated)
-        json.key("invariant").text(timeline.topic().info().invariants[verdict.invariant].id);
+        json.key("invariant").text(timeline.invariants()[verdict.invariant].id);
     if (!verdict.node.empty()) json.key("node").text(verdict.node);
     if (!verdict.message.empty()) json.key("message").text(verdict.message);
     if (verdict.isUndecided) json.key("undecided").boolean(true);

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "kernel/network_dials.h"
 #include "kernel/short_text.h"
+#include "kernel/user_invariant.h"
 #include "maelstrom/checks.h"
 #include "maelstrom/events.h"
 #include "maelstrom/output_log.h"
@@ -119,6 +120,28 @@ void checkRepeatability(const Timeline& timeline, const PlayOptions& options, Ve
         const std::string problem = world.outputs->verify(world.nodes[id.index].position);
         if (!problem.empty())
             return verdict.warnings.push_back(world.setup->name(id) + ' ' + problem);
+    }
+}
+
+// Any name is a valid state fact, so a misspelled one would otherwise pass unnoticed.
+void warnOfEmptyChecks(const Timeline& timeline, Verdict& verdict) {
+    const UserInvariants& invariants = timeline.setup().scenario.invariants;
+    if (invariants.empty() && !worldOf(timeline).hasClients())
+        verdict.warnings.emplace_back(
+            "the workload none has no invariants; add your own with --invariant CONDITION");
+    for (const auto& invariant : invariants) {
+        for (const Glob& glob : invariant->factsRead()) {
+            if (glob.exactPart(1) != "state") continue;
+            bool isLogged = false;
+            timeline.visitFacts(Glob("*.state.*"), [&](std::string_view name, const Value&) {
+                isLogged = isLogged || glob.matches(name);
+            });
+            if (isLogged) continue;
+            verdict.warnings.push_back(
+                text::message("{name} reads {fact}, which is missing from the nodes' last state "
+                              "lines; check the spelling",
+                              {{"name", invariant->name()}, {"fact", glob.pattern()}}));
+        }
     }
 }
 
@@ -258,6 +281,7 @@ void complete(PlayedRun& run, const Schedule& schedule, const PlayOptions& optio
             requestLimitWarning(limit, requests[limit - 1].deadline.started));
     if (verdict.kind == Verdict::Kind::violated && timeline.step() != verdict.step)
         timeline.seek(verdict.step);
+    if (verdict.kind == Verdict::Kind::passed) warnOfEmptyChecks(timeline, verdict);
     const bool hasResult =
         verdict.kind == Verdict::Kind::passed || verdict.kind == Verdict::Kind::violated;
     if (hasResult && !options.isTrial && !worldOf(timeline).hasFailed())

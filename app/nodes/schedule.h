@@ -45,7 +45,7 @@ struct Verdict {
     Kind kind = Kind::passed;
     Step step = 0;
     Time time{};
-    int invariant = -1;   // an index into the topic's invariants
+    int invariant = -1;   // an index into Timeline::invariants()
     std::string node;     // the one that caused a program error
     std::string message;  // a violation's explanation, or an error that starts with the node's name
     bool isUndecided = false;                // a history was too large to check for linearizability

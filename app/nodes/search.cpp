@@ -50,6 +50,7 @@ public:
         best_ = planOf(0);
         result.run = play(topic_, best_.schedule(), program_,
                           {.cancel = options_.cancel, .replaysAllNodes = true});
+        if (!result.run.timeline) return result;
         failure_ = result.run;
         result.runs = progress_.runs = 1;
         result.schedule = best_.schedule();

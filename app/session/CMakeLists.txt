@@ -67,7 +67,7 @@ add_library(lockstep_session STATIC
     sandbox/sandbox_settings.cpp
     sandbox/sandbox_visibility.cpp sandbox/scenario_screen.cpp sandbox/scenario_script.cpp
     sandbox/setting_scale.cpp
-    sandbox/violation_search.cpp
+    sandbox/user_invariants.cpp sandbox/violation_search.cpp
     set_up/reach_search.cpp set_up/saved_set_ups.cpp
     set_up/set_up_controller.cpp
     start/tour_controller.cpp

@@ -21,7 +21,9 @@
 #include "window/panels/action_line.h"
 #include "window/panels/code_panel.h"
 #include "window/panels/explore_page.h"
+#include "window/panels/fact_panels.h"
 #include "window/panels/header_bar.h"
+#include "window/panels/invariant_editor.h"
 #include "window/panels/lesson_bar.h"
 #include "window/panels/log_panel.h"
 #include "window/panels/status_line.h"
@@ -67,7 +69,9 @@ WindowCommands::WindowCommands(const Parts& parts)
     addCommandMenus(parts_.header.menuBar(), *this);
     makeExportMenu(*parts_.header.exportButton()->menu(), *this);
     connect(&workspace_.actionBar(), &ActionBar::searchRequested, this,
-            &WindowCommands::openSearch);
+            [this](bool atOnce) { openSearch(atOnce); });
+    connect(&workspace_.sidePanel().state().invariants(), &InvariantEditor::counterexampleRequested,
+            this, [this](int invariant) { openSearch(true, invariant); });
     connect(workspace_.lessonBar().compareButton(), &QPushButton::clicked, find(u"compare"_s),
             &QAction::trigger);
     connect(&parts_.header, &HeaderBar::commandRequested, this,
@@ -380,8 +384,9 @@ void WindowCommands::addRefusals() {
     unless(tr("open the sandbox first"), {"actions", "scenarios", "addStop"}, isSandbox);
     unless(tr("not available here"), {"flaws"},
            [this, isSandbox] { return isSandbox() && workspace_.actionBar().offersFlaws(); });
-    unless(tr("not available here"), {"invariants"},
-           [&s] { return !s.lesson().view().hidesInvariants && !s.topic().invariants.empty(); });
+    unless(tr("not available here"), {"invariants"}, [&s] {
+        return !s.lesson().view().hidesInvariants && !s.timeline().invariants().empty();
+    });
     refuse({"heal"}, [this] {
         return QString::fromStdString(session::healRefusal(parts_.session.timeline()));
     });
@@ -424,7 +429,7 @@ void WindowCommands::toggleProtocol() {
     window::toggleProtocol(sheets_, session_, links);
 }
 
-void WindowCommands::openSearch(bool atOnce) {
+void WindowCommands::openSearch(bool atOnce, int invariant) {
     // The explorer cannot copy a process, so the user's programs have a search of their own.
     if (ProgramActions& program = parts_.program; program.isInNodesTopic())
         return program.openDialog(ProgramAction::search);
@@ -435,6 +440,7 @@ void WindowCommands::openSearch(bool atOnce) {
     }
     session_.playback().pause();
     auto* page = new ExplorePage(session_, look_);
+    page->promise()->setCurrentIndex(invariant + 1);
     connect(page, &ExplorePage::found, this, [this](const std::shared_ptr<Timeline>& run) {
         sheets_.close();
         session_.run().adopt(run, {});

@@ -90,7 +90,7 @@ private:
     void showManual();
     void toggleKeys();
     void toggleProtocol();
-    void openSearch(bool atOnce);
+    void openSearch(bool atOnce, int invariant = -1);  // by default, any invariant
 
     Parts parts_;
     Session& session_;

@@ -71,12 +71,15 @@ explorer::Watch watchFor(const SearchOptions& options) {
     return {report, options.cancel};
 }
 
-Result<SearchResult> searchFrom(const AnyWorld* start,
+Result<SearchResult> searchFrom(const Timeline* start,
                                 const TopicInterface& topic,
                                 const SearchOptions& options) {
     const TopicInfo& info = topic.info();
     explorer::Request request = requestFor(options);
-    request.start = start;
+    if (start) {
+        request.start = &start->world();
+        request.bounds.startStep = start->step();
+    }
     request.topic = &topic;
     request.explorable = builtInTopics().findExplorable(info.id);
     Validator check;
@@ -97,10 +100,9 @@ Result<SearchResult> searchFrom(const AnyWorld* start,
                         found.states,
                         report.output};
     if (!isFound) return result;
-    result.counterexample = {info.invariants[found.invariant].id,
-                             found.explanation,
-                             {},
-                             report.script};
+    const auto& invariants = start ? start->invariants() : info.invariants;
+    result.counterexample = {
+        invariants[found.invariant].id, found.explanation, {}, report.script};
     for (const explorer::Told& action : found.path)
         result.counterexample->actions.push_back(action.line);
     return result;
@@ -120,7 +122,7 @@ Result<SearchResult> findCounterexample(const SearchOptions& options) {
     const auto start = Simulation::fromScript(chosen.script);
     if (!start) return start.error();
     const Timeline& timeline = Simulation::Impl::of(*start);
-    return searchFrom(&timeline.world(), timeline.topic(), chosen);
+    return searchFrom(&timeline, timeline.topic(), chosen);
 }
 
 }  // namespace lockstep::api

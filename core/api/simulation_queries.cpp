@@ -103,7 +103,7 @@ std::vector<Event> Simulation::eventsSince(std::size_t after) const {
 
 std::vector<Violation> Simulation::violations() const {
     const Timeline& timeline = *impl_->timeline;
-    const auto& invariants = timeline.topic().info().invariants;
+    const auto& invariants = timeline.invariants();
     std::vector<Violation> all;
     for (Break& found : timeline.breaks()) {
         if (found.step > timeline.step()) break;

@@ -19,7 +19,8 @@ add_library(lockstep_explorer STATIC
   report_text.cpp
   search.cpp
   shorten.cpp
-  thread_pool.cpp)
+  thread_pool.cpp
+  user_checks.cpp)
 target_link_libraries(lockstep_explorer PUBLIC lockstep_script lockstep_kernel
   lockstep_options
   Threads::Threads)

@@ -50,6 +50,7 @@ struct Bounds {
     bool symmetry = false;
     std::uint64_t memory = usualMemory;  // bytes, in all
     int threads = 0;                     // 0: one for each core
+    std::uint32_t startStep = 0;         // the fact `step` at the start
 };
 
 // How a flaw is explored that does its harm not from the topic's start, or not

@@ -110,8 +110,7 @@ private:
         ++outcome_.result.transitions;
         const std::uint64_t after = player_->fingerprint(to.at);
         if (after == stage.fingerprint) return Taken::back;
-        outcome_.result.invariant =
-            player_->broken(*stage.at.world, *to.at.world);
+        outcome_.result.invariant = player_->broken(stage.at, to.at);
         if (outcome_.result.invariant >= 0) {
             tell(depth);
             return Taken::breach;

@@ -50,7 +50,7 @@ void Expansion::expandState(StateTree::Number state, std::size_t depth,
         const std::uint64_t after = player_.fingerprint(next_);
         // An action that changes nothing only wastes its budget.
         if (after == before) continue;
-        const int broken = player_.broken(*at.world, *next_.world);
+        const int broken = player_.broken(at, next_);
         if (broken >= 0) {
             portion.breach = {state, code, broken};
             return;

@@ -13,6 +13,7 @@ namespace lockstep::explorer {
 
 class Expansion;
 class Player;
+class UserChecks;
 
 // The input of a search. Everything it refers to must outlive the search.
 struct Subject {
@@ -23,23 +24,32 @@ struct Subject {
     const std::vector<int>& budgets;
     const Bounds& bounds;
     MakePlayer makePlayer;
+    UserChecks* userChecks = nullptr;  // null without user invariants
 };
+
+// Where a path ends when it is run as a script. See user_checks.h.
+struct Replayed;
 
 // A world, and the budget that was spent to reach it.
 struct Position {
     explicit Position(const AnyWorld& start) : world(start.clone()) {}
     Position(const Position& other)
-        : world(other.world->clone()), spent(other.spent) {}
+        : world(other.world->clone()),
+          spent(other.spent),
+          replayed(other.replayed) {}
     // Reuses the world's memory.
     Position& operator=(const Position& other) {
         if (this == &other) return *this;
         world->assign(*other.world);
         spent = other.spent;
+        replayed = other.replayed;
         return *this;
     }
 
     std::unique_ptr<AnyWorld> world;
     Spent spent;
+    // Null at the start, and without user invariants.
+    std::shared_ptr<const Replayed> replayed;
 };
 
 // A topic's rules as the searches see them, without narration or due times.
@@ -53,6 +63,8 @@ public:
     Player& operator=(const Player&) = delete;
 
     virtual const AnyWorld& start() const = 0;
+    // The start as a script has it, but with this player's symbol table.
+    virtual std::unique_ptr<AnyWorld> originalStart() const = 0;
     virtual std::size_t bytesPerWorld() const = 0;
     virtual bool usesSymmetry() const = 0;
 
@@ -70,8 +82,11 @@ public:
     virtual void play(Position& at, Code code) const = 0;
 
     // The first selected invariant that a step violates, or -1.
-    virtual int broken(const AnyWorld& before, const AnyWorld& after) const = 0;
-    int brokenAtStart() const { return broken(start(), start()); }
+    virtual int broken(const Position& before, const Position& after) const = 0;
+    int brokenAtStart() const {
+        const Position at(start());
+        return broken(at, at);
+    }
 
     // The fastest successor generator that the topic and the bounds allow.
     virtual std::unique_ptr<Expansion> makeExpansion(

@@ -112,6 +112,7 @@ private:
         Walk done;
         walker.at.world->assign(player.start());
         walker.at.spent = {};
+        walker.at.replayed.reset();
         while (done.actions < limit) {
             player.list(walker.at, walker.codes);
             if (walker.codes.empty()) break;
@@ -120,8 +121,7 @@ private:
             walker.before = walker.at;
             player.play(walker.at, code);
             ++done.actions;
-            done.invariant =
-                player.broken(*walker.before.world, *walker.at.world);
+            done.invariant = player.broken(walker.before, walker.at);
             if (done.invariant >= 0) break;
         }
         return done;

@@ -6,6 +6,7 @@
 
 #include "base/message.h"
 #include "explorer/report_text.h"
+#include "kernel/user_invariant.h"
 #include "script/action_text.h"
 #include "script/exemptions.h"
 #include "script/text.h"
@@ -17,6 +18,7 @@ namespace {
 struct Start {
     std::string script;
     std::unique_ptr<AnyWorld> world;
+    std::uint32_t addedSteps = 0;  // for settings and flaws after a script
 };
 
 int serverCount(const Request& request) {
@@ -66,6 +68,7 @@ bool turn(const std::string& line, const TopicInfo& topic, Start& start,
     if (!error.empty()) return false;
     start.world->play(written->action, nullptr);
     start.script += line + '\n';
+    ++start.addedSteps;
     return true;
 }
 
@@ -75,6 +78,10 @@ Start startOfScript(const Request& request, std::string& error) {
     if (!start.script.empty() && start.script.back() != '\n') {
         start.script += '\n';
     }
+    // Ends the header, so that a condition sees each setting below as a step.
+    if (request.bounds.startStep == 0 && request.explorable &&
+        !start.world->setup().scenario.invariants.empty())
+        start.script += "note \"The search starts here.\"\n";
     const TopicInfo& topic = request.topic->info();
     for (const Setting& dial : request.dials) {
         if (!turn(dial.name + ' ' + dial.value, topic, start, error)) return {};
@@ -85,9 +92,15 @@ Start startOfScript(const Request& request, std::string& error) {
     return start;
 }
 
+std::vector<InvariantSpec> invariantsOf(const Request& request) {
+    const TopicInfo& topic = request.topic->info();
+    return request.start ? allInvariants(topic, request.start->setup().scenario)
+                         : topic.invariants;
+}
+
 bool readInvariant(const Request& request, Bounds& bounds, std::string& error) {
     if (request.invariant.empty()) return true;
-    const auto& invariants = request.topic->info().invariants;
+    const auto invariants = invariantsOf(request);
     std::string list;
     for (std::size_t i = 0; i < invariants.size(); ++i) {
         if (request.invariant == invariants[i].id) {
@@ -131,6 +144,13 @@ bool readBounds(const Request& request, Bounds& bounds, std::string& error) {
     return readInvariant(request, bounds, error);
 }
 
+void warnIfSymmetryIsOff(const AnyWorld& start, Result& result) {
+    if (result.bySymmetry || start.setup().scenario.invariants.empty()) return;
+    result.warnings.emplace_back(
+        "Symmetry reduction was turned off, because your own invariants can "
+        "distinguish between servers.");
+}
+
 int statusOf(const Result& result) {
     if (result.verdict != Verdict::found) return 0;
     return result.confirmed ? 3 : 1;
@@ -138,6 +158,7 @@ int statusOf(const Result& result) {
 
 // What no search can find is said: a flaw that only costs time breaks no claim.
 std::string ofTheFlaws(const AnyWorld& world, const TopicInfo& topic) {
+    if (!world.setup().scenario.invariants.empty()) return {};
     std::string names;
     for (std::size_t i = 0; i < topic.flaws.size(); ++i) {
         if (!world.flaws().has(static_cast<int>(i))) continue;
@@ -193,6 +214,7 @@ Report run(const Request& request, const Watch& watch) {
         report.status = 2;
         return report;
     }
+    bounds.startStep += start.addedSteps;
     const auto exploration = request.explorable->prepare(*start.world, bounds);
     report.result = exploration->run(watch);
     report.status = statusOf(report.result);
@@ -202,8 +224,11 @@ Report run(const Request& request, const Watch& watch) {
             "please report this bug";
         return report;
     }
+    if (bounds.symmetry) warnIfSymmetryIsOff(*start.world, report.result);
+    TopicInfo topic = request.topic->info();
+    topic.invariants = invariantsOf(request);
     const ReportText text{
-        request.topic->info(), start.script,
+        topic, start.script,
         resolved(request.topic->info(), request.explorable->habits(),
                  bounds.budgets),
         exemptionsOf(*start.world, request.topic->info(), bounds.invariants)};

@@ -77,6 +77,8 @@ std::string ReportText::plain(const Result& result) const {
     std::string text = found ? script(result) : nothing(result) + '\n';
     for (const std::string& line : script::toSentences(exemptions_, topic_))
         text += (found ? "# " : "") + line + '\n';
+    for (const std::string& line : result.warnings)
+        text += (found ? "# " : "") + line + '\n';
     return text;
 }
 
@@ -218,6 +220,11 @@ std::string ReportText::json(const Result& result) const {
                 ",\"because\":" + inQuotes(one.why) + '}';
     }
     if (!exemptions_.empty()) text += ']';
+    for (const std::string& warning : result.warnings) {
+        text += &warning == result.warnings.data() ? ",\"warnings\":[" : ",";
+        text += inQuotes(warning);
+    }
+    if (!result.warnings.empty()) text += ']';
     return text + "}\n";
 }
 

@@ -38,10 +38,12 @@ struct Result {
     int depth = 0;                  // of the path, or how deep it was looked
     double seconds = 0;
     std::size_t memory = 0;   // bytes, roughly
-    int invariant = -1;       // that breaks, by its place in the topic
+    int invariant = -1;       // that breaks, as in Timeline::invariants()
     std::string explanation;  // how
     bool confirmed = false;   // it breaks when played by hand, too
     std::vector<Told> path;   // lines to append to the start's script
+    // How user invariants have limited the search, a sentence each.
+    std::vector<std::string> warnings = {};
 };
 
 // How far a search is; rates are left to who looks on, or see `rate`.

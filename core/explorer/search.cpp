@@ -5,6 +5,8 @@
 
 #include "explorer/pace.h"
 #include "explorer/replay.h"
+#include "explorer/user_checks.h"
+#include "kernel/user_invariant.h"
 
 namespace lockstep::explorer {
 namespace {
@@ -20,7 +22,14 @@ public:
           budgets_(resolved(topic, habits, bounds_.budgets)),
           phrases_(makePhrases(start_->setup(), budgets_)),
           subject_{*start_, phrases_, budgets_, bounds_, makePlayer},
-          isPartial_(habits.isPartial && habits.isPartial(*start_)) {}
+          isPartial_(habits.isPartial && habits.isPartial(*start_)),
+          userChecks_(*start_, topic, bounds_, makePlayer) {
+        if (userChecks_.empty()) return;
+        // A condition can tell apart servers that the rules treat alike.
+        bounds_.symmetry = false;
+        subject_.userChecks = &userChecks_;
+        subject_.makePlayer = UserChecks::makePlayer;
+    }
 
     Result run(const Watch& watch) override {
         const Watch nobody;
@@ -31,6 +40,7 @@ public:
         if (result.verdict == Verdict::found) confirm(outcome);
         if (result.verdict == Verdict::allSeen && isPartial_)
             result.verdict = Verdict::sampleEnds;
+        userChecks_.qualify(result);
         return std::move(result);
     }
 
@@ -50,8 +60,17 @@ private:
         path.insert(path.end(), outcome.path.begin(), outcome.path.end());
         // A violation in the starting state needs no actions at all.
         if (outcome.path.empty()) path.clear();
-        outcome.result.confirmed =
-            replay(*start_, path, topic_, outcome.result);
+        Result& result = outcome.result;
+        result.confirmed = replay(*start_, path, topic_, result);
+        const auto index = static_cast<std::size_t>(result.invariant);
+        const std::size_t builtIn = topic_.invariants.size();
+        if (index < builtIn || result.path.size() < path.size()) return;
+        const Setup& setup = start_->setup();
+        const UserInvariant& own = *setup.scenario.invariants[index - builtIn];
+        const WorldFacts facts{*start_, topic_,
+                               bounds_.startStep + path.size()};
+        result.confirmed = !own.holds(facts);
+        result.explanation = own.evidence(facts, setup).explanation;
     }
 
     std::unique_ptr<AnyWorld> start_;
@@ -61,6 +80,7 @@ private:
     Phrases phrases_;
     Subject subject_;
     bool isPartial_;
+    UserChecks userChecks_;
 };
 
 }  // namespace

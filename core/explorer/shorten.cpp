@@ -101,8 +101,7 @@ private:
                 attempt.keys.push_back(keyOf(at, action));
                 attempt.path.push_back(action);
                 player_.play(at, code);
-                attempt.breaks =
-                    player_.broken(*before.world, *at.world) == invariant_;
+                attempt.breaks = player_.broken(before, at) == invariant_;
                 break;
             }
         }

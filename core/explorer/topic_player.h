@@ -33,6 +33,10 @@ public:
     }
 
     const WorldOf<T>& start() const override { return start_; }
+    std::unique_ptr<AnyWorld> originalStart() const override {
+        return std::make_unique<WorldOf<T>>(start_.sharedSetup(),
+                                            worldOf(subject_.start));
+    }
     const Choices<T>& choices() const { return choices_; }
     std::size_t bytesPerWorld() const override { return sizeof(World); }
     bool usesSymmetry() const override { return symmetry_.active(); }
@@ -63,8 +67,8 @@ public:
         explorer::play(choices_, world, at.spent, code);
     }
 
-    int broken(const AnyWorld& before, const AnyWorld& after) const override {
-        return broken(worldOf(before), worldOf(after));
+    int broken(const Position& before, const Position& after) const override {
+        return broken(worldOf(*before.world), worldOf(*after.world));
     }
     int broken(const World& before, const World& after) const {
         Verdicts verdicts;

@@ -326,6 +326,8 @@ CausalChain causesOf(const Timeline& timeline, Step step,
         step, step,
         [&](Step, const AnyWorld& before, const AnyWorld& after,
             const Events&) { violations = violationsBetween(before, after); });
+    for (const Event& violation : timeline.userViolationsAt(step))
+        violations.push_back(violation);
     return CauseFinder(timeline, step, rules).find(violations);
 }
 

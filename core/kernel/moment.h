@@ -39,6 +39,9 @@ public:
     virtual void visitSeries(
         std::size_t gauge, ServerId server,
         FunctionRef<void(std::span<const GaugePoint>)> visit) const = 0;
+    // An event for each user invariant that a step violates. It names the
+    // servers whose facts show the violation.
+    virtual Events userViolationsAt(Step /*step*/) const { return {}; }
 };
 
 // One step, to be drawn: the world before and after it, what it did, and

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -56,6 +57,9 @@ struct Alias {
     std::uint16_t server = 0;  // its place in the head
 };
 
+class UserInvariant;
+using UserInvariants = std::vector<std::shared_ptr<const UserInvariant>>;
+
 // What a world is built from: the head of a script. Empty servers mean the
 // topic's usual number.
 struct Scenario {
@@ -76,6 +80,9 @@ struct Scenario {
     // What readers see in place of a node's, value's or event's name. Scripts
     // and facts keep using the name.
     std::map<std::string, std::string, std::less<>> labels;
+
+    // The `invariant` lines. No state depends on them.
+    UserInvariants invariants = {};
 };
 
 // Servers S1 to S<count>.

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/precondition.h"
+#include "kernel/user_invariant.h"
 
 namespace lockstep {
 namespace {
@@ -29,8 +30,14 @@ std::unique_ptr<Timeline> Timeline::start(const TopicInterface& topic,
                                           Options options) {
     auto world = topic.start(std::move(scenario), faults);
     if (!world) return nullptr;
-    return std::unique_ptr<Timeline>(
+    std::unique_ptr<Timeline> timeline(
         new Timeline(topic, std::move(world), options));
+    // The header may have changed since its invariants were read.
+    const std::size_t known = faults.size();
+    for (const auto& invariant : timeline->setup().scenario.invariants)
+        invariant->validate(*timeline, faults);
+    if (faults.size() != known) return nullptr;
+    return timeline;
 }
 
 Timeline::Timeline(const TopicInterface& topic, std::unique_ptr<AnyWorld> start,
@@ -43,6 +50,7 @@ Timeline::Timeline(const TopicInterface& topic, std::unique_ptr<AnyWorld> start,
     main.info.name = "main";
     main.checkpoints.push_back({0, world_->clone()});
     main.eras.push_back({0, world_->era()});
+    useInvariants(setup().scenario.invariants);
     if (options_.check) noteBreaks(main);
     if (options_.narrate) noteGauges(main);
 }
@@ -142,19 +150,6 @@ void Timeline::noteEvents(Branch& branch) {
     }
     const std::uint32_t era = world_->era();
     if (era != before_->era()) branch.eras.push_back({step_, era});
-}
-
-void Timeline::noteBreaks(Branch& branch) {
-    std::vector<Violation> violations;
-    Verdicts verdicts(&violations);
-    world_->check(step_ == 0 ? *world_ : *before_, verdicts);
-    for (const Violation& violation : violations) {
-        branch.breaks.push_back({step_, violation.invariant,
-                                 toText(violation.explanation, setup()),
-                                 told(violation.explanation, setup()).what});
-        branch.breakEvents.push_back(violation.explanation);
-        branch.firstBreaks.try_emplace(violation.invariant, step_);
-    }
 }
 
 // --- Moving -----------------------------------------------------------------

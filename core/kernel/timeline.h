@@ -84,6 +84,11 @@ public:
 
     const TopicInterface& topic() const { return topic_; }
     const Setup& setup() const { return world_->setup(); }
+    // The topic's invariants, followed by the user's. Break::invariant and the
+    // bits of brokenSoFar() are indexes into this list.
+    const std::vector<InvariantSpec>& invariants() const {
+        return invariants_.empty() ? topic_.info().invariants : invariants_;
+    }
 
     // The current step.
     const AnyWorld& world() const { return *world_; }
@@ -127,6 +132,10 @@ public:
     // Changes the text shown for a name at every step. An empty label restores
     // the name.
     void relabel(const std::string& name, const std::string& label);
+    // Replaces the user's invariants, and checks them at every recorded step.
+    // If one of them is invalid, adds an error and changes nothing.
+    bool setInvariants(const UserInvariants& invariants,
+                       std::vector<Fault>& errors);
     // A position, and how much had been recorded at the time.
     struct Savepoint {
         int branch = 0;
@@ -164,13 +173,12 @@ public:
     // The violations of the current step only. Unlike breaks(), this does not
     // get slower as a run accumulates violations.
     std::span<const Break> currentBreaks() const;
+    Events userViolationsAt(Step step) const override;
     // Invariants broken up to the current step, as bits.
     std::uint32_t brokenSoFar() const;
     // Why an invariant is not claimed of the current step, as the words after
     // "because"; null where it is.
-    const char* whyNotMade(std::size_t invariant) const {
-        return world_->whyNotMade(*before_, invariant);
-    }
+    const char* whyNotMade(std::size_t invariant) const;
     // The step of the n-th (from 1) event of a kind; 0 if there is none.
     Step find(std::string_view eventId, std::size_t nth) const;
     // All steps with an event of a kind, in order.
@@ -196,6 +204,11 @@ private:
         Step step;
         std::unique_ptr<AnyWorld> world;
     };
+    // The user invariants whose conditions are false from a step on, as bits.
+    struct FalseConditions {
+        Step step;
+        std::uint32_t bits;
+    };
     struct Branch {
         BranchInfo info;
         ActionList actions;  // of steps fork+1, fork+2, …
@@ -206,6 +219,7 @@ private:
         std::vector<Break> breaks;
         Events breakEvents;  // one for each of `breaks`, to relabel it
         std::map<int, Step> firstBreaks;  // by invariant
+        std::vector<FalseConditions> falseConditions;
         std::map<const EventKind*, std::vector<Step>> index;
         std::map<Step, std::vector<Note>> notes;
         // Where the clock stood before a step, if it had moved on by itself.
@@ -229,6 +243,10 @@ private:
     void record(const Action& action, Time time);
     void noteEvents(Branch& branch);
     void noteBreaks(Branch& branch);
+    void noteUserBreaks(Branch& branch);
+    std::uint32_t falseConditionsAt(Step step) const;
+    void useInvariants(UserInvariants invariants);
+    void checkAgain(int branch);
     void noteGauges(Branch& branch);
     Value brokenValue() const;
     template <class Visit>
@@ -244,6 +262,7 @@ private:
     int branch_ = 0;
     std::vector<Branch> branches_;
     std::size_t revision_ = 0;
+    std::vector<InvariantSpec> invariants_;  // empty without user invariants
 
     // The steps replayed last, for eventsAt.
     struct Replay {

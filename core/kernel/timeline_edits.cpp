@@ -17,6 +17,9 @@ void Timeline::relabel(const std::string& name, const std::string& label) {
     if (!label.empty() && label != name) labels[name] = label;
     for (Branch& branch : branches_) {
         for (std::size_t i = 0; i < branch.breaks.size(); ++i) {
+            // A user invariant is explained by facts, which have no labels.
+            const std::size_t invariant = at(branch.breaks[i].invariant);
+            if (invariant >= topic_.info().invariants.size()) continue;
             const Event& event = branch.breakEvents[i];
             branch.breaks[i].explanation = toText(event, setup());
             branch.breaks[i].summary = told(event, setup()).what;
@@ -49,6 +52,7 @@ void Timeline::rollBack(const Savepoint& savepoint) {
     trim(branch.flawMarks);
     trim(branch.eras);
     trim(branch.breaks);
+    trim(branch.falseConditions);
     while (branch.breakEvents.size() > branch.breaks.size())
         branch.breakEvents.pop_back();
     for (auto& [gauge, points] : branch.series)

@@ -3,6 +3,7 @@
 
 #include "kernel/setting_facts.h"
 #include "kernel/timeline.h"
+#include "kernel/user_invariant.h"
 
 #include <fmt/format.h>
 
@@ -31,13 +32,24 @@ void visitSettings(const AnyWorld& world, const TopicInfo& topic,
     }
 }
 
-// The ids of the invariants broken so far, in the topic's order.
+void WorldFacts::operator()(const Glob& glob, const FactSink& sink) const {
+    if (glob.parts() == 1) {
+        if (glob.matches("step")) sink("step", Value(step));
+        if (glob.matches("time")) sink("time", Value(world.now()));
+        if (glob.matches("branch")) sink("branch", Value("main"));
+        if (glob.matches("digest"))
+            sink("digest", Value(fmt::format("{:016x}", world.digest())));
+    }
+    visitSettings(world, topic, glob, sink);
+    world.visitFacts(glob, sink);
+}
+
+// The ids of the invariants broken so far, in the order of invariants().
 Value Timeline::brokenValue() const {
     ListValue ids;
     const std::uint32_t bits = brokenSoFar();
-    const auto& invariants = topic_.info().invariants;
-    for (std::size_t i = 0; i < invariants.size(); ++i) {
-        if ((bits >> i & 1U) != 0) ids.add(invariants[i].id);
+    for (std::size_t i = 0; i < invariants().size(); ++i) {
+        if ((bits >> i & 1U) != 0) ids.add(invariants()[i].id);
     }
     return ids.value();
 }

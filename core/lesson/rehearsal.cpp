@@ -321,13 +321,22 @@ private:
             observed_.showsFlaw = true;
             observed_.flawIsSeen |= isBroken || !canBreak;
         } else if (isBroken && !breakIsTold_) {
+            const Break first = run_->breaks().front();
+            const auto index = static_cast<std::size_t>(first.invariant);
+            const bool isOwn = index >= run_->topic().info().invariants.size();
             faults_.add(
                 page().place,
                 text::message(
-                    "an invariant is violated on this page although no flaw is "
-                    "on: {explanation}; this is a bug in Lockstep, so please "
-                    "report it",
-                    {{"explanation", run_->breaks().front().explanation}}));
+                    isOwn
+                        ? "the invariant {id} is violated on this page; if "
+                          "that is intended, add 'expect broken contains {id}'"
+                        : "an invariant is violated on this page although no "
+                          "flaw is "
+                          "on: {explanation}; this is a bug in Lockstep, so "
+                          "please "
+                          "report it",
+                    {{"explanation", first.explanation},
+                     {"id", run_->invariants()[index].id}}));
         }
     }
 

@@ -13,7 +13,9 @@ add_library(lockstep_script STATIC
   expression.cpp
   expression_reader.cpp
   head.cpp
+  header_warnings.cpp
   importing.cpp
+  invariants.cpp
   json.cpp
   json_lines.cpp
   line_reader.cpp

@@ -165,6 +165,15 @@ std::string whatThereIs(const Timeline& timeline, const Glob& glob) {
     return list;
 }
 
+// For `n0.role`, where the node's program logs that value.
+std::string loggedValueHint(const Timeline& timeline, const Glob& glob) {
+    if (glob.parts() != 2 || nearest(glob.pattern(), allNames(timeline)))
+        return {};
+    const Glob logged(text::join(glob.written(), ".state."));
+    if (!knows(timeline, logged)) return {};
+    return "; for a logged value, write " + logged.pattern();
+}
+
 }  // namespace
 
 bool isKnownFact(const Glob& glob, const Timeline& timeline,
@@ -181,7 +190,8 @@ void checkFacts(const std::vector<FactUse>& uses, const Timeline& timeline,
         const char* wrong =
             use.glob.exact() ? "unknown fact " : "no fact matches ";
         faults.push_back({use.place, wrong + shown(use.glob.pattern()) + "; " +
-                                         whatThereIs(timeline, use.glob)});
+                                         whatThereIs(timeline, use.glob) +
+                                         loggedValueHint(timeline, use.glob)});
     }
 }
 

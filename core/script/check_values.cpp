@@ -8,6 +8,7 @@
 #include "base/fixed_notation.h"
 #include "base/message.h"
 #include "base/text.h"
+#include "kernel/user_invariant.h"
 #include "script/check_facts.h"
 #include "script/text.h"
 
@@ -66,7 +67,13 @@ public:
           timeline_(timeline),
           faults_(faults),
           newcomers_(newcomers),
-          facts_(allFacts(timeline.topic().info())) {}
+          facts_(allFacts(timeline.topic().info())) {
+        for (FactSpec& fact : facts_) {
+            if (std::string_view(fact.name) != "broken") continue;
+            for (const auto& invariant : timeline.setup().scenario.invariants)
+                fact.words += ' ' + invariant->name();
+        }
+    }
 
     void check() {
         using Kind = Expression::Kind;

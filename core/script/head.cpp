@@ -7,6 +7,7 @@
 #include "kernel/characters.h"
 #include "kernel/label.h"
 #include "script/action_text.h"
+#include "script/invariants.h"
 #include "script/servers.h"
 #include "script/text.h"
 #include "script/vocabulary.h"
@@ -81,6 +82,8 @@ public:
             readGiven();
         } else if (word.is("label")) {
             readLabel();
+        } else if (word.is("invariant")) {
+            readInvariantLine(line, number, info(), script_.scenario, faults_);
         } else if (word.is("flaw")) {
             readFlaw();
         } else if (saysDial()) {
@@ -291,7 +294,7 @@ std::size_t readHeadLines(const std::vector<std::string_view>& lines,
                           const Catalog& catalog, Script& script,
                           std::vector<Fault>& faults) {
     HeadReader reader(catalog, script, faults);
-    if (!reader.readTopic(lines)) return lines.size();
+    if (!script.topic && !reader.readTopic(lines)) return lines.size();
     for (std::size_t i = 0; i < lines.size(); ++i) {
         if (!reader.readLine(lines[i], static_cast<int>(i) + 1)) return i;
     }

@@ -69,8 +69,8 @@ std::string withoutTitle(std::string text) {
 bool isScript(std::string_view text) {
     // A table may begin with a column named "servers", but it names no topic.
     if (text.find("topic") == text.npos) return false;
-    constexpr std::array<std::string_view, 5> begins{"topic", "servers", "seed",
-                                                     "given", "flaw"};
+    constexpr std::array<std::string_view, 6> begins{
+        "topic", "servers", "seed", "given", "flaw", "invariant"};
     while (!text.empty()) {
         const std::size_t end = std::min(text.find('\n'), text.size());
         std::vector<Fault> faults;

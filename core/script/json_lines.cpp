@@ -97,7 +97,7 @@ void writeEvents(JsonWriter& json, const Timeline& timeline) {
 
 // The invariants that this step broke; most steps break none and say nothing.
 void writeBreaks(JsonWriter& json, const Timeline& timeline) {
-    const auto& invariants = timeline.topic().info().invariants;
+    const auto& invariants = timeline.invariants();
     bool any = false;
     for (const Break& found : timeline.currentBreaks()) {
         if (!any) json.key("broken").beginArray();

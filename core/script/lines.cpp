@@ -69,7 +69,7 @@ void LineTeller::acted(const Timeline& timeline) {
             continue;
         this->event(event, timeline.setup());
     }
-    const auto& invariants = timeline.topic().info().invariants;
+    const auto& invariants = timeline.invariants();
     for (const Break& found : timeline.currentBreaks()) {
         const auto at = static_cast<std::size_t>(found.invariant);
         broke(invariants[at], found);
@@ -123,7 +123,7 @@ void LineTeller::refused(const Command&, const std::string& why) {
 void Transcript::start(const Script& script, const Timeline& timeline) {
     for (const std::string& headLine : script.head)
         text_ += headLine + '\n';
-    const auto& invariants = timeline.topic().info().invariants;
+    const auto& invariants = timeline.invariants();
     for (const Break& found : timeline.currentBreaks()) {
         const auto at = static_cast<std::size_t>(found.invariant);
         text_ += text::message(

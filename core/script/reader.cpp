@@ -9,6 +9,7 @@
 #include "script/command_reader.h"
 #include "script/head.h"
 #include "script/importing.h"
+#include "script/invariants.h"
 #include "script/newcomers.h"
 #include "script/released.h"
 #include "script/text.h"
@@ -69,6 +70,8 @@ std::optional<Script> readScript(std::string_view text, const Catalog& catalog,
         declareJoiner(lines[i], static_cast<int>(i + 1), *script.topic,
                       script.scenario, faults);
     }
+    if (faults.empty())
+        resolveInvariants(*script.topic, script.scenario, faults);
     if (!faults.empty()) {
         explainWrongFile(text, catalog, faults);
         placeAll(faults);

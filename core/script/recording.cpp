@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include "kernel/user_invariant.h"
 #include "script/action_text.h"
 #include "script/expression.h"
 #include "script/servers.h"
@@ -261,6 +262,8 @@ std::string writeHead(const Scenario& scenario) {
     for (const auto& [name, label] : scenario.labels) {
         text += "label " + quotedWord(name) + ' ' + quotedWord(label) + '\n';
     }
+    for (const auto& one : scenario.invariants)
+        text += "invariant " + one->name() + ' ' + one->condition() + '\n';
     for (const Given& given : scenario.givens) {
         text += "given " + quotedWord(given.server);
         for (const Setting& setting : given.settings) {

@@ -16,8 +16,8 @@ constexpr std::array<std::string_view, 10> commands{
     "step", "back", "go",     "branch", "note",
     "run",  "idle", "settle", "expect", "print"};
 
-constexpr std::array<std::string_view, 5> headWords{"topic", "servers", "seed",
-                                                    "given", "label"};
+constexpr std::array<std::string_view, 6> headWords{
+    "topic", "servers", "seed", "given", "label", "invariant"};
 
 constexpr std::array<std::string_view, 11> commonActions{
     "deliver", "drop", "duplicate", "delay",     "crash", "restart",

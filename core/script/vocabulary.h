@@ -15,7 +15,7 @@ namespace lockstep::script {
 
 // The commands of every topic, and the line ---- above expected output.
 bool isCommandWord(std::string_view word);
-// The words that belong to the head alone: topic, servers, seed, given, label.
+// The words that belong to the head alone, such as topic, servers and seed.
 bool isHeadWord(std::string_view word);
 
 // The actions that topics share, followed by this topic's own.

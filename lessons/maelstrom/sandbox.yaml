@@ -116,6 +116,7 @@ scenarios:
 actions:
   - verb: request
     label: Send a request
+    when: dial.workload != none
   - verb: finish
     label: Finish and check
   - verb: crash
@@ -136,9 +137,11 @@ settings:
       - {value: g-counter, label: Grow-only counter, description: Every node must reach the correct total.}
       - {value: pn-counter, label: PN-Counter, description: Clients can also subtract.}
       - {value: lin-kv, label: Key-value store, description: Every key must be linearizable.}
+      - {value: none, label: No clients, description: The example nodes elect a leader.}
   - name: rate
     label: Requests per second
     tooltip: How many random requests the clients send, on average.
+    when: dial.workload != none
     changes:
       - {to: "0", say: "The clients stop sending random requests."}
       - {say: "The request rate is now {value} per second."}
@@ -209,6 +212,13 @@ rules:
       - text: "forward it to the primary"
       - text: "on timeout: return an error"
         flaws: [stale-fallback]
+  - title: Example node runs an election
+    when: dial.program = example and dial.workload = none
+    code: maelstrom/examples#election
+    lines:
+      - text: "on timeout: ask every higher node"
+      - text: "if one answers: become a follower"
+      - text: "otherwise: become the leader"
 milestones:
   - {event: flaw.switched, label: Code changed, headline: "The nodes now run different code."}
   - {event: maelstrom.requested, label: "Request to {server}", headline: ["{client} sends “{request}” to {server}.", "{client} sends a request to {server}."]}

@@ -132,7 +132,7 @@ TEST(CliHelp, ItsExamplesWork) {
     folder.write("load-test.csv", "load,throughput\n1,10\n2,18\n4,30\n");
     folder.write("server.log", "sent\nann {\"ann\":1}\n");
     folder.write("election.md", contentOf((sourceFolder() / "lessons/raft/election.md").string()));
-    for (const std::string name : {"node.py", "echo.py", "broadcast.py"})
+    for (const std::string name : {"node.py", "echo.py", "broadcast.py", "election.py"})
         folder.write(
             name, contentOf((sourceFolder() / "resources/nodes/solutions/python" / name).string()));
     writeFakePlayer(folder);

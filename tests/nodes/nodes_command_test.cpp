@@ -82,6 +82,23 @@ TEST_F(NodesCommand, ActingInThePastReplaysTheNodes) {
     EXPECT_EQ(run("lockstep run run.lockstep").status, 0);
 }
 
+TEST_F(NodesCommand, AUserInvariantFindsTwoLeadersInTheExampleElection) {
+    ASSERT_EQ(run("lockstep new nodes mine").status, 0);
+    const auto elect = [&](const std::string& options) {
+        return run("lockstep nodes --workload none --nodes 2 " + options +
+                   " -- python3 mine/python/election.py");
+    };
+    const std::string oneLeader = "--invariant 'count(*.state.role = leader) <= 1'";
+    EXPECT_EQ(elect(oneLeader).status, 0);
+    const Ended found = elect(oneLeader + " --search 10 -o bug.lockstep");
+    EXPECT_EQ(found.status, 3) << found.errors;
+    EXPECT_THAT(run("lockstep run bug.lockstep").output, HasSubstr("n0.state.role is leader"));
+    EXPECT_EQ(elect("--script bug.lockstep").status, 3);
+    EXPECT_EQ(elect("--invariant 'n7.status = down'").status, 2);
+    EXPECT_THAT(elect("--invariant 'n0.state.rol != leader'").errors, HasSubstr("spelling"));
+    EXPECT_THAT(elect("").errors, HasSubstr("--invariant"));
+}
+
 TEST_F(NodesCommand, WrapperScriptsWork) {
     const std::string wrappers[] = {
         "cd \"$(dirname \"$0\")\" && sleep 1 && " + node("threads") + " | cat",

@@ -27,5 +27,6 @@ lockstep_test(test_controllers controllers_test.cpp LIBS lockstep_session)
 lockstep_test(test_sheet_diagram sheet_diagram_test.cpp
   LIBS lockstep_session lockstep_slides lockstep_svg)
 lockstep_test(test_learner_view learner_view_test.cpp LIBS lockstep_session)
+lockstep_test(test_user_invariants user_invariants_test.cpp LIBS lockstep_session)
 lockstep_test(test_tour tour_test.cpp LIBS lockstep_session)
 lockstep_test(test_unfinished_work unfinished_work_test.cpp LIBS lockstep_session)

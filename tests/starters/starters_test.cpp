@@ -208,7 +208,7 @@ TEST(NewNodes, CopiesTheExercisesWithoutTheSolutions) {
     }
     std::vector<std::string> expected{"README.md"};
     for (const Language& language : languages) {
-        for (const char* name : {"node", "echo", "broadcast", "counter", "register"})
+        for (const char* name : {"node", "echo", "broadcast", "counter", "register", "election"})
             expected.push_back(language.name + '/' + name + language.extension);
     }
     EXPECT_THAT(files, ::testing::UnorderedElementsAreArray(expected));

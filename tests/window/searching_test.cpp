@@ -4,6 +4,7 @@
 #include "window/panels/explore_page.h"
 #include "window/panels/failure_bar.h"
 #include "window/panels/header_bar.h"
+#include "window/panels/invariant_editor.h"
 #include "window/widgets/sheet.h"
 #include "window/widgets/toggle_switch.h"
 
@@ -33,6 +34,26 @@ protected:
         return QTest::qWaitFor([&] { return !page() || !page()->search().isRunning(); }, 60'000);
     }
 };
+
+TEST_F(Searching, AnInvariantFromTheStateTabHasACounterexample) {
+    window->findChild<window::SidePanel*>()->chooseTab(window::SidePanel::Tab::state);
+    auto* editor = window->findChild<window::SidePanel*>()->findChild<window::InvariantEditor*>();
+    const auto pressButton = [&](const QString& label) {
+        for (QPushButton* one : editor->findChildren<QPushButton*>())
+            if (one->text() == label) return one->click();
+        ADD_FAILURE() << label.toStdString();
+    };
+    const std::uint64_t own = digest();
+    pressButton(u"Add an invariant…"_s);
+    editor->findChild<QLineEdit*>()->setText(u"S3.role != leader"_s);
+    pressButton(u"Add"_s);
+    EXPECT_EQ(digest(), own);
+    pressButton(u"Find a counterexample"_s);
+    ASSERT_TRUE(waitForEnd());
+    QCoreApplication::processEvents();
+    ASSERT_EQ(session().timeline().currentBreaks().size(), 1U);
+    EXPECT_EQ(session().timeline().currentBreaks().front().summary, "S3.role is leader.");
+}
 
 TEST_F(Searching, BreakARuleFindTheFailureMendItIsThreeClicks) {
     flawsMenu()->actions().at(static_cast<qsizetype>(flaw("forgets-vote")))->trigger();

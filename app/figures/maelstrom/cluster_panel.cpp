@@ -8,6 +8,7 @@
 #include "figures/kit/graph.h"
 #include "figures/kit/still_panel.h"
 #include "figures/maelstrom/scene.h"
+#include "kernel/suggestion.h"
 #include "maelstrom/output_text.h"
 
 namespace lockstep::figures::maelstrom {
@@ -17,6 +18,7 @@ constexpr double boxPadding = 6;
 constexpr double nameGap = 4;
 constexpr std::size_t maxTipLines = 24;
 constexpr std::size_t maxTipLength = 160;
+constexpr std::string_view roleMember = "role";
 
 bool isSuggested(const protocol::World& world, std::size_t a, std::size_t b) {
     const protocol::Settings& settings = world.settings;
@@ -48,12 +50,14 @@ struct StateRow {
     bool isList = false;
 };
 
-// If the state does not fit, this keeps the members that changed, and then the last ones.
+// If the state does not fit, this keeps the role, then what changed, and then the last members.
 void keepRows(std::vector<StateRow>& rows, std::size_t count) {
+    if (count == 0) return rows.clear();
     for (const bool dropsChanged : {false, true}) {
         std::size_t excess = rows.size() - std::min(rows.size(), count);
         std::erase_if(rows, [&](const StateRow& row) {
-            const bool drops = excess > 0 && (dropsChanged || !row.isChanged);
+            const bool drops =
+                excess > 0 && row.name != roleMember && (dropsChanged || !row.isChanged);
             excess -= drops ? 1 : 0;
             return drops;
         });
@@ -121,6 +125,24 @@ Rect addPlate(Mark& mark, const Phrase& status, std::vector<StateRow> rows, cons
     return plate;
 }
 
+bool isRole(const protocol::NamedValues::value_type& member) { return member.first == roleMember; }
+
+// Leaders and candidates get the colors that they have in the other topics.
+void colorByRole(Mark& mark, const protocol::NamedValues& state) {
+    constexpr double outlineWidth = 3;
+    const auto logged = std::find_if(state.begin(), state.end(), isRole);
+    if (logged == state.end()) return;
+    const std::string role = inSmallLetters(logged->second);
+    const bool leads = role == "leader" || role == "primary" || role == "coordinator";
+    if (!leads && role != "candidate") return;
+    const Ink ink = leads ? Ink::leader : Ink::candidate;
+    Part tint = part("role", mark.get("body").shape, outlined(ink.soft(), ink, outlineWidth));
+    tint.reveals = stateFact;
+    const auto name = std::find_if(mark.parts.begin(), mark.parts.end(),
+                                   [](const Part& one) { return one.key == "name"; });
+    mark.parts.insert(name, std::move(tint));
+}
+
 void addNodeWithState(Figure& figure, const Scene& scene, ClusterLayout& layout, ServerId id,
                       const protocol::NamedValues& state) {
     const protocol::World& world = scene.after;
@@ -134,6 +156,7 @@ void addNodeWithState(Figure& figure, const Scene& scene, ClusterLayout& layout,
     if (world.hasFailed() && world.failedNode == id) node.ink = Ink::no;
     Mark& mark = addNode(figure, {"server", server.name}, node, label);
     concealState(mark, statusFact);
+    if (status.empty() && !layout.graph.isBlank) colorByRole(mark, state);
     mark.lit = status != statusOf(scene.before, id) ||
                (world.activity.number != scene.before.activity.number && world.activity.node == id);
     if (mark.lit) {
@@ -260,7 +283,9 @@ Panel briefPanel(const Moment& moment, const ViewState& view) {
     CardGraph cluster = briefCluster(graphOf(world, {}, 0), "Cards show each node's state.");
     for (const NodeGraph::Node& node : cluster.graph.nodes) {
         std::vector<std::string> lines;
-        for (const auto& [name, value] : stateOf(world, node.server))
+        protocol::NamedValues state = stateOf(world, node.server);
+        if (state.size() > maxLines) std::stable_partition(state.begin(), state.end(), isRole);
+        for (const auto& [name, value] : state)
             lines.push_back(name + ": " + protocol::shortened(value, maxLineLength));
         if (const std::size_t count = lines.size(); count > maxLines) {
             lines.resize(maxLines);

@@ -16,7 +16,7 @@ namespace {
 
 void leadWithViolation(Narration& narration, const Timeline& timeline, const Break& found) {
     const InvariantSpec& invariant =
-        timeline.topic().info().invariants[static_cast<std::size_t>(found.invariant)];
+        timeline.invariants()[static_cast<std::size_t>(found.invariant)];
     const bool isFlawed = narration.event && narration.event->sentence.flaw;
     // On its own, the invariant would read as a description of what happened.
     narration.why = isFlawed
@@ -166,7 +166,7 @@ std::optional<Break> firstViolation(const Timeline& timeline) {
 }
 
 std::string describeInvariants(const Timeline& timeline) {
-    const std::size_t all = timeline.topic().info().invariants.size();
+    const std::size_t all = timeline.invariants().size();
     std::size_t applying = 0;
     for (std::size_t i = 0; i < all; ++i)
         if (!timeline.whyNotMade(i)) ++applying;

@@ -178,6 +178,18 @@ void Run::relabel(const std::string& name, const std::string& label) {
     });
 }
 
+std::string Run::setInvariants(const UserInvariants& invariants) {
+    return edit([&] {
+        std::vector<Fault> errors;
+        if (!timeline_->setInvariants(invariants, errors)) return errors.front().message;
+        factsAreCurrent_ = false;
+        invariantsChanged.notify();
+        acted.notify();
+        notifyRewritten();
+        return std::string();
+    });
+}
+
 bool Run::apply(Move move, const std::function<bool(Timeline&)>& work) {
     const Step count = timeline_->stepCount();
     const int branch = timeline_->branch();
@@ -192,7 +204,8 @@ bool Run::apply(Move move, const std::function<bool(Timeline&)>& work) {
 // --- Undo ---------------------------------------------------------------------------------------
 
 Run::UndoStep Run::snapshot() const {
-    return {timeline_, file_, timeline_->savepoint(), timeline_->setup().scenario.labels};
+    const Scenario& header = timeline_->setup().scenario;
+    return {timeline_, file_, timeline_->savepoint(), header.labels, header.invariants};
 }
 
 bool Run::hasStepsSince(const UndoStep& before) const {
@@ -203,8 +216,13 @@ bool Run::hasStepsSince(const UndoStep& before) const {
 }
 
 bool Run::hasChangedSince(const UndoStep& before) const {
-    return timeline_ != before.timeline || hasStepsSince(before) ||
-           timeline_->setup().scenario.labels != before.labels;
+    return hasNewHeaderSince(before) || hasStepsSince(before);
+}
+
+bool Run::hasNewHeaderSince(const UndoStep& before) const {
+    const Scenario& header = timeline_->setup().scenario;
+    return timeline_ != before.timeline || header.labels != before.labels ||
+           header.invariants != before.invariants;
 }
 
 // False for an action that the user has already stepped back over.
@@ -212,7 +230,7 @@ bool Run::isInEffect(const UndoStep& before) const {
     if (before.branch && hasOnlyWaited(*timeline_, before.savepoint)) return true;
     if (before.branch)
         return timeline_->branch() == *before.branch && timeline_->step() > before.savepoint.step;
-    return timeline_ != before.timeline || timeline_->setup().scenario.labels != before.labels;
+    return hasNewHeaderSince(before);
 }
 
 // Adds to the last undo step.
@@ -301,6 +319,11 @@ void Run::restore(const UndoStep& before, bool deletesSteps) {
             timeline.relabel(name, {});
         for (const auto& [name, label] : before.labels)
             timeline.relabel(name, label);
+    }
+    if (timeline.setup().scenario.invariants != before.invariants) {
+        std::vector<Fault> errors;  // none, because the timeline has had these before
+        timeline.setInvariants(before.invariants, errors);
+        invariantsChanged.notify();
     }
     if (timeline_ != before.timeline)
         return adopt(before.timeline, before.file, LeftRun::Why::restarted);

@@ -89,8 +89,10 @@ public:
 
     // Changes the text shown for a name, without a restart. An empty label restores the name.
     void relabel(const std::string& name, const std::string& label);
+    // Replaces the user's invariants, also without a restart.
+    std::string setInvariants(const UserInvariants& invariants);
 
-    // --- Undo. Each act(), changeByHand(), relabel() and restart() is one undo step.
+    // --- Undo. Each restart() and each of the user's changes above is one undo step.
     using Work = std::function<std::string()>;
     // Makes one undo step of everything that `work` does to this run, including replacing its
     // timeline. If `work` returns an error, all of it is reverted.
@@ -156,6 +158,7 @@ public:
     // The user has added steps at this position. An observer may record more steps ahead.
     Notifier<Run, const Timeline::Savepoint&> extended;
     Notifier<Run> askerChanged;
+    Notifier<Run> invariantsChanged;  // within the same timeline
     Notifier<Run> shownTimeReset;
     Notifier<Run> historyChanged;  // steps, branches or labels have changed
     Notifier<Run, Move> moved;
@@ -169,6 +172,7 @@ private:
         RunFile file;
         Timeline::Savepoint savepoint;
         decltype(Scenario::labels) labels;
+        UserInvariants invariants;
         std::optional<int> branch = {};  // where the edit added steps, if it did
         bool keepsSteps = false;
     };
@@ -180,6 +184,7 @@ private:
     UndoStep snapshot() const;
     bool hasStepsSince(const UndoStep& before) const;
     bool hasChangedSince(const UndoStep& before) const;
+    bool hasNewHeaderSince(const UndoStep& before) const;
     bool isInEffect(const UndoStep& before) const;
     std::string attempt(const Work& work, const UndoStep& before);
     void restore(const UndoStep& before, bool deletesSteps);

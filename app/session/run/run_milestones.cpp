@@ -2,6 +2,7 @@
 // Moving from one milestone to another.
 #include <algorithm>
 
+#include "kernel/user_invariant.h"
 #include "session/playback/narration.h"
 #include "session/playback/story.h"
 #include "session/run/run.h"
@@ -63,6 +64,8 @@ Step Run::stepsToNextMilestone() const {
         Verdicts verdicts(&violations);
         if (before) copy->check(*before, verdicts);
         if (!violations.empty()) return count;
+        const WorldFacts facts{*copy, timeline_->topic().info(), step};
+        if (checkedSteps > 0 && facts.falseInvariants() != 0) return count;
     }
     return 0;
 }

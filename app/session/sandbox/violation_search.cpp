@@ -36,6 +36,16 @@ std::string describeExhausted(const explorer::Result& result, const Timeline& st
               "some of the possible actions, so it can miss violations."
             : "All invariants hold in every state within these limits ({states} checked).",
         {{"states", text::grouped(result.states)}})};
+    const bool hasOwnInvariants = !start.setup().scenario.invariants.empty();
+    if (hasOwnInvariants && result.verdict == explorer::Verdict::allSeen) {
+        sentences = {text::message(
+            "No violation exists with {servers} within these limits (states checked: {states}).",
+            {{"servers", text::count(world.serverCount(), "server")},
+             {"states", text::grouped(result.states)}})};
+    }
+    sentences.insert(sentences.end(), result.warnings.begin(), result.warnings.end());
+    // The advice on flaws is about the built-in invariants.
+    if (hasOwnInvariants) return text::join(sentences, " ");
     bool affectsSafety = false;
     for (std::size_t i = 0; i < topic.flaws.size(); ++i)
         affectsSafety = affectsSafety || (world.flaws().has(i) && topic.flaws[i].safety);
@@ -103,17 +113,24 @@ std::shared_ptr<Timeline> startSearch(const Run& run, const SearchStart& start,
     const explorer::Trial* trial =
         trialFor(*run.catalog().findExplorable(topic.id), topic, start.flaws);
     std::vector<Fault> faults;
+    const UserInvariants& own = run.timeline().setup().scenario.invariants;
     std::shared_ptr<Timeline> timeline;
     if (start.isFromCurrentStep) {
         timeline = replayForSearch(script::writeRecording(run.timeline()), run.catalog(), faults);
     } else if (trial && !trial->head.empty()) {
         timeline = replayForSearch(explorer::scriptOf(*trial, topic.id), run.catalog(), faults);
+        if (timeline && !own.empty() && !timeline->setInvariants(own, faults)) timeline.reset();
     } else {
         Scenario scenario = run.presentScenario();
         if (!scenario.derivedServers) scenario.servers = numberedServers(start.servers);
         scenario.givens.clear();
         scenario.flaws.clear();
         timeline = Timeline::start(run.timeline().topic(), scenario, faults);
+    }
+    // A condition may name a server that the smaller cluster lacks, or count on its size.
+    if (!start.isFromCurrentStep && !own.empty() && (!timeline || timeline->brokenSoFar() != 0)) {
+        faults.clear();
+        timeline = Timeline::start(run.timeline().topic(), run.presentScenario(), faults);
     }
     if (!timeline) {
         error = faults.empty() ? "Could not start the search." : faults.front().message;
@@ -149,9 +166,12 @@ std::string describeProgress(const explorer::Progress& progress, explorer::Order
 
 std::string describeResult(const explorer::Result& result, const Timeline& start) {
     const auto say = [&](std::string_view format) {
-        return text::message(format, {{"states", text::grouped(result.states)},
-                                      {"runs", text::grouped(result.walks)},
-                                      {"depth", result.depth}});
+        std::string words = text::message(format, {{"states", text::grouped(result.states)},
+                                                   {"runs", text::grouped(result.walks)},
+                                                   {"depth", result.depth}});
+        for (const std::string& warning : result.warnings)
+            words += ' ' + warning;
+        return words;
     };
     switch (result.verdict) {
         case explorer::Verdict::sampleEnds:

@@ -41,7 +41,8 @@ struct SearchStart {
     bool isFromCurrentStep = false;
 };
 // The run to search from: the current one, the flaw's own trial, or a new one with the current
-// settings. Returns null and sets `error` on failure.
+// settings. If the user's invariants do not fit the new cluster, it has the run's own servers.
+// Returns null and sets `error` on failure.
 std::shared_ptr<Timeline> startSearch(const Run& run, const SearchStart& start, std::string& error);
 
 std::string describeProgress(const explorer::Progress& progress, explorer::Order order);

@@ -67,10 +67,13 @@ std::vector<figures::StateProblem> violatedInvariants(const Timeline& draft) {
     std::vector<figures::StateProblem> problems;
     for (const Break& violation : draft.currentBreaks()) {
         const InvariantSpec& invariant =
-            draft.topic().info().invariants[static_cast<std::size_t>(violation.invariant)];
+            draft.invariants()[static_cast<std::size_t>(violation.invariant)];
         problems.push_back(
             {text::message("Invariant violated: {title}", {{"title", invariant.title}}),
              violation.explanation});
+        // The user's invariants are not proven, so they cannot rule a state out.
+        problems.back().isWarning =
+            static_cast<std::size_t>(violation.invariant) >= draft.topic().info().invariants.size();
     }
     return problems;
 }

@@ -108,9 +108,10 @@ std::vector<msg::Invariant> invariantsPanel(const Stage& stage) {
     const Timeline& timeline = stage.timeline();
     const std::vector<Break> violations = timeline.breaks();
     std::vector<msg::Invariant> invariants;
-    for (const InvariantSpec& spec : stage.topic().invariants) {
+    for (const InvariantSpec& spec : timeline.invariants()) {
         const std::size_t index = invariants.size();
         msg::Invariant invariant{.title = spec.title, .claim = spec.claim, .source = spec.source};
+        invariant.isOwn = index >= stage.topic().invariants.size();
         const auto found =
             std::find_if(violations.begin(), violations.end(), [&](const Break& one) {
                 return one.invariant == static_cast<int>(index) && one.step <= timeline.step();

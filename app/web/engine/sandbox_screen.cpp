@@ -15,6 +15,7 @@
 #include "session/run/mend.h"
 #include "session/sandbox/compact_settings.h"
 #include "session/sandbox/sandbox_visibility.h"
+#include "session/sandbox/user_invariants.h"
 #include "session/sandbox/violation_search.h"
 #include "web/engine/sandbox_panels.h"
 #include "web/engine/scripts.h"
@@ -51,6 +52,15 @@ SandboxScreen::SandboxScreen(Context& context)
             session::responseToAction(shown.buttons.at(request.index).action, stage_.run));
     });
     queries.on<request::SearchOptions>([this] { return searchOptions(); });
+    queries.on<request::CheckInvariant>([this](const auto& request) {
+        return session::checkNewInvariant(stage_, request.name, request.condition);
+    });
+    commands.on<request::AddInvariant>([this](const auto& request) {
+        context_.tell(session::addInvariant(stage_, request.name, request.condition));
+    });
+    commands.on<request::RemoveInvariant>([this](const auto& request) {
+        context_.tell(session::removeInvariant(stage_, request.index));
+    });
 }
 
 void SandboxScreen::addPlaybackCommands() {
@@ -256,7 +266,7 @@ msg::SandboxStatus SandboxScreen::statusView() const {
     if (timeline.brokenSoFar() == 0)
         return {.text = session::describeInvariants(timeline), .isViolated = false};
     const Break first = session::firstViolation(timeline).value();
-    const char* title = stage_.topic().invariants[static_cast<std::size_t>(first.invariant)].title;
+    const char* title = timeline.invariants()[static_cast<std::size_t>(first.invariant)].title;
     return {.text = text::message("“{invariant}” is violated", {{"invariant", title}}),
             .isViolated = true,
             .canRestore = tab_ == msg::Tab::invariants && session::hasFlaws(timeline, first.step)};
@@ -289,6 +299,8 @@ msg::SandboxUpdate SandboxScreen::update() {
     if (tab_ == msg::Tab::rules || tab_ == msg::Tab::allRules) view.rules = shownRules();
     if (tab_ == msg::Tab::settings) view.settings = settingsPanel(stage_, settings_);
     if (tab_ == msg::Tab::invariants) view.invariants = invariantsPanel(stage_);
+    if (view.invariants && session::canEditInvariants(stage_))
+        view.exampleCondition = session::exampleCondition(timeline);
     if (tab_ == msg::Tab::charts) view.charts = chartsPanel(stage_);
     return view;
 }

@@ -114,6 +114,9 @@ msg::ViolationResult searchForViolation(
     bounds.states = session::defaultSearchStates;
     bounds.memory = searchMemory;
     bounds.threads = 1;
+    bounds.startStep = start->step();
+    if (request.invariant && *request.invariant < start->invariants().size())
+        bounds.invariants = 1U << *request.invariant;
     bounds.symmetry = explorable.symmetric(start->world());
     explorer::Watch watch;
     watch.progress = [&](const explorer::Progress& progress) {

@@ -63,6 +63,12 @@ struct Invariant {
     std::string source;
     std::optional<Violation> violation = {};
     std::optional<std::string> exemption = {};
+    bool isOwn = false;
+};
+
+struct NewInvariant {
+    std::string name;
+    std::string condition;
 };
 
 struct ChartLine {
@@ -160,6 +166,7 @@ struct SandboxUpdate {
     std::optional<std::vector<Rule>> rules = {};
     std::optional<Settings> settings = {};
     std::optional<std::vector<Invariant>> invariants = {};
+    std::optional<std::string> exampleCondition = {};  // present if invariants can be edited
     std::optional<std::vector<Chart>> charts = {};
 };
 
@@ -172,6 +179,7 @@ struct SearchLimit {
 struct ViolationSearch {
     std::string script;
     std::vector<SearchLimit> limits;
+    std::optional<std::size_t> invariant = {};  // the only one to check
 };
 
 struct SearchOptions {
@@ -222,6 +230,10 @@ struct RestartScenario : Command {};
 struct PartitionNetwork : Command {};
 struct HealNetwork : Command {};
 struct RestoreRules : Command {};
+// The result is an error message, which is empty if the invariant can be added.
+struct CheckInvariant : Query<std::string>, msg::NewInvariant {};
+struct AddInvariant : Command, msg::NewInvariant {};
+struct RemoveInvariant : Command, msg::Index {};
 struct PreviousRun : Command {};
 struct Seed : Command, msg::Text {};
 struct Servers : Command {

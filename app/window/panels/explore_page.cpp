@@ -83,7 +83,7 @@ ExplorePage::ExplorePage(Session& session, const Look& look, QWidget* parent)
     auto* column = columnIn(this, {0, 0, 8, 0}, 10);
     column->addWidget(makeLabel(
         tr("Explores every ordering of events in a small cluster and shows the shortest run that "
-           "violates an invariant. With no flaws turned on, it should find none."),
+           "violates an invariant. The built-in invariants hold unless a flaw is on."),
         "muted", this));
     column->addWidget(makeLabel(tr("FLAWS"), "caps", this));
     column->addWidget(buildFlaws());
@@ -195,7 +195,7 @@ QWidget* ExplorePage::buildChoices() {
     auto* row = rowIn(line, {}, 8);
     promise_ = new QComboBox(line);
     promise_->addItem(tr("Any invariant"));
-    for (const InvariantSpec& claim : session_.topic().invariants) {
+    for (const InvariantSpec& claim : session_.timeline().invariants()) {
         promise_->addItem(QString::fromUtf8(claim.title));
     }
     promise_->setAccessibleName(tr("Invariant to check"));
@@ -251,6 +251,7 @@ void ExplorePage::start() {
     const bool walks = limits.order == explorer::Order::randomWalks;
     bar_->setRange(0, walks ? static_cast<int>(limits.walks) : millions_->value() * 1000);
     bar_->show();
+    limits.startStep = base_->step();
     limits.symmetry = explorable_.symmetric(base_->world());
     search_.start(explorable_.prepare(base_->world(), limits));
     start_->setText(tr("Stop"));

@@ -11,6 +11,7 @@
 #include <string_view>
 #include <unordered_map>
 
+#include "window/panels/invariant_editor.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -194,7 +195,8 @@ void FactView::spanHeadings() {
 StatePanel::StatePanel(Session& session, const Look& look, QWidget* parent)
     : SessionPanel(session, look, parent),
       filter_(new QLineEdit(this)),
-      view_(new FactView(look, this)) {
+      view_(new FactView(look, this)),
+      invariants_(new InvariantEditor(session, look, this)) {
     filter_->setPlaceholderText(tr("Filter by name (term, S1.log) or type “changed”"));
     filter_->setClearButtonEnabled(true);
     filter_->setAccessibleName(tr("Filter facts"));
@@ -204,6 +206,7 @@ StatePanel::StatePanel(Session& session, const Look& look, QWidget* parent)
     auto* layout = columnIn(this);
     layout->addLayout(top);
     layout->addWidget(view_, 1);
+    layout->addWidget(invariants_);
 
     connect(&session_, &Session::focusChanged, this, &StatePanel::invalidate);
     connect(&session_, &Session::runChanged, this, [this] {

@@ -15,6 +15,8 @@
 
 namespace lockstep::window {
 
+class InvariantEditor;
+
 struct FactLine {
     enum class Kind { heading, plain, changed };
 
@@ -90,12 +92,14 @@ public:
 
     const FactView& view() const { return *view_; }
     QLineEdit* filter() { return filter_; }
+    InvariantEditor& invariants() { return *invariants_; }
 
 private:
     void refresh() override;
 
     QLineEdit* filter_;
     FactView* view_;
+    InvariantEditor* invariants_;
 };
 
 }  // namespace lockstep::window

@@ -66,7 +66,7 @@ void FailureBar::refresh() {
     place_ = place;
     step_ = first->step;
     const InvariantSpec& promise =
-        session_.topic().invariants[static_cast<std::size_t>(first->invariant)];
+        session_.timeline().invariants()[static_cast<std::size_t>(first->invariant)];
     const bool isHere = session_.timeline().step() == step_;
     QString where =
         isHere ? tr("is violated in this step.") : tr("is violated at step %1.").arg(step_);

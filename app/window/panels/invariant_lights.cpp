@@ -19,7 +19,11 @@ static QString badgeText(const QString& title) {
 }
 
 InvariantLight::InvariantLight(const Look& look, const InvariantSpec& invariant, QWidget* parent)
-    : QAbstractButton(parent), look_(look), invariant_(invariant) {
+    : QAbstractButton(parent),
+      look_(look),
+      description_(
+          (QString::fromUtf8(invariant.claim) + u'\n' + QString::fromUtf8(invariant.source))
+              .trimmed()) {
     setFocusPolicy(Qt::TabFocus);
     setCursor(Qt::PointingHandCursor);
     setText(QString::fromUtf8(invariant.title));
@@ -29,8 +33,7 @@ InvariantLight::InvariantLight(const Look& look, const InvariantSpec& invariant,
 void InvariantLight::setViolation(const Break* violation) {
     isBroken_ = violation != nullptr;
     step_ = violation ? violation->step : 0;
-    QString tip =
-        QString::fromUtf8(invariant_.claim) + u'\n' + QString::fromUtf8(invariant_.source);
+    QString tip = description_;
     if (violation) {
         const QString explanation = QString::fromStdString(violation->explanation);
         tip += tr("\n\nViolated at step %1: %2\nClick to go to that step.")
@@ -80,6 +83,7 @@ InvariantLights::InvariantLights(Session& session, const Look& look, QWidget* pa
     rowIn(this, {}, 4)->addWidget(summary_, 0, Qt::AlignVCenter);
     fillWhenShown(*summary_->menu(), [this](QMenu& menu) { fillMenu(menu); });
     connect(&session_, &Session::runChanged, this, &InvariantLights::rebuild);
+    session_.run().invariantsChanged.subscribe(lifetime_, [this] { rebuild(); });
     connect(&session_, &Session::moved, this, &InvariantLights::refresh);
     connect(&session_, &Session::askingChanged, this, &InvariantLights::showLights);
     connect(&session_, &Session::setUpChanged, this, &InvariantLights::showLights);
@@ -97,7 +101,7 @@ void InvariantLights::setMode(Mode mode) {
 void InvariantLights::rebuild() {
     qDeleteAll(lights_);
     lights_.clear();
-    for (const InvariantSpec& invariant : session_.topic().invariants) {
+    for (const InvariantSpec& invariant : session_.timeline().invariants()) {
         auto* light = new InvariantLight(look_, invariant, this);
         connect(light, &InvariantLight::clicked, this, [this, light] {
             if (light->isBroken()) session_.run().goTo(light->brokenAt());

@@ -31,7 +31,7 @@ protected:
 
 private:
     const Look& look_;
-    const InvariantSpec& invariant_;
+    QString description_;
     bool isBroken_ = false;
     Step step_ = 0;
 };
@@ -64,6 +64,7 @@ private:
     std::vector<InvariantLight*> lights_;
     QPushButton* summary_;
     bool showsViolation_ = false;
+    session::Lifetime lifetime_;
 };
 
 }  // namespace lockstep::window

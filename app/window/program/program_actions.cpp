@@ -202,7 +202,8 @@ void ProgramActions::openDialog(ProgramAction action) {
         current.canAttach = refusal(ProgramAction::attach).isEmpty();
         if (const auto outline = session_.sandbox().outline())
             current.scenario = QString::fromStdString(outline->name);
-        if (nodes::usesOwnProgram(timeline) || !current.scenario.isEmpty()) {
+        if (nodes::usesOwnProgram(timeline) || !current.scenario.isEmpty() ||
+            !timeline.setup().scenario.invariants.empty()) {
             current.workload = nodes::workloadOf(timeline);
             current.nodeCount = static_cast<int>(timeline.world().serverCount());
         }

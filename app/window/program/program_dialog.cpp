@@ -335,6 +335,8 @@ ProgramJob ProgramDialog::job() {
         job.schedule.scenario =
             nodes::scenarioFor(workload_->currentData().toString().toStdString(),
                                nodeCount_->value(), seed_->text().toULongLong());
+        if (current_.schedule)
+            job.schedule.scenario.invariants = current_.schedule->scenario.invariants;
     }
     job.search.runs = scheduleCount_->value();
     job.search.faults.clear();

@@ -207,7 +207,7 @@ private:
         if (worst->invariant != protocol::electionSafety &&
             (isSevere() || worst->invariant == protocol::logMatching))
             result_.panels = {"logs", "cluster"};
-        const auto& invariants = wrong_.topic().info().invariants;
+        const auto& invariants = wrong_.invariants();
         result_.summary = text::message(
             "{invariant} is violated: {how}",
             {{"invariant",

@@ -4,13 +4,14 @@
 #include <algorithm>
 
 #include "kernel/hash.h"
+#include "kernel/user_invariant.h"
 
 namespace lockstep::reach {
 
-Attempt::Attempt(const AnyWorld& start, std::size_t maxSteps,
+Attempt::Attempt(const Timeline& start, std::size_t maxSteps,
                  bool checksInvariants)
-    : world_(start.clone()), maxSteps_(maxSteps) {
-    if (checksInvariants) before_ = start.clone();
+    : start_(&start), world_(start.world().clone()), maxSteps_(maxSteps) {
+    if (checksInvariants) before_ = world_->clone();
 }
 
 Attempt::Attempt(const Attempt& other) : world_(other.world_->clone()) {
@@ -19,6 +20,7 @@ Attempt::Attempt(const Attempt& other) : world_(other.world_->clone()) {
 
 Attempt& Attempt::operator=(const Attempt& other) {
     world_->assign(*other.world_);
+    start_ = other.start_;
     before_ = other.before_;
     entries_ = other.entries_;
     maxSteps_ = other.maxSteps_;
@@ -36,7 +38,9 @@ void Attempt::play(const Action& action, Entry::Kind kind) {
     if (!before_) return;
     Verdicts verdicts;
     world_->check(*before_, verdicts);
-    violated_ |= verdicts.brokenBits();
+    const WorldFacts facts{*world_, start_->topic().info(),
+                           start_->step() + steps_};
+    violated_ |= verdicts.brokenBits() | facts.falseInvariants();
 }
 
 bool Attempt::act(const Action& action) {

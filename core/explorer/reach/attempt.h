@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "kernel/topic.h"
+#include "kernel/timeline.h"
 
 namespace lockstep::reach {
 
@@ -19,7 +19,8 @@ public:
         Duration duration{};
     };
 
-    Attempt(const AnyWorld& start, std::size_t maxSteps, bool checksInvariants);
+    // The timeline must outlive the attempt, and stay at its current step.
+    Attempt(const Timeline& start, std::size_t maxSteps, bool checksInvariants);
     Attempt(const Attempt& other);
     // Keeps the address of world().
     Attempt& operator=(const Attempt& other);
@@ -46,6 +47,7 @@ public:
 private:
     void play(const Action& action, Entry::Kind kind);
 
+    const Timeline* start_ = nullptr;
     std::unique_ptr<AnyWorld> world_;
     std::shared_ptr<AnyWorld> before_;  // scratch space for invariant checks
     std::vector<Entry> entries_;

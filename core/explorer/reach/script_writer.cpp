@@ -11,8 +11,7 @@ namespace {
 class CommandWriter {
 public:
     explicit CommandWriter(const Timeline& start)
-        : topic_(start.topic().info()),
-          replay_(start.world(), SIZE_MAX, false) {}
+        : topic_(start.topic().info()), replay_(start, SIZE_MAX, false) {}
 
     void act(const Action& action) {
         // As the first command, a setting would be read as part of the header.

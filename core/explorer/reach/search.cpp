@@ -56,7 +56,7 @@ public:
           catalog_(catalog),
           limits_(limits),
           referee_(target, limits, progress),
-          empty_(start_.world(), static_cast<std::size_t>(limits.steps),
+          empty_(start_, static_cast<std::size_t>(limits.steps),
                  target.reads("broken")) {
         if (const auto* explorable = catalog.findExplorable(topic_.id))
             planner_ = explorable->habits().planner;

@@ -120,7 +120,7 @@ void Target::visitFacts(const Attempt& attempt, const Glob& glob,
         sink(name, attempt.world().now());
     } else if (name == "broken") {
         const std::uint32_t bits = start_.brokenSoFar() | attempt.violated();
-        const auto& invariants = start_.topic().info().invariants;
+        const auto& invariants = start_.invariants();
         ListValue ids;
         for (std::size_t i = 0; i < invariants.size(); ++i)
             if ((bits >> i & 1U) != 0) ids.add(invariants[i].id);

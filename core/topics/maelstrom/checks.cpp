@@ -221,12 +221,16 @@ bool mayHaveHappened(const Request& request) {
 
 std::vector<DeclaredClaim<World>> invariants() {
     constexpr const char* source = "Maelstrom's workloads";
+    const auto needsClients = +[](const World&, const World& world) {
+        return world.hasClients() ? nullptr : "this workload has no requests";
+    };
     return {
         {"valid-responses", "Response format",
          "Every response has the type and fields that the workload requires.",
-         source, checkResponse},
+         source, checkResponse, needsClients},
         {"responsive", "Responsiveness",
-         "Requests succeed when there are no faults.", source, checkResponsive},
+         "Requests succeed when there are no faults.", source, checkResponsive,
+         needsClients},
         {"echo-matches", "Echo correctness",
          "A node returns the value that the client sent.", source, checkEcho,
          onlyFor<Workload::echo>},

@@ -251,7 +251,7 @@ void sendRequest(World& world, ServerId node, const Call& call,
 void scheduleRequests(World& world) {
     Clients& clients = world.clients;
     if (clients.phase != Phase::running) return;
-    if (world.settings.rate == 0 ||
+    if (world.settings.rate == 0 || !world.hasClients() ||
         clients.requests.size() >= world.maxRequests())
         return clients.timer.stop();
     for (const ServerId id : world.cluster.servers()) {
@@ -340,7 +340,8 @@ void beginRecovery(World& world, const Playing& playing) {
     const bool hasReads = isPartOf(RequestType::read, world.settings.workload);
     // After a round trip, the usual clients are free for the final requests.
     const Duration shortPause = clientLatency * (world.isStrict() ? 3 : 1);
-    const Duration pause = hasReads ? world.settings.recovery : shortPause;
+    const Duration pause =
+        hasReads || !world.hasClients() ? world.settings.recovery : shortPause;
     world.clients.phase = Phase::recovering;
     world.clients.timer = cluster.after(pause);
     world.isDisturbed = false;
@@ -348,8 +349,11 @@ void beginRecovery(World& world, const Playing& playing) {
     cluster.dials.loss = 0;
     cluster.dials.duplicate = 0;
     say(playing, events.recovering,
-        "The clients stop, and every fault is repaired. Each node gets a final "
-        "request in {pause}.",
+        world.hasClients() ? Sentence("The clients stop, and every fault is "
+                                      "repaired. Each node gets a final "
+                                      "request in {pause}.")
+                           : Sentence("Every fault is repaired. The nodes have "
+                                      "{pause} to recover."),
         pause);
     for (const ServerId id : cluster.servers()) {
         const bool wasDown = !cluster.up(id);
@@ -363,6 +367,11 @@ void sendFinalRequests(World& world, const Playing& playing) {
     Clients& clients = world.clients;
     clients.phase = Phase::checking;
     clients.timer.stop();
+    if (!world.hasClients()) {
+        clients.phase = Phase::done;
+        return say(playing, events.finished, "The recovery period is over.",
+                   world.symbol("0 requests"), clients.succeeded);
+    }
     ++clients.finalRounds;
     ServerSet asked;
     for (const ServerId id : world.cluster.servers()) {

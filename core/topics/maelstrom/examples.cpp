@@ -37,6 +37,8 @@ struct ExampleState {
     std::int64_t total = 0;
     Time nextMerge = never;
     std::map<std::string, Versioned> registers;
+    std::string_view role;  // in the election
+    Time roleDeadline = never;
 };
 
 namespace {
@@ -44,6 +46,8 @@ namespace {
 constexpr Duration retryInterval = std::chrono::milliseconds(500);
 constexpr Duration mergeInterval = std::chrono::seconds(1);
 constexpr Duration primaryTimeout = std::chrono::seconds(1);
+constexpr Duration answerTimeout = std::chrono::milliseconds(300);
+constexpr Duration leaderTimeout = std::chrono::seconds(1);
 
 class ExampleNode {
 public:
@@ -70,6 +74,9 @@ public:
             state_.neighbors = peers_;
             if (isCounter(workload_)) state_.nextMerge = now_ + mergeInterval;
             reply();
+            if (workload_ == Workload::none) startElection();
+        } else if (workload_ == Workload::none) {
+            handleElection(type);
         } else if (type == "topology") {
             state_.neighbors.clear();
             for (const Json& neighbor : body_["topology"][name_])
@@ -89,6 +96,7 @@ public:
     }
 
     void fireTimers(Time due) {
+        if (state_.roleDeadline <= due) fireElectionTimer();
         if (state_.nextMerge <= due) {
             state_.nextMerge = now_ + mergeInterval;
             sendCounts();
@@ -117,9 +125,12 @@ public:
             for (const auto& [key, stored] : state_.registers)
                 shown[plainText(parseJson(key))] = parseJson(stored.value);
         }
+        if (workload_ == Workload::none) shown["role"] = state_.role;
         if (!shown.empty()) reaction_.log = "state " + toJson(shown) + '\n';
         if (!world_.flaws.has(Flaw::sendDeltas))
             reaction_.nextTimer = state_.nextMerge;
+        reaction_.nextTimer =
+            std::min(reaction_.nextTimer, state_.roleDeadline);
         for (const auto& [id, waiting] : state_.waiting)
             reaction_.nextTimer =
                 std::min(reaction_.nextTimer, waiting.deadline);
@@ -323,6 +334,35 @@ private:
         respond(waiting.client, waiting.clientMessageId, response);
     }
     // [fallback]
+
+    bool isHigher(const std::string& node) const {
+        return world_.setup->find(node) > world_.setup->find(name_);
+    }
+
+    void become(std::string_view role, Duration timeout) {
+        state_.role = role;
+        state_.roleDeadline = now_ + timeout;
+    }
+
+    // [election]
+    void startElection() {
+        become("candidate", answerTimeout);
+        for (const std::string& peer : peers_)
+            if (isHigher(peer)) send(peer, {{"type", "election"}});
+    }
+
+    void handleElection(const std::string& type) {
+        if (type == "election") send(from_, {{"type", "alive"}});
+        if (isHigher(from_)) become("follower", leaderTimeout);
+    }
+
+    // Silence can also mean a partition, which gives each side a leader.
+    void fireElectionTimer() {
+        if (state_.role == "follower") return startElection();
+        become("leader", answerTimeout);
+        sendToPeers({{"type", "coordinator"}});
+    }
+    // [election]
 
     const World& world_;
     const std::string& name_;

@@ -46,6 +46,7 @@ void playRequest(World& world, const Action& action, const Playing& playing) {
 }
 
 std::string whyNoRequest(const World& world, const Action&) {
+    if (!world.hasClients()) return "this workload has no requests";
     if (world.clients.requests.size() < world.maxRequests()) return {};
     return text::message("a run is limited to {limit} requests",
                          {{"limit", text::grouped(world.maxRequests())}});

@@ -81,8 +81,8 @@ bool isPartOf(RequestType type, Workload workload) {
         case RequestType::add:
             return workload == Workload::gSet || isCounter(workload);
         case RequestType::read:
-            return workload != Workload::echo &&
-                   workload != Workload::uniqueIds;
+            return isSet(workload) || isCounter(workload) ||
+                   workload == Workload::linKv;
         case RequestType::write:
         case RequestType::cas: return workload == Workload::linKv;
     }

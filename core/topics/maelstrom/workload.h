@@ -20,10 +20,11 @@ enum class Workload : std::uint8_t {
     gSet,
     gCounter,
     pnCounter,
-    linKv
+    linKv,
+    none  // no clients, for a protocol that only user invariants check
 };
 inline constexpr const char* workloadNames =
-    "echo unique-ids broadcast g-set g-counter pn-counter lin-kv";
+    "echo unique-ids broadcast g-set g-counter pn-counter lin-kv none";
 
 constexpr bool isSet(Workload workload) {
     return workload == Workload::broadcast || workload == Workload::gSet;

@@ -238,6 +238,7 @@ struct World {
     }
     bool hasFailed() const { return failure != Symbol::none; }
     bool isStrict() const { return settings.harness == Harness::strict; }
+    bool hasClients() const { return settings.workload != Workload::none; }
     std::size_t maxRequests() const { return isStrict() ? 100'000 : 20'000; }
 
     bool operator==(const World&) const = default;

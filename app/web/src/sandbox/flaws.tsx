@@ -7,7 +7,13 @@ import { navigate, runLink } from '../routes';
 import { useStore } from '../store';
 import { searchInBackground } from './background_search';
 
-function FailureSearch({ defaults }: { defaults: SearchOptions }) {
+interface FailureSearchProps {
+    defaults: SearchOptions;
+    /** Checks only the invariant with this index, and starts at once. */
+    invariant?: number;
+}
+
+export function FailureSearch({ defaults, invariant }: FailureSearchProps) {
     const store = useStore();
     const [options, setOptions] = useState(defaults);
     const [progress, setProgress] = useState<string | null>(null);
@@ -24,12 +30,16 @@ function FailureSearch({ defaults }: { defaults: SearchOptions }) {
     };
     const start = () => {
         setMessage('');
-        cancel.current = searchInBackground(store.code, 'findViolation', options, {
+        const request = invariant === undefined ? options : { ...options, invariant };
+        cancel.current = searchInBackground(store.code, 'findViolation', request, {
             onProgress: setProgress,
             onResult: (result) => void finish(result),
             onError: (message) => void finish({ message }),
         });
     };
+    useEffect(() => {
+        if (invariant !== undefined && options.script) start();
+    }, []);
     const setLimit = (kind: string, count: number) => {
         setOptions({
             ...options,

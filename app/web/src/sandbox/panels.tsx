@@ -8,17 +8,20 @@ import { caseClass } from '../components/letter_case';
 import type { Invariant, SandboxView, Tab } from '../protocol';
 import { useStore } from '../store';
 import { ChartView } from './chart';
+import { InvariantActions, InvariantForm } from './own_invariants';
 import { Rules } from './rules';
 import { scrollPanelTo } from './scroll_panel';
 import { SettingsPanel } from './settings';
 
 interface InvariantsProps {
     invariants: Invariant[];
+    /** Absent while invariants cannot be edited. */
+    example: string | undefined;
     canRestore: boolean;
     isOpen: boolean;
 }
 
-function Invariants({ invariants, canRestore, isOpen }: InvariantsProps) {
+function Invariants({ invariants, example, canRestore, isOpen }: InvariantsProps) {
     const { send } = useStore();
     const list = useRef<HTMLDivElement>(null);
     const violated = invariants.findIndex((invariant) => invariant.violation);
@@ -43,7 +46,7 @@ function Invariants({ invariants, canRestore, isOpen }: InvariantsProps) {
                     Restore the rule
                 </button>
             )}
-            {invariants.map(({ title, claim, source, violation, exemption }) => (
+            {invariants.map(({ title, claim, source, violation, exemption, isOwn }, index) => (
                 <section
                     key={title}
                     class={`invariant ${violation ? 'wrong' : exemption ? '' : 'right'}`}
@@ -75,9 +78,11 @@ function Invariants({ invariants, canRestore, isOpen }: InvariantsProps) {
                                 </button>
                             </p>
                         )}
+                        {isOwn && example && <InvariantActions index={index} title={title} />}
                     </div>
                 </section>
             ))}
+            {example && <InvariantForm example={example} />}
         </div>
     );
 }
@@ -154,6 +159,7 @@ export function SidePanel({ view, isOpen, onOpenChange, children }: SidePanelPro
                     {view.invariants && (
                         <Invariants
                             invariants={view.invariants}
+                            example={view.exampleCondition}
                             canRestore={view.status.canRestore}
                             isOpen={isOpen}
                         />

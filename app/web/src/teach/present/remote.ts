@@ -17,6 +17,7 @@ const assumedResults: { [Name in keyof Queries]?: Queries[Name][1] } = {
     resize: null,
     searchOptions: null,
     settingError: '',
+    checkInvariant: '',
 };
 
 export class Remote {
