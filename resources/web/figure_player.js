@@ -65,10 +65,17 @@ function setIfChanged(element, name, value) {
  */
 function arrange(parent, elements) {
     const wanted = new Set(elements);
-    let next = parent.firstElementChild;
+    /** @param {Element | null} child */
+    const nextWanted = (child) => {
+        while (child && !wanted.has(child)) child = child.nextElementSibling;
+        return child;
+    };
+    let next = nextWanted(parent.firstElementChild);
     for (const element of elements) {
-        while (next && !wanted.has(next)) next = next.nextElementSibling;
-        if (element === next) next = next.nextElementSibling;
+        // A child that belongs further on is passed over, and moves when its turn comes.
+        const isInPlace =
+            element === next || (next && element === nextWanted(next.nextElementSibling));
+        if (isInPlace) next = nextWanted(element.nextElementSibling);
         else parent.insertBefore(element, next);
     }
 }

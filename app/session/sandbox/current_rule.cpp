@@ -106,6 +106,9 @@ RuleView currentRule(const Simulation& simulation, std::size_t previous) {
         return view;
     }
     view.reason = reasonOfRule(rules[index], timeline.topic().info());
+    // At full speed, one headline can outlast hundreds of steps.
+    if (!isCurrent && simulation.playback.animation().isFullSpeed)
+        view.heading = text::message("This rule ran at step {step}", {{"step", told.step}});
     if (active.empty()) {
         view.heading = timeline.step() == 0 ? "No rule has run yet" : "Waiting for the next rule";
     } else if (active.front().isBroken) {

@@ -125,8 +125,23 @@ bool Stage::tick(double seconds) {
     const Step before = timeline().step();
     playback.advance(seconds);
     // A frame of an animation changes only the diagram.
-    return timeline().step() != before || !playback.isPlaying() || slides_ ||
-           (isStale_ && playback.animation().steps.empty());
+    hasNewView_ |=
+        timeline().step() != before || slides_ || (isStale_ && playback.animation().steps.empty());
+    sinceView_ += seconds;
+    if (playback.isPlaying() && (!hasNewView_ || canDelayView())) return false;
+    hasNewView_ = false;
+    sinceView_ = 0;
+    return true;
+}
+
+// Heavy traffic takes a step in most frames. The counters around the diagram may lag a little, but
+// the headline must change with the picture.
+bool Stage::canDelayView() {
+    constexpr double maxDelaySeconds = 0.2;
+    if (flow.isOpen() || !playback.animation().isFullSpeed) return false;
+    const session::Narration told = playback.narration({}, false);
+    const std::string words = told.what + told.why;
+    return std::exchange(toldWords_, words) == words && sinceView_ < maxDelaySeconds;
 }
 
 msg::Stage Stage::view() const {

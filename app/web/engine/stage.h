@@ -67,6 +67,7 @@ public:
     std::function<bool(const std::string& item)> takesClick;
 
 private:
+    bool canDelayView();
     const figures::TopicFigures& drawnFigures() const;
     // A space-time diagram highlights what happened before the event that the user points at.
     void pointAt(const std::string& item);
@@ -91,6 +92,9 @@ private:
     mutable figures::ReservedSpace reserved_;
     bool hasHoverRing_ = false;
     bool isStale_ = true;
+    bool hasNewView_ = false;
+    double sinceView_ = 0;  // in seconds
+    std::string toldWords_;
     bool slides_ = false;  // the next figure is animated from the previous one
 };
 

@@ -74,7 +74,9 @@ function connect(
                 !prefersStill.matches;
             if (picture.getAttribute('viewBox') !== viewBox)
                 for (const svg of [picture, overlay]) svg.setAttribute('viewBox', viewBox);
-            picture.setAttribute('aria-label', figure.description || 'Diagram');
+            const label = figure.description || 'Diagram';
+            if (picture.getAttribute('aria-label') !== label)
+                picture.setAttribute('aria-label', label);
             player.show(templates, time, animates);
         },
         paint(now) {
