@@ -2,7 +2,6 @@
 // lockstep compare SCRIPT [OTHER] [--flaw F]… [--set DIAL=VALUE]… [--json] [-o OUT]
 #include <algorithm>
 #include <filesystem>
-#include <functional>
 
 #include "base/message.h"
 #include "base/text.h"
@@ -12,14 +11,15 @@
 #include "cli/console.h"
 #include "cli/moments.h"
 #include "cli/specs.h"
+#include "kernel/hash.h"
 #include "script/beside.h"
 #include "script/json.h"
 #include "script/recording.h"
 #include "script/text.h"
 #include "session/compare/compare_controller.h"
 #include "session/compare/experiment_edits.h"
+#include "session/compare/lane_findings.h"
 #include "session/compare/variables.h"
-#include "session/compare/verdict.h"
 
 namespace lockstep::cli {
 namespace {
@@ -50,7 +50,8 @@ bool vary(const Arguments& arguments, const TopicInfo& info, Scenario& scenario)
 }
 
 std::unique_ptr<Timeline> secondRun(const Arguments& arguments, const Catalog& catalog,
-                                    const Timeline& first, int& status) {
+                                    const Timeline& first, std::vector<std::string>& skipped,
+                                    int& status) {
     const bool varied = !arguments.values("--flaw").empty() || !arguments.values("--set").empty();
     const bool other = arguments.rest().size() == 2;
     status = unreadable;
@@ -68,7 +69,6 @@ std::unique_ptr<Timeline> secondRun(const Arguments& arguments, const Catalog& c
     }
     Scenario scenario = first.setup().scenario;
     if (!vary(arguments, first.topic().info(), scenario)) return nullptr;
-    std::vector<std::string> skipped;
     std::vector<Fault> faults;
     auto run = script::replayIn(first, std::move(scenario), skipped, faults);
     for (const Fault& fault : faults)
@@ -128,13 +128,10 @@ void addDifference(script::JsonWriter& json, const Timeline& left, const Timelin
     }
 }
 
-struct Measurements {
-    std::vector<experiment::Measure> measures;
-    std::vector<session::Contender> runs = {};  // none if their topics differ
-    experiment::Verdict verdict = {};
-};
+// It has no runs if their topics differ.
+using Measurements = session::RunComparison;
 
-// Replays the run if a measure follows its steps.
+// Replays the run, for the measures and checks that follow its steps.
 session::Contender measureRun(const std::string& name, Timeline& run,
                               const std::vector<experiment::Measure>& measures) {
     const Step last = run.step();
@@ -143,22 +140,39 @@ session::Contender measureRun(const std::string& name, Timeline& run,
     meters.reserve(measures.size());
     for (const experiment::Measure& measure : measures)
         meters.emplace_back(measure, run);
-    if (std::any_of(meters.begin(), meters.end(), std::mem_fn(&experiment::Meter::followsSteps))) {
-        run.seek(0);
-        do {
-            for (experiment::Meter& meter : meters)
-                if (meter.followsSteps()) meter.observe(run);
-        } while (run.step() < last && run.forward());
-        run.wait(end);
-    }
-    session::Contender result{name, {}, run.brokenSoFar() != 0};
+    experiment::BacklogTracker backlog(measures);
+    Digest timing;
+    run.seek(0);
+    do {
+        timing.add(static_cast<std::uint64_t>(run.time().count()));
+        backlog.observe(run);
+        for (experiment::Meter& meter : meters)
+            if (meter.followsSteps()) meter.observe(run);
+    } while (run.step() < last && run.forward());
+    run.wait(end);
+    experiment::RunResult result{
+        {},
+        {.timing = static_cast<std::uint32_t>(timing.value()), .backlog = backlog.backlog(run)}};
     for (const experiment::Meter& meter : meters)
         result.readings.push_back(meter.read(run));
-    return result;
+    return {name, result};
 }
 
+// Notes why the second run may not be the first one with what the options change.
+void checkReplay(session::Contender& second, const Timeline& first,
+                 const std::vector<std::string>& skipped, const Catalog& catalog) {
+    experiment::RunNotes& notes = second.result.notes;
+    notes.skippedCount = skipped.size();
+    if (!skipped.empty()) notes.skipped = skipped.front();
+    const experiment::Variant variant{experiment::workloadOf(first), second.changes};
+    const auto script = readVariant(variant, catalog, notes.suspectInput);
+    if (script) noteSuspectSettings(notes, *script, variant);
+}
+
+constexpr const char* differentTopics = "The runs have different topics, so they share no measures";
+
 std::string measurementsText(const Measurements& found) {
-    if (found.runs.empty()) return "The runs have different topics, so they share no measures.\n";
+    if (found.runs.empty()) return std::string(differentTopics) + ".\n";
     const auto characterCount = [](const std::string& line) {
         return static_cast<std::size_t>(std::count_if(
             line.begin(), line.end(), [](char byte) { return (byte & 0xc0) != 0x80; }));
@@ -173,28 +187,35 @@ std::string measurementsText(const Measurements& found) {
         for (std::size_t i = 0; i < lines.size(); ++i) {
             lines[i].append(width - characterCount(lines[i]), ' ');
             lines[i] += i == 0 ? run.name
-                               : session::formatReading(run.readings[i - 1], found.measures[i - 1]);
+                               : formatReading(run.result.readings[i - 1], found.measures[i - 1]);
         }
     }
-    lines.push_back(found.verdict.headline + '.');
-    if (!found.verdict.detail.empty()) lines.push_back(found.verdict.detail);
+    const experiment::Verdict verdict = judge(found);
+    lines.push_back(verdict.headline + '.');
+    lines.push_back(verdict.detail + " To use more seeds, see lockstep sweep.");
     return text::join(lines, "\n") + '\n';
 }
 
 void addMeasurements(script::JsonWriter& json, const Measurements& found) {
-    if (found.runs.empty()) return;
+    if (found.runs.empty()) {
+        json.key("headline").text(differentTopics).key("winner").literal("null");
+        json.key("intervals").beginArray().endArray();
+        json.key("warnings").beginArray().text(differentTopics).endArray();
+        return;
+    }
     json.key("runs").beginArray();
     for (const session::Contender& run : found.runs) {
         json.beginObject().key("name").text(run.name).key("measures").beginObject();
         for (std::size_t i = 0; i < found.measures.size(); ++i)
-            json.key(found.measures[i].id).text(run.readings[i].text);
+            json.key(found.measures[i].id).text(run.result.readings[i].text);
         json.endObject().key("lower_bounds").beginArray();
         for (std::size_t i = 0; i < found.measures.size(); ++i)
-            if (run.readings[i].isLowerBound) json.text(found.measures[i].id);
+            if (run.result.readings[i].isLowerBound) json.text(found.measures[i].id);
         json.endArray().endObject();
     }
-    json.endArray().key("verdict").beginObject().key("headline").text(found.verdict.headline);
-    json.key("detail").text(found.verdict.detail).endObject();
+    const experiment::Verdict verdict = judge(found, &json.endArray());
+    json.key("verdict").beginObject().key("headline").text(verdict.headline);
+    json.key("detail").text(verdict.detail).endObject();
 }
 
 // Plays the lanes, and writes the file of -o if there is one.
@@ -208,21 +229,26 @@ std::optional<Measurements> playLanes(const Arguments& arguments, experiment::Ex
         return std::nullopt;
     }
     const session::Lanes& lanes = controller.lanes();
+    Measurements found = runsAtCursor(lanes, controller.comparison());
     if (const auto path = arguments.value("-o")) {
         if (!canPlot(arguments, lanes.measures()[lanes.measureIndex(comparison.measure)],
                      lanes.topic()))
             return std::nullopt;
-        const bool isWritten =
-            output.write ? output.write(controller.findings()) : writeFile(*path, controller.csv());
+        script::JsonWriter writer;
+        addMeasurements(writer.beginObject(), found);
+        const bool isWritten = output.write
+                                   ? output.write(controller.findings())
+                                   : writeFile(*path, output.kind == ComparisonOutput::Kind::json
+                                                          ? writer.endObject().result() + '\n'
+                                                          : controller.csv());
         if (!isWritten) return std::nullopt;
     }
-    Measurements found{lanes.measures(), {}, controller.verdict()};
+
     for (const session::Lanes::Lane& lane : lanes.all()) {
-        found.runs.push_back({lane.name, lane.run.readings()});
-        if (lane.run.problem.empty()) continue;
+        if (lane.run.notes.problem.empty()) continue;
         complainOf(arguments.command(), text::message("warning: {lane} did not finish: {reason}",
                                                       {{"lane", script::shown(lane.name)},
-                                                       {"reason", lane.run.problem}}));
+                                                       {"reason", lane.run.notes.problem}}));
     }
     return found;
 }
@@ -245,10 +271,8 @@ std::optional<Measurements> measureSaved(const Arguments& arguments, const Compa
     return playLanes(arguments, *comparison, output, catalog);
 }
 
-// Names a run by its file, or else by its values of what the options change.
-std::string runName(const Arguments& arguments, const Timeline& run, std::size_t index) {
-    if (arguments.rest().size() == 2)
-        return script::shown(std::filesystem::path(arguments.rest()[index]).filename().string());
+// A run's values of what the options change.
+experiment::Lane laneOf(const Arguments& arguments, const Timeline& run) {
     experiment::Lane lane;
     const auto add = [&](const std::string& setting) {
         setChange(lane.changes, {setting, session::variableNamed(setting, run).value});
@@ -257,20 +281,27 @@ std::string runName(const Arguments& arguments, const Timeline& run, std::size_t
         add(std::string(experiment::flawPrefix) + flaw);
     for (const std::string& given : arguments.values("--set"))
         add(settingOf("compare", given)->name);
-    return session::laneName(lane, run.topic().info());
+    return lane;
+}
+
+std::string runName(const Arguments& arguments, const Timeline& run, std::size_t index) {
+    if (arguments.rest().size() == 2)
+        return script::shown(std::filesystem::path(arguments.rest()[index]).filename().string());
+    return session::laneName(laneOf(arguments, run), run.topic().info());
 }
 
 std::optional<Measurements> measurePair(const Arguments& arguments, Timeline& left, Timeline& right,
+                                        const std::vector<std::string>& skipped,
                                         const ComparisonOutput& output, const Catalog& catalog) {
     Words names{runName(arguments, left, 0), runName(arguments, right, 1)};
     if (names[0] == names[1]) names = {"The first run", "The second run"};
     experiment::Experiment comparison;
     comparison.measure = arguments.value("--measure").value_or("");
     Measurements found{session::measuresFor(comparison, left)};
-    std::size_t chosen = 0;
+
     for (std::size_t i = 0; i < found.measures.size(); ++i) {
         if (found.measures[i].id != comparison.measure) continue;
-        chosen = i;
+        found.chosen = i;
         if (const std::string error = measureError(found.measures[i], left); !error.empty()) {
             complainOf("compare", error);
             return std::nullopt;
@@ -280,23 +311,24 @@ std::optional<Measurements> measurePair(const Arguments& arguments, Timeline& le
         comparison.workload = experiment::workloadOf(left);
         comparison.duration = std::max(left.time(), right.time());
         comparison.lanes = {{{}, names[0]}, {{}, names[1], experiment::workloadOf(right)}};
+        // The replay lacks the actions that it skipped, and the chart must report them.
+        if (!skipped.empty()) comparison.lanes[1].workload->actions = comparison.workload.actions;
+        for (const auto& [lane, run] : {std::pair(0, &left), {1, &right}}) {
+            const experiment::Variant variant{comparison.workload, laneOf(arguments, *run).changes};
+            if (std::string ignored; readVariant(variant, catalog, ignored))
+                comparison.lanes[lane].changes = variant.changes;
+        }
         if (!playLanes(arguments, comparison, output, catalog)) return std::nullopt;
     }
     if (&left.topic() != &right.topic()) return found;
     found.runs = {measureRun(names[0], left, found.measures),
                   measureRun(names[1], right, found.measures)};
-    found.verdict = judge(found.runs, found.measures, chosen);
-    if (std::string error;
-        arguments.rest().size() == 1 &&
-        !experiment::readVariant({{script::writeHead(left.setup().scenario)}, {{"seed", "1"}}},
-                                 catalog, error))
-        found.verdict = {text::message("No verdict: {reason}", {{"reason", error}})};
+    found.runs[1].changes = laneOf(arguments, right).changes;
+    if (arguments.rest().size() == 1) checkReplay(found.runs[1], left, skipped, catalog);
     if (left.time() != right.time())
-        found.verdict.detail =
-            text::message("The runs have different lengths: {first} and {second}.",
-                          {{"first", toText(left.time())}, {"second", toText(right.time())}});
-    found.verdict.detail += found.verdict.detail.empty() ? "" : " ";
-    found.verdict.detail += "Other seeds may differ; see lockstep sweep.";
+        found.cautions.push_back(
+            text::message("the runs have different lengths: {first} and {second}",
+                          {{"first", toText(left.time())}, {"second", toText(right.time())}}));
     return found;
 }
 
@@ -317,12 +349,13 @@ int compareRuns(const Words& words) {
         int status = unreadable;
         const auto first = playScript(arguments->rest().front(), catalog, status);
         if (!first) return status;
-        const auto second = secondRun(*arguments, catalog, *first->timeline, status);
+        std::vector<std::string> skipped;
+        const auto second = secondRun(*arguments, catalog, *first->timeline, skipped, status);
         if (!second) return status;
         const auto difference = script::firstDifference(*first->timeline, *second);
         report = textOf(*first->timeline, *second, difference) + '\n';
         addDifference(writer, *first->timeline, *second, difference);
-        found = measurePair(*arguments, *first->timeline, *second, *file, catalog);
+        found = measurePair(*arguments, *first->timeline, *second, skipped, *file, catalog);
     }
     if (!found) return unreadable;
     addMeasurements(writer, *found);

@@ -91,17 +91,16 @@ std::optional<ComparisonOutput> chooseOutput(const Arguments& arguments) {
     for (const char* image : {".svg", ".png", ".pdf", ".pptx"})
         if (extension == image) return chartOutput(arguments);
     if (extension == ".csv") return ComparisonOutput{};
+    if (extension == ".json") return ComparisonOutput{ComparisonOutput::Kind::json};
     if (extension == ".md") {
         const auto write = [&arguments](const experiment::Findings& findings) {
             return writeLessonBlock(arguments, findings);
         };
         return ComparisonOutput{ComparisonOutput::Kind::lesson, write};
     }
-    complainOf(
-        arguments.command(),
-        text::message(
-            "{file} has no supported file extension; use .csv, .svg, .png, .pdf, .pptx or .md",
-            {{"file", script::shown(*path)}}));
+    complainOf(arguments.command(), text::message("{file} has no supported file extension; use "
+                                                  ".csv, .json, .svg, .png, .pdf, .pptx or .md",
+                                                  {{"file", script::shown(*path)}}));
     return std::nullopt;
 }
 

@@ -18,10 +18,10 @@ std::optional<experiment::Experiment> openExperiment(const Arguments& arguments,
                                                      const Catalog& catalog);
 
 struct ComparisonOutput {
-    enum class Kind { csv, chart, lesson };
+    enum class Kind { csv, json, chart, lesson };
 
     Kind kind = Kind::csv;
-    std::function<bool(const experiment::Findings&)> write = {};  // unless it is CSV
+    std::function<bool(const experiment::Findings&)> write = {};  // for a chart or a lesson
 };
 
 // Reads -o and the options for a chart. For a chart, the light executable restarts the command in

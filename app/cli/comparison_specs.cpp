@@ -11,9 +11,10 @@ constexpr OptionSpec comparisonOutput{
     .name = "-o",
     .value = "OUT",
     .summary =
-        "output file: .csv for the data, .svg, .png, .pdf or .pptx for a chart, or .md for a block "
+        "output file: .csv for the data, .json for the verdict, .svg, .png, .pdf or .pptx for a "
+        "chart, or .md for a block "
         "to paste into a lesson",
-    .choice = {Source::files, ".csv .svg .png .pdf .pptx .md"},
+    .choice = {Source::files, ".csv .json .svg .png .pdf .pptx .md"},
     .heading = "Output",
     .alsoCalled = "--out --output --file"};
 constexpr OptionSpec chartUse{.name = "--for",
@@ -76,6 +77,10 @@ constexpr OptionSpec sweepOptions[] = {
      .summary = "the facts or measures to read at the end of each run (see lockstep topics TOPIC)",
      .choice = {Source::measures},
      .repeats = true},
+    {.name = "--warm-up",
+     .value = "TIME",
+     .summary = "leave the start of each run out of the measures, such as 30s",
+     .alsoCalled = "--warmup"},
     {.name = "--threads",
      .value = "N",
      .summary = "number of threads (default: one per core); does not affect the result"},
@@ -123,8 +128,12 @@ constexpr CommandSpec comparisonSpecs[] = {
          "Runs a script with every combination of the values and seeds, as if its header had them. "
          "Writes a chart, or a CSV table with one row per run and the columns SETTING..., seed and "
          "FACT.... Without -o, prints the table. SCRIPT can also be a .lockstep-compare file or a "
-         "ready-made id, whose choices the options override.\n\n"
-         "A run that does not finish keeps its row and is reported on standard error. The script's "
+         "ready-made id, whose choices the options override. If it varies nothing, its lanes are "
+         "repeated over the seeds.\n\n"
+         "The verdict estimates paired differences with 95% intervals, and names a winner only if "
+         "the experiment passes its checks. Warnings go to standard error. If a run does not "
+         "finish, misses an action or has a growing queue, the table gains a last column named "
+         "warning. The script's "
          "expect lines are ignored. Ctrl+C stops the sweep and writes nothing.\n\n"
          "The limit is 100,000 runs and an estimated 2 billion steps in total. A larger sweep is "
          "refused before it starts.",

@@ -9,6 +9,7 @@
 #include "cli/console.h"
 #include "cli/terminal_progress.h"
 #include "experiment/built_in.h"
+#include "experiment/conclusion.h"
 #include "experiment/experiment_file.h"
 #include "explorer/thread_pool.h"
 #include "script/text.h"
@@ -53,16 +54,22 @@ public:
         std::uint64_t seeds = options_.seeds;
         if (!readCount(arguments_, "--seeds", experiment::maxSweepRuns, seeds) ||
             !readCount(arguments_, "--threads", maxThreads, threads_) || !readFactors() ||
-            !readMeasures() || !readChart() || !canWriteOutput(arguments_))
+            !readMeasures() || !readChart() || !readWarmUp() || !canWriteOutput(arguments_))
             return false;
         options_.seeds = seeds;
         series_ = session::sweepSeries(comparison_);
-        plan_ = session::planSweep(comparison_, catalog_);
+        plan_ = session::draftSweep(comparison_, catalog_);
         if (!factors_.empty()) plan_.factors = factors_;
         const bool isTable = kind == ComparisonOutput::Kind::csv;
-        if (isTable && !measures_.empty()) plan_.measures = measures_;
+        if ((isTable || kind == ComparisonOutput::Kind::json) && !measures_.empty())
+            plan_.measures = measures_;
+        completePlan(plan_,
+                     isTable ? experiment::SweepPurpose::data : experiment::SweepPurpose::verdict,
+                     catalog_);
         const std::string error = checkPlan(plan_, catalog_);
         if (!error.empty()) return refuse(error);
+        if (kind == ComparisonOutput::Kind::json)
+            return canPlot(arguments_, plan_.measures.front(), topic_);
         return isTable || checkChart(kind);
     }
 
@@ -72,13 +79,27 @@ public:
             refuse("interrupted, so nothing was written");
             return failed;
         }
-        const int status = write(sweep, output);
-        if (status == succeeded) reportUnfinished(sweep);
+        const experiment::ResultTable table = session::summarize(sweep, options_, series_, topic_);
+        const int status = write(sweep, table, output);
+        if (status != succeeded) return status;
+        reportWarnings(table, output.kind == ComparisonOutput::Kind::csv);
+        reportUnfinished(sweep);
         return status;
     }
 
 private:
     bool refuse(const std::string& why) const { return complainOf(arguments_.command(), why); }
+
+    bool readWarmUp() {
+        const auto given = arguments_.value("--warm-up");
+        const auto time = given ? parseDuration(*given) : comparison_.warmUp;
+        if (!time)
+            return refuse(
+                text::message("invalid value {value} for --warm-up; write a time such as 30s",
+                              {{"value", script::shown(*given)}}));
+        comparison_.warmUp = *time;
+        return true;
+    }
 
     bool readFactors() {
         for (const std::string& given : arguments_.values("--vary")) {
@@ -91,6 +112,8 @@ private:
                     {{"value", script::shown(given)}}));
             factors_.push_back({given.substr(0, equals), values});
         }
+        if (options_.setting.empty() && comparison_.lanes.size() > 1)
+            options_.setting = experiment::seedSetting;
         if (factors_.empty())
             return !options_.setting.empty() ||
                    refuse("nothing to vary; add --vary SETTING=V1,V2,...");
@@ -154,7 +177,8 @@ private:
     }
 
     std::size_t curveCount() const {
-        return plan_.runCount() / plan_.seeds / options_.values.size();
+        return plan_.runCount() / plan_.seeds /
+               (plan_.factors.empty() ? 1 : options_.values.size());
     }
 
     bool checkChart(ComparisonOutput::Kind kind) const {
@@ -166,8 +190,8 @@ private:
                 text::message("the chart would have {count} curves, and the limit is {limit}; put "
                               "the longest --vary first, or write a .csv file",
                               {{"count", curveCount()}, {"limit", limit}}));
-        for (const experiment::Measure& measure : plan_.measures)
-            if (!canPlot(arguments_, measure, topic_)) return false;
+        for (std::size_t i = 0; i < plan_.reportedMeasures(); ++i)
+            if (!canPlot(arguments_, plan_.measures[i], topic_)) return false;
         if (measures_.size() > (options_.chart == SweepChart::tradeOff ? 2U : 1U))
             complainOf(
                 arguments_.command(),
@@ -205,10 +229,20 @@ private:
         return names;
     }
 
-    int write(const experiment::Sweep& sweep, const ComparisonOutput& output) const {
+    int write(const experiment::Sweep& sweep, const experiment::ResultTable& table,
+              const ComparisonOutput& output) const {
         if (output.write) {
-            const session::SweepTable table = session::summarize(sweep, options_, series_, topic_);
-            return output.write({plotSweep(table), judgeSweep(table), comparison_.title, source()})
+            return output.write({session::plotSweep(table, options_),
+                                 session::judgeSweep(table, options_), comparison_.title, source()})
+                       ? succeeded
+                       : unreadable;
+        }
+        if (output.kind == ComparisonOutput::Kind::json) {
+            const experiment::Analysis analysis = analyze(table);
+            script::JsonWriter writer;
+            writeConclusion(writer.beginObject(), table, analysis,
+                            conclude(table, analysis, options_.target));
+            return writeFile(*arguments_.value("-o"), writer.endObject().result() + '\n')
                        ? succeeded
                        : unreadable;
         }
@@ -220,18 +254,23 @@ private:
         return console.finish(succeeded);
     }
 
+    // A table has no winner, so it may have few seeds, and measures that are not numbers.
+    void reportWarnings(const experiment::ResultTable& table, bool isTable) const {
+        using Kind = experiment::Warning::Kind;
+        for (const auto& [kind, warning] : checkResults(table)) {
+            const bool isOnlyAboutWinner =
+                kind == Kind::noValue ||
+                (kind == Kind::tooFewRuns && plan_.seeds < experiment::minDistinctRuns);
+            if (kind != Kind::unfinished && !(isTable && isOnlyAboutWinner))
+                complainOf(arguments_.command(), "warning: " + warning);
+        }
+    }
+
     void reportUnfinished(const experiment::Sweep& sweep) const {
         constexpr std::size_t maxListed = 5;
         std::vector<std::size_t> runs;
-        std::size_t skipping = 0;
-        for (std::size_t i = 0; i < sweep.size(); ++i) {
-            if (!sweep.result(i)->problem.empty()) runs.push_back(i);
-            if (sweep.result(i)->skippedActions) ++skipping;
-        }
-        if (skipping > 0)
-            complainOf(arguments_.command(),
-                       text::message("warning: {runs} had to skip an action",
-                                     {{"runs", text::count(skipping, "run")}}));
+        for (std::size_t i = 0; i < sweep.size(); ++i)
+            if (!sweep.result(i)->notes.problem.empty()) runs.push_back(i);
         if (runs.empty()) return;
         complainOf(
             arguments_.command(),
@@ -247,7 +286,7 @@ private:
             complain(text::message("  {settings}, seed {seed}: {reason}",
                                    {{"settings", text::join(parts, ", ")},
                                     {"seed", plan_.seedOf(runs[i])},
-                                    {"reason", sweep.result(runs[i])->problem}}));
+                                    {"reason", sweep.result(runs[i])->notes.problem}}));
         }
         if (runs.size() > maxListed)
             complain(text::message("  and {count} more", {{"count", runs.size() - maxListed}}));

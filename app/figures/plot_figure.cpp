@@ -164,9 +164,11 @@ drawing::Figure plotFigure(const experiment::Plot& plot, drawing::Size size) {
 drawing::Figure verdictFigure(const experiment::Verdict& verdict, double width) {
     drawing::Mark mark;
     mark.id = {"verdict", verdict.headline.empty() ? "table" : "text"};
+    constexpr std::size_t maxLines = 10;
     double y = 2;
     const auto paragraph = [&](const std::string& words, double size, Weight weight, Ink ink) {
-        for (const std::string& line : drawing::wrapped(words, width - 18, size, weight, 6)) {
+        for (const std::string& line :
+             drawing::wrapped(words, width - 18, size, weight, maxLines)) {
             mark.label(std::to_string(mark.parts.size()), line, {14, y + size * 0.68}, size, weight,
                        ink, Anchor::start);
             y += size * 1.36;

@@ -20,6 +20,7 @@ using experiment::PlotSeries;
 using experiment::PlotTick;
 using experiment::SeriesKind;
 
+constexpr std::size_t maxNoteLines = 7;
 constexpr double plotText = drawing::size::small;
 constexpr double plotLine = 14;
 
@@ -95,7 +96,7 @@ drawing::Shape seriesMarker(std::size_t style, Point center, double radius) {
 PlotLayout::PlotLayout(const experiment::Plot& plot, drawing::Size size)
     : plot_(plot),
       size_(size),
-      note_(drawing::wrapped(plot.note, size.width - 8, plotText, Weight::regular, 3)) {
+      note_(drawing::wrapped(plot.note, size.width - 8, plotText, Weight::regular, maxNoteLines)) {
     for (const PlotSeries& series : plot.series) {
         // Values change during playback, so they have a fixed allowance.
         nameWidth_ =

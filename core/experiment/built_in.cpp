@@ -4,6 +4,7 @@
 #include <map>
 
 #include "catalog/embedded.h"
+#include "experiment/built_in_measures.h"
 #include "experiment/experiment_file.h"
 #include "lesson/yaml.h"
 
@@ -32,53 +33,23 @@ Changes pairsOf(lesson::Fields& fields, const char* name) {
     return all;
 }
 
-Measure readMeasure(const lesson::YamlNode& node, const TopicInfo& topic,
-                    lesson::Faults& errors) {
-    using Kind = Measure::Kind;
-    lesson::Fields fields(node, "a measure", errors);
-    const std::string id = fields.text("id");
-    Measure measure = measureNamed(id, {}, topic);
-    for (const auto& [key, kind] : {std::pair{"sum", Kind::sum},
-                                    {"max", Kind::max},
-                                    {"events", Kind::events},
-                                    {"time-while", Kind::timeWhile},
-                                    {"time-until", Kind::timeUntil}}) {
-        if (!fields.has(key)) continue;
-        const std::string source = fields.text(key);
-        measure = {id, {}, kind, source};
-        if (kind == Kind::sum || kind == Kind::max)
-            measure.unit = measureNamed(source, {}, topic).unit;
-        if (kind == Kind::timeWhile || kind == Kind::timeUntil)
-            measure.unit = Measure::Unit::time;
-    }
-    measure.label = fields.text("label");
-    measure.condition =
-        fields.textIfAny(measure.kind == Kind::events ? "when" : "from");
-    measure.column = fields.textIfAny("column");
-    measure.description = fields.textIfAny("description");
-    if (fields.yesNo("percent")) measure.unit = Measure::Unit::share;
-    const auto choice = [&](const char* name,
-                            const std::vector<std::string>& words) {
-        return fields.has(name) ? fields.oneOf(name, words).value_or(0) + 1 : 0;
-    };
-    measure.better =
-        static_cast<Measure::Better>(choice("better", {"lower", "higher"}));
-    measure.role = static_cast<Measure::Role>(
-        choice("role", {"latency", "requests", "open", "lost"}));
+SpecialCase readCase(const lesson::YamlNode& node, lesson::Faults& errors) {
+    lesson::Fields fields(node, "a case", errors);
+    SpecialCase result{fields.textIfAny("when"),    fields.textIfAny("action"),
+                       fields.textIfAny("compare"), fields.textIfAny("value"),
+                       fields.textIfAny("measure"), pairsOf(fields, "set")};
     fields.finish();
-    return measure;
+    return result;
 }
 
 }  // namespace
 
 TopicMeasures readTopicMeasures(const TopicInfo& topic,
                                 lesson::Faults& errors) {
-    TopicMeasures result{{}, std::chrono::seconds(10)};
-    const auto source = comparisonsFile(topic.id + "/measures.yaml");
+    TopicMeasures result{builtInMeasures(topic), std::chrono::seconds(10)};
+    const auto source = comparisonsFile(topic.id + "/defaults.yaml");
     if (const auto root = lesson::readYaml(source, {}, errors)) {
-        lesson::Fields fields(*root, "a topic's measures", errors);
-        for (const lesson::YamlNode& node : fields.list("measures"))
-            result.measures.push_back(readMeasure(node, topic, errors));
+        lesson::Fields fields(*root, "a topic's defaults", errors);
         result.duration =
             parseDuration(fields.text("duration")).value_or(result.duration);
         result.setting = fields.text("compare");
@@ -86,22 +57,12 @@ TopicMeasures readTopicMeasures(const TopicInfo& topic,
         result.sliders = textsOf(fields, "sliders");
         result.givenLabels = pairsOf(fields, "givens");
         result.header = pairsOf(fields, "set");
+        for (const lesson::YamlNode& node : fields.list("cases"))
+            result.cases.push_back(readCase(node, errors));
         for (const std::string& name : textsOf(fields, "ready-made"))
             result.readyMade.push_back(topic.id + '/' + name);
         fields.finish();
     }
-    if (topic.network || result.measures.empty()) {
-        result.measures.push_back({.id = "messages-sent",
-                                   .label = "messages sent",
-                                   .kind = Measure::Kind::messages,
-                                   .better = Measure::Better::lower,
-                                   .column = "Messages"});
-    }
-    result.measures.push_back({.id = "invariants-violated",
-                               .label = "invariants violated",
-                               .kind = Measure::Kind::violations,
-                               .source = "broken",
-                               .better = Measure::Better::lower});
     return result;
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Each topic's measures and ready-made comparisons, from resources/comparisons.
+// Each topic's defaults and ready-made comparisons, from resources/comparisons.
 #pragma once
 
 #include "experiment/experiment.h"
@@ -8,7 +8,19 @@
 
 namespace lockstep::experiment {
 
-// The contents of TOPIC/measures.yaml.
+// How a new comparison starts for runs that the topic's usual one does not
+// suit. Empty fields keep the usual choice.
+struct SpecialCase {
+    std::string when;    // a condition on the start of the run
+    std::string action;  // the first word of an action that the run must have
+    std::string setting;
+    std::string value;  // of the second lane
+    std::string measure;
+
+    Changes shared;
+};
+
+// builtInMeasures(), and the contents of TOPIC/defaults.yaml.
 struct TopicMeasures {
     std::vector<Measure> measures;  // the most telling first
     // How a new comparison starts.
@@ -18,7 +30,8 @@ struct TopicMeasures {
     std::vector<std::string> sliders = {};  // the first is also swept
     Changes givenLabels = {};  // such as slow, "Slowdown of {server}"
     std::vector<std::string> readyMade = {};  // ids, such as "TOPIC/NAME"
-    Changes header = {};  // added to a new comparison's script
+    Changes header = {};                  // added to a new comparison's script
+    std::vector<SpecialCase> cases = {};  // the first that applies is used
 };
 
 TopicMeasures readTopicMeasures(const TopicInfo& topic, lesson::Faults& errors);

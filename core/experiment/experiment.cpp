@@ -76,6 +76,29 @@ public:
         return {};
     }
 
+    // Calculates a value such as {timeout}/2, and returns any other as it is.
+    std::string calculate(const std::string& value,
+                          const Changes& changes) const {
+        const std::size_t end = value.find("}/");
+        if (!value.starts_with('{') || end == std::string::npos) return value;
+        const std::string name = value.substr(1, end - 1);
+        std::optional<DurationRange> range;
+        const auto consider = [&](const std::string& setting,
+                                  const std::string& written) {
+            if (setting == name && parseDurationRange(written))
+                range = parseDurationRange(written);
+        };
+        for (const DialInfo& dial : topic()->info().dials)
+            consider(dial.name, dial.defaultText);
+        for (const Setting& dial : parsed_.scenario.dials)
+            consider(dial.name, dial.value);
+        for (const Change& change : changes)
+            consider(change.setting, change.value);
+        const auto divisor = static_cast<std::int64_t>(
+            script::wholeNumber(value.substr(end + 2)).value_or(0));
+        return range && divisor > 0 ? toText(range->low / divisor) : value;
+    }
+
 private:
     std::string& lineAt(Place place) {
         return header_[static_cast<std::size_t>(place.line - 1)];
@@ -229,8 +252,10 @@ const TopicInterface* topicOf(const Workload& workload,
 
 Variant variantOf(const Experiment& experiment, const Lane& lane,
                   const Catalog& catalog) {
-    Variant variant{
-        lane.workload.value_or(experiment.workload), {}, experiment.duration};
+    Variant variant{lane.workload.value_or(experiment.workload),
+                    {},
+                    experiment.duration,
+                    experiment.warmUp};
     if (!lane.workload || topicOf(*lane.workload, catalog) ==
                               topicOf(experiment.workload, catalog))
         variant.changes = experiment.settings;
@@ -239,12 +264,55 @@ Variant variantOf(const Experiment& experiment, const Lane& lane,
     return variant;
 }
 
+std::string unknownActionError(const std::string& line,
+                               const TopicInfo& topic) {
+    std::optional<Fault> ignored;
+    const std::vector<Word> words = splitWords(line, ignored);
+    const std::string verb = words.empty() ? "" : words.front().text;
+    if (verb == "settle" || isActionWord(verb, topic)) return {};
+    std::vector<std::string> known;
+    for (const char* common : {"crash", "restart", "partition", "cut", "heal",
+                               "slow", "deliver", "drop", "flaw"})
+        if (isActionWord(common, topic)) known.emplace_back(common);
+    for (const VerbSpec& own : topic.verbs)
+        known.emplace_back(own.name);
+    for (const DialInfo& dial : topic.dials)
+        known.push_back(dial.name);
+    return text::message(
+        "unknown action {verb}{hint}",
+        {{"verb", shown(verb)},
+         {"hint",
+          didYouMean(verb, known, "see 'lockstep topics " + topic.id + "'")}});
+}
+
+bool overridesSetting(const std::string& line, const std::string& setting,
+                      const TopicInfo& topic) {
+    std::optional<Fault> ignored;
+    const std::vector<Word> words = splitWords(line, ignored);
+    if (words.size() < 2) return false;
+    const std::string& verb = words[0].text;
+    const std::string& subject = words[1].text;
+    if (verb == "flaw")
+        return setting == verb || setting == verb + '.' + subject;
+    if (setting == subject + '.' + verb) return true;
+    if (setting != verb || !turnsDial(words, topic)) return false;
+    // A value for one server or link leaves the setting in force elsewhere.
+    return std::any_of(
+        topic.dials.begin(), topic.dials.end(), [&](const DialInfo& dial) {
+            return dial.name == verb &&
+                   (dial.overridable == DialTarget::Kind::all ||
+                    overrideTarget(dialText(dial, words, 1)).empty());
+        });
+}
+
 std::optional<script::Script> readVariant(const Variant& variant,
                                           const Catalog& catalog,
                                           std::string& error) {
     HeaderEditor editor(variant.workload.script, catalog);
     for (const Change& change : variant.changes) {
-        error = editor.topic() ? editor.apply(change) : std::string();
+        if (!editor.topic()) break;
+        error = editor.apply(
+            {change.setting, editor.calculate(change.value, variant.changes)});
         if (!error.empty()) return std::nullopt;
     }
     std::vector<Fault> errors;

@@ -16,7 +16,8 @@ namespace lockstep::experiment {
 
 // Replaces or adds one line of a script's header. The setting is one of the
 // topic's, or `servers`, `seed`, `flaw.NAME` (on or off), `flaw` (a name or
-// none) or `SERVER.NAME` for a `given` value.
+// none) or `SERVER.NAME` for a `given` value. The value `{OTHER}/2` is half
+// the shortest duration of another setting.
 struct Change {
     std::string setting;
     std::string value;
@@ -37,6 +38,9 @@ struct ScheduledAction {
     std::string line;  // an action, or `settle`
     // How many of the automatic steps at that time come first; by default, all.
     std::optional<int> stepsBefore = {};
+    // A setting. The action is late by a random part of that duration, and the
+    // part is the same for all the actions of a run.
+    std::string randomWithin = {};
 
     bool operator==(const ScheduledAction&) const = default;
 };
@@ -61,6 +65,9 @@ struct Lane {
 
     bool operator==(const Lane&) const = default;
 };
+
+// A sweep of this setting has no values, and only repeats the lanes.
+inline constexpr const char* seedSetting = "seed";
 
 // Published or theoretical values, which are drawn beside the measured ones.
 struct Reference {
@@ -93,6 +100,9 @@ struct SweepOptions {
     std::vector<Lane> extraSeries = {};
     std::vector<Reference> references = {};
     std::string source = {};  // of the references
+    std::string note = {};    // explains how the results differ from them
+
+    bool onlyRepeats() const { return setting == seedSetting; }
 
     bool operator==(const SweepOptions&) const = default;
 };
@@ -110,6 +120,7 @@ struct Experiment {
     std::optional<Time> cursor = {};  // by default, the end
     std::string title = {};
     std::string description = {};
+    Duration warmUp{};  // the metrics leave out this much of each run
 
     bool operator==(const Experiment&) const = default;
 };
@@ -119,6 +130,7 @@ struct Variant {
     Workload workload;
     Changes changes = {};
     Duration duration{};
+    Duration warmUp{};
 
     bool operator==(const Variant&) const = default;
 };
@@ -129,6 +141,12 @@ Variant variantOf(const Experiment& experiment, const Lane& lane,
 
 // Null if the script names no known topic.
 const TopicInterface* topicOf(const Workload& workload, const Catalog& catalog);
+
+// Why a line cannot be an action of this topic in any run. Empty if it can.
+std::string unknownActionError(const std::string& line, const TopicInfo& topic);
+// Whether an action replaces the value that a Change has given to a setting.
+bool overridesSetting(const std::string& line, const std::string& setting,
+                      const TopicInfo& topic);
 
 // Reads the script as if its header had the variant's changes.
 std::optional<script::Script> readVariant(const Variant& variant,

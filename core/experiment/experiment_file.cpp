@@ -46,6 +46,7 @@ public:
         result_.description = fields.textIfAny("description");
         result_.workload = readWorkload(fields);
         result_.duration = readTime(fields, "duration").value_or(Duration{});
+        result_.warmUp = readTime(fields, "warm-up").value_or(Duration{});
         result_.cursor = readTime(fields, "cursor");
         result_.measure = fields.textIfAny("measure");
         result_.settings = readChanges(fields);
@@ -94,6 +95,27 @@ private:
         return changes;
     }
 
+    void checkAction(const ScheduledAction& action, const lesson::Fields& item,
+                     const TopicInfo& topic) {
+        const std::string error = unknownActionError(action.line, topic);
+        // A lane of another topic also gets the shared actions, and skips them.
+        const auto& shared = result_.workload.actions;
+        errors_.require(error.empty() || std::count(shared.begin(),
+                                                    shared.end(), action) > 0,
+                        item.placeOf("do"), error);
+        const auto isItsDuration = [&](const DialInfo& dial) {
+            return dial.name == action.randomWithin &&
+                   (dial.kind == DialKind::duration ||
+                    dial.kind == DialKind::range);
+        };
+        errors_.require(
+            action.randomWithin.empty() ||
+                std::any_of(topic.dials.begin(), topic.dials.end(),
+                            isItsDuration),
+            item.placeOf("random-within"),
+            "'random-within' needs the name of a setting that is a duration");
+    }
+
     Workload readWorkload(lesson::Fields& fields) {
         const lesson::Code code = fields.code("script", true);
         Workload workload{code.text};
@@ -101,6 +123,7 @@ private:
         if (errors_.none()) script::readScript(code.text, catalog_, found);
         for (const Fault& error : found)
             errors_.add(code.body.place(error.place), error.message);
+        const TopicInterface* topic = topicOf(workload, catalog_);
         for (const YamlNode& node : fields.list("actions")) {
             lesson::Fields item(node, "an action", errors_);
             ScheduledAction action{readTime(item, "at").value_or(Time{}),
@@ -108,6 +131,9 @@ private:
             if (item.has("steps-before"))
                 action.stepsBefore =
                     item.number("steps-before", 0, script::mostSteps);
+            action.randomWithin = item.textIfAny("random-within");
+            if (topic && errors_.none())
+                checkAction(action, item, topic->info());
             item.finish();
             workload.actions.push_back(action);
         }
@@ -181,6 +207,7 @@ private:
         for (const YamlNode& node : fields.list("references"))
             sweep.references.push_back(readReference(node));
         sweep.source = fields.textIfAny("source");
+        sweep.note = fields.textIfAny("note");
     }
 
     const Catalog& catalog_;
@@ -223,6 +250,7 @@ void addWorkload(YamlLines& lines, const Workload& workload) {
     for (const ScheduledAction& action : workload.actions) {
         YamlLines item{"at: " + toText(action.time)};
         addText(item, "do", action.line);
+        addText(item, "random-within", action.randomWithin);
         if (action.stepsBefore)
             item.push_back("steps-before: " +
                            std::to_string(*action.stepsBefore));
@@ -243,7 +271,8 @@ void addLanes(YamlLines& lines, const char* heading,
 
 void addSweep(YamlLines& lines, const SweepOptions& sweep) {
     addText(lines, "vary", sweep.setting);
-    lines.push_back("values: " + quotedList(sweep.values));
+    if (!sweep.values.empty())
+        lines.push_back("values: " + quotedList(sweep.values));
     lines.push_back("seeds: " + std::to_string(sweep.seeds));
     lines.push_back("chart: " +
                     chartNames()[static_cast<std::size_t>(sweep.chart)]);
@@ -254,6 +283,7 @@ void addSweep(YamlLines& lines, const SweepOptions& sweep) {
         lines.push_back("target: " + fixedNotation(*sweep.target));
     addLanes(lines, "also:", sweep.extraSeries);
     addText(lines, "source", sweep.source);
+    addText(lines, "note", sweep.note);
     if (!sweep.references.empty()) lines.emplace_back("references:");
     for (const Reference& reference : sweep.references) {
         YamlLines item{"series: " + std::to_string(reference.series + 1)};
@@ -291,6 +321,8 @@ std::string writeExperiment(const Experiment& experiment) {
     addText(lines, "description", experiment.description);
     addWorkload(lines, experiment.workload);
     lines.push_back("duration: " + toText(experiment.duration));
+    if (experiment.warmUp > Duration{})
+        lines.push_back("warm-up: " + toText(experiment.warmUp));
     if (!experiment.settings.empty())
         lines.push_back(changesLine(experiment.settings));
     addLanes(lines, "lanes:", experiment.lanes);

@@ -15,9 +15,14 @@
 namespace lockstep::experiment {
 namespace {
 
-bool isTimer(const Measure& measure) {
+bool addsUpTime(const Measure& measure) {
     return measure.kind == Measure::Kind::timeWhile ||
-           measure.kind == Measure::Kind::timeUntil;
+           measure.kind == Measure::Kind::timeToSettle;
+}
+
+bool isTimer(const Measure& measure) {
+    return addsUpTime(measure) || measure.kind == Measure::Kind::timeUntil ||
+           measure.kind == Measure::Kind::longestGap;
 }
 
 std::string toThreeDigits(double value) {
@@ -32,6 +37,27 @@ std::string toThreeDigits(double value) {
 
 }  // namespace
 
+bool Measure::followsSteps() const {
+    return isTimer(*this) || kind == Kind::events;
+}
+
+bool Measure::excludesWarmUp() const {
+    return followsSteps() || span != Span::run;
+}
+
+bool isBetter(double value, double other, const Measure& measure) {
+    return measure.better == Measure::Better::higher ? value > other
+                                                     : value < other;
+}
+
+double totalOf(Measure::Role role, const std::vector<Reading>& readings,
+               const std::vector<Measure>& measures) {
+    double total = 0;
+    for (std::size_t i = 0; i < measures.size(); ++i)
+        if (measures[i].role == role) total += readings[i].number().value_or(0);
+    return total;
+}
+
 Measure measureNamed(const std::string& name, const std::vector<Measure>& known,
                      const TopicInfo& topic) {
     for (const Measure& measure : known)
@@ -44,6 +70,8 @@ Measure measureNamed(const std::string& name, const std::vector<Measure>& known,
         if (fact.kind == FactKind::share) measure.unit = Measure::Unit::share;
         break;
     }
+    if (measure.unit == Measure::Unit::time)
+        measure.better = Measure::Better::lower;
     return measure;
 }
 
@@ -84,8 +112,8 @@ std::optional<double> Reading::number() const {
     return script::isNumber(text) ? parseDouble(text) : std::nullopt;
 }
 
-Meter::Meter(Measure measure, const Timeline& start)
-    : measure_(std::move(measure)), glob_(measure_.source) {
+Meter::Meter(Measure measure, const Timeline& start, Duration warmUp)
+    : measure_(std::move(measure)), glob_(measure_.source), warmUp_(warmUp) {
     std::vector<Fault> ignored;  // the reading is then none
     if (isTimer(measure_))
         source_ = script::readExpression(measure_.source, start, ignored);
@@ -108,32 +136,67 @@ void Meter::observe(const Timeline& run) {
     const auto addEdge = [&] { edges_.emplace_back(run.step(), run.time()); };
     const auto applies = [&] { return !condition_ || condition_->holds(run); };
     if (measure_.kind == Measure::Kind::events) {
+        if (run.time() < warmUp_) return;
         for (const Event& event : run.events())
             if (event.kind->id == measure_.source && applies()) addEdge();
-    } else if (measure_.kind == Measure::Kind::timeWhile) {
+    } else if (addsUpTime(measure_)) {
         if (source_->holds(run) == (edges_.size() % 2 == 0)) addEdge();
+    } else if (measure_.kind == Measure::Kind::longestGap) {
+        if (firstHeld_ >= run.step()) firstHeld_.reset();
+        const bool holds = source_->holds(run);
+        if (holds && !firstHeld_) firstHeld_ = run.step();
+        if (firstHeld_ && holds == (edges_.size() % 2 == 1)) addEdge();
     } else {
         if (edges_.empty() && applies()) addEdge();
         if (edges_.size() == 1 && source_->holds(run)) addEdge();
+        // A wait that can recur is timed after the warm-up.
+        if (isFinal() && condition_ && edges_.front().second < warmUp_)
+            edges_.clear();
     }
+}
+
+void Meter::endWarmUp(const Timeline& run) {
+    if (measure_.span == Measure::Span::total)
+        warmUpTotal_ = readState(run).number().value_or(0);
+    if (measure_.role != Measure::Role::latency) return;
+    for (const auto& [name, count] :
+         script::readFacts(run, Glob("overall.responses")))
+        glob_.skipResponses(script::wholeNumber(count).value_or(0));
 }
 
 Reading Meter::readTime(const Timeline& run) const {
     Duration total{};
-    std::size_t passed = 0;
-    for (const auto& [step, time] : edges_) {
-        if (step > run.step()) break;
-        total += ++passed % 2 == 0 ? time : -time;
+    std::optional<Duration> longest;
+    bool isOpen = false;
+    bool isLongestOpen = false;
+    for (std::size_t i = 0; i < edges_.size() && edges_[i].first <= run.step();
+         i += 2) {
+        isOpen = i + 1 == edges_.size() || edges_[i + 1].first > run.step();
+        const Time end = isOpen ? run.time() : edges_[i + 1].second;
+        if (end < warmUp_) continue;
+        total += end - std::max(edges_[i].second, warmUp_);
+        if (end - edges_[i].second < longest) continue;
+        longest = end - edges_[i].second;
+        isLongestOpen = isOpen;
     }
-    const bool isRunning = passed % 2 == 1;
-    const bool waits = measure_.kind == Measure::Kind::timeUntil;
-    if (!source_ || (waits && passed == 0)) return {};
-    if (isRunning) total += run.time();
-    return {toMilliseconds(total), waits && isRunning};
+    if (source_ && addsUpTime(measure_))
+        return {toMilliseconds(total),
+                isOpen && measure_.kind == Measure::Kind::timeToSettle};
+    if (!longest) return {};
+    return {toMilliseconds(*longest), isLongestOpen, precedesActions_};
 }
 
 Reading Meter::read(const Timeline& run) const {
+    if (run.time() < warmUp_) return {};
     if (isTimer(measure_)) return readTime(run);
+    Reading reading = readState(run);
+    if (warmUpTotal_ != 0)
+        reading.text =
+            text::decimal(reading.number().value_or(0) - warmUpTotal_, 4);
+    return reading;
+}
+
+Reading Meter::readState(const Timeline& run) const {
     if (measure_.kind == Measure::Kind::violations)
         return {std::to_string(std::popcount(run.brokenSoFar()))};
     if (measure_.kind == Measure::Kind::messages)

@@ -2,11 +2,14 @@
 #include "experiment/measured_run.h"
 
 #include <algorithm>
-#include <limits>
+#include <functional>
+#include <utility>
 
 #include "base/message.h"
 #include "base/text.h"
+#include "kernel/random.h"
 #include "script/action_text.h"
+#include "script/header_warnings.h"
 #include "script/player.h"
 #include "script/reader.h"
 #include "script/text.h"
@@ -33,59 +36,129 @@ Timeline::Options neededOptions(const script::Script& script,
     return needed;
 }
 
-class VariantPlayer final : public script::Listener {
+void addRandomDelays(std::vector<ScheduledAction>& actions,
+                     const Timeline& start) {
+    const std::vector<DialInfo>& dials = start.topic().info().dials;
+    // The simulation's own generator starts from the unmixed seed.
+    const std::uint64_t seed = mixed(start.setup().scenario.seed);
+    for (ScheduledAction& action : actions) {
+        for (std::size_t i = 0; i < dials.size(); ++i) {
+            if (dials[i].name != action.randomWithin) continue;
+            if (const std::int64_t span = start.world().dial(i).low; span > 0)
+                action.time += Random(seed).within({{}, Duration(span - 1)});
+        }
+    }
+    std::stable_sort(
+        actions.begin(), actions.end(),
+        [](const auto& a, const auto& b) { return a.time < b.time; });
+}
+
+// What is left of a command that was paused after some steps, if anything.
+std::optional<script::Command> remainderOf(script::Command command, Step steps,
+                                           Duration elapsed) {
+    if (std::holds_alternative<script::ActCommand>(command.what))
+        return std::nullopt;
+    if (auto* run = std::get_if<script::RunCommand>(&command.what))
+        run->duration -= elapsed;
+    if (auto* wait = std::get_if<script::RunUntilCommand>(&command.what))
+        wait->within -= elapsed;
+    if (auto* step = std::get_if<script::StepCommand>(&command.what))
+        step->count -= steps;
+    return command;
+}
+
+}  // namespace
+
+class VariantPlayer::Implementation final : public script::Listener {
 public:
-    VariantPlayer(MeasuredRun& run, const RunLimits& limits,
-                  Timeline::Options needed)
-        : run_(run),
-          timeline_(*run.timeline),
+    Implementation(script::Script script, Variant variant,
+                   const std::vector<Measure>& measures,
+                   const RunLimits& limits)
+        : script_(std::move(script)),
+          variant_(std::move(variant)),
           limits_(limits),
-          needed_(needed) {
-        for (Meter& meter : run.meters) {
-            if (!meter.followsSteps()) continue;
-            followers_.push_back(&meter);
-            meter.observe(timeline_);
+          needed_(neededOptions(script_, measures)),
+          run_{script::open(script_, limits.detailedSteps > 0
+                                         ? Timeline::Options{}
+                                         : needed_)},
+          timeline_(*run_.timeline),
+          backlog_(measures) {
+        noteSuspectSettings(run_.notes, script_, variant_);
+        addRandomDelays(variant_.workload.actions, timeline_);
+        run_.meters.reserve(measures.size());
+        for (const Measure& measure : measures) {
+            Meter& meter =
+                run_.meters.emplace_back(measure, timeline_, variant_.warmUp);
+            if (meter.followsSteps()) followers_.push_back(&meter);
+        }
+        observe();
+    }
+
+    void advance(Step steps) {
+        pauseAt_ = steps_ + steps;
+        while (listens()) {
+            if (remainder_) {
+                playCommand(*std::exchange(remainder_, std::nullopt));
+            } else if (nextCommand_ < script_.commands.size()) {
+                playCommand(script_.commands[nextCommand_++]);
+            } else if (hasActionsLeft()) {
+                playAction();
+            } else {
+                if (variant_.duration > Duration{}) runTo(variant_.duration);
+                hasEnded_ |= listens();
+            }
         }
     }
 
-    void play(const script::Script& script, const Variant& variant) {
-        script::Player(timeline_, *this).play(script.commands);
-        const Time end = std::max(variant.duration, timeline_.time());
-        for (const ScheduledAction& action : variant.workload.actions) {
-            if (action.time > end) break;
-            runTo(action.time - Duration(1));
-            runTo(action.time, action.stepsBefore);
-            if (!hasEnded_) act(action.line);
-        }
-        if (variant.duration > Duration{}) runTo(variant.duration);
+    bool isDone() const { return hasEnded_; }
+    const Timeline& timeline() const { return timeline_; }
+
+    double progress() const {
+        if (hasEnded_) return 1;
+        const auto length =
+            static_cast<double>(plannedLength(script_, variant_).count());
+        const double byTime =
+            length > 0 ? static_cast<double>(timeline_.time().count()) / length
+                       : 0;
+        return std::min(1.0, std::max(byTime, static_cast<double>(steps_) /
+                                                  limits_.maxSteps));
     }
 
-    void acted(const Timeline& timeline) override {
-        for (Meter* meter : followers_)
-            meter->observe(timeline);
+    MeasuredRun finish() {
+        if (!hasEnded_) fail("it was stopped");
+        if (timeline_.time() <= variant_.warmUp && variant_.warmUp > Duration{})
+            fail("it ended during the warm-up");
+        run_.notes.timing = static_cast<std::uint32_t>(timing_.value());
+        if (steps_ <= limits_.maxSteps)
+            run_.notes.backlog = backlog_.backlog(timeline_);
+        return std::move(run_);
+    }
+
+    void acted(const Timeline& /*timeline*/) override {
+        observe();
         if (++steps_ == limits_.detailedSteps) timeline_.setOptions(needed_);
         if (steps_ > limits_.maxSteps) {
             fail(text::message("it reached the limit of {steps} steps",
                                {{"steps", text::grouped(limits_.maxSteps)}}));
         }
-        hasEnded_ |= limits_.isStopped && *limits_.isStopped;
+        run_.endedEarly = !followers_.empty() && mayEndEarly();
         hasEnded_ |=
-            !followers_.empty() && limits_.detailedSteps == 0 &&
-            std::all_of(run_.meters.begin(), run_.meters.end(),
-                        [](const Meter& meter) { return meter.isFinal(); });
+            run_.endedEarly || (limits_.isStopped && *limits_.isStopped);
     }
-    bool listens() override { return !hasEnded_; }
+    bool listens() override { return !hasEnded_ && steps_ < pauseAt_; }
 
-    void expected(const script::Command& command,
+    void expected(const script::Command& /*command*/,
                   const script::Expression& expression, bool holds,
                   const FactList& /*facts*/) override {
         // An `expect` is written for one seed, so only a wait that times out
         // counts.
-        const auto* wait = std::get_if<script::RunUntilCommand>(&command.what);
-        if (holds || !wait || !run_.problem.empty()) return;
-        run_.problem = text::message("{condition} did not hold within {time}",
-                                     {{"condition", shown(expression.text())},
-                                      {"time", toText(wait->within)}});
+        const auto* wait = std::get_if<script::RunUntilCommand>(
+            &script_.commands[nextCommand_ - 1].what);
+        if (holds || !wait || !run_.notes.problem.empty()) return;
+        run_.notes.problem =
+            text::message("{condition} did not hold within {time}",
+                          {{"condition", shown(expression.text())},
+                           {"time", toText(wait->within)}});
     }
     void refused(const script::Command& command,
                  const std::string& why) override {
@@ -96,15 +169,74 @@ public:
 
 private:
     void fail(const std::string& problem) {
-        if (run_.problem.empty()) run_.problem = problem;
+        if (run_.notes.problem.empty()) run_.notes.problem = problem;
         hasEnded_ = true;
     }
 
-    void runTo(Time time, std::optional<int> maxSteps = {}) {
-        int left = maxSteps.value_or(std::numeric_limits<int>::max());
-        while (!hasEnded_ && left-- > 0 && timeline_.stepClock(time))
+    void observe() {
+        timing_.add(static_cast<std::uint64_t>(timeline_.time().count()));
+        for (Meter* meter : followers_)
+            meter->observe(timeline_);
+        if (timeline_.time() >= variant_.warmUp)
+            return backlog_.observe(timeline_);
+        const auto next = timeline_.world().next();
+        if (next && next->time < variant_.warmUp) return;
+        for (Meter& meter : run_.meters)
+            meter.endWarmUp(timeline_);
+    }
+
+    // The other readings are worth finishing a short run for, but not a long
+    // one.
+    bool mayEndEarly() const {
+        constexpr Step shortRun = 10'000;
+        const std::size_t needed = limits_.neededReadings;
+        return needed > 0 && !hasActionsLeft() &&
+               (needed == run_.meters.size() || steps_ > shortRun) &&
+               std::all_of(
+                   run_.meters.begin(),
+                   run_.meters.begin() + static_cast<std::ptrdiff_t>(needed),
+                   std::mem_fn(&Meter::isFinal));
+    }
+
+    bool hasActionsLeft() const {
+        return nextAction_ < variant_.workload.actions.size();
+    }
+
+    void playCommand(const script::Command& command) {
+        const Step firstStep = steps_;
+        const Time start = timeline_.time();
+        if (script::Player(timeline_, *this).play(command) ==
+            script::Outcome::stopped)
+            remainder_ = remainderOf(command, steps_ - firstStep,
+                                     timeline_.time() - start);
+    }
+
+    void playAction() {
+        ScheduledAction& action = variant_.workload.actions[nextAction_];
+        if (action.time > std::max(variant_.duration, timeline_.time())) {
+            run_.notes.unreached =
+                "“" + action.line + "” at " + toText(action.time);
+            nextAction_ = variant_.workload.actions.size();
+            return;
+        }
+        runTo(action.time - Duration(1));
+        const int taken = runTo(action.time, action.stepsBefore);
+        if (action.stepsBefore) *action.stepsBefore -= taken;
+        if (!listens()) return;
+        if (nextAction_++ == 0 && action.time > Time{})
+            for (Meter* meter : followers_)
+                meter->noteFirstAction();
+        act(action.line);
+    }
+
+    // Returns the number of steps that it took.
+    int runTo(Time time, std::optional<int> maxSteps = {}) {
+        int taken = 0;
+        for (; listens() && taken != maxSteps && timeline_.stepClock(time);
+             ++taken)
             acted(timeline_);
-        if (!hasEnded_) timeline_.wait(time);
+        if (listens()) timeline_.wait(time);
+        return taken;
     }
 
     // A last word such as {leaders} stands for the first server in that fact.
@@ -119,52 +251,111 @@ private:
     }
 
     void act(const std::string& line) {
-        if (line == "settle") {
-            script::Player(timeline_, *this)
-                .play(script::Command{{}, line, script::SettleCommand{}});
-            return;
-        }
+        if (line == "settle")
+            return playCommand({{}, line, script::SettleCommand{}});
+        const std::string resolved = withTarget(line);
+        if (resolved != line && resolved.ends_with(" none"))
+            return skip(line, "there was no such server at that time");
         Fault error;
-        const auto written =
-            parseAction(withTarget(line), timeline_.topic().info(),
-                        timeline_.setup(), error);
+        const auto written = parseAction(resolved, timeline_.topic().info(),
+                                         timeline_.setup(), error);
         const auto action =
             written ? resolve(*written, timeline_.world(), error.message)
                     : std::nullopt;
         if (action) error.message = timeline_.act(*action);
-        if (error.message.empty()) return acted(timeline_);
-        run_.skipped.push_back(line + ": " + error.message);
+        error.message.empty() ? acted(timeline_) : skip(line, error.message);
     }
 
-    MeasuredRun& run_;
-    Timeline& timeline_;
+    void skip(const std::string& line, const std::string& reason) {
+        if (run_.notes.skippedCount++ == 0)
+            run_.notes.skipped = line + ": " + reason;
+    }
+
+    script::Script script_;
+    Variant variant_;
     RunLimits limits_;
     Timeline::Options needed_;
+    MeasuredRun run_;
+    Timeline& timeline_;
+    BacklogTracker backlog_;
     std::vector<Meter*> followers_;
+    Digest timing_;
+    std::optional<script::Command> remainder_;
+    std::size_t nextCommand_ = 0;
+    std::size_t nextAction_ = 0;
     Step steps_ = 0;
+    Step pauseAt_ = 0;
     bool hasEnded_ = false;
 };
 
-}  // namespace
+VariantPlayer::VariantPlayer(script::Script script, Variant variant,
+                             const std::vector<Measure>& measures,
+                             const RunLimits& limits)
+    : player_(std::make_unique<Implementation>(
+          std::move(script), std::move(variant), measures, limits)) {}
+VariantPlayer::~VariantPlayer() = default;
+void VariantPlayer::advance(Step steps) { player_->advance(steps); }
+bool VariantPlayer::isDone() const { return player_->isDone(); }
+const Timeline& VariantPlayer::timeline() const { return player_->timeline(); }
+double VariantPlayer::progress() const { return player_->progress(); }
+MeasuredRun VariantPlayer::finish() { return player_->finish(); }
+
+void noteSuspectSettings(RunNotes& notes, const script::Script& script,
+                         const Variant& variant) {
+    if (const auto warnings = script::headerWarnings(script); !warnings.empty())
+        notes.suspectInput = warnings.front().message;
+    for (const Change& change : variant.changes) {
+        if (change.setting == seedSetting) continue;
+        const auto overrides = [&](const std::string& line) {
+            return overridesSetting(line, change.setting, script.topic->info());
+        };
+        const auto& actions = variant.workload.actions;
+        if (std::any_of(
+                script.commands.begin(), script.commands.end(),
+                [&](const auto& command) { return overrides(command.text); }) ||
+            std::any_of(
+                actions.begin(), actions.end(),
+                [&](const auto& action) { return overrides(action.line); }))
+            notes.overridden.push_back(change.setting);
+    }
+}
+
+std::uint64_t fingerprintOf(const RunResult& run) {
+    Digest digest;
+    for (const Reading& reading : run.readings)
+        digest.add(reading.text);
+    return digest.add(run.notes.timing).value();
+}
 
 std::vector<Reading> MeasuredRun::readings() const {
     std::vector<Reading> all;
     all.reserve(meters.size());
     for (const Meter& meter : meters)
-        all.push_back(meter.read(*timeline));
+        all.push_back(endedEarly && !meter.isFinal() &&
+                              !meter.countsViolations()
+                          ? Reading{}
+                          : meter.read(*timeline));
     return all;
 }
 
 MeasuredRun playVariant(const script::Script& script, const Variant& variant,
                         const std::vector<Measure>& measures,
                         const RunLimits& limits) {
-    const Timeline::Options needed = neededOptions(script, measures);
-    MeasuredRun run{script::open(
-        script, limits.detailedSteps > 0 ? Timeline::Options{} : needed)};
-    for (const Measure& measure : measures)
-        run.meters.emplace_back(measure, *run.timeline);
-    VariantPlayer(run, limits, needed).play(script, variant);
-    return run;
+    VariantPlayer player(script, variant, measures, limits);
+    player.advance(limits.maxSteps + 1);
+    return player.finish();
+}
+
+Duration plannedLength(const script::Script& script, const Variant& variant) {
+    Duration length{};
+    for (const script::Command& command : script.commands) {
+        if (const auto* run = std::get_if<script::RunCommand>(&command.what))
+            length += run->duration;
+        if (const auto* wait =
+                std::get_if<script::RunUntilCommand>(&command.what))
+            length += wait->within;
+    }
+    return std::max(length, variant.duration);
 }
 
 }  // namespace lockstep::experiment

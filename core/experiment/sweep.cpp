@@ -2,11 +2,13 @@
 #include "experiment/sweep.h"
 
 #include <algorithm>
+#include <span>
 
 #include "base/message.h"
 #include "base/text.h"
+#include "experiment/built_in_measures.h"
+#include "experiment/hashed_ring.h"
 #include "script/text.h"
-#include "table/csv.h"
 
 namespace lockstep::experiment {
 namespace {
@@ -29,7 +31,7 @@ std::string checkFactors(const SweepPlan& plan, const Catalog& catalog) {
     std::size_t stride = plan.runCount();
     Changes seen;
     for (const Factor& factor : plan.factors) {
-        if (factor.setting == "seed")
+        if (factor.setting == seedSetting)
             return "a sweep already varies the seed; set the number of seeds "
                    "instead";
         if (findChange(seen, factor.setting))
@@ -55,20 +57,61 @@ double estimatedSteps(const script::Script& script, const Variant& variant,
                       const Timeline& pilot) {
     double steps = pilot.step();
     if (pilot.step() <= pilotSteps) return steps;
-    double length = 0;
-    for (const script::Command& command : script.commands) {
-        if (const auto* run = std::get_if<script::RunCommand>(&command.what))
-            length += static_cast<double>(run->duration.count());
-        if (const auto* wait =
-                std::get_if<script::RunUntilCommand>(&command.what))
-            length += static_cast<double>(wait->within.count());
+    for (const script::Command& command : script.commands)
         if (const auto* step = std::get_if<script::StepCommand>(&command.what))
             steps += step->count;
-    }
-    length = std::max(length, static_cast<double>(variant.duration.count()));
+    const auto length =
+        static_cast<double>(plannedLength(script, variant).count());
     steps +=
         pilotSteps * length / static_cast<double>(pilot.time().count() + 1);
     return std::min<double>(steps, script::mostSteps);
+}
+
+// Checking is slow, so a large cluster or a topic with heavy traffic is checked
+// only if a violation can be expected.
+bool mayViolateInvariants(const SweepPlan& plan, const TopicInfo& topic,
+                          const Catalog& catalog) {
+    constexpr std::size_t smallCluster = 16;
+    const std::vector<Measure>& known = builtInMeasures(topic);
+    const auto countsRequests = [](const Measure& measure) {
+        return measure.role == Measure::Role::requests;
+    };
+    if (topic.network &&
+        std::none_of(known.begin(), known.end(), countsRequests)) {
+        std::string ignored;  // checkPlan() reports it
+        const auto script =
+            readVariant(plan.variants.front(), catalog, ignored);
+        if (script && script->scenario.servers.size() <= smallCluster)
+            return true;
+    }
+    const auto isSuspect = [](std::string_view line) {
+        line.remove_prefix(
+            std::min(line.size(), line.find_first_not_of(" \t")));
+        return line.starts_with("flaw") || line.starts_with("invariant");
+    };
+    bool mayViolate = false;
+    for (const Factor& factor : plan.factors)
+        mayViolate |= isSuspect(factor.setting);
+    for (const Variant& variant : plan.variants) {
+        for (const std::string_view line :
+             script::linesOf(variant.workload.script))
+            mayViolate |= isSuspect(line);
+        for (const ScheduledAction& action : variant.workload.actions)
+            mayViolate |= isSuspect(action.line);
+        for (const Change& change : variant.changes)
+            mayViolate |= isSuspect(change.setting);
+    }
+    return mayViolate;
+}
+
+bool supports(const Measure& measure, SweepPurpose purpose) {
+    if (measure.role != Measure::Role::none &&
+        measure.role != Measure::Role::latency)
+        return true;
+    if (purpose == SweepPurpose::data) return false;
+
+    return measure.better != Measure::Better::neither &&
+           !measure.followsSteps();
 }
 
 }  // namespace
@@ -101,6 +144,29 @@ Variant SweepPlan::variantAt(std::size_t run) const {
     return variant;
 }
 
+void completePlan(SweepPlan& plan, SweepPurpose purpose,
+                  const Catalog& catalog) {
+    const TopicInfo& topic =
+        topicOf(plan.variants.front().workload, catalog)->info();
+    const std::vector<Measure>& known = builtInMeasures(topic);
+    // A fact such as one key's owner asks about the ring as it was placed.
+    const bool measuresLoad =
+        std::count(known.begin(), known.end(), plan.measures.front()) > 0;
+    for (Variant& variant : plan.variants)
+        if (measuresLoad && hashHandPlacedRing(variant.workload))
+            plan.replacesHandPlacedRing = true;
+    for (const Measure& measure : known) {
+        if (!supports(measure, purpose) ||
+            std::count(plan.measures.begin(), plan.measures.end(), measure) > 0)
+            continue;
+        if (measure.kind == Measure::Kind::violations &&
+            !mayViolateInvariants(plan, topic, catalog))
+            continue;
+        plan.measures.push_back(measure);
+        ++plan.supporting;
+    }
+}
+
 std::string checkPlan(const SweepPlan& plan, const Catalog& catalog) {
     const std::size_t runs = plan.runCount();
     if (runs == 0) return "a sweep needs at least one value and one seed";
@@ -118,12 +184,15 @@ std::string checkPlan(const SweepPlan& plan, const Catalog& catalog) {
         const auto script = readVariant(variant, catalog, error);
         if (!script) return inCell(plan, run, error);
         pilots.push_back(
-            playVariant(*script, variant, plan.measures, {pilotSteps}));
+            playVariant(*script, variant, plan.measures,
+                        {.maxSteps = pilotSteps,
+                         .neededReadings = plan.reportedMeasures()}));
         steps += estimatedSteps(*script, variant, *pilots.back().timeline) *
                  static_cast<double>(runs) / 2;
     }
     // A server's fact may exist in only the larger clusters.
-    for (const Measure& measure : plan.measures) {
+    for (const Measure& measure :
+         std::span(plan.measures).first(plan.reportedMeasures())) {
         error = measureError(measure, *pilots.front().timeline);
         if (!error.empty() &&
             !measureError(measure, *pilots.back().timeline).empty())
@@ -143,26 +212,30 @@ Sweep::Sweep(SweepPlan plan, const Catalog& catalog)
       results_(plan_.runCount()),
       isDone_(results_.size()) {}
 
-void Sweep::work() {
+void Sweep::work(const std::atomic<bool>* cancel,
+                 const std::function<void()>& afterRun) {
+    if (!cancel) cancel = &isStopped_;
     for (std::size_t run = next_++; run < size(); run = next_++) {
-        RunResult outcome = compute(run);
-        if (isStopped_) return;
+        RunResult outcome = compute(run, cancel);
+        if (*cancel) return;
         store(run, std::move(outcome));
+        if (afterRun) afterRun();
     }
 }
 
-RunResult Sweep::compute(std::size_t run) const {
+RunResult Sweep::compute(std::size_t run,
+                         const std::atomic<bool>* cancel) const {
     const Variant variant = plan_.variantAt(run);
     std::string error;
     const auto script = readVariant(variant, catalog_, error);
-    if (!script) return {std::vector<Reading>(plan_.measures.size()), error};
-    const MeasuredRun played = playVariant(*script, variant, plan_.measures,
-                                           {.isStopped = &isStopped_});
-    RunResult outcome{played.readings(), played.problem,
-                      !played.skipped.empty()};
+    if (!script) return {std::vector<Reading>(plan_.measures.size()), {error}};
+    const MeasuredRun played = playVariant(
+        *script, variant, plan_.measures,
+        {.isStopped = cancel, .neededReadings = plan_.reportedMeasures()});
+    RunResult outcome{played.readings(), played.notes};
     for (const Reading& reading : outcome.readings) {
-        if (!reading.isLowerBound || !outcome.problem.empty()) continue;
-        outcome.problem =
+        if (!reading.isLowerBound || !outcome.notes.problem.empty()) continue;
+        outcome.notes.problem =
             text::message("it was still waiting after {time}",
                           {{"time", toText(played.timeline->time())}});
     }
@@ -173,34 +246,6 @@ void Sweep::store(std::size_t run, RunResult outcome) {
     results_[run] = std::move(outcome);
     isDone_[run] = true;
     ++doneCount_;
-}
-
-std::string sweepCsv(const Sweep& sweep,
-                     const std::vector<std::string>& variantNames) {
-    const SweepPlan& plan = sweep.plan();
-    std::vector<std::string> cells;
-    if (!variantNames.empty()) cells.emplace_back("lane");
-    for (const Factor& factor : plan.factors)
-        cells.push_back(factor.setting);
-    cells.emplace_back("seed");
-    for (const Measure& measure : plan.measures)
-        cells.push_back(measure.id);
-    std::string csv = table::csvRow(cells, "\n");
-    for (std::size_t run = 0; run < sweep.size(); ++run) {
-        const RunResult* result = sweep.result(run);
-        if (!result) continue;
-        cells.clear();
-        if (!variantNames.empty())
-            cells.push_back(
-                variantNames[run / plan.seeds % variantNames.size()]);
-        for (const Change& change : plan.factorsOf(run))
-            cells.push_back(change.value);
-        cells.push_back(std::to_string(plan.seedOf(run)));
-        for (const Reading& reading : result->readings)
-            cells.push_back(reading.text);
-        csv += table::csvRow(cells, "\n");
-    }
-    return csv;
 }
 
 }  // namespace lockstep::experiment

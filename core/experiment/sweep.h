@@ -4,6 +4,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <functional>
 
 #include "experiment/measured_run.h"
 
@@ -27,6 +28,13 @@ struct SweepPlan {
     std::vector<Factor> factors = {};
     std::size_t seeds = 1;
     std::vector<Measure> measures = {};
+    // So many of the last measures only support the verdict.
+    std::size_t supporting = 0;
+    bool replacesHandPlacedRing = false;
+
+    std::size_t reportedMeasures() const {
+        return measures.size() - supporting;
+    }
 
     // Stops counting at maxSweepRuns + 1.
     std::size_t runCount() const;
@@ -34,20 +42,23 @@ struct SweepPlan {
     Changes factorsOf(std::size_t run) const;
     Variant variantAt(std::size_t run) const;
 
-    bool operator==(const SweepPlan&) const = default;
+    bool hasSameRuns(const SweepPlan& other) const {
+        return variants == other.variants && factors == other.factors &&
+               seeds == other.seeds && measures == other.measures;
+    }
 };
+
+enum class SweepPurpose { data, verdict };
+
+// Adds the measures that the checks need and, for a verdict, those that can
+// show a cost. It also replaces a hand-placed ring. Call it once, on a plan
+// whose scripts are valid and that has a measure.
+void completePlan(SweepPlan& plan, SweepPurpose purpose,
+                  const Catalog& catalog);
 
 // Why a plan is invalid or too large, in one line. Empty if it can run. Each
 // value is read once, and the steps are estimated from the start of two runs.
 std::string checkPlan(const SweepPlan& plan, const Catalog& catalog);
-
-struct RunResult {
-    std::vector<Reading> readings;  // one for each measure
-    std::string problem = {};       // why it did not finish; empty if it did
-    bool skippedActions = false;
-
-    bool operator==(const RunResult&) const = default;
-};
 
 // All member functions are thread-safe. The caller supplies the threads.
 class Sweep {
@@ -66,12 +77,15 @@ public:
     }
 
     // Takes runs in order until none is left. Call it on each thread.
-    void work();
+    // A `cancel` flag takes the place of stop().
+    void work(const std::atomic<bool>* cancel = nullptr,
+              const std::function<void()>& afterRun = {});
     // Abandons the runs in progress, and keeps the finished ones.
     void stop() { isStopped_ = true; }
 
     // For workers that share no memory. Store each run only once.
-    RunResult compute(std::size_t run) const;
+    RunResult compute(std::size_t run,
+                      const std::atomic<bool>* cancel = nullptr) const;
     void store(std::size_t run, RunResult outcome);
 
 private:
@@ -83,10 +97,5 @@ private:
     std::atomic<std::size_t> doneCount_ = 0;
     std::atomic<bool> isStopped_ = false;
 };
-
-// One row for each run that is done: the factors, the seed and the measures.
-// Variant names, if there are any, come first in a column named `lane`.
-std::string sweepCsv(const Sweep& sweep,
-                     const std::vector<std::string>& variantNames = {});
 
 }  // namespace lockstep::experiment

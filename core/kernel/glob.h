@@ -30,6 +30,10 @@ public:
     // provided that they never disappear.
     const AnyWorld* earlier() const { return earlier_; }
 
+    // For a warm-up: latencies leave out the run's first `responses`.
+    void skipResponses(std::size_t responses) { skipped_ = responses; }
+    std::size_t skippedResponses() const { return skipped_; }
+
     // True if the whole name matches.
     bool matches(std::string_view name) const;
 
@@ -59,6 +63,7 @@ private:
     bool exact_ = true;
     bool isOverview_ = false;
     const AnyWorld* earlier_ = nullptr;
+    std::size_t skipped_ = 0;
 };
 
 // A name as one part of a fact's name: in quotes if it has a dot, a colon, a

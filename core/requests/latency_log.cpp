@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <utility>
 #include <vector>
 
 namespace lockstep::requests {
@@ -12,16 +13,17 @@ namespace lockstep::requests {
 class LatencyLog::Index {
 public:
     // The smallest value has rank 0.
-    Duration select(const ChunkedList<Duration>& values, std::size_t rank) {
+    Duration select(const ChunkedList<Duration>& values, std::size_t skipped,
+                    std::size_t rank) {
         // A sweep reads a few percentiles once, which is not worth an index.
         if (++reads_ > 3 && !isInUse_.exchange(true)) {
-            const Duration value = lookUp(values, rank);
+            const Duration value = lookUp(values, skipped, rank);
             isInUse_ = false;
             return value;
         }
-        Block all(values.size());
+        Block all(values.size() - skipped);
         for (std::size_t i = 0; i < all.size(); ++i)
-            all[i] = values[i];
+            all[i] = values[skipped + i];
         const auto nth = all.begin() + static_cast<std::ptrdiff_t>(rank);
         std::nth_element(all.begin(), nth, all.end());
         return *nth;
@@ -31,9 +33,14 @@ private:
     using Block = std::vector<Duration>;
     static constexpr std::ptrdiff_t halfBlock = 512;
 
-    Duration lookUp(const ChunkedList<Duration>& values, std::size_t rank) {
-        const std::size_t common =
-            ChunkedList<Duration>::firstDifference(indexed_, values);
+    Duration lookUp(const ChunkedList<Duration>& values, std::size_t skipped,
+                    std::size_t rank) {
+        if (std::exchange(skipped_, skipped) != skipped) {
+            indexed_ = {};
+            blocks_.clear();
+        }
+        const std::size_t common = std::max(
+            skipped, ChunkedList<Duration>::firstDifference(indexed_, values));
         for (std::size_t i = common; i < values.size(); ++i)
             insert(values[i]);
         for (std::size_t i = common; i < indexed_.size(); ++i)
@@ -71,6 +78,7 @@ private:
     std::atomic<std::uint32_t> reads_ = 0;
     std::atomic<bool> isInUse_ = false;  // the explorer's threads share copies
     ChunkedList<Duration> indexed_;
+    std::size_t skipped_ = 0;  // of indexed_
     std::vector<Block> blocks_;
 };
 
@@ -80,17 +88,21 @@ void LatencyLog::add(Duration latency) {
     sum_ += static_cast<double>(latency.count());
 }
 
-std::optional<Duration> LatencyLog::mean() const {
-    if (values_.empty()) return std::nullopt;
+std::optional<Duration> LatencyLog::mean(std::size_t skipped) const {
+    if (size() <= skipped) return std::nullopt;
+    double sum = sum_;
+    for (std::size_t i = 0; i < skipped; ++i)
+        sum -= static_cast<double>(values_[i].count());
     return Duration(
-        static_cast<std::int64_t>(sum_ / static_cast<double>(values_.size())));
+        static_cast<std::int64_t>(sum / static_cast<double>(size() - skipped)));
 }
 
 std::optional<Duration> LatencyLog::percentile(std::uint32_t parts,
-                                               std::uint32_t of) const {
-    if (values_.empty()) return std::nullopt;
-    const std::uint64_t count = values_.size();
-    return index_->select(values_, (count * parts + of - 1) / of - 1);
+                                               std::uint32_t of,
+                                               std::size_t skipped) const {
+    if (size() <= skipped) return std::nullopt;
+    const std::uint64_t count = size() - skipped;
+    return index_->select(values_, skipped, (count * parts + of - 1) / of - 1);
 }
 
 }  // namespace lockstep::requests

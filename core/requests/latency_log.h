@@ -20,11 +20,14 @@ public:
 
     void add(Duration latency);
 
-    // Both are empty if there are no values.
-    std::optional<Duration> mean() const;
+    std::size_t size() const { return values_.size(); }
+
+    // Both leave out the first `skipped` values, and are empty if none remain.
+    std::optional<Duration> mean(std::size_t skipped = 0) const;
     // By nearest rank; p99.9 is 999 of 1000. Requires 0 < parts <= of.
     std::optional<Duration> percentile(std::uint32_t parts,
-                                       std::uint32_t of = 100) const;
+                                       std::uint32_t of = 100,
+                                       std::size_t skipped = 0) const;
 
 private:
     class Index;

@@ -14,11 +14,13 @@ struct Overall {
     std::uint64_t arrived = 0;
     std::uint64_t open = 0;
     std::uint64_t failed = 0;
+    std::size_t skipped = 0;  // latencies that belong to a warm-up
 };
 
 template <std::uint32_t percent, class World>
 Value overallPercentile(const World& /*world*/, const Overall& overall) {
-    const auto latency = overall.latencies.percentile(percent);
+    const auto latency =
+        overall.latencies.percentile(percent, 100, overall.skipped);
     return latency ? Value(*latency) : Value();
 }
 
@@ -33,13 +35,15 @@ void addOverallFacts(FactTable<World>& table) {
     table.template addOf<Overall>(
         [](const World& world, const Glob& glob, auto visit) {
             // In a pattern such as *.p95, the star stands for a server.
-            if (!glob.exactPart(0).empty() || glob.pattern() == "*.*")
-                visit({}, summarize(world));
+            if (glob.exactPart(0).empty() && glob.pattern() != "*.*") return;
+            Overall overall = summarize(world);
+            overall.skipped = glob.skippedResponses();
+            visit({}, overall);
         },
         {{"overall.mean", FactKind::time, "",
           "The mean latency since the start.",
           [](const World&, const Overall& overall) {
-              const auto mean = overall.latencies.mean();
+              const auto mean = overall.latencies.mean(overall.skipped);
               return mean ? Value(*mean) : Value();
           }},
          {"overall.p50", FactKind::time, "",
@@ -62,6 +66,15 @@ void addOverallFacts(FactTable<World>& table) {
          {"overall.failed", FactKind::number, "",
           "The number of requests that failed or were rejected.",
           overallCount<&Overall::failed>}});
+    table.template addOf<Overall>(
+        [](const World& world, const Glob& glob, auto visit) {
+            if (glob.exact()) visit({}, summarize(world));
+        },
+        {{"overall.responses", FactKind::number, "",
+          "The number of latencies measured. Wildcards do not match this fact.",
+          [](const World&, const Overall& overall) {
+              return Value(std::uint64_t{overall.latencies.size()});
+          }}});
 }
 
 }  // namespace lockstep::requests

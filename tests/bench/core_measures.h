@@ -25,6 +25,7 @@ Row balanceManyInFlight();
 std::vector<Row> capHardHistories();
 Row scaleJobs();
 Row scaleSweep();
+Row sweepVerdict();
 Row eventualMerge();
 Row queueMessages();
 Row ringOwner();

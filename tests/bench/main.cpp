@@ -36,6 +36,7 @@ constexpr Measure measures[] = {
     {"cap linearizability", lockstep::bench::capHardHistories},
     {"scale jobs", one<lockstep::bench::scaleJobs>},
     {"scale sweep", one<lockstep::bench::scaleSweep>},
+    {"verdict", one<lockstep::bench::sweepVerdict>},
     {"eventual merge", one<lockstep::bench::eventualMerge>},
     {"queue messages", one<lockstep::bench::queueMessages>},
     {"ring owner", one<lockstep::bench::ringOwner>},

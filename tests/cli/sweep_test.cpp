@@ -82,7 +82,7 @@ TEST_F(SweepCommand, EachRowEqualsASingleRunOnAnyNumberOfThreads) {
 TEST_F(SweepCommand, KeepsAndReportsUnfinishedRuns) {
     const Ended ended = run("sweep elect.lockstep --vary loss=0%,100% --seeds 2 --measure leaders");
     EXPECT_EQ(ended.status, 0);
-    EXPECT_THAT(ended.output, HasSubstr("100%,1,none\n100%,2,none\n"));
+    EXPECT_THAT(ended.output, HasSubstr("100%,1,none,unfinished\n100%,2,none,unfinished\n"));
     EXPECT_THAT(ended.errors, HasSubstr("2 of 4 runs"));
     EXPECT_THAT(ended.errors, HasSubstr("loss=100%, seed 2: "));
 }
@@ -97,6 +97,7 @@ TEST_F(SweepCommand, RefusesBadInputInOneLine) {
           "--vary loss=1% --measure leaders -o out.svg", "--vary loss=1% --measure time --seeds 0",
           "--vary loss=1%,2% --measure time --seeds 99999",
           "--vary loss=1% --measure time --chart trade-off",
+          "--vary loss=1% --measure time --warm-up soon",
           "--vary loss=1% --measure time -o missing/out.csv",
           "--vary loss=1% --measure time -o same.csv", "--vary loss=1% --measure time -o mine.md",
           "--vary loss=1% --measure time -o out.mp4"}) {
@@ -125,6 +126,23 @@ TEST_F(SweepCommand, CompareAddsMeasuresAndAVerdict) {
     EXPECT_THAT(run(compare + " --json").output,
                 HasSubstr(R"("verdict":{"headline":"Least connections )"));
     EXPECT_THAT(written(compare, "chart.svg"), HasSubstr("Round robin"));
+}
+
+TEST_F(SweepCommand, JsonHasTheWinnerItsIntervalsAndWarnings) {
+    const std::string sweep =
+        "sweep elect.lockstep --vary 'election-timeout=150..300 ms,600..900 ms' --measure time";
+    const std::string clear = written(sweep, "verdict.json");
+    EXPECT_THAT(clear, HasSubstr(R"("winner":"Election timeout = 150–300 ms")"));
+    EXPECT_THAT(clear, HasSubstr(R"("intervals":[{"lane":)"));
+    EXPECT_THAT(clear, HasSubstr(R"("warnings":[])"));
+    folder.write("ring.lockstep", "topic ring\nseeded on\n");
+    for (const std::string& json :
+         {written(sweep + " --seeds 1", "verdict.json"),
+          written("sweep ring.lockstep --vary keys=1k,10k --measure deviation", "verdict.json"),
+          run("compare load.lockstep --set policy=random --json").output}) {
+        EXPECT_THAT(json, HasSubstr(R"("winner":null)"));
+        EXPECT_THAT(json, HasSubstr(R"("warnings":[")"));
+    }
 }
 
 TEST_F(SweepCommand, ALessonBlockReadsBackAndItsSourceReproducesIt) {

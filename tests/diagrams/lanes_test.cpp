@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "session/compare/lanes.h"
+#include "session/compare/lane_builder.h"
 
 #include <gmock/gmock.h>
 
@@ -24,19 +24,21 @@ void expectLegibleLanes(const std::string& topic, std::size_t scenario,
         experiment::Experiment comparison{{example.script.text}, duration, settings};
         comparison.lanes.resize(count);
         std::string error;
-        auto lanes = session::Lanes::play(comparison, catalog, error);
-        ASSERT_TRUE(lanes) << error;
+        auto builder = session::LaneBuilder::start(comparison, catalog, error);
+        ASSERT_TRUE(builder) << error;
+        builder->work();
+        session::Lanes lanes = builder->finish();
         const drawing::Size size =
-            lanes->prefersColumns(diagrams, region, header)
+            lanes.prefersColumns(diagrams, region, header)
                 ? drawing::Size{region.width / count, region.height - header}
                 : drawing::Size{region.width, region.height / count - header};
         const double minTextSize = (count == 2 ? 12 : 11) / figures::screenScale;
         for (const double share : {0.0, 0.1, 0.5, 1.0}) {
-            lanes->seek(share * lanes->length());
-            const drawing::Figure figure = lanes->figure(0, diagrams, size);
+            lanes.seek(share * lanes.length());
+            const drawing::Figure figure = lanes.figure(0, diagrams, size);
             EXPECT_FALSE(figure.marks.empty());
             EXPECT_THAT(drawing::legibilityProblems(figure, minTextSize), ::testing::IsEmpty())
-                << "at " << lanes->position();
+                << "at " << lanes.position();
         }
     }
 }

@@ -29,9 +29,9 @@ protected:
                 return controls.popups().pressButton(i);
         FAIL() << "no entry has " << label;
     }
-    void finishSweep() {
+    void finishSweep(std::size_t seeds = 5) {
         controller.showSweep(true);
-        controller.edit([](Experiment& next) { next.sweep.seeds = 3; });
+        controller.edit([seeds](Experiment& next) { next.sweep.seeds = seeds; });
         ASSERT_NE(controller.sweep(), nullptr) << controller.verdict().detail;
         controller.sweep()->work();
         controller.tick(1);
@@ -108,6 +108,7 @@ TEST_F(CompareModel, StoppingKeepsOnlyTheFinishedPoints) {
     controls.press("sweep.toggle");
     EXPECT_EQ(controller.plot().series[1].points.size(), 1U);
     EXPECT_EQ(controls.status().sweepButton, "Run again");
+    EXPECT_THAT(controller.verdict().headline, HasSubstr("No verdict"));
     EXPECT_FALSE(controller.isAnimating());
 }
 
@@ -214,47 +215,82 @@ TEST_F(CompareModel, OpenCallsKeepASweepFromMeetingItsTarget) {
     ASSERT_EQ(controller.openText(experiment::readyMadeSource("retry/outage"), ""), "");
     finishSweep();
     // The first four delays add up to 3 s, and the first three to only 1.4 s.
-    EXPECT_THAT(controller.verdict().headline, HasSubstr("from 5 to 8"));
-    controller.edit([](Experiment& next) { next.duration = std::chrono::seconds(3); });
+    EXPECT_THAT(controller.verdict().detail, HasSubstr("5 through 8"));
+    controller.edit([](Experiment& next) { next.duration = std::chrono::seconds(4); });
     finishSweep();
-    EXPECT_THAT(controller.verdict().headline, HasSubstr("No value meets the target"));
+    EXPECT_THAT(controller.verdict().detail, HasSubstr("No result clearly meets the target"));
 }
 
-TEST(CompareVerdict, RequestsThatHaveNotFailedYetAreNoWin) {
-    const std::vector<Measure> measures{
-        {.id = "a", .better = Measure::Better::lower, .role = Measure::Role::lost},
-        {.id = "b", .role = Measure::Role::open}};
-    EXPECT_THAT(
-        judge({{"Old", {{"800"}, {"1300"}}}, {"New", {{"40"}, {"2060"}}}}, measures, 0).headline,
-        HasSubstr("No clear winner"));
+TEST_F(CompareModel, OneClickRepeatsTheLanesOverThirtySeeds) {
+    start("balance");
+    compare();
+    controls.press("sweep.repeat");
+    ASSERT_EQ(controller.sweep()->size(), 60U);
+    controller.sweep()->work();
+    controller.tick(1);
+    EXPECT_THAT(controller.verdict().headline, HasSubstr("Least connections cuts p95 latency"));
+    controls.press("sweep.options");
+    controls.popups().submitForm();
+    EXPECT_EQ(controller.openText(controller.fileText(), "saved"), "");
+    EXPECT_EQ(controller.sweep()->doneCount(), 60U);
+    EXPECT_EQ(controller.openSweptRun(37), "");
+    EXPECT_EQ(lane(1).setup().scenario.seed, 8U);
 }
 
-TEST(CompareVerdict, ALeadCountsOnlyIfTheSeedsAgree) {
-    const experiment::SweepPlan plan{{}, {}, 6, {Measure{"time"}}};
-    const SweepCell first{{{1, 0}, {2, 1}, {3, 2}, {4, 3}, {5, 4}, {6, 5}}, 3.5};
-    EXPECT_TRUE(
-        isClearlyBetter(first, {{{2, 6}, {3, 7}, {4, 8}, {5, 9}, {6, 10}, {7, 11}}, 4.5}, plan));
-    EXPECT_FALSE(
-        isClearlyBetter(first, {{{2, 11}, {3, 10}, {4, 9}, {5, 8}, {6, 7}, {7, 6}}, 4.5}, plan));
+TEST_F(CompareModel, LongLanesAreSimulatedInTheBackgroundAndCanBeStopped) {
+    controller.simulateInBackground();
+    ASSERT_EQ(
+        controller.openText(
+            "script: topic raft\nduration: 100000 s\nlanes: [{set: loss=0%}, {set: loss=5%}]", ""),
+        "");
+    EXPECT_TRUE(controller.isAnimating());
+    EXPECT_THAT(controller.verdict().headline, HasSubstr("No verdict"));
+    const double progress = controls.status().progress;
+    controller.tick(1);
+    EXPECT_GT(controls.status().progress, progress);
+    ASSERT_EQ(controls.status().sweepButton, "Stop");
+    controls.press("sweep.toggle");
+    EXPECT_FALSE(controller.isAnimating());
+    EXPECT_GT(lane(0).time(), Time{});
+    EXPECT_EQ(lane(0).time(), lane(1).time());
+    EXPECT_THAT(controller.verdict().headline, HasSubstr("stopped"));
+    EXPECT_EQ(controls.status().sweepButton, "Run again");
 }
 
-TEST(CompareVerdict, AnOverloadedOrUnfinishedLaneNeverSimplyWins) {
-    const std::vector<Measure> measures{{.id = "a",
-                                         .label = "latency",
-                                         .better = Measure::Better::lower,
-                                         .role = Measure::Role::latency},
-                                        {.id = "b", .role = Measure::Role::open}};
-    const auto headline = [&](const experiment::Reading& value, const char* open) {
-        return judge({{"Old", {{"9"}, {"2"}}}, {"New", {value, {open}}}}, measures, 0).headline;
-    };
-    EXPECT_EQ(headline({"3"}, "2"), "New cuts latency from 9 to 3");
-    EXPECT_EQ(headline({"3"}, "42"),
-              "New cuts latency from 9 to 3, but leaves 40 more requests open or failed");
-    EXPECT_EQ(headline({"3", true}, "2"), "Latency: 9 (Old), at least 3 (New)");
-    EXPECT_EQ(headline({"none"}, "50"), "Latency: 9 (Old), none (New)");
-    EXPECT_EQ(judge({{"Old", {{"9"}, {"0"}}}, {"New", {{"3"}, {"0"}}, true}}, measures, 0).headline,
-              "New violates an invariant");
-    EXPECT_EQ(headline({"9.001"}, "2"), "No difference in latency so far: 9");
+TEST_F(CompareModel, ASweepOfTheHandPlacedRingShowsThatVirtualNodesHelp) {
+    start("ring");
+    compare();
+    controller.edit([](Experiment& next) { next.measure = "deviation"; });
+    finishSweep(30);
+    ASSERT_EQ(controller.comparison().sweep.setting, "vnodes");
+    const auto& points = controller.plot().series[1].points;
+    EXPECT_GT(points.front().y, 4 * points.back().y);
+    EXPECT_THAT(controller.verdict().detail, HasSubstr("hashed keys"));
+}
+
+TEST(CompareVerdict, AnOverloadedOrUnfinishedLaneNeverSimplyLeads) {
+    for (const Measure::Role role : {Measure::Role::latency, Measure::Role::lost}) {
+        const std::vector<Measure> measures{
+            {.id = "a", .label = "cost", .better = Measure::Better::lower, .role = role},
+            {.id = "b", .role = Measure::Role::open},
+            {.id = "c", .role = Measure::Role::requests},
+            {.id = "d", .kind = Measure::Kind::violations}};
+        const auto headline = [&](const experiment::Reading& value, const char* open,
+                                  const char* violations = "0") {
+            const experiment::RunResult old{{{"9"}, {"2"}, {"100"}, {"0"}}};
+            const experiment::RunResult changed{{value, {open}, {"100"}, {violations}}};
+            return judge({measures, {{"Old", old}, {"New", changed}}}).headline;
+        };
+        EXPECT_EQ(headline({"3"}, "2"), "New leads on cost in this run (3, against 9 for “Old”)");
+        EXPECT_THAT(
+            headline({"3"}, "42"),
+            HasSubstr("No winner: “New” looks better on cost (3 against 9), but leaves 42%"));
+        EXPECT_EQ(headline({"3", true}, "2"),
+                  "This run's cost: at least 3 for “New” and 9 for “Old”");
+        EXPECT_EQ(headline({"none"}, "50"), "This run's cost: 9 for “Old” and none for “New”");
+        EXPECT_EQ(headline({"3"}, "0", "1"), "No winner: “New” violated an invariant");
+        EXPECT_EQ(headline({"9.001"}, "2"), "No difference in cost so far: 9");
+    }
 }
 
 }  // namespace

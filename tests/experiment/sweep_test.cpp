@@ -5,7 +5,9 @@
 
 #include <thread>
 
+#include "experiment/built_in.h"
 #include "experiment/experiment_file.h"
+#include "experiment/result_table.h"
 #include "script/player.h"
 #include "script/reader.h"
 
@@ -78,8 +80,8 @@ TEST_F(Sweeps, ARunThatNeverFinishesKeepsItsRow) {
         planOf("topic raft\nrun until leaders != none within 2 s", {"loss", {"0%", "100%"}}),
         catalog);
     sweep.work();
-    EXPECT_EQ(sweep.result(1)->problem, "");
-    EXPECT_THAT(sweep.result(3)->problem, HasSubstr("did not hold within 2 s"));
+    EXPECT_EQ(sweep.result(1)->notes.problem, "");
+    EXPECT_THAT(sweep.result(3)->notes.problem, HasSubstr("did not hold within 2 s"));
     EXPECT_THAT(sweepCsv(sweep), HasSubstr("100%,2,2000,"));
 }
 
@@ -108,9 +110,86 @@ TEST_F(Sweeps, TimersAndCountsCanBeReadAtAnyStep) {
          {"b", "", Measure::Kind::timeUntil, "leaders != none", "S1.role = down"},
          {"c", "", Measure::Kind::events, "raft.leader_elected"}});
     EXPECT_EQ(run.readings(), (std::vector<Reading>{{"920"}, {"900", true}, {"1"}}));
-    EXPECT_THAT(run.skipped, ::testing::ElementsAre("crash S2: S2 is down"));
+    EXPECT_EQ(run.notes.skipped, "crash S2: S2 is down");
     run.timeline->seek(2);
     EXPECT_EQ(run.readings(), (std::vector<Reading>{{"10"}, {"none"}, {"0"}}));
+}
+
+TEST_F(Sweeps, ARunIsTheSameInAnyNumberOfPieces) {
+    const Variant variant{
+        {"topic raft\nlatency 10 ms\ntimeout S1\nstep 3\nsettle\nrun 200 ms\ncrash S1\nrun until "
+         "leaders != none\nrun until S1.role = leader within 100 ms",
+         {{Time(2'000'000), "timeout S3"},
+          {Time(2'010'000), "crash S4", 2},
+          {Time(2'010'000), "settle"}}},
+        {},
+        Time(3'000'000)};
+    const MeasuredRun whole = measure(variant, {fact("digest")});
+    for (const Step piece : {1, 2, 7}) {
+        std::string error;
+        VariantPlayer player(readVariant(variant, catalog, error).value(), variant,
+                             {fact("digest")}, {});
+        while (!player.isDone())
+            player.advance(piece);
+        const MeasuredRun pieces = player.finish();
+        EXPECT_EQ(pieces.readings(), whole.readings()) << piece;
+        EXPECT_EQ(pieces.notes, whole.notes) << piece;
+    }
+}
+
+TEST_F(Sweeps, AWarmUpIsLeftOutOfLatenciesAndCounts) {
+    const TopicInfo& topic = catalog.find("balance")->info();
+    std::vector<Measure> measures;
+    for (const char* id : {"overall.mean", "overall.p99", "finished"})
+        measures.push_back(measureNamed(id, measuresOf(topic).measures, topic));
+    const MeasuredRun run = measure({{"topic balance\nservice 900 ms\nrequest\nrun 2 s\nservice "
+                                      "100 ms\nrequest\nrequest\nrun 2 s"},
+                                     {},
+                                     {},
+                                     Time(1'500'000)},
+                                    measures);
+    // Later reads use an index.
+    for (int i = 0; i < 6; ++i)
+        EXPECT_EQ(run.readings(), (std::vector<Reading>{{"100"}, {"100"}, {"2"}}));
+}
+
+TEST_F(Sweeps, OnlyALeaderWithAMajorityEndsAFailover) {
+    const TopicInfo& topic = catalog.find("raft")->info();
+    const Measure failover = measureNamed("failover", measuresOf(topic).measures, topic);
+    const std::string start = "topic raft\nservers 3\nlatency 10 ms\ntimeout S1\nrun 1 s\n";
+    for (const char* fault : {"crash S1", "partition S1", "cut S2->S1\ncut S3->S1"}) {
+        const auto run =
+            measure({{start + fault + "\nrun 30 ms\ntimeout S2\nrun 100 ms"}}, {failover});
+        EXPECT_EQ(run.readings().front(), Reading{"50"}) << fault;
+    }
+    EXPECT_EQ(measure({{start}}, {failover}).readings().front(), Reading{});
+    EXPECT_EQ(measure({{start + "crash S2\ncrash S3\nrun 1 s"}}, {failover}).readings().front(),
+              (Reading{"1000", true}));
+}
+
+TEST_F(Sweeps, ACrashTimeCanFollowTheSweptTimeout) {
+    const Measure crash{"a", "", Measure::Kind::timeUntil, "S1.role = down"};
+    Sweep sweep({{Variant{{"topic raft", {{Time(), "crash S1", {}, "heartbeat"}}},
+                          {{"heartbeat", "{election-timeout}/2"}},
+                          Time(100'000)}},
+                 {{"election-timeout", {"20..40 ms", "100..200 ms"}}},
+                 200,
+                 {crash}},
+                catalog);
+    sweep.work();
+    const auto cells = tabulate(sweep, Statistic::mean, {}).cells.front();
+    EXPECT_NEAR(cells[0].center, 5, 0.6);
+    EXPECT_NEAR(cells[1].center, 25, 3);
+    EXPECT_LT(cells[1].points.back().value, 50);
+}
+
+TEST_F(Sweeps, EveryTopicHasValidDefaultsAndMeasures) {
+    for (const auto& topic : catalog.topics()) {
+        lesson::Faults errors;
+        const TopicMeasures read = readTopicMeasures(topic->info(), errors);
+        EXPECT_TRUE(errors.none()) << topic->info().id;
+        EXPECT_GE(read.measures.size(), 4U) << topic->info().id;
+    }
 }
 
 TEST_F(Sweeps, AFileKeepsEverything) {
@@ -135,7 +214,9 @@ TEST_F(Sweeps, AFileKeepsEverything) {
         Time(15'000),
         awkward,
         awkward};
-    written.workload.actions.assign(1000, {Time(1'500), "request S1 x=\"a b\"", 1});
+    written.warmUp = Time(500'000);
+    written.sweep.note = awkward;
+    written.workload.actions.assign(1000, {Time(1'500), "request S1 x=\"a b\"", 1, "heartbeat"});
     lesson::Faults errors;
     EXPECT_TRUE(readExperiment(writeExperiment(written), catalog, errors) == written);
     EXPECT_TRUE(errors.none()) << errors.list().front().message;

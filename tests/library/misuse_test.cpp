@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A caller's mistakes must not turn into wrong results.
-#include <random>
 #include <set>
 
 #include "library/support.h"
@@ -15,12 +14,12 @@ LoadBalancer balancerOfOne() { return take(LoadBalancer::create({{{"a"}}}, 1)); 
 
 TEST(LibraryMisuse, EachPickFinishesOnceInAnyOrder) {
     LoadBalancer balancer = balancerOfOne();
-    std::mt19937 random(1);
     std::vector<Pick> picks;
     std::set<std::size_t> finished;
     for (int i = 0; i < 2000; ++i) {
         if (i % 3 == 0) picks.push_back(take(balancer.pick({})));
-        const std::size_t which = random() % picks.size();
+        const std::size_t which =
+            (static_cast<std::size_t>(i) * 7919 % 1009) % picks.size();  // a scrambled order
         ASSERT_EQ(balancer.finish(picks[which], {}).ok(), finished.insert(which).second) << i;
     }
     LoadBalancer other = balancerOfOne();

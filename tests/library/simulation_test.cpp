@@ -226,5 +226,30 @@ TEST(LibrarySweep, EachRunEqualsItsSimulation) {
     expectError(sweep(options), "100,000");
 }
 
+TEST(LibrarySweep, HasMetricsActionsAVerdictProgressAndCancellation) {
+    std::atomic<bool> cancel = false;
+    std::size_t done = 0;
+    SweepOptions options{
+        .script = "topic raft\ngiven S1 role=leader",
+        .vary = {{"election-timeout", {"150..300 ms", "600..900 ms"}}},
+        .measures = {"failover"},
+        .actions = {{std::chrono::seconds(1), "crash {leaders}"}},
+        .duration = std::chrono::seconds(5),
+        .cancel = &cancel,
+        .onProgress = [&](const SweepProgress& progress) { done = progress.done; }};
+    const SweepReport report = take(sweepReport(options));
+    EXPECT_EQ(done, 20U);
+    EXPECT_EQ(report.winner, "election-timeout=150..300 ms");
+    EXPECT_LT(report.intervals.at(0).high, -300);
+    EXPECT_TRUE(report.warnings.empty());
+    EXPECT_EQ(take(sweep(options)).back().measures.at(0).value,
+              report.runs.back().measures.at(0).value);
+    options.threads = 1;
+    options.onProgress = [&](const SweepProgress&) { cancel = true; };
+    EXPECT_EQ(sweep(options).error().message, "the sweep was canceled");
+    options.actions[0].action = "crsh S1";
+    expectError(sweep(options), "unknown action");
+}
+
 }  // namespace
 }  // namespace library_test

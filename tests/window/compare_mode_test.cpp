@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/compare/compare_mode.h"
+
+#include <QScrollArea>
+#include <QScrollBar>
 #include "window/builder/builder_page.h"
 #include "window/builder/figure_screens.h"
 
@@ -34,7 +37,8 @@ protected:
 
 TEST_F(Comparing, ItIsAModeOfTheWindowAndLeavesTheRunAlone) {
     const std::uint64_t before = digest();
-    EXPECT_THAT(controller().verdict().headline, HasSubstr("Least connections cuts p95 latency"));
+    EXPECT_THAT(controller().verdict().headline,
+                HasSubstr("Least connections leads on p95 latency"));
     EXPECT_TRUE(buttonIn(&window->header(), u"Compare"_s)->isChecked());
     key(Qt::Key_Home);
     key(Qt::Key_Right);
@@ -93,6 +97,16 @@ TEST_F(Comparing, APointOfTheSweepOpensByMouseAndByKeyboard) {
     EXPECT_FALSE(controller().comparison().showsSweep);
     EXPECT_EQ(findChange(controller().comparison().settings, "arrivals")->value,
               controller().comparison().sweep.values[1]);
+}
+
+TEST_F(Comparing, ThreeLanesAndTheirVerdictFitALaptop) {
+    window->resize(1366, 768);
+    click(control(u"addLane"_s));
+    settle();
+    const QScrollBar* bar = page()->findChild<QScrollArea*>()->verticalScrollBar();
+    EXPECT_EQ(bar->maximum(), 0);
+    finishSweep();
+    EXPECT_EQ(bar->maximum(), 0);
 }
 
 TEST_F(Comparing, ASavedComparisonOpensInAFreshWindow) {

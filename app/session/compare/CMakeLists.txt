@@ -6,7 +6,9 @@ add_library(lockstep_compare STATIC
     comparison_drafts.cpp
     compare_controls.cpp
     compare_forms.cpp
+    compare_results.cpp
     experiment_edits.cpp
+    lane_builder.cpp
     lane_diagram.cpp
     lane_findings.cpp
     lanes.cpp

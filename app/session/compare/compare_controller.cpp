@@ -8,9 +8,7 @@
 #include "script/reader.h"
 #include "session/compare/comparison_drafts.h"
 #include "session/compare/experiment_edits.h"
-#include "session/compare/lane_findings.h"
-#include "session/compare/sweep_findings.h"
-#include "session/compare/variables.h"
+#include "session/compare/sweep_table.h"
 
 namespace lockstep::session {
 namespace {
@@ -19,7 +17,7 @@ using experiment::Experiment;
 
 bool hasSameRuns(const Experiment& a, const Experiment& b) {
     return a.workload == b.workload && a.duration == b.duration && a.settings == b.settings &&
-           a.lanes == b.lanes;
+           a.lanes == b.lanes && a.warmUp == b.warmUp;
 }
 
 // A title and published values describe particular runs, and a target has a particular unit.
@@ -28,12 +26,14 @@ void dropWhatIsOutdated(Experiment& next, const Experiment& previous, const Cata
     Experiment unswept = next;
     unswept.sweep = previous.sweep;
     unswept.duration = previous.duration;
+    unswept.warmUp = previous.warmUp;
     const bool hasSameSeries =
         planSweep(unswept, catalog).variants == planSweep(previous, catalog).variants;
     const bool hasOtherAxis = next.sweep.setting != previous.sweep.setting ||
                               next.sweep.against != previous.sweep.against;
     if (!hasSameSeries || hasOtherAxis || next.duration != previous.duration)
         next.sweep.references.clear();
+    if (next.sweep.references.empty() || next.warmUp != previous.warmUp) next.sweep.note.clear();
     if (hasSameSeries) return;
     next.description.clear();
     if (next.lanes != previous.lanes) next.title.clear();
@@ -163,6 +163,7 @@ void CompareController::markSaved(File file) {
 // --- Editing ------------------------------------------------------------------------------------
 
 std::optional<Time> CompareController::cursor() const {
+    if (pendingLanes_) return pendingCursor_;
     if (lanes_->countsSteps() || lanes_->position() == lanes_->length()) return std::nullopt;
     return lanes_->time();
 }
@@ -178,11 +179,8 @@ std::string CompareController::text() const { return writeExperiment(withCursor(
 std::string CompareController::fileText() const { return writeExperimentFile(withCursor()); }
 
 std::string CompareController::load(const Experiment& next, std::optional<Time> cursor) {
-    std::string error;
     if (!isOpen() || !hasSameRuns(next, comparison_) || !lanes_->hasMeasuresOf(next)) {
-        auto played = Lanes::play(next, catalog_, error);
-        if (!played) return error;
-        lanes_ = std::move(played);
+        if (std::string error = startLanes(next); !error.empty()) return error;
         starts_.clear();
         for (std::size_t i = 0; i < next.lanes.size(); ++i)
             starts_.push_back(script::open(
@@ -193,9 +191,7 @@ std::string CompareController::load(const Experiment& next, std::optional<Time> 
     if (next.measure.empty())
         comparison_.measure =
             (next.sweep.setting.empty() ? lanes_->tellingMeasure() : lanes_->measures().front()).id;
-    lanes_->seek(cursor ? static_cast<double>(cursor->count()) / 1000 : lanes_->length());
-    playhead_ = lanes_->position();
-    glideSeconds_ = 0;
+    placeCursor(cursor);
     if (sandboxRun_ && topicOf(sandboxRun_->workload, catalog_) != &startOf(0).topic()) {
         sandboxRun_.reset();
         branches_.clear();
@@ -203,10 +199,17 @@ std::string CompareController::load(const Experiment& next, std::optional<Time> 
     return {};
 }
 
+void CompareController::placeCursor(std::optional<Time> cursor) {
+    pendingCursor_ = cursor;
+    lanes_->seek(cursor ? static_cast<double>(cursor->count()) / 1000 : lanes_->length());
+    playhead_ = lanes_->position();
+    glideSeconds_ = 0;
+}
+
 std::string CompareController::edit(const Edit& change, bool isDragging) {
     // Longer runs would make the slider lag, so they wait for its release.
     constexpr Step maxLiveSteps = 10'000;
-    if (isDragging && lanes_->longestRun() > maxLiveSteps) return {};
+    if (isDragging && (pendingLanes_ || lanes_->longestRun() > maxLiveSteps)) return {};
     const Experiment previous = comparison_;
     Experiment next = comparison_;
     change(next);
@@ -304,10 +307,11 @@ void CompareController::setSpeed(double factor) {
 bool CompareController::isAnimating() const {
     const bool awaitsRuns = comparison_.showsSweep && sweep_ &&
                             (sweep_->isRunning() || sweep_->doneCount() != plottedRuns_);
-    return isPlaying_ || glideSeconds_ > 0 || lanes_->isMoving() || awaitsRuns;
+    return isPlaying_ || glideSeconds_ > 0 || lanes_->isMoving() || awaitsRuns || pendingLanes_;
 }
 
 void CompareController::tick(double seconds) {
+    if (pendingLanes_) continueLanes();
     bool hasMoved = isPlaying_ || glideSeconds_ > 0 || lanes_->isMoving();
     lanes_->passScreenTime(seconds * std::max(1.0, speed_));
     sinceVerdict_ += seconds;
@@ -325,118 +329,14 @@ void CompareController::tick(double seconds) {
         isPlaying_ = playhead_ < lanes_->length();
     }
     if (!comparison_.showsSweep) {
-        updateFindings(!isPlaying_ || sinceVerdict_ >= 0.5);
+        hasMoved |= pendingLanes_ && sinceVerdict_ >= 0.1;
+        if (hasMoved) updateFindings(!isPlaying_ || sinceVerdict_ >= 0.5);
     } else if (sweep_ && sweep_->doneCount() != plottedRuns_ &&
                (sinceVerdict_ >= 0.1 || !sweep_->isRunning())) {
         updateFindings();
         hasMoved = true;
     }
     if (hasMoved) moved.notify();
-}
-
-// --- The sweep ----------------------------------------------------------------------------------
-
-void CompareController::showSweep(bool isShown) {
-    comparison_.showsSweep = isShown;
-    if (isShown && comparison_.sweep.setting.empty()) {
-        const std::vector<std::string> shared = sharedSettings(comparison_, startOf(0), startOf(1));
-        sweepOver(comparison_,
-                  shared.empty() ? variablesOf(startOf(0)).front().setting : shared.front(),
-                  startOf(0), catalog_);
-    }
-    autosave();
-    announceChange();
-}
-
-void CompareController::updateSweep() {
-    experiment::SweepPlan plan = planSweep(comparison_, catalog_);
-    series_ = sweepSeries(comparison_);
-    if (sweep_ && sweep_->plan() == plan) return;
-    if (sweep_) sweep_->stop();
-    sweepError_ = checkPlan(plan, catalog_);
-    sweep_ = sweepError_.empty() ? std::make_shared<experiment::Sweep>(std::move(plan), catalog_)
-                                 : nullptr;
-}
-
-void CompareController::stopSweep() {
-    if (sweep_) sweep_->stop();
-    updateFindings();
-    moved.notify();
-}
-
-void CompareController::restartSweep() {
-    if (sweep_) std::exchange(sweep_, nullptr)->stop();
-    announceChange();
-}
-
-std::string CompareController::openSweptRun(std::size_t run) {
-    if (!sweep_ || run >= sweep_->size()) return {};
-    const Experiment previous = comparison_;
-    Experiment next = comparison_;
-    const std::size_t lane = loadRun(next, series_, sweep_->plan(), run);
-    next.showsSweep = false;
-    std::string error = load(next, std::nullopt);
-    if (!error.empty()) return error;
-    history_.push_back({previous, current_});
-    isPlaying_ = false;
-    openedRun_ = text::message(
-        "Lane {lane} is the run that you opened (seed {seed}). ",
-        {{"lane", static_cast<char>('A' + lane)}, {"seed", sweep_->plan().seedOf(run)}});
-    announceChange();
-    return {};
-}
-
-// --- Findings -----------------------------------------------------------------------------------
-
-void CompareController::updateFindings(bool updatesVerdict) {
-    if (updatesVerdict) sinceVerdict_ = 0;
-    if (!comparison_.showsSweep) {
-        plot_ = plotOverTime(*lanes_, comparison_, zoom_);
-        if (!updatesVerdict) return;
-        verdict_ = verdictAtCursor(*lanes_, comparison_);
-        verdict_.detail.insert(0, openedRun_);
-    } else if (sweep_) {
-        plottedRuns_ = sweep_->doneCount();
-        const SweepTable table = summarize(*sweep_, comparison_.sweep, series_, lanes_->topic());
-        plot_ = plotSweep(table, zoom_);
-        verdict_ = judgeSweep(table);
-    } else {
-        plot_ = {};
-        verdict_ = {"This sweep cannot run", "Reason: " + sweepError_ + '.'};
-    }
-}
-
-experiment::Findings CompareController::findings() const {
-    return {plot_, comparison_.showsSweep ? verdict_ : verdictAtCursor(*lanes_, comparison_),
-            comparison_.title, text()};
-}
-
-std::string CompareController::csv() {
-    if (!comparison_.showsSweep || !sweep_) return curvesCsv(*lanes_, comparison_);
-    return sweepCsv(*sweep_,
-                    summarize(*sweep_, comparison_.sweep, series_, lanes_->topic()).series);
-}
-
-void CompareController::zoom(double factor, double x, double y) {
-    constexpr double maxMagnification = 50;
-    if (magnification_ * factor < 1.01) return resetZoom();
-    if (magnification_ * factor > maxMagnification) return;
-    magnification_ *= factor;
-    const auto around = [factor](const experiment::PlotAxis& axis, double center) {
-        center = std::clamp(center, 0.0, 1.0);
-        return AxisRange{valueAt(axis, center - center / factor),
-                         valueAt(axis, center + (1 - center) / factor)};
-    };
-    zoom_ = {around(plot_.x, x), around(plot_.y, y)};
-    updateFindings();
-    moved.notify();
-}
-
-void CompareController::resetZoom() {
-    zoom_ = {};
-    magnification_ = 1;
-    updateFindings();
-    moved.notify();
 }
 
 }  // namespace lockstep::session

@@ -7,7 +7,7 @@
 
 #include "experiment/sweep.h"
 #include "session/compare/axes.h"
-#include "session/compare/lanes.h"
+#include "session/compare/lane_builder.h"
 #include "session/library/drafts.h"
 #include "session/run/notifier.h"
 
@@ -86,6 +86,16 @@ public:
     bool isAnimating() const;
     void tick(double seconds);
 
+    // --- Long lanes. After this call, tick() simulates them, and lanes() shows their start
+    // meanwhile.
+    void simulateInBackground() { usesBackground_ = true; }
+    // From 0 to 1. Nothing unless they are being simulated.
+    std::optional<double> laneProgress() const;
+    bool areLanesStopped() const { return areLanesStopped_; }
+    // Shows what has been simulated so far.
+    void finishLanes();
+    void restartLanes();
+
     // --- The sweep. It starts whenever its tab is shown and its plan has changed.
     void showSweep(bool isShown);
     // Null if there is none. When this is a new one, the front end must work on it.
@@ -133,8 +143,12 @@ private:
     std::string load(const experiment::Experiment& next, std::optional<Time> cursor);
     void restore(std::vector<Version>& to, std::vector<Version>& from);
     std::optional<Time> cursor() const;
+    std::string startLanes(const experiment::Experiment& next);
+    void continueLanes();
+    void placeCursor(std::optional<Time> cursor);
     void updateSweep();
     void updateFindings(bool updatesVerdict = true);
+    experiment::Verdict laneVerdict() const;
     void announceChange();
     void move(const std::function<void()>& work, bool isAnimated);
 
@@ -149,6 +163,10 @@ private:
     bool isDragging_ = false;
 
     std::optional<Lanes> lanes_;
+    std::optional<LaneBuilder> pendingLanes_;
+    std::optional<Time> pendingCursor_;
+    bool usesBackground_ = false;
+    bool areLanesStopped_ = false;
     std::vector<std::unique_ptr<Timeline>> starts_;
     const figures::FigureCatalog* animated_ = nullptr;
     bool isPlaying_ = false;

@@ -19,18 +19,16 @@ using experiment::Experiment;
 std::string laneWarning(const Lanes::Lane& lane) {
     const Timeline& run = *lane.run.timeline;
     std::vector<std::string> violated;
-    const auto& invariants = run.topic().info().invariants;
+    const auto& invariants = run.invariants();
     for (std::size_t i = 0; i < invariants.size(); ++i)
         if ((run.brokenSoFar() >> i & 1U) != 0)
             violated.push_back("“" + std::string(invariants[i].title) + "”");
     if (!violated.empty())
         return (violated.size() == 1 ? "Violates the invariant " : "Violates the invariants ") +
                text::list(violated);
-    if (!lane.run.problem.empty()) return "This run did not finish: " + lane.run.problem;
-    if (lane.run.skipped.empty()) return {};
-    return text::message("Skipped {count} ({first})",
-                         {{"count", text::count(lane.run.skipped.size(), "action")},
-                          {"first", lane.run.skipped.front()}});
+    const experiment::RunNotes& notes = lane.run.notes;
+    if (!notes.problem.empty()) return "This run did not finish: " + notes.problem;
+    return notes.skippedCount == 0 ? "" : "Skipped " + text::count(notes.skippedCount, "action");
 }
 
 }  // namespace
@@ -55,10 +53,20 @@ void CompareControls::report(const std::string& error) const {
         failed.notify(text::message("That change is not possible: {error}.", {{"error", error}}));
 }
 
+void CompareControls::toggleWork() {
+    const auto& sweep = controller_.sweep();
+    if (layout_.showsSweep) {
+        sweep && sweep->isRunning() ? controller_.stopSweep() : controller_.restartSweep();
+    } else {
+        controller_.laneProgress() ? controller_.finishLanes() : controller_.restartLanes();
+    }
+}
+
 void CompareControls::press(const std::string& id) {
     if (id == "sweep.toggle") {
-        const auto& sweep = controller_.sweep();
-        sweep && sweep->isRunning() ? controller_.stopSweep() : controller_.restartSweep();
+        toggleWork();
+    } else if (id == "sweep.repeat") {
+        report(controller_.edit(repeatOverSeeds));
     } else if (id == "addLane" && layout_.lanes.size() < experiment::maxLanes) {
         report(controller_.edit([this](Experiment& next) {
             addLane(next, controller_.startOf(0), controller_.catalog());
@@ -181,21 +189,22 @@ std::vector<CompareControl> CompareControls::sweepControls() {
              {"Spread", "Distribution", "Trade-off"},
              static_cast<std::size_t>(options.chart)},
             {{}, chooseChart})};
+    if (options.onlyRepeats()) controls.pop_back();
     if (options.chart == Chart::tradeOff)
         controls.push_back(measureList("sweep.against", "Against", true));
-    controls.push_back(add({"sweep.options", ControlKind::button,
-                            text::count(options.values.size(), "value") + " × " +
-                                text::count(options.seeds, "seed") + "…",
-                            "Set the values and the number of seeds"},
-                           {[this] { return sweepForm(controller_); }}));
+    controls.push_back(
+        add({"sweep.options", ControlKind::button,
+             (options.onlyRepeats() ? "" : text::count(options.values.size(), "value") + " × ") +
+                 text::count(options.seeds, "seed") + "…",
+             "Set the values and the number of seeds"},
+            {[this] { return sweepForm(controller_); }}));
     if (const Duration length = controller_.comparison().duration; length > Duration{})
-        controls.push_back(add({"sweep.length", ControlKind::button, toText(length) + " per run…",
-                                "Make the runs longer or shorter"},
+        controls.push_back(add({"sweep.length", ControlKind::button, "Length and warm-up…",
+                                "Each run lasts " + toText(length)},
                                {[this] { return lengthForm(controller_); }}));
-    controls.push_back(add({"sweep.target", ControlKind::button,
-                            options.target ? "Change the target…" : "Set a target…",
-                            "Find the values that are good enough"},
-                           {[this] { return targetForm(controller_); }}));
+    controls.push_back(add(
+        {"sweep.target", ControlKind::button, "Target…", "Find the values that are good enough"},
+        {[this] { return targetForm(controller_); }}));
     return controls;
 }
 
@@ -230,6 +239,11 @@ void CompareControls::rebuild() {
     layout_.measure = measureList("measure", "Metric", false);
     layout_.showsSweep = comparison.showsSweep;
     if (comparison.showsSweep) layout_.sweep = sweepControls();
+    if (!comparison.showsSweep || !comparison.sweep.onlyRepeats())
+        layout_.sweep.push_back(
+            {"sweep.repeat", ControlKind::button,
+             text::message("Repeat over {count} seeds", {{"count", repeatedSeeds}}),
+             "Find out whether the difference between the lanes is more than chance"});
     layout_.speed = add({"speed",
                          ControlKind::list,
                          {},
@@ -255,18 +269,19 @@ CompareStatus CompareControls::status() const {
                                 formatReading(lane.run.meters[chosen].read(*lane.run.timeline),
                                               lanes.measures()[chosen]),
                                 laneWarning(lane)});
+        if (controller_.laneProgress()) status.lanes.back() = {lane.name};
     }
     status.isViolated = !violators.empty();
     status.invariants = status.isViolated ? "Invariant violated in " + text::list(violators)
-                        : lanes.longestRun() > Lanes::checkedSteps
-                            ? text::message("Invariants held for {count} steps",
-                                            {{"count", text::grouped(Lanes::checkedSteps)}})
-                        : status.lanes.size() == 2 ? "Invariants hold in both"
-                                                   : "Invariants hold in all three";
+                        : controller_.laneProgress() ? "Checking invariants…"
+                        : status.lanes.size() == 2   ? "Invariants hold in both"
+                                                     : "Invariants hold in all three";
     status.clock =
         lanes.positionLabel(status.position) + " of " +
         (lanes.countsSteps() ? text::decimal(status.length) : lanes.positionLabel(status.length));
-    if (!controller_.isDragging()) {
+    if (controller_.laneProgress()) {
+        status.clock = "Simulating…";
+    } else if (!controller_.isDragging()) {
         status.firstDifference = lanes.firstDifference();
         status.differenceLabel =
             !status.firstDifference ? "No early difference between the lanes"
@@ -274,7 +289,19 @@ CompareStatus CompareControls::status() const {
                 ? "The lanes differ from the start"
                 : "The lanes first differ at " + lanes.positionLabel(*status.firstDifference);
     }
-    if (const auto& sweep = controller_.sweep(); sweep && layout_.showsSweep) {
+    addProgress(status);
+    return status;
+}
+
+void CompareControls::addProgress(CompareStatus& status) const {
+    if (const auto progress = controller_.laneProgress(); progress && !layout_.showsSweep) {
+        status.progress = *progress;
+        status.progressLabel = text::percent(*progress, 0) + " simulated";
+        status.sweepButton = "Stop";
+    } else if (controller_.areLanesStopped() && !layout_.showsSweep) {
+        status.progressLabel = "Stopped";
+        status.sweepButton = "Run again";
+    } else if (const auto& sweep = controller_.sweep(); sweep && layout_.showsSweep) {
         const std::size_t done = sweep->doneCount();
         status.progress = static_cast<double>(done) / static_cast<double>(sweep->size());
         status.progressLabel = (done < sweep->size() ? text::grouped(done) + " of " : "") +
@@ -282,7 +309,6 @@ CompareStatus CompareControls::status() const {
                                text::noun(sweep->size(), "run");
         if (done < sweep->size()) status.sweepButton = sweep->isRunning() ? "Stop" : "Run again";
     }
-    return status;
 }
 
 }  // namespace lockstep::session

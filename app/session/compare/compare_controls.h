@@ -34,7 +34,7 @@ struct CompareLayout {
     std::vector<CompareControl> shared = {};
     CompareControl measure = {};
     bool showsSweep = false;
-    std::vector<CompareControl> sweep = {};
+    std::vector<CompareControl> sweep = {};  // the other tab has only the button that repeats
     CompareControl speed = {};
 };
 
@@ -55,7 +55,7 @@ struct CompareStatus {
     std::optional<double> firstDifference = {};
     std::string differenceLabel = {};
     double progress = 0;
-    std::string progressLabel = {};  // "240 of 300 runs"
+    std::string progressLabel = {};  // "240 of 300 runs", or that of the lanes
     // The label of the button `sweep.toggle`: "Stop", "Run again", or empty to hide it.
     std::string sweepButton = {};
 };
@@ -90,6 +90,8 @@ private:
     std::vector<CompareControl> laneControls(std::size_t lane);
     CompareControl measureList(const char* id, const char* label, bool isHorizontal);
     std::vector<CompareControl> sweepControls();
+    void toggleWork();
+    void addProgress(CompareStatus& status) const;
     void show(figures::Form form);
     void report(const std::string& error) const;
 

@@ -115,7 +115,7 @@ std::string endOf(const std::string& line, const Timeline& run) {
 Form scheduleForm(CompareController& controller, const std::string& line,
                   std::optional<std::size_t> index = {}) {
     const Lanes& lanes = controller.lanes();
-    const Time end = lanes.all().front().end;
+    const Time end = std::max(lanes.all().front().end, controller.comparison().duration);
     const auto& actions = controller.comparison().workload.actions;
     const Time time = index ? actions[*index].time
                       : lanes.time() < end
@@ -131,7 +131,8 @@ Form scheduleForm(CompareController& controller, const std::string& line,
     Form form{"In every lane", {timeField("Time", time), {"Action", FormField::Kind::text, line}}};
     if (!index && !endOf(line, lanes.timeline(0)).empty())
         form.fields.push_back({.label = "Lasts for", .placeholder = "The rest of the run"});
-    form.submit = [&controller, remove, end](const FormValues& values, std::size_t) {
+    const std::string within = index ? actions[*index].randomWithin : "";
+    form.submit = [&controller, remove, end, within](const FormValues& values, std::size_t) {
         const auto start = timeIn(values[0]);
         const auto length = timeIn(values.size() > 2 && !values[2].empty() ? values[2] : "0");
         if (!start || !length) return rejected(timeError);
@@ -139,12 +140,15 @@ Form scheduleForm(CompareController& controller, const std::string& line,
             return rejected(text::message("The run ends at {end}. Enter an earlier time.",
                                           {{"end", toText(end)}}));
         const Timeline& run = controller.lanes().timeline(0);
+        if (const auto error = experiment::unknownActionError(values[1], run.topic().info());
+            !error.empty())
+            return rejected(error);
         if (Fault error; values[1] != "settle" && !values[1].ends_with('}') &&
                          !parseAction(values[1], run.topic().info(), run.setup(), error))
             return rejected(error.message);
         return rejected(controller.edit([&](Experiment& next) {
             remove(next);
-            scheduleAction(next, {*start, values[1]});
+            scheduleAction(next, {*start, values[1], {}, within});
             if (length > Duration{} && !endOf(values[1], run).empty())
                 scheduleAction(next, {*start + *length, endOf(values[1], run)});
         }));
@@ -283,21 +287,28 @@ Form sharedMenu(CompareController& controller) {
         variableMenu(controller, "Change in every lane", [&controller](const std::string& setting) {
             return showForm(valueForm(controller, setting, std::nullopt));
         });
-    menu.buttons.insert(menu.buttons.begin(), submenu("Length of the run", [&controller] {
+    menu.buttons.insert(menu.buttons.begin(), submenu("Length and warm-up", [&controller] {
                             return lengthForm(controller);
                         }));
     return menu;
 }
 
 Form lengthForm(CompareController& controller) {
-    return {
-        "In every lane",
-        {timeField("Length of the run", controller.comparison().duration)},
-        [&controller](const FormValues& values, std::size_t) {
-            const auto length = timeIn(values[0]);
-            if (!length) return rejected(timeError);
-            return rejected(controller.edit([&](Experiment& next) { next.duration = *length; }));
-        }};
+    FormField warmUp = timeField("Warm-up", controller.comparison().warmUp);
+    warmUp.hint = "The metrics leave out this first part of the run, while queues fill up.";
+    return {"In every lane",
+            {timeField("Length of the run", controller.comparison().duration), warmUp},
+            [&controller](const FormValues& values, std::size_t) {
+                const auto length = timeIn(values[0]);
+                const auto skipped = timeIn(values[1].empty() ? "0" : values[1]);
+                if (!length || !skipped) return rejected(timeError);
+                if (*length > Duration{} && *skipped >= *length)
+                    return rejected("The warm-up must be shorter than the run.");
+                return rejected(controller.edit([&](Experiment& next) {
+                    next.duration = *length;
+                    next.warmUp = *skipped;
+                }));
+            }};
 }
 
 Form targetForm(CompareController& controller) {
@@ -413,24 +424,26 @@ Form sweepForm(CompareController& controller) {
                 .kind = FormField::Kind::paragraph,
                 .value = text::join(labels, ", "),
                 .hint = "Separate the values with commas."},
-               {"Seeds for each value",
+               {options.onlyRepeats() ? "Seeds" : "Seeds for each value",
                 FormField::Kind::number,
                 std::to_string(options.seeds),
                 {},
                 1,
                 experiment::maxSweepRuns},
-               {"Each point is the",
+               {"Compare the",
                 FormField::Kind::choice,
                 options.usesMean ? "mean" : "median",
                 {{"median", "Median"}, {"mean", "Mean"}}}}};
+    if (options.onlyRepeats()) form.fields.erase(form.fields.begin());
     form.submit = [&controller](const FormValues& values, std::size_t) {
         Experiment next = controller.comparison();
         experiment::SweepOptions& sweep = next.sweep;
-        sweep.values =
-            valuesIn(values[0], {sweep.setting, sweep.values.empty() ? "" : sweep.values.front()},
-                     controller.startOf(0));
-        sweep.seeds = script::wholeNumber(values[1]).value_or(1);
-        sweep.usesMean = values[2] == "mean";
+        if (!sweep.onlyRepeats())
+            sweep.values = valuesIn(
+                values[0], {sweep.setting, sweep.values.empty() ? "" : sweep.values.front()},
+                controller.startOf(0));
+        sweep.seeds = script::wholeNumber(values[values.size() - 2]).value_or(1);
+        sweep.usesMean = values.back() == "mean";
         const std::string error =
             checkPlan(planSweep(next, controller.catalog()), controller.catalog());
         return rejected(

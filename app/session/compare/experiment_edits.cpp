@@ -4,9 +4,11 @@
 #include <algorithm>
 
 #include "experiment/built_in.h"
+#include "experiment/hashed_ring.h"
 #include "script/player.h"
 #include "script/reader.h"
 #include "script/recording.h"
+#include "session/compare/sweep_table.h"
 #include "session/compare/variables.h"
 #include "session/sandbox/sandbox_settings.h"
 
@@ -28,6 +30,82 @@ bool canStartWith(const Experiment& comparison, experiment::Lane lane, const Cha
     setChange(lane.changes, change);
     std::string ignored;
     return readVariant(variantOf(comparison, lane, catalog), catalog, ignored).has_value();
+}
+
+// The start of a run. Nothing if it skips an action, or an action overrides its settings.
+std::optional<experiment::RunResult> tryRun(const experiment::Variant& variant,
+                                            const std::vector<experiment::Measure>& measures,
+                                            const Catalog& catalog) {
+    constexpr Step trialSteps = 2000;
+    std::string ignored;
+    const auto script = readVariant(variant, catalog, ignored);
+    if (!script) return std::nullopt;
+    const auto run = playVariant(*script, variant, measures, {trialSteps});
+    if (run.notes.skippedCount > 0 || !run.notes.overridden.empty()) return std::nullopt;
+    return experiment::RunResult{run.readings(), run.notes};
+}
+
+bool doLanesDiffer(const Experiment& comparison, const TopicInfo& topic, const Catalog& catalog) {
+    const auto& measures = experiment::measuresOf(topic).measures;
+    const auto first =
+        tryRun(variantOf(comparison, comparison.lanes[0], catalog), measures, catalog);
+    const auto second =
+        tryRun(variantOf(comparison, comparison.lanes[1], catalog), measures, catalog);
+    return first && second && fingerprintOf(*first) != fingerprintOf(*second);
+}
+
+// Every lane must have a result at both ends of the range, and the ends must differ for some lane.
+bool isWorthSweeping(const experiment::SweepPlan& plan, const Catalog& catalog) {
+    const auto hasResult = [](const std::optional<experiment::RunResult>& run) {
+        return run && (!run->notes.problem.empty() ||
+                       (run->readings[0].number() && !run->readings[0].isLowerBound));
+    };
+    const std::size_t runsPerValue = plan.seeds * plan.variants.size();
+    bool hasEffect = false;
+    // An action on a message is skipped in the seeds that lose the message.
+    const std::size_t stride = plan.factors.front().setting == "loss" ? 1 : plan.seeds;
+    for (std::size_t run = 0; run < runsPerValue; run += stride) {
+        const auto low = tryRun(plan.variantAt(run), {plan.measures[0]}, catalog);
+        const auto high = tryRun(plan.variantAt(plan.runCount() - runsPerValue + run),
+                                 {plan.measures[0]}, catalog);
+        if (!hasResult(low) || !hasResult(high)) return false;
+        hasEffect |= low->readings != high->readings;
+    }
+    return hasEffect;
+}
+
+bool applies(const experiment::SpecialCase& special, const Experiment& comparison,
+             const Timeline& start) {
+    const auto& actions = comparison.workload.actions;
+    const auto isItsAction = [&](const auto& action) {
+        return (action.line + ' ').starts_with(special.action + ' ');
+    };
+    if (!special.action.empty() && std::none_of(actions.begin(), actions.end(), isItsAction))
+        return false;
+    if (special.when.empty()) return true;
+    std::vector<Fault> ignored;  // the run may lack a fact
+    const auto condition = script::readExpression(special.when, start, ignored);
+    return condition && condition->holds(start);
+}
+
+// Returns whether the case has also chosen the lanes.
+bool applyCase(const experiment::SpecialCase& special, Experiment& comparison,
+               const Timeline& start, const Catalog& catalog) {
+    comparison.measure = special.measure;
+    comparison.settings = special.shared;
+    const Change other{special.setting, special.value};
+    if (other.setting.empty() || !canStartWith(comparison, {}, other, catalog)) return false;
+    std::erase_if(comparison.workload.actions, [&](const auto& action) {
+        return experiment::overridesSetting(action.line, other.setting, start.topic().info());
+    });
+    differIn(comparison, other.setting, start, catalog);
+    if (comparison.lanes[0].changes[0] != other) comparison.lanes[1].changes = {other};
+    // A choice such as "Full" means little without its setting.
+    const TopicInfo& topic = start.topic().info();
+    for (experiment::Lane& lane : comparison.lanes)
+        if (const std::string name = laneName(lane, topic); name.find(' ') == std::string::npos)
+            lane.name = variableLabel(other.setting, topic) + " = " + name;
+    return true;
 }
 
 // A value that no lane has, and that is far enough from the first lane's to matter.
@@ -138,16 +216,25 @@ Experiment experimentFor(const Timeline& run, const std::vector<experiment::Lane
         comparison.lanes[1].changes = {*alternative};
         return comparison;
     }
+    for (const experiment::SpecialCase& special : defaults.cases) {
+        if (!applies(special, comparison, *start)) continue;
+        if (applyCase(special, comparison, *start, catalog)) return comparison;
+        break;
+    }
     // The topic's usual setting may have no effect, or no other value, in this scenario.
     std::vector<std::string> candidates{defaults.setting};
     candidates.insert(candidates.end(), defaults.sliders.begin(), defaults.sliders.end());
+    std::optional<Experiment> fallback;
     for (const std::string& setting : candidates) {
         const Variable variable = variableNamed(setting, *start);
         if (variable.value.empty() || !variable.hasEffect) continue;
         Experiment trial = comparison;
         differIn(trial, setting, *start, catalog);
-        if (trial.lanes[0] != trial.lanes[1]) return trial;
+        if (trial.lanes[0] == trial.lanes[1]) continue;
+        if (doLanesDiffer(trial, run.topic().info(), catalog)) return trial;
+        if (!fallback) fallback = trial;
     }
+    if (fallback) return *fallback;
     differIn(comparison, "seed", *start, catalog);
     return comparison;
 }
@@ -192,6 +279,25 @@ void sweepOver(Experiment& comparison, const std::string& setting, const Timelin
         });
     // If none can start, the sweep reports the reason.
     if (!possible.empty()) comparison.sweep.values = possible;
+}
+
+void repeatOverSeeds(Experiment& comparison) {
+    comparison.sweep = {.setting = experiment::seedSetting,
+                        .seeds = repeatedSeeds,
+                        .usesMean = comparison.sweep.usesMean,
+                        .target = comparison.sweep.target};
+    comparison.showsSweep = true;
+}
+
+void chooseSweep(Experiment& comparison, const Timeline& start, const Timeline& secondStart,
+                 const Catalog& catalog) {
+    for (const std::string& setting : sharedSettings(comparison, start, secondStart)) {
+        sweepOver(comparison, setting, start, catalog);
+        if (comparison.sweep.values.size() > 1 &&
+            isWorthSweeping(planSweep(comparison, catalog), catalog))
+            return;
+    }
+    repeatOverSeeds(comparison);
 }
 
 std::vector<std::string> sharedSettings(const Experiment& comparison, const Timeline& start,
@@ -248,8 +354,8 @@ void scheduleAction(Experiment& comparison, const experiment::ScheduledAction& a
 std::size_t loadRun(Experiment& comparison, const std::vector<experiment::Lane>& series,
                     const experiment::SweepPlan& plan, std::size_t run) {
     const experiment::Lane& wanted = series[run / plan.seeds % series.size()];
-    const experiment::Changes point{plan.factorsOf(run).front(),
-                                    {"seed", std::to_string(plan.seedOf(run))}};
+    experiment::Changes point = plan.factorsOf(run);
+    point.push_back({experiment::seedSetting, std::to_string(plan.seedOf(run))});
     auto lane = std::find_if(
         comparison.lanes.rbegin(), comparison.lanes.rend(), [&](experiment::Lane other) {
             for (const Change& change : point)
@@ -269,6 +375,11 @@ std::size_t loadRun(Experiment& comparison, const std::vector<experiment::Lane>&
         const bool isOwn = lanesDifferIn(comparison, change.setting);
         setChange(isOwn ? lane->changes : comparison.settings, change);
         if (isOwn && !lane->workload) lane->name.clear();
+    }
+    if (plan.replacesHandPlacedRing) {
+        hashHandPlacedRing(comparison.workload);
+        for (experiment::Lane& each : comparison.lanes)
+            if (each.workload) hashHandPlacedRing(*each.workload);
     }
     return static_cast<std::size_t>(comparison.lanes.rend() - lane) - 1;
 }

@@ -26,6 +26,12 @@ void differIn(experiment::Experiment& comparison, const std::string& setting, co
 void addLane(experiment::Experiment& comparison, const Timeline& start, const Catalog& catalog);
 void sweepOver(experiment::Experiment& comparison, const std::string& setting,
                const Timeline& start, const Catalog& catalog);
+inline constexpr std::size_t repeatedSeeds = 30;
+// Shows a sweep of the lanes as they are, in which only the seed varies.
+void repeatOverSeeds(experiment::Experiment& comparison);
+// Sweeps the first shared setting that makes a difference, or else only the seed.
+void chooseSweep(experiment::Experiment& comparison, const Timeline& start,
+                 const Timeline& secondStart, const Catalog& catalog);
 // The settings that get a shared slider or list.
 std::vector<std::string> sharedSettings(const experiment::Experiment& comparison,
                                         const Timeline& start, const Timeline& secondStart);

@@ -6,8 +6,8 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "experiment/hashed_ring.h"
 #include "session/compare/variables.h"
-#include "session/compare/verdict.h"
 #include "table/csv.h"
 
 namespace lockstep::session {
@@ -58,20 +58,21 @@ experiment::Plot plotOverTime(Lanes& lanes, const experiment::Experiment& compar
     return plot;
 }
 
-experiment::Verdict verdictAtCursor(const Lanes& lanes, const experiment::Experiment& comparison) {
-    std::vector<Contender> runs;
-    for (const Lanes::Lane& lane : lanes.all())
-        runs.push_back({lane.name, lane.run.readings(), lane.run.timeline->brokenSoFar() != 0});
-    experiment::Verdict verdict =
-        judge(runs, lanes.measures(), lanes.measureIndex(comparison.measure));
-    verdict.detail += verdict.detail.empty() ? "" : " ";
-    verdict.detail += "This is one run; other seeds may differ.";
-    const auto skipsOthers = [&](const Lanes::Lane& lane) {
-        return lane.run.skipped != lanes.all().front().run.skipped;
-    };
-    if (std::any_of(lanes.all().begin(), lanes.all().end(), skipsOthers))
-        verdict.detail += " The lanes could not take all the same actions.";
-    return verdict;
+RunComparison runsAtCursor(const Lanes& lanes, const experiment::Experiment& comparison) {
+    RunComparison result{
+        lanes.measures(), {}, lanes.measureIndex(comparison.measure), comparison.warmUp};
+    for (const Lanes::Lane& lane : lanes.all()) {
+        result.runs.push_back({lane.name,
+                               {lane.run.readings(), lane.run.notes},
+                               comparison.lanes[result.runs.size()].changes});
+        if (lanes.position() < lanes.length()) result.runs.back().result.notes.backlog = {};
+        // Lanes that differ only later must not look identical at the cursor.
+        result.runs.back().result.notes.timing = static_cast<std::uint32_t>(lane.fingerprint);
+    }
+    if (experiment::Workload copy = comparison.workload; hashHandPlacedRing(copy))
+        result.cautions.emplace_back(
+            "the positions were chosen by hand, so these results may not be typical");
+    return result;
 }
 
 std::string curvesCsv(Lanes& lanes, const experiment::Experiment& comparison) {

@@ -4,12 +4,13 @@
 
 #include "session/compare/axes.h"
 #include "session/compare/lanes.h"
+#include "session/compare/verdict.h"
 
 namespace lockstep::session {
 
 experiment::Plot plotOverTime(Lanes& lanes, const experiment::Experiment& comparison,
                               const PlotZoom& zoom = {});
-experiment::Verdict verdictAtCursor(const Lanes& lanes, const experiment::Experiment& comparison);
+RunComparison runsAtCursor(const Lanes& lanes, const experiment::Experiment& comparison);
 // The whole of the chart's curves, with one row for each point.
 std::string curvesCsv(Lanes& lanes, const experiment::Experiment& comparison);
 

@@ -8,9 +8,8 @@
 #include "experiment/built_in.h"
 #include "figures/view.h"
 #include "script/beside.h"
-#include "script/reader.h"
+
 #include "session/compare/lane_diagram.h"
-#include "session/compare/variables.h"
 
 namespace lockstep::session {
 namespace {
@@ -55,35 +54,13 @@ std::vector<experiment::Measure> measuresFor(const experiment::Experiment& compa
     return all;
 }
 
-std::optional<Lanes> Lanes::play(const experiment::Experiment& comparison, const Catalog& catalog,
-                                 std::string& error) {
-    Lanes result;
-    Time limit = Time::max();
-    for (const experiment::Lane& lane : comparison.lanes) {
-        const experiment::Variant variant = variantOf(comparison, lane, catalog);
-        const auto script = readVariant(variant, catalog, error);
-        if (!script) return std::nullopt;
-        if (result.lanes_.empty())
-            result.measures_ = measuresFor(comparison, *script::open(*script));
-        experiment::MeasuredRun run =
-            playVariant(*script, variant, result.measures_, {maxSteps, checkedSteps});
-        run.timeline->setOptions({});
-        const Time end = run.timeline->time();
-        // Lanes are compared only for as long as all of them were simulated.
-        if (run.timeline->step() > maxSteps) limit = std::min(limit, end);
-        result.end_ = std::min(limit, std::max(result.end_, end));
-        std::string name = laneName(lane, script->topic->info());
-        if (name.empty())
-            name = std::string("Lane ") + static_cast<char>('A' + result.lanes_.size());
-        result.lanes_.push_back({std::move(run), name, end});
-    }
-    error =
-        measureError(result.measures_[result.measureIndex(comparison.measure)], result.timeline(0));
-    if (!error.empty()) return std::nullopt;
-    for (Lane& lane : result.lanes_)
+Lanes::Lanes(std::vector<Lane> lanes, std::vector<experiment::Measure> measures, Time end)
+    : lanes_(std::move(lanes)), measures_(std::move(measures)), end_(end) {
+    for (Lane& lane : lanes_) {
+        lane.run.timeline->setOptions({});
         lane.run.timeline->seek(0);
-    result.moveTo({result.end_});
-    return result;
+    }
+    moveTo({end_});
 }
 
 std::size_t Lanes::measureIndex(const std::string& id) const {
@@ -102,6 +79,9 @@ bool Lanes::hasMeasuresOf(const experiment::Experiment& comparison) const {
 const experiment::Measure& Lanes::tellingMeasure() const {
     const auto first = lanes_.front().run.readings();
     const auto last = lanes_.back().run.readings();
+    for (std::size_t i = 0; i < first.size(); ++i)
+        if (measures_[i].kind == experiment::Measure::Kind::violations && first[i] != last[i])
+            return measures_[i];
     for (std::size_t i = 0; i < first.size(); ++i)
         if (first[i] != last[i]) return measures_[i];
     return measures_.front();
@@ -213,7 +193,10 @@ void Lanes::findFirstDifference() {
 }
 
 const std::vector<std::vector<experiment::PlotPoint>>& Lanes::curves(std::size_t measure) {
-    constexpr int samples = 300;
+    // A sample of a long run costs a replay from the nearest checkpoint.
+    constexpr Step longRun = 100'000;
+    constexpr Step cheaperToSeek = 1000;
+    const int samples = longestRun() > longRun ? 100 : 300;
     if (std::exchange(sampled_, measure) == measure) return curves_;
     curves_.clear();
     for (Lane& lane : lanes_) {
@@ -223,7 +206,9 @@ const std::vector<std::vector<experiment::PlotPoint>>& Lanes::curves(std::size_t
         run.seek(0);
         for (int i = 0; i <= samples; ++i) {
             const Cursor cursor = cursorAt(length() * i / samples);
-            for (const Step target = stepAt(run, cursor); run.step() < target;)
+            const Step target = stepAt(run, cursor);
+            if (target > run.step() + cheaperToSeek) run.seek(target);
+            while (run.step() < target)
                 run.forward();
             run.wait(std::min(cursor.time, lane.end));
             if (const auto value = lane.run.meters[measure].read(run).number())

@@ -17,19 +17,16 @@ std::vector<experiment::Measure> measuresFor(const experiment::Experiment& compa
 
 class Lanes {
 public:
-    static constexpr Step maxSteps = 1'000'000;
-    static constexpr Step checkedSteps = 20'000;
-
     struct Lane {
         experiment::MeasuredRun run;
         std::string name;
         Time end{};
+        std::uint64_t fingerprint = 0;  // of the whole run
         AnimationClock clock = {};
     };
 
-    // The cursor starts at the end. Nothing if a lane cannot start.
-    static std::optional<Lanes> play(const experiment::Experiment& comparison,
-                                     const Catalog& catalog, std::string& error);
+    // See LaneBuilder. The cursor starts at the end.
+    Lanes(std::vector<Lane> lanes, std::vector<experiment::Measure> measures, Time end);
 
     const std::vector<Lane>& all() const { return lanes_; }
     const Timeline& timeline(std::size_t lane) const { return *lanes_[lane].run.timeline; }
@@ -39,7 +36,7 @@ public:
     std::size_t measureIndex(const std::string& id) const;
     // Whether it has measured all that the experiment names.
     bool hasMeasuresOf(const experiment::Experiment& comparison) const;
-    // The first in which the lanes differ at the cursor, or else the very first.
+    // The first in which the lanes differ at the cursor, or else the very first. Safety goes first.
     const experiment::Measure& tellingMeasure() const;
     Step longestRun() const;
 

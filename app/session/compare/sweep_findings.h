@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The chart and verdict of a sweep. Both use only the points whose seeds are all done.
+// The chart and verdict of a sweep. The chart has only the points whose seeds are all done.
 #pragma once
 
 #include "session/compare/axes.h"
@@ -7,12 +7,14 @@
 
 namespace lockstep::session {
 
-experiment::Plot plotSweep(const SweepTable& table, const PlotZoom& zoom = {});
-experiment::Verdict judgeSweep(const SweepTable& table);
+experiment::Plot plotSweep(const experiment::ResultTable& table,
+                           const experiment::SweepOptions& options, const PlotZoom& zoom = {});
+// Until all the runs are done, it has only the table.
+experiment::Verdict judgeSweep(const experiment::ResultTable& table,
+                               const experiment::SweepOptions& options);
 
 // Whether the chart has a cumulative curve for each cell. Otherwise it has a series for each lane.
-bool drawsCumulativeCurves(const SweepTable& table);
-// "Round robin at 6", or only the value if there is one series.
-std::string cellName(const SweepTable& table, std::size_t series, std::size_t value);
+bool drawsCumulativeCurves(const experiment::ResultTable& table,
+                           const experiment::SweepOptions& options);
 
 }  // namespace lockstep::session

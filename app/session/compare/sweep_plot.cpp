@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <algorithm>
-#include <functional>
+#include <set>
 
 #include "base/message.h"
 #include "base/text.h"
@@ -13,6 +13,7 @@ namespace {
 using experiment::Measure;
 using experiment::PlotPoint;
 using experiment::PlotSeries;
+using experiment::ResultCell;
 using experiment::SeriesKind;
 using SweepChart = experiment::SweepOptions::Chart;
 
@@ -27,16 +28,18 @@ std::vector<std::size_t> ranksToDraw(std::size_t count) {
 
 class SweepPlotter {
 public:
-    SweepPlotter(const SweepTable& table, const PlotZoom& zoom)
+    SweepPlotter(const experiment::ResultTable& table, const experiment::SweepOptions& options,
+                 const PlotZoom& zoom)
         : table_(table),
+          options_(options),
           zoom_(zoom),
-          plan_(table.sweep.plan()),
-          swept_(plan_.factors.front()),
-          isTradeOff_(table.options.chart == SweepChart::tradeOff) {}
+          plan_(table.plan),
+          swept_(plan_.factors.empty() ? experiment::Factor{} : plan_.factors.front()),
+          isTradeOff_(options.chart == SweepChart::tradeOff) {}
 
     experiment::Plot cumulative() {
-        for (std::size_t series = 0; series < table_.series.size(); ++series)
-            for (std::size_t value = 0; value < table_.values.size(); ++value)
+        for (std::size_t series = 0; series < table_.labels.series.size(); ++series)
+            for (std::size_t value = 0; value < table_.valueCount(); ++value)
                 addCurve(series, value);
         plot_.x = measureAxis(zoom_.x);
         plot_.y =
@@ -49,11 +52,11 @@ public:
 
     experiment::Plot byValue() {
         placeValues();
-        for (std::size_t series = 0; series < table_.series.size(); ++series)
+        for (std::size_t series = 0; series < table_.labels.series.size(); ++series)
             addSeries(series);
-        for (const experiment::Reference& reference : table_.options.references)
+        for (const experiment::Reference& reference : options_.references)
             if (reference.measure == table_.measure().id) addReference(reference);
-        if (const auto target = table_.options.target) {
+        if (const auto target = options_.target) {
             results_.include(*target);
             plot_.target = {*target, "Target: " + table_.format(*target)};
         }
@@ -61,15 +64,17 @@ public:
         if (isTradeOff_)
             plot_.x = makeAxis(capitalizedLabel(plan_.measures[1]), plan_.measures[1].unit, across_,
                                across_.isWide() && plot_.y.isLogarithmic, zoom_.x);
-        plot_.note =
-            text::message(isTradeOff_ ? "Point: {average} of {runs}. Label: {setting}."
-                                      : "Point: {average} of {runs}. Band: lowest to highest.",
-                          {{"average", table_.options.usesMean ? "mean" : "median"},
-                           {"runs", text::count(plan_.seeds, "run")},
-                           {"setting", table_.setting}});
+        plot_.note = text::message(
+            isTradeOff_ ? "Point: {average} of {runs}. Label: {setting}."
+                        : "Point: {average} of {runs}. Band: lowest to highest.",
+            {{"average", table_.statistic == experiment::Statistic::mean ? "mean" : "median"},
+             {"runs", text::count(plan_.seeds, "run")},
+             {"setting", table_.labels.setting}});
         addHollowNote();
-        if (plot_.series.back().kind == SeriesKind::reference && !table_.options.source.empty())
-            plot_.note += text::message(" Dashed: {source}.", {{"source", table_.options.source}});
+        if (plot_.series.back().kind == SeriesKind::reference && !options_.source.empty())
+            plot_.note += text::message(" Dashed: {source}.", {{"source", options_.source}});
+        if (plot_.series.back().kind == SeriesKind::reference && !options_.note.empty())
+            plot_.note += ' ' + options_.note;
         return plot_;
     }
 
@@ -94,22 +99,22 @@ private:
         if (!isScaled_) range = {-0.3, static_cast<double>(swept_.values.size()) - 0.7};
         const experiment::PlotAxis tight{{}, range.low, range.high, range.isWide()};
         plot_.x =
-            makeAxis(table_.setting, Measure::Unit::number, range, range.isWide(),
+            makeAxis(table_.labels.setting, Measure::Unit::number, range, range.isWide(),
                      zoom_.x.value_or(AxisRange{valueAt(tight, -0.03), valueAt(tight, 1.03)}));
         plot_.x.ticks.clear();
         for (std::size_t i = 0; i < swept_.values.size(); ++i) {
             places_.push_back(isScaled_ ? *magnitudeOf({swept_.setting, swept_.values[i]})
                                         : static_cast<double>(i));
             if (places_[i] >= plot_.x.low && places_[i] <= plot_.x.high)
-                plot_.x.ticks.push_back({places_[i], table_.values[i]});
+                plot_.x.ticks.push_back({places_[i], table_.labels.values[i]});
         }
     }
 
-    PlotPoint runPoint(const std::string& name, const SweepCell::Sample& sample) {
-        const std::string& problem = table_.sweep.result(sample.run)->problem;
+    PlotPoint runPoint(const std::string& name, const ResultCell::Point& sample) {
+        const std::string& problem = table_.runs[sample.run]->notes.problem;
         results_.include(sample.value);
         return {.y = sample.value,
-                .isHollow = !problem.empty(),
+                .isHollow = !problem.empty() || table_.cellOf(sample.run).isGrowing,
                 .title = name + ": " + table_.format(sample.value),
                 .detail = text::message(
                     problem.empty() ? "Seed {seed}" : "Seed {seed} did not finish: {problem}",
@@ -118,34 +123,36 @@ private:
     }
 
     void addCurve(std::size_t series, std::size_t value) {
-        const std::vector<SweepCell::Sample>& samples = table_.cells[series][value].samples;
-        const std::size_t style = series * table_.values.size() + value;
+        const std::vector<ResultCell::Point>& samples = table_.cells[series][value].points;
+        const std::size_t style = series * table_.valueCount() + value;
         PlotSeries dots{SeriesKind::runs, style};
-        PlotSeries line{SeriesKind::line, style, cellName(table_, series, value)};
+        PlotSeries line{SeriesKind::line, style, table_.cellName(series, value)};
         for (const std::size_t rank : ranksToDraw(samples.size())) {
             PlotPoint point = runPoint(line.name, samples[rank]);
             point.x = point.y;
             point.y = static_cast<double>(rank + 1) / static_cast<double>(plan_.seeds);
             // An unfinished run's true value is higher, so the curve ends before it.
-            if (!point.isHollow) line.points.push_back({point.x, point.y});
+            if (table_.runs[*point.run]->notes.problem.empty())
+                line.points.push_back({point.x, point.y});
             dots.points.push_back(point);
         }
         plot_.series.insert(plot_.series.end(), {line, dots});
     }
 
-    std::string describeCell(const SweepCell& cell) const {
+    std::string describeCell(const ResultCell& cell) const {
         std::string detail = text::message(
-            cell.samples.size() == 1 ? "One seed" : "{count} seeds range from {low} to {high}",
-            {{"count", cell.samples.size()},
-             {"low", table_.format(cell.samples.front().value)},
-             {"high", table_.format(cell.samples.back().value)}});
+            cell.points.size() == 1 ? "One seed" : "{count} seeds range from {low} to {high}",
+            {{"count", cell.points.size()},
+             {"low", table_.format(cell.points.front().value)},
+             {"high", table_.format(cell.points.back().value)}});
         if (isTradeOff_)
             detail = capitalizedLabel(plan_.measures[1]) + ": " +
                      formatValue(cell.against, plan_.measures[1].unit);
         if (cell.unfinished > 0)
             detail += text::message("; {runs} did not finish",
                                     {{"runs", text::count(cell.unfinished, "run")}});
-        if (cell.unanswered > 0)
+        if (cell.isGrowing) detail += "; the queue is still growing";
+        if (cell.leavesOutRequests())
             detail += text::message("; {share} of requests are {state}",
                                     {{"share", text::percent(cell.unanswered, 0)},
                                      {"state", table_.unansweredLabel()}});
@@ -153,17 +160,17 @@ private:
     }
 
     void addSeries(std::size_t series) {
-        PlotSeries line{SeriesKind::points, series, table_.series[series]};
+        PlotSeries line{SeriesKind::points, series, table_.labels.series[series]};
         PlotSeries dots{SeriesKind::runs, series};
         for (std::size_t value = 0; value < places_.size(); ++value) {
-            const SweepCell& cell = table_.cells[series][value];
-            if (cell.samples.empty()) continue;
-            const std::string name = cellName(table_, series, value);
+            const ResultCell& cell = table_.cells[series][value];
+            if (cell.points.empty()) continue;
+            const std::string name = table_.cellName(series, value);
             PlotPoint point{places_[value],
                             cell.center,
-                            cell.samples.front().value,
-                            cell.samples.back().value,
-                            cell.isUnderstated(),
+                            cell.points.front().value,
+                            cell.points.back().value,
+                            cell.isIncomplete(),
                             {},
                             name + ": " + table_.format(cell.center),
                             describeCell(cell),
@@ -171,15 +178,15 @@ private:
             if (isTradeOff_) {
                 point.x = cell.against;
                 point.low = point.high = point.y;
-                point.label = table_.values[value];
+                point.label = table_.labels.values[value];
             }
             across_.include(point.x);
             results_.include(point.y);
             line.points.push_back(point);
-            for (const std::size_t rank : ranksToDraw(isTradeOff_ ? 0 : cell.samples.size())) {
-                const bool isExtreme = rank == 0 || rank + 1 == cell.samples.size();
-                if (!isExtreme && table_.options.chart == SweepChart::spread) continue;
-                dots.points.push_back(runPoint(name, cell.samples[rank]));
+            for (const std::size_t rank : ranksToDraw(isTradeOff_ ? 0 : cell.points.size())) {
+                const bool isExtreme = rank == 0 || rank + 1 == cell.points.size();
+                if (!isExtreme && options_.chart == SweepChart::spread) continue;
+                dots.points.push_back(runPoint(name, cell.points[rank]));
                 dots.points.back().x = point.x;
             }
         }
@@ -198,9 +205,9 @@ private:
                  .y = point.result,
                  .title = text::message("{name} at {value}: {result}",
                                         {{"name", reference.name},
-                                         {"value", table_.values[index]},
+                                         {"value", table_.labels.values[index]},
                                          {"result", table_.format(point.result)}}),
-                 .detail = table_.options.source});
+                 .detail = options_.source});
             across_.include(line.points.back().x);
             results_.include(point.result);
         }
@@ -208,18 +215,28 @@ private:
     }
 
     void addHollowNote() {
-        const auto hasHollow = [](const PlotSeries& series) {
-            return std::any_of(series.points.begin(), series.points.end(),
-                               std::mem_fn(&PlotPoint::isHollow));
-        };
-        if (std::none_of(plot_.series.begin(), plot_.series.end(), hasHollow)) return;
-        plot_.note += " Hollow: unfinished work.";
+        std::set<std::string> reasons;
+        for (const auto& row : table_.cells) {
+            for (const ResultCell& cell : row) {
+                if (cell.unfinished > 0) reasons.insert("unfinished runs");
+                if (cell.isGrowing) reasons.insert("a growing queue");
+                if (!cell.isGrowing && cell.leavesOutRequests())
+                    reasons.insert("unanswered requests");
+            }
+        }
+        if (const Duration warmUp = plan_.variants.front().warmUp;
+            warmUp > Duration{} && table_.measure().excludesWarmUp())
+            plot_.note += " Warm-up: " + toText(warmUp) + '.';
+        if (!reasons.empty())
+            plot_.note +=
+                " Hollow or starred: " + text::list({reasons.begin(), reasons.end()}, "or") + '.';
     }
 
-    const SweepTable& table_;
+    const experiment::ResultTable& table_;
+    const experiment::SweepOptions& options_;
     const PlotZoom& zoom_;
     const experiment::SweepPlan& plan_;
-    const experiment::Factor& swept_;
+    experiment::Factor swept_;
     bool isTradeOff_;
     bool isScaled_ = false;
     std::vector<double> places_;  // of the values on the horizontal axis
@@ -230,21 +247,17 @@ private:
 
 }  // namespace
 
-bool drawsCumulativeCurves(const SweepTable& table) {
+bool drawsCumulativeCurves(const experiment::ResultTable& table,
+                           const experiment::SweepOptions& options) {
     constexpr std::size_t maxCurves = 6;
-    return table.options.chart == SweepChart::distribution &&
-           table.series.size() * table.values.size() <= maxCurves;
+    return table.plan.factors.empty() || (options.chart == SweepChart::distribution &&
+                                          table.cells.size() * table.valueCount() <= maxCurves);
 }
 
-std::string cellName(const SweepTable& table, std::size_t series, std::size_t value) {
-    if (table.series.size() == 1) return table.values[value];
-    return text::message("{series} at {value}",
-                         {{"series", table.series[series]}, {"value", table.values[value]}});
-}
-
-experiment::Plot plotSweep(const SweepTable& table, const PlotZoom& zoom) {
-    SweepPlotter plotter(table, zoom);
-    return drawsCumulativeCurves(table) ? plotter.cumulative() : plotter.byValue();
+experiment::Plot plotSweep(const experiment::ResultTable& table,
+                           const experiment::SweepOptions& options, const PlotZoom& zoom) {
+    SweepPlotter plotter(table, options, zoom);
+    return drawsCumulativeCurves(table, options) ? plotter.cumulative() : plotter.byValue();
 }
 
 }  // namespace lockstep::session

@@ -166,6 +166,10 @@ std::string laneName(const experiment::Lane& lane, const TopicInfo& topic) {
     return text::join(parts, ", ");
 }
 
+std::string unnamedLane(std::size_t index) {
+    return std::string("Lane ") + static_cast<char>('A' + index);
+}
+
 std::string actionLabel(const std::string& line, const TopicInfo& topic) {
     const std::string word = line.substr(0, line.find(' '));
     const std::string rest = line.substr(word.size());

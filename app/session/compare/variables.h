@@ -24,6 +24,8 @@ std::string variableLabel(const std::string& setting, const TopicInfo& topic);
 std::string changeLabel(const experiment::Change& change, const TopicInfo& topic);
 // "Least connections", "Pre-vote on"
 std::string laneName(const experiment::Lane& lane, const TopicInfo& topic);
+// "Lane A"
+std::string unnamedLane(std::size_t index);
 // "Crash S1", "Service time = 60 s"
 std::string actionLabel(const std::string& line, const TopicInfo& topic);
 

@@ -1,27 +1,27 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Says which of a few runs did better, and claims only what was measured.
+// Describes one run of each lane. It makes a sweep's checks, and so never names a winner.
 #pragma once
 
+#include "experiment/conclusion.h"
 #include "experiment/findings.h"
-#include "experiment/measure.h"
 
 namespace lockstep::session {
 
 struct Contender {
     std::string name;
-    std::vector<experiment::Reading> readings;  // one for each measure
-    bool violatesInvariant = false;
+    experiment::RunResult result;
+    experiment::Changes changes = {};
 };
 
-experiment::Verdict judge(const std::vector<Contender>& runs,
-                          const std::vector<experiment::Measure>& measures, std::size_t chosen);
+struct RunComparison {
+    std::vector<experiment::Measure> measures;
+    std::vector<Contender> runs = {};
+    std::size_t chosen = 0;  // of the measures
+    Duration warmUp{};
+    std::vector<std::string> cautions = {};  // as in experiment::Warning
+};
 
-// "1.8 s", "at least 10 s" or "none".
-std::string formatReading(const experiment::Reading& reading, const experiment::Measure& measure);
-// The sum of the readings whose measures have this role.
-double totalOf(experiment::Measure::Role role, const std::vector<experiment::Reading>& readings,
-               const std::vector<experiment::Measure>& measures);
-// Without a preferred direction, lower values come first.
-bool isBetter(double value, double other, const experiment::Measure& measure);
+// With `json`, it also adds the conclusion's fields to that open object.
+experiment::Verdict judge(const RunComparison& comparison, script::JsonWriter* json = nullptr);
 
 }  // namespace lockstep::session

@@ -61,7 +61,8 @@ function parseDefinition(text) {
         const values = split(body, ',').map((value) => groupsOf(/^(\w+)$/, value).join());
         return { bases: [], fields: [], values };
     }
-    const members = split(body, ';').filter((member) => !/^(enum class|struct) /.test(member));
+    const notAField = /^(enum class|struct) |\) const( = default)?$/;
+    const members = split(body, ';').filter((member) => !notAField.test(member));
     return { bases: split(bases, ',').map(parseType), fields: members.map(parseField) };
 }
 

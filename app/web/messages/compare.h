@@ -2,7 +2,10 @@
 // The Compare mode, and the workers that run its sweeps.
 #pragma once
 
+#include "experiment/backlog.h"
 #include "experiment/findings.h"
+#include "experiment/measure.h"
+#include "experiment/measured_run.h"
 #include "session/compare/compare_controls.h"
 #include "web/messages/figures.h"
 
@@ -36,16 +39,14 @@ struct SweepJob {
     std::size_t size;
 };
 
-struct SweptReading {
-    std::string text;
-    bool isLowerBound;
-};
+using Reading = experiment::Reading;
+using Backlog = experiment::Backlog;
+using RunNotes = experiment::RunNotes;
+using RunResult = experiment::RunResult;
 
 struct SweptRun {
     std::size_t index;
-    std::vector<SweptReading> readings;
-    std::string problem;
-    bool skippedActions;
+    RunResult result;
 };
 
 // The optional fields are absent if they have not changed.

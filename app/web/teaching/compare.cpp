@@ -76,12 +76,8 @@ public:
         }
         std::vector<msg::SweptRun> runs;
         const std::size_t end = std::min(request.first + request.count, sweep_->size());
-        for (std::size_t index = request.first; index < end; ++index) {
-            const experiment::RunResult result = sweep_->compute(index);
-            runs.push_back({index, {}, result.problem, result.skippedActions});
-            for (const experiment::Reading& reading : result.readings)
-                runs.back().readings.push_back({reading.text, reading.isLowerBound});
-        }
+        for (std::size_t index = request.first; index < end; ++index)
+            runs.push_back({index, sweep_->compute(index)});
         return runs;
     }
 

@@ -15,6 +15,7 @@ namespace lockstep::web {
 CompareMode::CompareMode(Context& context) : context_(context) {
     controller_.autosaveIn(
         session::comparisonDrafts(context.shelf.files(), context.shelf.progressFolder()));
+    controller_.simulateInBackground();
     controller_.told.subscribe([this](const std::string& message) { context_.tell(message); });
     controller_.changed.subscribe([this] {
         selected_.reset();
@@ -175,10 +176,7 @@ void CompareMode::storeRuns(const request::StoreRuns& request) {
     for (const msg::SweptRun& run : request.runs) {
         // A sweep that continues after a visit to another page repeats a few runs.
         if (run.index >= sweep_->size() || sweep_->result(run.index)) continue;
-        experiment::RunResult result{{}, run.problem, run.skippedActions};
-        for (const msg::SweptReading& reading : run.readings)
-            result.readings.push_back({reading.text, reading.isLowerBound});
-        sweep_->store(run.index, std::move(result));
+        sweep_->store(run.index, run.result);
     }
 }
 

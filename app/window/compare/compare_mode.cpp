@@ -23,6 +23,7 @@ CompareMode::CompareMode(const Parts& parts)
       files_(controller_, parts.settings, parts.banner) {
     controller_.autosaveIn(session::comparisonDrafts(
         *parts.session.savedFiles(), (Settings::dataFolder() + u"/comparisons"_s).toStdWString()));
+    controller_.simulateInBackground();
     controller_.told.subscribe([this](const std::string& message) {
         autosaveNotice_ = QString::fromStdString(message);
         parts_.banner.inform(autosaveNotice_);

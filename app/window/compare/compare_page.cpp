@@ -144,7 +144,7 @@ void ComparePage::applyLook() {
     shared_->setColumns(width() < look.pixels(1150) ? 2 : 4);
     columns_->setDirection(isNarrow ? QBoxLayout::BottomToTop : QBoxLayout::LeftToRight);
     lanes_->setMinimumHeight(isNarrow ? look.pixels(420) : 260);
-    chart_->setMinimumHeight(isNarrow ? look.pixels(230) : 355);
+    chart_->setMinimumHeight(look.pixels(230));
     chart_->setWheelZooms(!isNarrow);
     chart_->setLook(look.theme(), context_.figureScale(), !look.reducedMotion());
 }
@@ -170,8 +170,8 @@ void ComparePage::showLayout(bool isPresenting) {
         [](const auto& control) { return control.kind == session::ControlKind::button; });
     sweep_->setControls({shown.sweep.begin(), links});
     sweepLinks_->setControls({links, shown.sweep.end()});
-    for (ControlGroup* group : {sweep_, sweepLinks_})
-        group->setVisible(shown.showsSweep && !isPresenting);
+    sweep_->setVisible(shown.showsSweep && !isPresenting);
+    sweepLinks_->setVisible(!isPresenting);
     const QSignalBlocker blocker(tabs_);
     tabs_->setCurrentIndex(shown.showsSweep ? 1 : 0);
     verdict_->refresh(true);

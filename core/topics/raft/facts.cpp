@@ -2,6 +2,7 @@
 // What can be read of a cluster: its facts, and what its messages carry.
 #include "raft/decision.h"
 #include "raft/raft.h"
+#include "raft/votes.h"
 
 namespace lockstep::raft {
 
@@ -106,6 +107,23 @@ Value leaders(const World& world) {
     return textOf(world, leaders);
 }
 
+// A server with a newer term rejects the leader, so it does not count.
+Value majorityLeader(const World& world, const World& /*same*/) {
+    for (const Server& leader : world.servers) {
+        if (leader.role != Role::leader || !world.up(leader.id)) continue;
+        ServerSet reached;
+        for (const Server& other : world.servers) {
+            if (world.up(other.id) && other.currentTerm <= leader.currentTerm &&
+                !world.cluster.blocked(leader.id, other.id) &&
+                !world.cluster.blocked(other.id, leader.id))
+                reached.insert(other.id);
+        }
+        if (isTrueMajority(leader, reached))
+            return world.setup->name(leader.id);
+    }
+    return {};
+}
+
 Value role(const World& world, const Server& server) {
     if (!world.up(server.id)) return "down";
     return roleName(server.role);
@@ -175,6 +193,14 @@ FactTable<World> facts() {
         {{"leaders", list, "SERVER",
           "The running servers that consider themselves the leader.",
           leaders}});
+    facts.addOf<World>(
+        [](const World& world, const Glob& glob, auto visit) {
+            if (glob.exact()) visit({}, world);
+        },
+        {{"majority-leader", list, "SERVER",
+          "The leader that can exchange messages with a majority. Wildcards do "
+          "not match this fact.",
+          majorityLeader}});
     facts.addOf(
         eachServer,
         {{"SERVER.role", word, "follower precandidate candidate leader down",

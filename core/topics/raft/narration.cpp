@@ -8,14 +8,6 @@
 namespace lockstep::raft {
 namespace {
 
-// What Outbox::isQuorum returns when no flaw is on.
-bool isTrueMajority(const Server& node, ServerSet agreed) {
-    const Tally tally(node.configuration, agreed);
-    return 2 * tally.votes > tally.servers &&
-           (!node.configuration.joint() ||
-            2 * tally.oldVotes > tally.oldServers);
-}
-
 ServerSet replicasOf(const Server& leader, Index index) {
     ServerSet replicas;
     for (ServerId id : leader.configuration.voters()) {

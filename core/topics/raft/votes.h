@@ -21,6 +21,14 @@ struct Tally {
     int oldServers;
 };
 
+// What Outbox::isQuorum returns when no flaw is on.
+inline bool isTrueMajority(const Server& node, ServerSet agreed) {
+    const Tally tally(node.configuration, agreed);
+    return 2 * tally.votes > tally.servers &&
+           (!node.configuration.joint() ||
+            2 * tally.oldVotes > tally.oldServers);
+}
+
 // Whether the election restriction rules out this candidate, ignoring flaws.
 bool hasStaleLog(const RequestVote& request, const Log& log);
 

@@ -155,30 +155,28 @@ export function Results({ session, run }: PanelProps) {
                     <Control session={session} control={layout.measure} />
                 </div>
             </div>
-            {layout.showsSweep && (
-                <div class="row compare-sweep">
-                    <div class="edits">
-                        <Controls session={session} controls={layout.sweep} />
-                    </div>
-                    <div class="sweep-progress">
-                        <label class="muted">
-                            {status.progressLabel}
-                            {status.sweepButton && <progress value={status.progress} />}
-                        </label>
-                        {status.sweepButton && (
-                            <button
-                                type="button"
-                                onClick={session.sends({
-                                    call: 'pressControl',
-                                    id: 'sweep.toggle',
-                                })}
-                            >
-                                {status.sweepButton}
-                            </button>
-                        )}
-                    </div>
+            <div class="row compare-sweep">
+                <div class="edits">
+                    <Controls session={session} controls={layout.sweep} />
                 </div>
-            )}
+                <div class="sweep-progress">
+                    <label class="muted">
+                        {status.progressLabel}
+                        {status.sweepButton && <progress value={status.progress} />}
+                    </label>
+                    {status.sweepButton && (
+                        <button
+                            type="button"
+                            onClick={session.sends({
+                                call: 'pressControl',
+                                id: 'sweep.toggle',
+                            })}
+                        >
+                            {status.sweepButton}
+                        </button>
+                    )}
+                </div>
+            </div>
             <Chart session={session} run={run} />
             <Verdict session={session} />
         </section>

@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "experiment/analysis.h"
+
+#include <algorithm>
+#include <cmath>
+#include <iterator>
+#include <numeric>
+#include <set>
+#include <tuple>
+
+namespace lockstep::experiment {
+namespace {
+
+// Beyond this, only the best is compared with the others, to keep the cost
+// linear. The correction still covers all pairs, since the data chose the best.
+constexpr std::size_t maxFullyRanked = 24;
+
+std::size_t possibleContrasts(const ResultTable& table) {
+    const std::size_t count = table.contenders().size();
+    return count * (count - 1) / 2 * table.conditionCount();
+}
+
+// Lower is better.
+std::vector<double> overallScores(const ResultTable& table) {
+    const double sign =
+        table.measure().better == Measure::Better::higher ? -1 : 1;
+    std::vector<double> scores(table.contenders().size());
+    for (std::size_t i = 0; i < scores.size(); ++i)
+        for (std::size_t condition = 0; condition < table.conditionCount();
+             ++condition)
+            scores[i] += sign * table.cellFor(i, condition).center;
+    return scores;
+}
+
+Contrast judgeContrast(const ResultTable& table, Contrast contrast) {
+    if (isBetter(0, contrast.difference.estimate, table.measure())) {
+        std::swap(contrast.ahead, contrast.behind);
+        contrast.difference = contrast.difference.negated();
+    }
+    const ResultCell& ahead = table.cellFor(contrast.ahead, contrast.condition);
+    const ResultCell& behind =
+        table.cellFor(contrast.behind, contrast.condition);
+    if (contrast.difference.excludesZero() &&
+        hasEnoughDistinctRuns(table, ahead, behind))
+        contrast.outcome = isFlattered(ahead, behind, table.measure())
+                               ? Contrast::Outcome::flattered
+                               : Contrast::Outcome::leads;
+    return contrast;
+}
+
+void addIntervals(Analysis& analysis, const ResultTable& table) {
+    const std::vector<double> scores = overallScores(table);
+    const std::size_t count = scores.size();
+    const auto best = static_cast<std::size_t>(
+        std::min_element(scores.begin(), scores.end()) - scores.begin());
+    const Estimator centers(table.statistic, table.plan.seeds,
+                            count * table.conditionCount());
+    const Estimator differences(table.statistic, table.plan.seeds,
+                                possibleContrasts(table));
+    for (std::size_t condition = 0; condition < table.conditionCount();
+         ++condition) {
+        std::vector<std::optional<Sample>> samples(count);
+        for (std::size_t i = 0; i < count; ++i) {
+            const ResultCell& cell = table.cellFor(i, condition);
+            if (cell.unfinished > 0) continue;
+            const Sample& sample =
+                samples[i].emplace(table.valuesOf(cell, 0), table.statistic);
+            analysis.estimates.push_back(
+                {i, condition, centers.center(sample)});
+        }
+        const auto compare = [&](std::size_t a, std::size_t b) {
+            if (a == b || !samples[a] || !samples[b]) return;
+            analysis.contrasts.push_back(judgeContrast(
+                table, {a, b, condition,
+                        differences.difference(*samples[a], *samples[b])}));
+        };
+        for (std::size_t b = 0; b < count; ++b) {
+            if (count > maxFullyRanked) compare(best, b);
+            for (std::size_t a = 0; count <= maxFullyRanked && a < b; ++a)
+                compare(a, b);
+        }
+    }
+}
+
+void addRanking(Analysis& analysis, const ResultTable& table) {
+    const std::vector<double> scores = overallScores(table);
+    std::set<std::pair<std::size_t, std::size_t>> leads;
+    for (const Contrast& contrast : analysis.contrasts)
+        if (contrast.outcome == Contrast::Outcome::leads)
+            leads.emplace(contrast.ahead, contrast.behind);
+    std::vector<Rank>& ranking = analysis.ranking;
+    for (std::size_t i = 0; i < scores.size(); ++i)
+        ranking.push_back({i});
+    std::vector<std::size_t> unbeatenRivals(scores.size(), scores.size() - 1);
+    for (const auto& [ahead, behind] : leads) {
+        if (leads.contains({behind, ahead})) continue;
+        ++ranking[behind].place;
+        if (--unbeatenRivals[ahead] == 0 &&
+            table.measure().better != Measure::Better::neither)
+            analysis.winner = ahead;
+    }
+    const auto order = [&](const Rank& rank) {
+        return std::tuple(rank.place, unbeatenRivals[rank.contender],
+                          scores[rank.contender]);
+    };
+    std::stable_sort(
+        ranking.begin(), ranking.end(),
+        [&](const Rank& a, const Rank& b) { return order(a) < order(b); });
+}
+
+// The measures that were asked for come first, and then failures.
+std::vector<std::size_t> possibleCosts(const SweepPlan& plan) {
+    std::vector<std::size_t> indexes;
+    for (std::size_t i = 1; i < plan.measures.size(); ++i) {
+        const Measure& measure = plan.measures[i];
+        // In a single run, some minor measure is always worse by chance.
+        const bool isMain =
+            !measure.column.empty() || measure.role == Measure::Role::lost;
+        if (measure.better != Measure::Better::neither &&
+            (isMain || plan.seeds > 1))
+            indexes.push_back(i);
+    }
+    std::stable_partition(indexes.begin(), indexes.end(), [&](std::size_t i) {
+        const Measure::Role role = plan.measures[i].role;
+        return role == Measure::Role::lost ||
+               (i < plan.reportedMeasures() && role != Measure::Role::open);
+    });
+    return indexes;
+}
+
+}  // namespace
+
+std::vector<Contrast> Analysis::leadsOf(std::size_t ahead,
+                                        std::size_t behind) const {
+    std::vector<Contrast> leads;
+    std::copy_if(contrasts.begin(), contrasts.end(), std::back_inserter(leads),
+                 [&](const Contrast& contrast) {
+                     return contrast.ahead == ahead &&
+                            contrast.behind == behind &&
+                            contrast.outcome == Contrast::Outcome::leads;
+                 });
+    return leads;
+}
+
+Analysis analyze(const ResultTable& table) {
+    Analysis analysis{checkResults(table)};
+    if (table.plan.seeds > 1) addIntervals(analysis, table);
+    if (analysis.isValid()) addRanking(analysis, table);
+    return analysis;
+}
+
+std::optional<Cost> findCost(const ResultTable& table, const Contrast& lead) {
+    constexpr double negligibleChange = 0.05;
+    const std::vector<std::size_t> measures = possibleCosts(table.plan);
+    const std::size_t conditions = table.conditionCount();
+    const auto isClear = [&](const std::vector<double>& a,
+                             const std::vector<double>& b) {
+        // A single run's headline only reports what happened in it.
+        return a.size() == 1 ||
+               Estimator(Statistic::mean, a.size(),
+                         measures.size() * conditions)
+                   .difference({a, Statistic::mean}, {b, Statistic::mean})
+                   .excludesZero();
+    };
+    for (const std::size_t index : measures) {
+        const Measure& measure = table.plan.measures[index];
+        for (std::size_t i = 0; i < conditions; ++i) {
+            const std::size_t condition = (lead.condition + i) % conditions;
+            const ResultCell& cell = table.cellFor(lead.ahead, condition);
+            const ResultCell& rival = table.cellFor(lead.behind, condition);
+            if (measure.role == Measure::Role::latency &&
+                (rival.isGrowing ||
+                 rival.withoutLatency >
+                     cell.withoutLatency + ResultCell::toleratedShare))
+                continue;
+            if (measure.role == Measure::Role::open && !cell.isIncomplete())
+                continue;
+            const auto own = table.valuesOf(cell, index);
+            const auto other = table.valuesOf(rival, index);
+            if (own.empty() || other.empty()) continue;
+            const Cost cost{index, condition, centerOf(other, Statistic::mean),
+                            centerOf(own, Statistic::mean)};
+            if (isBetter(cost.from, cost.to, measure) &&
+                std::abs(cost.to - cost.from) >
+                    negligibleChange * std::abs(cost.from) &&
+                isClear(own, other))
+                return cost;
+        }
+    }
+    return std::nullopt;
+}
+
+}  // namespace lockstep::experiment

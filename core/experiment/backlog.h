@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Detects a queue that is still growing when a run ends. Its latency then
+// depends on the length of the run, so it says little about the system.
+#pragma once
+
+#include <vector>
+
+#include "experiment/measure.h"
+
+namespace lockstep::experiment {
+
+// The mean number of open requests in each quarter of a run.
+struct Backlog {
+    double first = 0;
+    double second = 0;
+    double third = 0;
+    double fourth = 0;
+    bool isGrowing = false;  // judged from this run alone
+
+    bool operator==(const Backlog&) const = default;
+};
+
+// Several seeds together can show growth that is too slow to see in one.
+bool growsOnAverage(const std::vector<Backlog>& runs);
+
+class BacklogTracker {
+public:
+    // It reads the measure whose role is `open`, if there is one.
+    explicit BacklogTracker(const std::vector<Measure>& measures);
+
+    // Call after each step.
+    void observe(const Timeline& run) {
+        if (open_ && ++sinceSample_ == stride_) addSample(run);
+    }
+    Backlog backlog(const Timeline& end) const;
+
+private:
+    void addSample(const Timeline& run);
+    double openIn(const AnyWorld& world) const;
+    bool doublesLater(const Timeline& end, double level) const;
+
+    std::optional<Glob> open_;
+    std::vector<double> samples_;
+    // The length of a run is not known ahead, so the stride keeps doubling.
+    Step stride_ = 4;
+    Step sinceSample_ = 0;
+};
+
+}  // namespace lockstep::experiment

@@ -1,0 +1,305 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "experiment/checks.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "base/message.h"
+#include "base/text.h"
+#include "experiment/hashed_ring.h"
+#include "kernel/hash.h"
+
+namespace lockstep::experiment {
+namespace {
+
+class ResultChecker {
+public:
+    explicit ResultChecker(const ResultTable& table)
+        : table_(table), plan_(table.plan) {
+        for (const RunResult* run : table.runs)
+            fingerprints_.push_back(fingerprintOf(*run));
+    }
+
+    std::vector<Warning> check() {
+        checkInput();
+        checkActions();
+        checkFactors();
+        checkLanes();
+        checkEndings();
+        checkSeeds();
+        checkInvariants();
+        addCautions();
+        std::stable_sort(
+            warnings_.begin(), warnings_.end(),
+            [](const auto& a, const auto& b) { return a.kind < b.kind; });
+        return warnings_;
+    }
+
+private:
+    using Kind = Warning::Kind;
+
+    struct Matches {
+        const RunResult* first = nullptr;
+        std::size_t count = 0;
+        std::set<std::size_t> contenders;
+    };
+
+    void warn(Kind kind, std::string_view format,
+              std::initializer_list<text::MessageArgument> arguments) {
+        warnings_.push_back({kind, text::message(format, arguments)});
+    }
+
+    Matches find(FunctionRef<bool(const RunResult&)> test) const {
+        Matches found;
+        for (std::size_t run = 0; run < table_.runs.size(); ++run) {
+            if (!test(*table_.runs[run])) continue;
+            if (found.count++ == 0) found.first = table_.runs[run];
+            found.contenders.insert(run / plan_.seeds %
+                                    table_.contenders().size());
+        }
+        return found;
+    }
+
+    // "12 of 50 runs of “Pre-vote”", or only the lanes if each has one run.
+    std::string describe(const Matches& found) const {
+        constexpr std::size_t maxNamed = 2;
+        const std::size_t runsEach = plan_.seeds * table_.conditionCount();
+        if (found.count == table_.runs.size())
+            return found.count == 1 ? "the run"
+                   : found.count == 2
+                       ? "both runs"
+                       : "all " + text::grouped(found.count) + " runs";
+        std::vector<std::string> names;
+        for (const std::size_t contender : found.contenders)
+            names.push_back(table_.comparesValues() && runsEach > 1
+                                ? table_.labels.values[contender]
+                                : "“" + table_.contenders()[contender] + "”");
+        const bool isNamed = names.size() <= maxNamed &&
+                             names.size() < table_.contenders().size();
+        if (isNamed && runsEach == 1) return text::list(names);
+        return text::message(
+            isNamed ? "{count} of {all} runs {of} {names}"
+                    : "{count} of {all} runs",
+            {{"count", text::grouped(found.count)},
+             {"all", text::grouped(isNamed ? runsEach * names.size()
+                                           : table_.runs.size())},
+             {"of", table_.comparesValues() ? "at" : "of"},
+             {"names", text::list(names)}});
+    }
+
+    // Those that the factors vary, and those in which the variants differ.
+    std::set<std::string> variedSettings() const {
+        std::set<std::string> varied;
+        for (const Factor& factor : plan_.factors)
+            varied.insert(factor.setting);
+        for (const Variant& variant : plan_.variants)
+            for (const Change& change : variant.changes)
+                for (const Variant& other : plan_.variants)
+                    if (std::count(other.changes.begin(), other.changes.end(),
+                                   change) == 0)
+                        varied.insert(change.setting);
+        return varied;
+    }
+
+    void checkInput() {
+        const Matches suspect = find([](const RunResult& run) {
+            return !run.notes.suspectInput.empty();
+        });
+        if (suspect.first)
+            warnings_.push_back(
+                {Kind::mislabeled, suspect.first->notes.suspectInput});
+        for (const std::string& setting : variedSettings()) {
+            const auto isOverridden = [&](const RunResult& run) {
+                const auto& names = run.notes.overridden;
+                return std::count(names.begin(), names.end(), setting) > 0;
+            };
+            if (find(isOverridden).first)
+                warn(Kind::mislabeled,
+                     "the setting “{setting}” is overridden by an action "
+                     "during the run",
+                     {{"setting", setting}});
+        }
+    }
+
+    void checkActions() {
+        const Matches skipped = find(
+            [](const RunResult& run) { return run.notes.skippedCount > 0; });
+        if (skipped.first)
+            warn(Kind::mislabeled, "{runs} skipped an action ({action})",
+                 {{"runs", describe(skipped)},
+                  {"action", skipped.first->notes.skipped}});
+        const Matches early = find(
+            [](const RunResult& run) { return !run.notes.unreached.empty(); });
+        if (early.first)
+            warn(Kind::mislabeled, "{runs} never reached the action {action}",
+                 {{"runs", describe(early)},
+                  {"action", early.first->notes.unreached}});
+        const Matches unaffected = find([](const RunResult& run) {
+            return run.readings.front().precedesActions;
+        });
+        if (unaffected.first)
+            warn(Kind::mislabeled,
+                 "{runs} finished measuring the {measure} before the first "
+                 "action",
+                 {{"runs", describe(unaffected)},
+                  {"measure", table_.measure().label}});
+    }
+
+    void checkFactors() {
+        std::size_t stride = fingerprints_.size();
+        for (const Factor& factor : plan_.factors) {
+            const std::size_t count = factor.values.size();
+            stride /= count;
+            bool hasEffect = count == 1;
+            for (std::size_t run = 0; run < fingerprints_.size(); ++run)
+                hasEffect |= run / stride % count > 0 &&
+                             fingerprints_[run] != fingerprints_[run - stride];
+            if (!hasEffect)
+                warn(Kind::mislabeled,
+                     "the setting “{setting}” had no effect on these results",
+                     {{"setting", factor.setting}});
+        }
+    }
+
+    void checkLanes() {
+        std::vector<Digest> lanes(plan_.variants.size());
+        for (std::size_t run = 0; run < fingerprints_.size(); ++run)
+            lanes[run / plan_.seeds % lanes.size()].add(fingerprints_[run]);
+        std::map<std::uint64_t, std::size_t> seen;
+        for (std::size_t lane = 0; lane < lanes.size(); ++lane) {
+            const auto [twin, isNew] = seen.emplace(lanes[lane].value(), lane);
+            if (isNew) continue;
+            warn(Kind::mislabeled,
+                 "the change from “{first}” to “{second}” had no effect on "
+                 "these results",
+                 {{"first", table_.labels.series[twin->second]},
+                  {"second", table_.labels.series[lane]}});
+            return;
+        }
+    }
+
+    void checkEndings() {
+        const Matches unfinished = find(
+            [](const RunResult& run) { return !run.notes.problem.empty(); });
+        if (unfinished.first)
+            warn(Kind::unfinished,
+                 unfinished.count == 1
+                     ? "{runs} failed to finish, because {reason}"
+                     : "{runs} failed to finish (in the first, {reason})",
+                 {{"runs", describe(unfinished)},
+                  {"reason", unfinished.first->notes.problem}});
+        const Matches empty = find([](const RunResult& run) {
+            return run.notes.problem.empty() && !run.readings.front().number();
+        });
+        if (empty.first)
+            warn(Kind::noValue, "{runs} gave no number for {measure}",
+                 {{"runs", describe(empty)},
+                  {"measure", table_.measure().label}});
+    }
+
+    void checkSeeds() {
+        std::vector<Digest> seeds(plan_.seeds);
+        for (std::size_t run = 0; run < fingerprints_.size(); ++run)
+            seeds[run % seeds.size()].add(fingerprints_[run]);
+        std::set<std::uint64_t> distinct;
+        for (const Digest& seed : seeds)
+            distinct.insert(seed.value());
+        if (distinct.size() >= minDistinctRuns) return;
+        warn(Kind::tooFewRuns,
+             distinct.size() == seeds.size()
+                 ? "this experiment has {seeds}, and a winner needs at least "
+                   "{min}"
+             : distinct.size() == 1 ? "the seeds changed nothing, so each "
+                                      "result is one run repeated"
+                                    : "{seeds} gave only {count} distinct "
+                                      "runs, and a winner needs {min}",
+             {{"seeds", text::count(seeds.size(), "seed")},
+              {"count", distinct.size()},
+              {"min", minDistinctRuns}});
+    }
+
+    void checkInvariants() {
+        for (std::size_t i = 1; i < plan_.measures.size(); ++i) {
+            if (plan_.measures[i].kind != Measure::Kind::violations) continue;
+            const Matches found = find([i](const RunResult& run) {
+                return run.readings[i].number() > 0.0;
+            });
+            if (found.first)
+                warn(found.contenders.size() < table_.contenders().size()
+                         ? Kind::violation
+                         : Kind::caution,
+                     "{runs} violated an invariant",
+                     {{"runs", describe(found)}});
+        }
+    }
+
+    // Empty if no cell passes the test.
+    std::string describeCells(FunctionRef<bool(const ResultCell&)> test) const {
+        constexpr std::size_t maxNamed = 3;
+        std::vector<std::string> names;
+        for (std::size_t series = 0; series < table_.cells.size(); ++series)
+            for (std::size_t value = 0; value < table_.valueCount(); ++value)
+                if (test(table_.cells[series][value]))
+                    names.push_back("“" +
+                                    (table_.comparesValues()
+                                         ? table_.contenders()[value]
+                                         : table_.cellName(series, value)) +
+                                    "”");
+        if (names.size() == table_.runs.size() / plan_.seeds)
+            return "every result";
+        return names.size() > maxNamed ? text::count(names.size(), "point")
+                                       : text::list(names);
+    }
+
+    void addCautions() {
+        const std::string growing = describeCells(
+            [](const ResultCell& cell) { return cell.isGrowing; });
+        if (!growing.empty())
+            warn(Kind::caution,
+                 "the queue is still growing for {cells}; try longer runs with "
+                 "a warm-up",
+                 {{"cells", growing}});
+        const std::string partial = describeCells([](const ResultCell& cell) {
+            return !cell.isGrowing && cell.leavesOutRequests();
+        });
+        if (!partial.empty())
+            warn(Kind::caution,
+                 "over {share} of requests are {state} for {cells}",
+                 {{"share", text::percent(ResultCell::toleratedShare)},
+                  {"state", table_.unansweredLabel()},
+                  {"cells", partial}});
+        if (plan_.variants.front().warmUp > Duration{} &&
+            !table_.measure().excludesWarmUp())
+            warn(Kind::caution, "the warm-up does not apply to {measure}",
+                 {{"measure", table_.measure().label}});
+        if (plan_.replacesHandPlacedRing)
+            warn(Kind::caution,
+                 "the sweep replaces the hand-placed ring with hashed servers "
+                 "and, unless you vary them, at least {keys} hashed keys",
+                 {{"keys", text::grouped(minHashedKeys)}});
+    }
+
+    const ResultTable& table_;
+    const SweepPlan& plan_;
+    std::vector<std::uint64_t> fingerprints_;
+    std::vector<Warning> warnings_;
+};
+
+}  // namespace
+
+std::vector<Warning> checkResults(const ResultTable& table) {
+    return ResultChecker(table).check();
+}
+
+bool hasEnoughDistinctRuns(const ResultTable& table, const ResultCell& first,
+                           const ResultCell& second) {
+    std::set<std::pair<std::uint64_t, std::uint64_t>> distinct;
+    for (std::size_t i = 0;
+         i < table.plan.seeds && distinct.size() < minDistinctRuns; ++i)
+        distinct.emplace(fingerprintOf(*table.runs[first.firstRun + i]),
+                         fingerprintOf(*table.runs[second.firstRun + i]));
+    return distinct.size() == minDistinctRuns;
+}
+
+}  // namespace lockstep::experiment

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Checks that an experiment is what its labels say.
+#pragma once
+
+#include "experiment/result_table.h"
+
+namespace lockstep::experiment {
+
+inline constexpr std::size_t minDistinctRuns = 5;
+
+struct Warning {
+    // All but a caution rule out a winner.
+    enum class Kind {
+        violation,   // of an invariant, by only some contenders
+        mislabeled,  // the runs are not the ones that were asked for
+        unfinished,
+        noValue,
+        tooFewRuns,
+        caution,
+    };
+
+    Kind kind;
+    std::string text;  // a clause, without a capital or a period
+};
+
+// The most serious first. Requires a complete table.
+std::vector<Warning> checkResults(const ResultTable& table);
+
+// Seeds that repeat another seed's runs in both cells do not count.
+bool hasEnoughDistinctRuns(const ResultTable& table, const ResultCell& first,
+                           const ResultCell& second);
+
+}  // namespace lockstep::experiment

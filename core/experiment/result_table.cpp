@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "experiment/result_table.h"
+
+#include <algorithm>
+#include <cmath>
+#include <span>
+
+#include "base/text.h"
+#include "table/csv.h"
+
+namespace lockstep::experiment {
+namespace {
+
+using CellRuns = std::span<const RunResult* const>;
+
+bool gainsFromOpenRequests(const Measure& measure) {
+    return measure.better == Measure::Better::lower &&
+           measure.role != Measure::Role::open;
+}
+
+void countUnanswered(ResultCell& cell, CellRuns runs,
+                     const std::vector<Measure>& measures) {
+    const auto total = [&](Measure::Role role) {
+        double sum = 0;
+        for (const RunResult* run : runs)
+            sum += totalOf(role, run->readings, measures);
+        return sum;
+    };
+    const double requests = total(Measure::Role::requests);
+    if (requests == 0) return;
+    const double open = total(Measure::Role::open) / requests;
+    cell.withoutLatency = open + total(Measure::Role::lost) / requests;
+    if (gainsFromOpenRequests(measures.front()))
+        cell.unanswered = measures.front().role == Measure::Role::latency
+                              ? cell.withoutLatency
+                              : open;
+}
+
+// Some overloads start in only a few seeds, which the average would hide.
+void markGrowth(ResultCell& cell, CellRuns runs) {
+    constexpr std::size_t oneIn = 4;
+    std::vector<Backlog> backlogs;
+    std::size_t growing = 0;
+    for (const RunResult* run : runs) {
+        backlogs.push_back(run->notes.backlog);
+        if (backlogs.back().isGrowing) ++growing;
+    }
+    cell.growsInEveryRun =
+        2 * growing >= runs.size() || growsOnAverage(backlogs);
+    cell.isGrowing = cell.growsInEveryRun || growing * oneIn >= runs.size();
+}
+
+ResultCell summarizeCell(const ResultTable& table, std::size_t firstRun) {
+    ResultCell cell{firstRun};
+    const CellRuns runs =
+        CellRuns(table.runs).subspan(firstRun, table.plan.seeds);
+    if (std::count(runs.begin(), runs.end(), nullptr) > 0) return cell;
+    countUnanswered(cell, runs, table.plan.measures);
+    markGrowth(cell, runs);
+    std::vector<double> values;
+    std::vector<double> seconds;
+    for (std::size_t i = 0; i < runs.size(); ++i) {
+        const std::vector<Reading>& readings = runs[i]->readings;
+        if (readings.front().isLowerBound) ++cell.waiting;
+        const auto value = readings.front().number();
+        if (!value || !runs[i]->notes.problem.empty()) ++cell.unfinished;
+        if (!value) continue;
+        cell.points.push_back({*value, firstRun + i});
+        values.push_back(*value);
+        if (readings.size() < 2) continue;
+        if (const auto second = readings[1].number())
+            seconds.push_back(*second);
+    }
+    if (values.empty()) return cell;
+    std::stable_sort(
+        cell.points.begin(), cell.points.end(),
+        [](const auto& a, const auto& b) { return a.value < b.value; });
+    cell.center = centerOf(values, table.statistic);
+    if (!seconds.empty()) cell.against = centerOf(seconds, table.statistic);
+    const auto isNearer = [&](const auto& a, const auto& b) {
+        return std::abs(a.value - cell.center) <
+               std::abs(b.value - cell.center);
+    };
+    cell.typicalRun =
+        std::min_element(cell.points.begin(), cell.points.end(), isNearer)->run;
+    return cell;
+}
+
+std::size_t runsPerValue(const SweepPlan& plan) {
+    return plan.runCount() /
+           (plan.factors.empty() ? 1 : plan.factors.front().values.size());
+}
+
+}  // namespace
+
+bool isFlattered(const ResultCell& cell, const ResultCell& other,
+                 const Measure& measure) {
+    constexpr double negligibleShare = 0.01;
+    const bool dependsOnLength = measure.role == Measure::Role::latency ||
+                                 measure.role == Measure::Role::lost;
+    return (cell.isGrowing && dependsOnLength) ||
+           (cell.leavesOutRequests() &&
+            cell.unanswered > other.unanswered + negligibleShare);
+}
+
+ResultLabels plainLabels(const SweepPlan& plan) {
+    ResultLabels labels;
+    for (std::size_t run = 0; run < runsPerValue(plan); run += plan.seeds) {
+        const Changes changes = plan.factorsOf(run);
+        std::vector<std::string> parts;
+        for (std::size_t i = 1; i < changes.size(); ++i)
+            parts.push_back(changes[i].setting + '=' + changes[i].value);
+        labels.series.push_back(text::join(parts, ", "));
+    }
+    if (plan.factors.empty()) return labels;
+    labels.setting = plan.factors.front().setting;
+    labels.values = plan.factors.front().values;
+    for (const std::string& value : labels.values)
+        labels.valueNames.push_back(labels.setting + '=' + value);
+    return labels;
+}
+
+bool ResultTable::isComplete() const {
+    return std::count(runs.begin(), runs.end(), nullptr) == 0;
+}
+
+const ResultCell& ResultTable::cellOf(std::size_t run) const {
+    const std::size_t index = run / plan.seeds;
+    return cells[index % cells.size()][index / cells.size()];
+}
+
+std::string ResultTable::cellName(std::size_t series, std::size_t value) const {
+    if (labels.values.empty()) return labels.series[series];
+    if (cells.size() == 1) return labels.values[value];
+    return labels.series[series] + " at " + labels.values[value];
+}
+
+std::vector<double> ResultTable::valuesOf(const ResultCell& cell,
+                                          std::size_t measure) const {
+    std::vector<double> values;
+    for (const RunResult* run :
+         CellRuns(runs).subspan(cell.firstRun, plan.seeds)) {
+        const auto value = run->readings[measure].number();
+        if (!value) return {};
+        values.push_back(*value);
+    }
+    return values;
+}
+
+ResultTable tabulate(const SweepPlan& plan, std::vector<const RunResult*> runs,
+                     Statistic statistic, ResultLabels labels) {
+    // A median would hide a violation that fewer than half of the seeds have.
+    if (plan.measures.front().kind == Measure::Kind::violations)
+        statistic = Statistic::mean;
+    ResultTable table{plan, std::move(runs), statistic, std::move(labels)};
+    const std::size_t stride = runsPerValue(plan);
+    for (std::size_t first = 0; first < stride; first += plan.seeds) {
+        std::vector<ResultCell>& row = table.cells.emplace_back();
+        for (std::size_t run = first; run < table.runs.size(); run += stride)
+            row.push_back(summarizeCell(table, run));
+    }
+    return table;
+}
+
+ResultTable tabulate(const Sweep& sweep, Statistic statistic,
+                     ResultLabels labels) {
+    std::vector<const RunResult*> runs(sweep.size());
+    for (std::size_t run = 0; run < runs.size(); ++run)
+        runs[run] = sweep.result(run);
+    return tabulate(sweep.plan(), std::move(runs), statistic,
+                    std::move(labels));
+}
+
+std::string flagsOf(const ResultTable& table, std::size_t run) {
+    const RunNotes& notes = table.runs[run]->notes;
+    const ResultCell& cell = table.cellOf(run);
+    std::vector<std::string> flags;
+    if (!notes.problem.empty()) flags.emplace_back("unfinished");
+    if (notes.skippedCount > 0) flags.emplace_back("action skipped");
+    if (!notes.unreached.empty()) flags.emplace_back("action never reached");
+    if (cell.growsInEveryRun || (cell.isGrowing && notes.backlog.isGrowing))
+        flags.emplace_back("queue still growing");
+    return text::join(flags, "; ");
+}
+
+std::string sweepCsv(const Sweep& sweep,
+                     const std::vector<std::string>& variantNames) {
+    const SweepPlan& plan = sweep.plan();
+    const ResultTable results = tabulate(sweep, Statistic::mean, {});
+    bool hasFlags = false;
+    for (std::size_t run = 0; run < sweep.size(); ++run)
+        hasFlags |= results.runs[run] && !flagsOf(results, run).empty();
+    std::vector<std::string> cells;
+    if (!variantNames.empty()) cells.emplace_back("lane");
+    for (const Factor& factor : plan.factors)
+        cells.push_back(factor.setting);
+    cells.emplace_back("seed");
+    for (std::size_t i = 0; i < plan.reportedMeasures(); ++i)
+        cells.push_back(plan.measures[i].id);
+    if (hasFlags) cells.emplace_back("warning");
+    std::string csv = table::csvRow(cells, "\n");
+    for (std::size_t run = 0; run < sweep.size(); ++run) {
+        if (!results.runs[run]) continue;
+        cells.clear();
+        if (!variantNames.empty())
+            cells.push_back(
+                variantNames[run / plan.seeds % variantNames.size()]);
+        for (const Change& change : plan.factorsOf(run))
+            cells.push_back(change.value);
+        cells.push_back(std::to_string(plan.seedOf(run)));
+        for (std::size_t i = 0; i < plan.reportedMeasures(); ++i)
+            cells.push_back(results.runs[run]->readings[i].text);
+        if (hasFlags) cells.push_back(flagsOf(results, run));
+        csv += table::csvRow(cells, "\n");
+    }
+    return csv;
+}
+
+}  // namespace lockstep::experiment

@@ -1,0 +1,6 @@
+duration: 10 s
+compare: routing
+values: [successors, fingers, inclusive]
+sliders: [latency, successors, stabilize-every, call-timeout]
+cases:
+  - {when: dial.stabilize-every != never, action: join, compare: stabilize-every, value: 200 ms, measure: time-unstable}

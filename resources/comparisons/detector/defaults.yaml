@@ -1,0 +1,7 @@
+duration: 20 s
+compare: timeout
+values: [8 s, 1500 ms]
+sliders: [interval, timeout, latency, loss, threshold]
+cases:
+  - {when: dial.protocol = generals, compare: messengers, value: 2}
+  - {when: dial.protocol = lease, compare: flaw.no-fencing, value: "on", measure: stale-writes}

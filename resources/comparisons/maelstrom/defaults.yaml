@@ -1,0 +1,4 @@
+duration: 20 s
+compare: topology
+values: [total, line, grid]
+sliders: [servers, latency, loss, rate]

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Verdicts on whole experiments, including those that are not what their labels say.
+#include <gmock/gmock.h>
+
+#include "experiment/built_in.h"
+#include "experiment/conclusion.h"
+#include "experiment/experiment_file.h"
+#include "session/compare/sweep_table.h"
+
+namespace lockstep::experiment {
+namespace {
+
+using ::testing::HasSubstr;
+using ::testing::Not;
+
+struct Judged {
+    std::string winner = {};
+    std::string headline = {};
+    std::string detail = {};
+    std::string csv = {};
+    std::vector<Estimate> estimates = {};
+};
+
+Judged judgeFile(std::string_view source) {
+    const Catalog catalog = allTopics();
+    lesson::Faults errors;
+    const auto read = readExperiment(source, catalog, errors);
+    if (!read) return {.headline = lesson::toText({"file", errors.sorted().front()})};
+    Sweep sweep(session::planSweep(*read, catalog), catalog);
+    sweep.work();
+    const ResultTable table = session::summarize(sweep, read->sweep, session::sweepSeries(*read),
+                                                 topicOf(read->workload, catalog)->info());
+    const Analysis analysis = analyze(table);
+    const Conclusion conclusion = conclude(table, analysis);
+    return {analysis.winner ? table.contenders()[*analysis.winner] : "", conclusion.headline,
+            conclusion.detailText(analysis), sweepCsv(sweep), analysis.estimates};
+}
+
+// Without further fields, the first lane wins.
+Judged judgeTimeouts(const std::string& fields) {
+    return judgeFile(
+        "script: topic raft\nduration: 2 s\nlanes:\n- {name: Short, set: election-timeout=150..200 "
+        "ms}\n- {name: Long, set: election-timeout=600..900 ms}\n" +
+        fields);
+}
+
+Judged judgeLoad(const std::string& fields) {
+    return judgeFile(
+        "script: |\n topic balance\n servers a b c\n arrivals 6\n service 150..450 ms\nduration: "
+        "60 s\n" +
+        fields);
+}
+
+TEST(Verdicts, AClearDifferenceHasItsSizeIntervalMethodAndCost) {
+    const Judged judged = judgeTimeouts("vary: seed");
+    EXPECT_EQ(judged.winner, "Short");
+    EXPECT_THAT(judged.headline, HasSubstr("Short cuts time without a leader from "));
+    EXPECT_THAT(judged.headline, HasSubstr(", but raises messages sent from "));
+    EXPECT_THAT(judged.detail, HasSubstr("95% interval"));
+    EXPECT_THAT(judged.detail, HasSubstr("Bonferroni"));
+    EXPECT_THAT(judged.csv, Not(HasSubstr("warning")));
+}
+
+TEST(Verdicts, AFaultyExperimentHasNoWinnerAndSaysWhy) {
+    const std::pair<const char*, const char*> cases[] = {
+        {"vary: seed\nseeds: 4", "has 4 seeds"},
+        {"vary: seed\nactions: [{at: 590 ms, do: 'crash {leaders}'}]", "“Long” skipped an action"},
+        {"vary: seed\nactions: [{at: 1 s, do: crash S12}]", "skipped an action"},
+        {"vary: seed\nactions: [{at: 3 s, do: crash S1}]", "never reached"},
+        {"vary: seed\nactions: [{at: 1 s, do: crsh S1}]", "file:7:25: unknown action"},
+        {"vary: seed\nactions: [{at: 1 s, do: election-timeout 1 s}]", "overridden"},
+        {"vary: loss\nvalues: [0%, 5%]\nactions: [{at: 1 s, do: loss 1%}]", "“loss” is overridden"},
+        {"vary: batch\nvalues: [1, 2]", "“batch” had no effect"},
+        {"vary: seed\nmeasure: time-to-elect\nactions: [{at: 1 s, do: crash S1}]",
+         "before the first action"},
+        {"vary: loss\nvalues: [0%, 100%]\nmeasure: time-to-elect", "failed to finish"},
+        {"vary: seed\nmeasure: failover", "gave no number"},
+        {"vary: seed\nwarm-up: 5 s", "during the warm-up"},
+    };
+    for (const auto& [fields, reason] : cases) {
+        const Judged judged = judgeTimeouts(fields);
+        EXPECT_EQ(judged.winner, "") << fields;
+        EXPECT_THAT(judged.headline, HasSubstr(reason));
+    }
+}
+
+TEST(Verdicts, IdenticalRunsCountOnce) {
+    const Judged judged = judgeFile(
+        "script: topic ring\nlanes: [{set: vnodes=1}, {set: vnodes=200}]\nmeasure: "
+        "deviation\nvary: seed");
+    EXPECT_EQ(judged.winner, "");
+    EXPECT_THAT(judged.headline, HasSubstr("the seeds changed nothing"));
+}
+
+TEST(Verdicts, ALaneThatViolatesTheUsersInvariantDoesNotWin) {
+    const Judged judged = judgeFile(
+        "script: |\n topic raft\n invariant patient leaders = none or time > 500\nduration: 2 "
+        "s\nlanes: [{name: Short}, {set: election-timeout=600..900 ms}]\nvary: seed");
+    EXPECT_EQ(judged.winner, "");
+    EXPECT_THAT(judged.headline, HasSubstr("“Short” violated an invariant"));
+}
+
+TEST(Verdicts, AGrowingQueueIsMarkedAndCannotWin) {
+    const Judged judged = judgeLoad(
+        "set: b.slow=30\nlanes: [{set: policy=round-robin}, {set: "
+        "policy=least-connections}]\nmeasure: overall.p50\nvary: seed\nseeds: 30");
+    EXPECT_EQ(judged.winner, "");
+    EXPECT_THAT(judged.headline, HasSubstr("queue is still growing"));
+    EXPECT_THAT(judged.csv, HasSubstr(",queue still growing\n"));
+    const Judged steady = judgeLoad(
+        "lanes: [{set: policy=random}, {set: policy=round-robin}]\nvary: arrivals\nvalues: [1, 2, "
+        "3, 4, 5, 6, 7]");
+    EXPECT_THAT(steady.csv, Not(HasSubstr("growing")));
+}
+
+// The three servers can handle 7.8 requests per second.
+TEST(Verdicts, ASlightOverloadIsMarked) {
+    const Judged judged = judgeLoad(
+        "set: [b.slow=3, policy=least-connections]\nlanes: [{name: A}, {name: B}]\nvary: "
+        "arrivals\nvalues: [6, 8]");
+    EXPECT_THAT(judged.detail, HasSubstr("still growing for “Request rate (per second) = 8”;"));
+}
+
+TEST(Verdicts, AllLanesAreRanked) {
+    const Judged judged = judgeLoad(
+        "lanes: [{name: B, set: service=200 ms}, {name: C, set: service=300 ms}, {name: A, set: "
+        "service=100 ms}]\nvary: arrivals\nvalues: [1, 2]");
+    EXPECT_EQ(judged.winner, "A");
+    EXPECT_THAT(judged.detail, HasSubstr("From best to worst: A; B; C."));
+}
+
+TEST(Verdicts, LanesThatCrossHaveNoWinner) {
+    const Judged judged = judgeLoad(
+        "lanes: [{set: service=100 ms}, {set: [service=150 ms, workers=20]}]\nmeasure: "
+        "overall.mean\nvary: arrivals\nvalues: [1, 28]");
+    EXPECT_EQ(judged.winner, "");
+    EXPECT_THAT(judged.headline, HasSubstr("but trails"));
+}
+
+TEST(Verdicts, BothRaftReproductionsAreCloseToThePaper) {
+    const auto medianAt = [](const Judged& judged, std::size_t value) {
+        for (const Estimate& estimate : judged.estimates)
+            if (estimate.contender == value) return estimate.interval.estimate;
+        return 0.0;
+    };
+    const Judged top = judgeFile(readyMadeSource("raft/election-timeout"));
+    EXPECT_NEAR(medianAt(top, 2), 287, 30);
+    EXPECT_NEAR(medianAt(top, 5), 171, 20);
+    const Judged bottom = judgeFile(readyMadeSource("raft/short-timeouts"));
+    EXPECT_NEAR(medianAt(bottom, 0), 30, 10);
+    EXPECT_NEAR(medianAt(bottom, 3), 120, 15);
+}
+
+}  // namespace
+}  // namespace lockstep::experiment
