@@ -40,7 +40,13 @@ Contrast judgeContrast(const ResultTable& table, Contrast contrast) {
     const ResultCell& ahead = table.cellFor(contrast.ahead, contrast.condition);
     const ResultCell& behind =
         table.cellFor(contrast.behind, contrast.condition);
-    if (contrast.difference.excludesZero() &&
+    // An interval without width only says that the seeds agree. By the sign
+    // test,
+    // five seeds do that by chance in 6% of experiments.
+    const bool isInformative =
+        contrast.difference.low < contrast.difference.high ||
+        table.plan.seeds > minDistinctRuns;
+    if (isInformative && contrast.difference.excludesZero() &&
         hasEnoughDistinctRuns(table, ahead, behind))
         contrast.outcome = isFlattered(ahead, behind, table.measure())
                                ? Contrast::Outcome::flattered
@@ -65,8 +71,11 @@ void addIntervals(Analysis& analysis, const ResultTable& table) {
             if (cell.unfinished > 0) continue;
             const Sample& sample =
                 samples[i].emplace(table.valuesOf(cell, 0), table.statistic);
-            analysis.estimates.push_back(
-                {i, condition, centers.center(sample)});
+            Interval center = centers.center(sample);
+            // Times, counts and shares cannot be negative.
+            if (cell.points.front().value >= 0)
+                center.low = std::max(center.low, 0.0);
+            analysis.estimates.push_back({i, condition, center});
         }
         const auto compare = [&](std::size_t a, std::size_t b) {
             if (a == b || !samples[a] || !samples[b]) return;
@@ -146,6 +155,16 @@ Analysis analyze(const ResultTable& table) {
     Analysis analysis{checkResults(table)};
     if (table.plan.seeds > 1) addIntervals(analysis, table);
     if (analysis.isValid()) addRanking(analysis, table);
+    if (analysis.isValid() ||
+        analysis.warnings.front().kind != Warning::Kind::violation)
+        return analysis;
+    Analysis excused = analysis;
+    std::rotate(excused.warnings.begin(), excused.warnings.begin() + 1,
+                excused.warnings.end());
+    excused.warnings.back().kind = Warning::Kind::caution;
+    if (excused.isValid()) addRanking(excused, table);
+    if (excused.winner && countViolations(table)[*excused.winner] == 0)
+        return excused;
     return analysis;
 }
 

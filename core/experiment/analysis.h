@@ -49,7 +49,8 @@ struct Analysis {
     std::vector<Contrast> leadsOf(std::size_t ahead, std::size_t behind) const;
 };
 
-// Requires a complete table.
+// Requires a complete table. A violation becomes a caution if a contender
+// without one wins.
 Analysis analyze(const ResultTable& table);
 
 // Another measure in which the contender that is ahead is clearly worse.

@@ -29,6 +29,7 @@ public:
         checkEndings();
         checkSeeds();
         checkInvariants();
+        checkTraffic();
         addCautions();
         std::stable_sort(
             warnings_.begin(), warnings_.end(),
@@ -220,18 +221,34 @@ private:
     }
 
     void checkInvariants() {
-        for (std::size_t i = 1; i < plan_.measures.size(); ++i) {
-            if (plan_.measures[i].kind != Measure::Kind::violations) continue;
-            const Matches found = find([i](const RunResult& run) {
-                return run.readings[i].number() > 0.0;
-            });
-            if (found.first)
-                warn(found.contenders.size() < table_.contenders().size()
-                         ? Kind::violation
-                         : Kind::caution,
-                     "{runs} violated an invariant",
-                     {{"runs", describe(found)}});
+        constexpr std::size_t maxNamed = 3;
+        const std::vector<std::size_t> counts = countViolations(table_);
+        std::vector<std::string> parts;
+        Matches all;
+        for (std::size_t i = 0; i < counts.size(); ++i) {
+            if (counts[i] == 0) continue;
+            parts.push_back(describe({nullptr, counts[i], {i}}));
+            all.count += counts[i];
+            all.contenders.insert(i);
         }
+        if (!parts.empty())
+            warn(Kind::violation, "{runs} violated an invariant",
+                 {{"runs", parts.size() > maxNamed ? describe(all)
+                                                   : text::list(parts)}});
+    }
+
+    // Several seeds average this out, but one does not.
+    void checkTraffic() {
+        const auto requests = [this](const RunResult* run) {
+            return totalOf(Measure::Role::requests, run->readings,
+                           plan_.measures);
+        };
+        const auto differs = [&](const RunResult& run) {
+            return requests(&run) != requests(table_.runs.front());
+        };
+        if (plan_.seeds == 1 && plan_.factors.empty() && find(differs).first)
+            warn(Kind::caution,
+                 "the lanes received different numbers of requests", {});
     }
 
     // Empty if no cell passes the test.
@@ -290,6 +307,17 @@ private:
 
 std::vector<Warning> checkResults(const ResultTable& table) {
     return ResultChecker(table).check();
+}
+
+std::vector<std::size_t> countViolations(const ResultTable& table) {
+    std::vector<std::size_t> counts(table.contenders().size());
+    for (std::size_t i = 1; i < table.plan.measures.size(); ++i) {
+        if (table.plan.measures[i].kind != Measure::Kind::violations) continue;
+        for (std::size_t run = 0; run < table.runs.size(); ++run)
+            if (table.runs[run]->readings[i].number() > 0.0)
+                ++counts[run / table.plan.seeds % counts.size()];
+    }
+    return counts;
 }
 
 bool hasEnoughDistinctRuns(const ResultTable& table, const ResultCell& first,

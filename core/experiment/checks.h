@@ -11,7 +11,7 @@ inline constexpr std::size_t minDistinctRuns = 5;
 struct Warning {
     // All but a caution rule out a winner.
     enum class Kind {
-        violation,   // of an invariant, by only some contenders
+        violation,   // of an invariant; see analyze()
         mislabeled,  // the runs are not the ones that were asked for
         unfinished,
         noValue,
@@ -25,6 +25,10 @@ struct Warning {
 
 // The most serious first. Requires a complete table.
 std::vector<Warning> checkResults(const ResultTable& table);
+
+// For each contender, the number of runs that violated an invariant. All are 0
+// unless that is a supporting measure.
+std::vector<std::size_t> countViolations(const ResultTable& table);
 
 // Seeds that repeat another seed's runs in both cells do not count.
 bool hasEnoughDistinctRuns(const ResultTable& table, const ResultCell& first,

@@ -15,6 +15,17 @@ namespace {
 
 constexpr const char* noWinner = "No winner: ";
 
+// A median hides what happens in fewer than half of the seeds.
+bool doMeansDiffer(const ResultTable& table) {
+    if (table.statistic == Statistic::mean) return false;
+    const Analysis means = analyze(
+        tabulate(table.plan, table.runs, Statistic::mean, table.labels));
+    return std::any_of(means.contrasts.begin(), means.contrasts.end(),
+                       [](const Contrast& each) {
+                           return each.outcome == Contrast::Outcome::leads;
+                       });
+}
+
 class ConclusionWriter {
 public:
     ConclusionWriter(const ResultTable& table, const Analysis& analysis)
@@ -127,6 +138,9 @@ private:
         const Interval gap = contrast.difference.estimate < 0
                                  ? contrast.difference.negated()
                                  : contrast.difference;
+        if (gap.low == gap.high)
+            return table_.format(gap.estimate) +
+                   " (the seeds vary too little to give an interval)";
         if (measure_.unit != Measure::Unit::share) return withInterval(gap);
         const auto points = [](double share) {
             return formatValue(100 * share, Measure::Unit::number);
@@ -221,7 +235,7 @@ private:
                   {{"statistic", statisticName()}, {"gap", gapOf(lead)}});
         if (measure_.better == Measure::Better::neither) {
             addDetail(
-                "Neither direction of this metric is better, so there is no "
+                "This metric has no preferred direction, so there is no "
                 "winner.",
                 {});
             return;
@@ -279,7 +293,7 @@ private:
                     {"where", under(lead.condition)},
                     {"own", resultOf(lead.ahead, lead.condition)},
                     {"other", resultOf(lead.behind, lead.condition)},
-                    {"share", text::percent(cell.unanswered, 0)},
+                    {"share", text::percent(cell.unanswered)},
                     {"state", table_.unansweredLabel()}});
     }
 
@@ -302,6 +316,9 @@ private:
                                  "the seeds gave too few distinct runs where "
                                  "the results differ")
                 : "No clear difference in " + measure_.label;
+        if (doMeansDiffer(table_))
+            result_.headline = "No winner: the medians of " + measure_.label +
+                               " show no clear difference, but the means do";
         addDetail(analysis_.contrasts.size() == 1
                       ? "The {statistic}s differ by {gap}."
                       : "The widest gap between {statistic}s is {gap}{where}.",

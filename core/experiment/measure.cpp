@@ -45,6 +45,13 @@ bool Measure::excludesWarmUp() const {
     return followsSteps() || span != Span::run;
 }
 
+std::optional<double> Measure::percentile() const {
+    const std::string name = source.substr(source.rfind('.') + 1);
+    if (!name.starts_with('p') || !script::isDigits(name.substr(1)))
+        return std::nullopt;
+    return parseDouble("0." + name.substr(1));
+}
+
 bool isBetter(double value, double other, const Measure& measure) {
     return measure.better == Measure::Better::higher ? value > other
                                                      : value < other;
@@ -70,8 +77,11 @@ Measure measureNamed(const std::string& name, const std::vector<Measure>& known,
         if (fact.kind == FactKind::share) measure.unit = Measure::Unit::share;
         break;
     }
-    if (measure.unit == Measure::Unit::time)
-        measure.better = Measure::Better::lower;
+    if (measure.unit != Measure::Unit::time) return measure;
+    measure.better = Measure::Better::lower;
+    if (measure.percentile() || name.ends_with("mean") ||
+        name.ends_with("latency"))
+        measure.role = Measure::Role::latency;
     return measure;
 }
 

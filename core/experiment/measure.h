@@ -52,6 +52,8 @@ struct Measure {
     // Whether it must look at every step, which makes a run much slower.
     bool followsSteps() const;
     bool excludesWarmUp() const;
+    // 0.95 for a fact such as overall.p95.
+    std::optional<double> percentile() const;
 
     bool operator==(const Measure&) const = default;
 };

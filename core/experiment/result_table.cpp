@@ -28,12 +28,14 @@ void countUnanswered(ResultCell& cell, CellRuns runs,
     };
     const double requests = total(Measure::Role::requests);
     if (requests == 0) return;
-    const double open = total(Measure::Role::open) / requests;
-    cell.withoutLatency = open + total(Measure::Role::lost) / requests;
+    cell.open = total(Measure::Role::open);
+    cell.openShare = cell.open / requests;
+    cell.withoutLatency =
+        cell.openShare + total(Measure::Role::lost) / requests;
     if (gainsFromOpenRequests(measures.front()))
         cell.unanswered = measures.front().role == Measure::Role::latency
                               ? cell.withoutLatency
-                              : open;
+                              : cell.openShare;
 }
 
 // Some overloads start in only a few seeds, which the average would hide.
@@ -86,6 +88,18 @@ ResultCell summarizeCell(const ResultTable& table, std::size_t firstRun) {
     return cell;
 }
 
+// By Little's law, a faster system has fewer requests open. If it has far more,
+// they are stuck. A few such requests can change a mean, but not a median.
+bool hidesStuckRequests(const ResultCell& cell, const ResultCell& other,
+                        const Measure& measure) {
+    constexpr double standardErrors = 2;
+    const double tail = 1 - measure.percentile().value_or(1);
+    return measure.role == Measure::Role::latency &&
+           cell.openShare > std::max(tail / 2, 2 * other.openShare) &&
+           cell.open - other.open >
+               standardErrors * std::sqrt(cell.open + other.open);
+}
+
 std::size_t runsPerValue(const SweepPlan& plan) {
     return plan.runCount() /
            (plan.factors.empty() ? 1 : plan.factors.front().values.size());
@@ -99,6 +113,7 @@ bool isFlattered(const ResultCell& cell, const ResultCell& other,
     const bool dependsOnLength = measure.role == Measure::Role::latency ||
                                  measure.role == Measure::Role::lost;
     return (cell.isGrowing && dependsOnLength) ||
+           hidesStuckRequests(cell, other, measure) ||
            (cell.leavesOutRequests() &&
             cell.unanswered > other.unanswered + negligibleShare);
 }

@@ -26,7 +26,9 @@ struct ResultCell {
     // it.
     double unanswered = 0;
     double withoutLatency = 0;  // the share that are open or lost
-    bool isGrowing = false;     // its queue, when its runs end
+    double open = 0;            // requests at the end, in all its runs together
+    double openShare = 0;
+    bool isGrowing = false;  // its queue, when its runs end
     bool growsInEveryRun = false;
 
     // A few requests are always in progress, even in a healthy system.

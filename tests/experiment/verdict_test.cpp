@@ -121,6 +121,20 @@ TEST(Verdicts, ASlightOverloadIsMarked) {
     EXPECT_THAT(judged.detail, HasSubstr("still growing for “Request rate (per second) = 8”;"));
 }
 
+TEST(Verdicts, RareRetriesAndFailuresAreNotHidden) {
+    const std::string calls =
+        "script: |\n topic retry\n traffic fixed\n arrivals 30\n service 10 ms\nduration: 10 "
+        "s\nvary: seed\nseeds: 60\n";
+    const Judged stuck = judgeFile(calls +
+                                   "set: errors=0.5%\nlanes: [{set: base=1 s}, {set: base=20 "
+                                   "s}]\nmeasure: overall.mean\naverage: mean");
+    EXPECT_EQ(stuck.winner, "");
+    EXPECT_THAT(stuck.headline, HasSubstr("looks better"));
+    const Judged rare =
+        judgeFile(calls + "set: errors=0.1%\nlanes: [{set: attempts=1}, {set: attempts=4}]");
+    EXPECT_THAT(rare.headline, HasSubstr("but the means do"));
+}
+
 TEST(Verdicts, AllLanesAreRanked) {
     const Judged judged = judgeLoad(
         "lanes: [{name: B, set: service=200 ms}, {name: C, set: service=300 ms}, {name: A, set: "

@@ -274,6 +274,7 @@ CompareStatus CompareControls::status() const {
     status.isViolated = !violators.empty();
     status.invariants = status.isViolated ? "Invariant violated in " + text::list(violators)
                         : controller_.laneProgress() ? "Checking invariants…"
+                        : layout_.showsSweep         ? "Invariants hold in the lanes shown"
                         : status.lanes.size() == 2   ? "Invariants hold in both"
                                                      : "Invariants hold in all three";
     status.clock =
