@@ -115,6 +115,28 @@ void addRanking(Analysis& analysis, const ResultTable& table) {
     std::stable_sort(
         ranking.begin(), ranking.end(),
         [&](const Rank& a, const Rank& b) { return order(a) < order(b); });
+    // A new place starts only where all the earlier ones beat all the later
+    // ones.
+    std::vector<std::size_t> beatenByEarlier(ranking.size());
+    std::size_t place = 1;
+    for (std::size_t i = 0; i < ranking.size(); ++i) {
+        ranking[i].place = place;
+        bool isGap = i < maxFullyRanked;
+        for (std::size_t later = i + 1;
+             i < maxFullyRanked && later < ranking.size(); ++later) {
+            const auto [a, b] =
+                std::pair(ranking[i].contender, ranking[later].contender);
+            if (leads.contains({a, b}) && !leads.contains({b, a}))
+                ++beatenByEarlier[later];
+            isGap &= beatenByEarlier[later] == i + 1;
+        }
+        if (isGap) place = i + 2;
+    }
+    std::stable_sort(ranking.begin(), ranking.end(),
+                     [&](const Rank& a, const Rank& b) {
+                         return std::pair(a.place, scores[a.contender]) <
+                                std::pair(b.place, scores[b.contender]);
+                     });
 }
 
 // The measures that were asked for come first, and then failures.
@@ -192,7 +214,8 @@ std::optional<Cost> findCost(const ResultTable& table, const Contrast& lead) {
                  rival.withoutLatency >
                      cell.withoutLatency + ResultCell::toleratedShare))
                 continue;
-            if (measure.role == Measure::Role::open && !cell.isIncomplete())
+            if (measure.role == Measure::Role::open &&
+                cell.openShare <= ResultCell::toleratedShare)
                 continue;
             const auto own = table.valuesOf(cell, index);
             const auto other = table.valuesOf(rival, index);

@@ -31,7 +31,7 @@ struct Contrast {
 
 struct Rank {
     std::size_t contender = 0;
-    std::size_t place = 1;  // one more than the number that beat it
+    std::size_t place = 1;  // each one beats all those in later places
 };
 
 struct Analysis {

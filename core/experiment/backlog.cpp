@@ -22,8 +22,8 @@ bool keepsRising(const Backlog& backlog, double minRequests) {
 }  // namespace
 
 bool growsOnAverage(const std::vector<Backlog>& runs) {
-    // A chart has a few points near capacity, which chance should not mark.
-    constexpr std::size_t typicalPoints = 3;
+    // A chart has many points, which chance should not mark.
+    constexpr std::size_t typicalPoints = 10;
     if (runs.size() < 2) return false;
     const auto count = static_cast<double>(runs.size());
     Backlog mean;
@@ -34,7 +34,7 @@ bool growsOnAverage(const std::vector<Backlog>& runs) {
         mean.fourth += run.fourth / count;
         rises.push_back(run.fourth - run.first);
     }
-    return keepsRising(mean, 1) &&
+    return keepsRising(mean, 2) &&
            Estimator(Statistic::mean, runs.size(), typicalPoints)
                    .center({rises, Statistic::mean})
                    .low > 0;

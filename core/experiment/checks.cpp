@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
 
 #include "base/message.h"
 #include "base/text.h"
@@ -278,7 +279,8 @@ private:
                  "a warm-up",
                  {{"cells", growing}});
         const std::string partial = describeCells([](const ResultCell& cell) {
-            return !cell.isGrowing && cell.leavesOutRequests();
+            return cell.unanswered - (cell.isGrowing ? cell.openShare : 0) >
+                   ResultCell::toleratedShare;
         });
         if (!partial.empty())
             warn(Kind::caution,
@@ -290,6 +292,13 @@ private:
             !table_.measure().excludesWarmUp())
             warn(Kind::caution, "the warm-up does not apply to {measure}",
                  {{"measure", table_.measure().label}});
+        const std::string unseeded =
+            describeCells([this](const ResultCell& cell) {
+                return isOnePlacement(table_, cell);
+            });
+        if (!unseeded.empty())
+            warn(Kind::caution, "all seeds place the keys alike for {cells}",
+                 {{"cells", unseeded}});
         if (plan_.replacesHandPlacedRing)
             warn(Kind::caution,
                  "the sweep replaces the hand-placed ring with hashed servers "
@@ -320,8 +329,26 @@ std::vector<std::size_t> countViolations(const ResultTable& table) {
     return counts;
 }
 
+bool isOnePlacement(const ResultTable& table, const ResultCell& cell) {
+    const auto runs =
+        std::span(table.runs).subspan(cell.firstRun, table.plan.seeds);
+    const auto repeats = [&](const RunResult* run) {
+        return run->readings == runs.front()->readings;
+    };
+    return runs.size() > 1 && std::all_of(runs.begin(), runs.end(), repeats) &&
+           isHashRing(table.plan.variants.front().workload);
+}
+
 bool hasEnoughDistinctRuns(const ResultTable& table, const ResultCell& first,
                            const ResultCell& second) {
+    // One placement could be a lucky draw, unless it is beyond all of the
+    // others.
+    const bool overlap =
+        first.points.front().value <= second.points.back().value &&
+        second.points.front().value <= first.points.back().value;
+    if (overlap &&
+        (isOnePlacement(table, first) || isOnePlacement(table, second)))
+        return false;
     std::set<std::pair<std::uint64_t, std::uint64_t>> distinct;
     for (std::size_t i = 0;
          i < table.plan.seeds && distinct.size() < minDistinctRuns; ++i)

@@ -30,6 +30,10 @@ std::vector<Warning> checkResults(const ResultTable& table);
 // unless that is a supporting measure.
 std::vector<std::size_t> countViolations(const ResultTable& table);
 
+// Some hash functions and schemes ignore the seed, so the cell has only one
+// arbitrary placement of the keys, however many runs it has.
+bool isOnePlacement(const ResultTable& table, const ResultCell& cell);
+
 // Seeds that repeat another seed's runs in both cells do not count.
 bool hasEnoughDistinctRuns(const ResultTable& table, const ResultCell& first,
                            const ResultCell& second);

@@ -16,14 +16,16 @@ namespace {
 constexpr const char* noWinner = "No winner: ";
 
 // A median hides what happens in fewer than half of the seeds.
-bool doMeansDiffer(const ResultTable& table) {
-    if (table.statistic == Statistic::mean) return false;
-    const Analysis means = analyze(
-        tabulate(table.plan, table.runs, Statistic::mean, table.labels));
-    return std::any_of(means.contrasts.begin(), means.contrasts.end(),
-                       [](const Contrast& each) {
-                           return each.outcome == Contrast::Outcome::leads;
-                       });
+// Returns the headline for the means, if they show a lead.
+std::string leadInMeans(const ResultTable& table) {
+    if (table.statistic == Statistic::mean) return {};
+    const ResultTable means =
+        tabulate(table.plan, table.runs, Statistic::mean, table.labels);
+    const Analysis analysis = analyze(means);
+    for (const Contrast& each : analysis.contrasts)
+        if (each.outcome == Contrast::Outcome::leads)
+            return conclude(means, analysis).headline;
+    return {};
 }
 
 class ConclusionWriter {
@@ -214,14 +216,14 @@ private:
                                     : name(lead.behind);
         return text::message(
             from == to ? "{name} {moves} {measure} by {gap}{where}"
-                       : "{name} {moves} {measure} from {from}{rising}{rival} "
+                       : "{name} {moves} {measure} from {rising}{from}{rival} "
                          "to {to}{where}",
             {{"name", name(lead.ahead)},
              {"moves", lead.difference.estimate > 0 ? "raises" : "cuts"},
              {"measure", measure_.label},
              {"gap", table_.format(std::abs(lead.difference.estimate))},
              {"from", from},
-             {"rising", isRising ? " and rising" : ""},
+             {"rising", isRising ? "over " : ""},
              {"rival",
               table_.contenders().size() > 2 ? " (" + rival + ')' : ""},
              {"to", to},
@@ -273,7 +275,7 @@ private:
         groups.reserve(places.size());
         for (const auto& [place, names] : places)
             groups.push_back(text::list(names) +
-                             (names.size() > 1 ? " (no clear order)" : ""));
+                             (names.size() > 1 ? " (order uncertain)" : ""));
         addDetail("From best to worst: {groups}.",
                   {{"groups", text::join(groups, "; ")}});
     }
@@ -316,9 +318,11 @@ private:
                                  "the seeds gave too few distinct runs where "
                                  "the results differ")
                 : "No clear difference in " + measure_.label;
-        if (doMeansDiffer(table_))
+        if (const std::string means = leadInMeans(table_); !means.empty()) {
             result_.headline = "No winner: the medians of " + measure_.label +
                                " show no clear difference, but the means do";
+            addDetail("By the means: {lead}.", {{"lead", means}});
+        }
         addDetail(analysis_.contrasts.size() == 1
                       ? "The {statistic}s differ by {gap}."
                       : "The widest gap between {statistic}s is {gap}{where}.",
@@ -420,13 +424,6 @@ Conclusion conclude(const ResultTable& table, const Analysis& analysis,
 
 Conclusion describeRuns(const ResultTable& table, const Analysis& analysis) {
     return ConclusionWriter(table, analysis).forSingleRuns();
-}
-
-std::string formatReading(const Reading& reading, const Measure& measure) {
-    const auto value = reading.number();
-    if (!value) return reading.text;
-    return (reading.isLowerBound ? "at least " : "") +
-           formatValue(*value, measure.unit);
 }
 
 std::string asSentence(std::string clause) {

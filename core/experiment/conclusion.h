@@ -24,8 +24,6 @@ Conclusion conclude(const ResultTable& table, const Analysis& analysis,
 // For one run of each lane, which never has a winner.
 Conclusion describeRuns(const ResultTable& table, const Analysis& analysis);
 
-// "1.8 s", "at least 10 s" or "none".
-std::string formatReading(const Reading& reading, const Measure& measure);
 // Adds a capital and a period.
 std::string asSentence(std::string clause);
 

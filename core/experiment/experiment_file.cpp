@@ -54,7 +54,7 @@ public:
         errors_.require(
             result_.lanes.size() >= 2, fields.placeOf("lanes"),
             "a comparison needs two or three lanes; list them under 'lanes'");
-        result_.showsSweep = fields.has("vary");
+        result_.showsSweep = fields.has("vary") || fields.has("seeds");
         if (result_.showsSweep) readSweep(fields);
         if (fields.has("tab"))
             result_.showsSweep &=
@@ -187,7 +187,9 @@ private:
 
     void readSweep(lesson::Fields& fields) {
         SweepOptions& sweep = result_.sweep;
-        sweep.setting = fields.text("vary");
+        sweep.setting = fields.has("vary") || fields.has("values")
+                            ? fields.text("vary")
+                            : seedSetting;
         for (const YamlNode& value : fields.texts("values"))
             sweep.values.push_back(value.text);
         if (fields.has("seeds"))

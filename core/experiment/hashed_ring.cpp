@@ -31,9 +31,19 @@ std::string withoutPositions(std::string_view line) {
 
 }  // namespace
 
+bool isHashRing(const Workload& workload) {
+    for (const std::string_view line : script::linesOf(workload.script)) {
+        const std::vector<Word> words = wordsOfLine(line);
+        if (words.size() > 1 && words[0].is("topic"))
+            return words[1].text == "ring";
+    }
+    return false;
+}
+
 bool hashHandPlacedRing(Workload& workload) {
+    if (!isHashRing(workload)) return false;
     Workload hashed;
-    bool isRing = false;
+
     bool isHandPlaced = false;
     std::uint64_t keys = minHashedKeys;
     for (const std::string_view line : script::linesOf(workload.script)) {
@@ -41,16 +51,14 @@ bool hashHandPlacedRing(Workload& workload) {
         const std::string keyword = words.size() < 2 ? "" : words[0].text;
         const std::string kept = withoutPositions(line);
         isHandPlaced |= kept != line;
-        if (keyword == "topic") {
-            isRing = words[1].text == "ring";
-        } else if (keyword == "keys") {
+        if (keyword == "keys") {
             keys = std::max<std::uint64_t>(
                 keys, script::wholeNumber(words[1].text).value_or(0));
-        } else if (keyword != "seeded" && !kept.empty()) {
+        } else if (keyword != "topic" && keyword != "seeded" && !kept.empty()) {
             hashed.script += kept + '\n';
         }
     }
-    if (!isRing) return false;
+
     for (ScheduledAction action : workload.actions) {
         const std::string kept = withoutPositions(action.line);
         isHandPlaced |= std::exchange(action.line, kept) != kept;

@@ -9,6 +9,8 @@ namespace lockstep::experiment {
 
 inline constexpr std::size_t minHashedKeys = 5000;
 
+bool isHashRing(const Workload& workload);
+
 // Removes all positions, and hashes at least minHashedKeys keys onto a ring
 // that differs by seed. Returns false, and changes nothing, for any other
 // workload.

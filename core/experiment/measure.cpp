@@ -122,6 +122,13 @@ std::optional<double> Reading::number() const {
     return script::isNumber(text) ? parseDouble(text) : std::nullopt;
 }
 
+std::string formatReading(const Reading& reading, const Measure& measure) {
+    const auto value = reading.number();
+    if (!value) return reading.text;
+    return (reading.isLowerBound ? "at least " : "") +
+           formatValue(*value, measure.unit);
+}
+
 Meter::Meter(Measure measure, const Timeline& start, Duration warmUp)
     : measure_(std::move(measure)), glob_(measure_.source), warmUp_(warmUp) {
     std::vector<Fault> ignored;  // the reading is then none

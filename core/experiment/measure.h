@@ -79,6 +79,8 @@ struct Reading {
     bool operator==(const Reading&) const = default;
 };
 
+// "1.8 s", "at least 10 s" or "none".
+std::string formatReading(const Reading& reading, const Measure& measure);
 // The sum of the readings whose measures have this role.
 double totalOf(Measure::Role role, const std::vector<Reading>& readings,
                const std::vector<Measure>& measures);

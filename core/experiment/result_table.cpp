@@ -110,11 +110,14 @@ std::size_t runsPerValue(const SweepPlan& plan) {
 bool isFlattered(const ResultCell& cell, const ResultCell& other,
                  const Measure& measure) {
     constexpr double negligibleShare = 0.01;
+    // Failing the slowest 1% of requests is enough to hide a p99.
+    const double tolerated = std::min(ResultCell::toleratedShare,
+                                      1 - measure.percentile().value_or(0));
     const bool dependsOnLength = measure.role == Measure::Role::latency ||
                                  measure.role == Measure::Role::lost;
     return (cell.isGrowing && dependsOnLength) ||
            hidesStuckRequests(cell, other, measure) ||
-           (cell.leavesOutRequests() &&
+           (cell.unanswered > tolerated &&
             cell.unanswered > other.unanswered + negligibleShare);
 }
 

@@ -110,8 +110,10 @@ bool supports(const Measure& measure, SweepPurpose purpose) {
         return true;
     if (purpose == SweepPurpose::data) return false;
 
+    const bool isMainTimer =
+        measure.kind != Measure::Kind::events && !measure.column.empty();
     return measure.better != Measure::Better::neither &&
-           !measure.followsSteps();
+           (!measure.followsSteps() || isMainTimer);
 }
 
 }  // namespace
@@ -233,7 +235,8 @@ RunResult Sweep::compute(std::size_t run,
         *script, variant, plan_.measures,
         {.isStopped = cancel, .neededReadings = plan_.reportedMeasures()});
     RunResult outcome{played.readings(), played.notes};
-    for (const Reading& reading : outcome.readings) {
+    for (const Reading& reading :
+         std::span(outcome.readings).first(plan_.reportedMeasures())) {
         if (!reading.isLowerBound || !outcome.notes.problem.empty()) continue;
         outcome.notes.problem =
             text::message("it was still waiting after {time}",

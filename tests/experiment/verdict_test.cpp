@@ -135,6 +135,22 @@ TEST(Verdicts, RareRetriesAndFailuresAreNotHidden) {
     EXPECT_THAT(rare.headline, HasSubstr("but the means do"));
 }
 
+TEST(Verdicts, OneLuckyPlacementDoesNotWin) {
+    for (const std::string servers : {"5", "f1 f2 f3 f4 f5"}) {
+        const Judged judged =
+            judgeFile("script: |\n topic ring\n seeded on\n keys 5000\n servers " + servers +
+                      "\nlanes: [{set: hash=xxhash64}, {set: hash=md5-ketama}]\nmeasure: "
+                      "deviation\nseeds: 50");
+        EXPECT_EQ(judged.winner, "") << servers;
+        EXPECT_THAT(judged.detail, HasSubstr("place the keys alike"));
+    }
+}
+
+TEST(Verdicts, SavingMessagesCostsTimeWithoutALeader) {
+    EXPECT_THAT(judgeTimeouts("seeds: 10\nmeasure: messages-sent").headline,
+                HasSubstr("but raises time without a leader"));
+}
+
 TEST(Verdicts, AllLanesAreRanked) {
     const Judged judged = judgeLoad(
         "lanes: [{name: B, set: service=200 ms}, {name: C, set: service=300 ms}, {name: A, set: "
