@@ -103,7 +103,7 @@ constexpr Example nodesExamples[] = {
     {"lockstep nodes --script bug.lockstep -- python3 broadcast.py",
      "repeat that schedule after a fix"},
     {"lockstep nodes --workload none --invariant 'count(*.state.role = leader) <= 1' -- python3 "
-     "election.py",
+     "vote.py",
      "test a protocol of your own"},
 };
 

@@ -188,7 +188,7 @@ private:
             warn(Kind::unfinished,
                  unfinished.count == 1
                      ? "{runs} failed to finish, because {reason}"
-                     : "{runs} failed to finish (in the first, {reason})",
+                     : "{runs} failed to finish (the first because {reason})",
                  {{"runs", describe(unfinished)},
                   {"reason", unfinished.first->notes.problem}});
         const Matches empty = find([](const RunResult& run) {

@@ -132,9 +132,11 @@ TEST(CliHelp, ItsExamplesWork) {
     folder.write("load-test.csv", "load,throughput\n1,10\n2,18\n4,30\n");
     folder.write("server.log", "sent\nann {\"ann\":1}\n");
     folder.write("election.md", contentOf((sourceFolder() / "lessons/raft/election.md").string()));
-    for (const std::string name : {"node.py", "echo.py", "broadcast.py", "election.py"})
+    for (const std::string name : {"node.py", "echo.py", "broadcast.py"})
         folder.write(
             name, contentOf((sourceFolder() / "resources/nodes/solutions/python" / name).string()));
+    folder.write("vote.py",
+                 contentOf((sourceFolder() / "resources/nodes/python/election.py").string()));
     writeFakePlayer(folder);
     writeSubmissions(folder);
     int examples = 0;

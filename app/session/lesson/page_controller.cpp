@@ -177,6 +177,8 @@ PageView PageController::view() const {
 Footer PageController::footer() const {
     const bool isEnd = (!screens_ || screens_->isAtEnd()) && owner_->isLastPage();
     Footer footer{isEnd && !isOnlySection_ ? "Finish" : "Continue"};
+    if (screens_ && screens_->isAtEnd() && !owner_->nextLabel().empty())
+        footer.primary = owner_->nextLabel();
     if (task_) addTaskButtons(footer, *screens_, *task_, showsSheet());
     if (defersFeedback() && screen() == Screen::question) useExamButtons(footer);
     footer.canGoBack = owner_->hasPreviousPage() ||

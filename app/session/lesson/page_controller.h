@@ -40,6 +40,8 @@ public:
     virtual void saveProgress() = 0;
     virtual bool isLastPage() const = 0;
     virtual void nextPage() = 0;
+    // Replaces "Continue" or "Finish" at the end of the page, unless it is empty.
+    virtual std::string nextLabel() const { return {}; }
     virtual bool hasPreviousPage() const { return false; }
     virtual void previousPage() {}
     // Shuffles the choices, unless it is 0.

@@ -136,7 +136,7 @@ void CompareTransport::resizeEvent(QResizeEvent* /*event*/) {
     for (QPushButton* button : {start_, play_})
         button->setIconSize({look.pixels(14), look.pixels(14)});
     play_->setFixedWidth(look.pixels(92));
-    clock_->setFixedWidth(look.pixels(112));
+    clock_->setMinimumWidth(look.pixels(112));
     clock_->setVisible(width() >= look.pixels(860));
     speed_->setVisible(width() >= look.pixels(660));
     difference_->setVisible(width() >= look.pixels(560));
