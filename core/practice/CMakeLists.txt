@@ -15,10 +15,13 @@ add_library(lockstep_practice STATIC
   question.cpp question.h
   round.cpp round.h
   scope.cpp scope.h
+  selection.cpp selection.h
   source_map.h
   stored_problem.cpp stored_problem.h
   value.cpp value.h
-  variant.cpp variant.h)
+  variant.cpp variant.h
+  wrong_answer.cpp wrong_answer.h
+  wrong_rule.cpp wrong_rule.h)
 target_link_libraries(lockstep_practice
   PUBLIC lockstep_lesson lockstep_options)
 lockstep_enable_exceptions(lockstep_practice)

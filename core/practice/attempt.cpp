@@ -83,6 +83,17 @@ std::uint64_t hashState(const Timeline& timeline) {
     return digest.value();
 }
 
+void changeHeader(Expansion& head, const std::vector<std::string>& lines) {
+    for (const std::string& line : lines) {
+        const std::string start = '\n' + line.substr(0, line.find(' ') + 1);
+        const std::size_t old = head.text.find(start);
+        if (old != std::string::npos && old == head.text.rfind(start) &&
+            !line.starts_with("flaw "))
+            head.text.insert(old + 1, "# ");
+        head.addLine(line, {});
+    }
+}
+
 }  // namespace
 
 Attempt::Attempt(const Question& question, std::uint64_t seed,
@@ -141,7 +152,20 @@ Variant Attempt::build() {
     }
     checkTrials(variant);
     variant.fingerprint = fingerprint(variant);
+    variant.draw = std::make_shared<const Draw>(Draw{seed_, scope_.values()});
     return variant;
+}
+
+lesson::AnswerKey Attempt::solveWith(const Changes& changes) {
+    changes_ = &changes;
+    for (const auto& [name, value] : changes.values)
+        scope_.set(name, value);
+    simulate();
+    std::vector<Fault> faults;
+    auto key =
+        lesson::findKey(readPage().ask(), *timeline_, questionStep_, faults);
+    if (!key) reject("the question does not fit the changed run");
+    return std::move(*key);
 }
 
 std::size_t Attempt::cost() const {
@@ -149,6 +173,7 @@ std::size_t Attempt::cost() const {
 }
 
 void Attempt::checkRequirements(Stage stage) {
+    if (changes_) return;
     for (const Requirement& requirement : definition_.requirements) {
         if (requirement.stage != stage || scope_.holds(requirement.formula))
             continue;
@@ -167,8 +192,9 @@ void Attempt::simulate() {
         } else if (segment.kind == Segment::Kind::ask) {
             readAll(Variable::Kind::before);
             checkRequirements(Stage::setup);
+            if (changes_) run(changes_->commands);
             questionStep_ = timeline_->stepCount();
-            stateHash_ = hashState(*timeline_);
+            if (!changes_) stateHash_ = hashState(*timeline_);
         } else if (segment.kind == Segment::Kind::outcome) {
             play(segment);
             readAll(Variable::Kind::after);
@@ -181,6 +207,7 @@ void Attempt::start(const Segment& scenario) {
     Expansion head;
     expand(scenario, head);
     if (head.text.empty()) head.addLine("", {scenario.firstLine, 1});
+    if (changes_) changeHeader(head, changes_->header);
     lesson::Lesson shell;
     shell.pages.emplace_back().scenario.text = head.text;
     std::vector<Fault> faults;
@@ -220,7 +247,8 @@ void Attempt::run(const Expansion& script) {
                          "shorten the run"}},
                        script.map);
         }
-        throwIfAny(listener.faults, script.map, Failure::Kind::rejection);
+        if (!changes_)
+            throwIfAny(listener.faults, script.map, Failure::Kind::rejection);
     }
 }
 

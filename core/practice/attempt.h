@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -28,6 +29,15 @@ public:
     std::uint64_t draw();
     Variant build();
 
+    // The world as a student with a wrong rule imagines it.
+    struct Changes {
+        std::map<std::string, Value> values;
+        std::vector<std::string> header;  // replaces the same settings
+        Expansion commands;               // played at the question
+    };
+    // Ignores requirements and `expect`. The choices are in the order written.
+    lesson::AnswerKey solveWith(const Changes& changes);
+
     // The work done so far. An attempt that fails in draw() costs about 1.
     std::size_t cost() const;
 
@@ -49,6 +59,7 @@ private:
     const Catalog& catalog_;
     std::uint64_t seed_;
     Scope scope_;
+    const Changes* changes_ = nullptr;
     std::shared_ptr<Timeline> timeline_;
     Step questionStep_ = 0;
     std::uint64_t stateHash_ = 0;  // of the facts at the question

@@ -2,6 +2,7 @@
 #include "practice/problem.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 #include <vector>
 
@@ -53,6 +54,16 @@ int guessPercentOfSheet(const exercises::Sheet& sheet) {
         percent /= sheet.isMarking ? 2 : item.options.size();
     }
     return static_cast<int>(percent);
+}
+
+int guessPercentOfAnswer(const lesson::Ask& ask, const lesson::AnswerKey& key) {
+    // A guesser who must type a number usually picks one of these.
+    constexpr std::array<std::string_view, 5> smallNumbers{"0", "1", "2", "3",
+                                                           "4"};
+    if (ask.kind == lesson::AskKind::number &&
+        std::ranges::count(smallNumbers, key.value) > 0)
+        return guessPercentOf(lesson::AskKind::one, smallNumbers.size());
+    return guessPercentOf(ask.kind, ask.choices.size());
 }
 
 }  // namespace
@@ -160,12 +171,13 @@ std::optional<Problem> makeProblem(const Source& source, std::uint64_t seed,
                    static_cast<std::uint32_t>(variant->fingerprint)};
         problem->text = std::move(variant->text);
         problem->choices = std::move(variant->choices);
+        problem->draw = std::move(variant->draw);
     }
     if (!problem) return {};
     const lesson::Ask& ask = problem->ask();
     problem->guessPercent = problem->key.sheet
                                 ? guessPercentOfSheet(*problem->key.sheet)
-                                : guessPercentOf(ask.kind, ask.choices.size());
+                                : guessPercentOfAnswer(ask, problem->key);
     return problem;
 }
 

@@ -18,6 +18,9 @@
 
 namespace lockstep::practice {
 
+struct Draw;
+struct WrongRule;
+
 // Has a variable question, a role or a fixed question.
 struct Source {
     std::string id;        // saved with answers; has no spaces
@@ -28,6 +31,9 @@ struct Source {
     std::shared_ptr<const lesson::Lesson> fixed = {};
     lesson::AskedMark mark = {};  // of the question in `fixed`
     std::shared_ptr<const lesson::LessonFile> fixedFile = {};
+    // The rules that have an answer to its problems, from any skill.
+    std::vector<std::shared_ptr<const WrongRule>> wrongRules = {};
+    bool isAdded = false;  // see WrongRuleFile::addedSources
 };
 
 std::string sourceIdOf(const exercises::Role& role, std::size_t rule);
@@ -52,6 +58,9 @@ struct Problem {
     Kind kind = Kind::variant;
     std::string text = {};                  // `lesson` as a file
     std::vector<std::size_t> choices = {};  // Variant::choices
+    std::shared_ptr<const Draw> draw = {};  // of a newly generated variant
+    // By rule id, the answer of each wrong rule that fails on this problem.
+    std::map<std::string, std::string> wrongAnswers = {};
 
     const lesson::Ask& ask() const;
     // From 0 to 1. Only fill-in and mark questions earn partial credit.

@@ -50,6 +50,8 @@ Value Scope::valueOf(const std::string& name) {
     }
     if (const auto known = values_.find(name); known != values_.end())
         return known->second;
+    if (!definition_.find(name))
+        fail(text::message("unknown value {name}", {{"name", shown(name)}}));
     const Variable& variable = *definition_.find(name);
     const bool isParameter = variable.kind == Variable::Kind::parameter;
     if (!isParameter && variable.kind != Variable::Kind::derived) {

@@ -37,6 +37,7 @@ public:
     // Records a value that was read from the simulation.
     void set(const std::string& name, Value value);
     Value valueOf(const std::string& name);
+    const std::map<std::string, Value>& values() const { return values_; }
     Value evaluate(const Formula& formula);
     bool holds(const Formula& condition);
     std::string fill(const TextTemplate& text);

@@ -19,7 +19,10 @@ namespace lockstep::practice {
 
 namespace {
 
-// Pairs from Problem::otherSources follow these fields.
+constexpr char wrongRuleMark = '!';
+
+// Pairs from Problem::otherSources follow these fields, and then pairs from
+// Problem::wrongAnswers, whose keys start with wrongRuleMark.
 struct StoredField {
     enum : std::size_t {
         kind,
@@ -97,6 +100,8 @@ io::Record storeProblem(const Problem& problem) {
                       problem.text};
     for (const auto& [item, source] : problem.otherSources)
         record.insert(record.end(), {item, source});
+    for (const auto& [rule, answer] : problem.wrongAnswers)
+        record.insert(record.end(), {wrongRuleMark + rule, answer});
     return record;
 }
 
@@ -122,8 +127,13 @@ std::optional<Problem> restoreProblem(const io::Record& record,
     problem.lesson.meta.title = record[Field::title];
     if (problem.kind == Problem::Kind::variant)
         problem.lesson.meta.source.clear();
-    for (std::size_t at = Field::count; at + 1 < record.size(); at += 2)
-        problem.otherSources[record[at]] = record[at + 1];
+    for (std::size_t at = Field::count; at + 1 < record.size(); at += 2) {
+        if (record[at].starts_with(wrongRuleMark)) {
+            problem.wrongAnswers[record[at].substr(1)] = record[at + 1];
+        } else {
+            problem.otherSources[record[at]] = record[at + 1];
+        }
+    }
     if (source && source->fixedFile)
         lesson::loadImages(problem.lesson, *source->fixedFile);
     if (source && source->question.definition)

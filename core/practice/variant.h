@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -17,8 +18,15 @@
 #include "lesson/lesson.h"
 #include "practice/question.h"
 #include "practice/source_map.h"
+#include "practice/value.h"
 
 namespace lockstep::practice {
+
+// What is needed to evaluate more formulas for a variant.
+struct Draw {
+    std::uint64_t seed = 0;
+    std::map<std::string, Value> values;
+};
 
 // A simulated instance of a question that has exactly one correct answer.
 struct Variant {
@@ -36,6 +44,7 @@ struct Variant {
     SourceMap sourceMap;  // from places in `lesson` to the practice file
     std::string text;     // `lesson` as a file, with all its choices
     std::vector<std::size_t> choices;  // where each choice is in `text`
+    std::shared_ptr<const Draw> draw;
 
     const lesson::Ask& ask() const;
     // The correct answer as plain text: "3", "S2" or "first; second".

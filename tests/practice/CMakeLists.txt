@@ -6,3 +6,7 @@ target_compile_definitions(test_practice PRIVATE
 # For proofreading: sample_practice FILE [VARIANTS [QUESTION-ID]]
 add_executable(sample_practice sample_practice.cpp)
 target_link_libraries(sample_practice PRIVATE lockstep_practice lockstep_options)
+
+add_executable(check_wrong_rules check_wrong_rules.cpp wrong_rule_check.cpp)
+target_include_directories(check_wrong_rules PRIVATE "${PROJECT_SOURCE_DIR}/tests")
+target_link_libraries(check_wrong_rules PRIVATE lockstep_practice lockstep_options)
