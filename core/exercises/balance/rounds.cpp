@@ -8,7 +8,8 @@
 namespace lockstep::exercises::balance {
 namespace {
 
-// In the order of `recipes`. Those before passiveCount route a new request.
+// In the order of `recipes`. Those from passiveCount to ejectionEnds judge a
+// server's health, and the others route a new request.
 enum class Branch : std::uint8_t {
     roundRobin,
     skipDown,
@@ -38,6 +39,7 @@ enum class Branch : std::uint8_t {
     eject,
     ejectionLimit,
     ejectionEnds,
+    lastServer,
 };
 
 struct Recipe {
@@ -140,9 +142,13 @@ constexpr Recipe recipes[] = {
     {{"ejection-ends", "Ejections get longer",
       "A server's nth ejection lasts n times the base ejection time.", health,
       "balance/safe-removal"}},
+    {{"last-server", "Only one server is available",
+      "Use the last available server, however busy it is. Reject a request "
+      "only if there is none.",
+      "balance/short-version", "balance/debugging"}},
 };
 static_assert(std::size(recipes) ==
-              static_cast<std::size_t>(Branch::ejectionEnds) + 1);
+              static_cast<std::size_t>(Branch::lastServer) + 1);
 
 // Writes a round with three servers, of which one is the subject.
 struct Draft {
@@ -190,6 +196,10 @@ struct Draft {
         if (branch == Branch::skipDown && random.below(3) == 0) give(1, dead);
         for (int at = 0; branch == Branch::noServer && at < 3; ++at)
             give(at, dead);
+        if (branch == Branch::lastServer) {
+            give(0, dead);
+            give(between(random, 1, 2), dead);
+        }
         if (branch == Branch::panic) {
             // In panic mode, the health checks turn out to be wrong.
             const int down = between(random, 1, 2);
@@ -372,6 +382,8 @@ std::string drawServers(Policy policy, Random& random) {
 std::optional<Round> generate(std::size_t rule, Random& random,
                               const Catalog& catalog) {
     const auto branch = static_cast<Branch>(rule);
+    const bool routes =
+        branch < Branch::passiveCount || branch > Branch::ejectionEnds;
     for (int attempt = 0; attempt < 30; ++attempt) {
         Draft draft{branch, random};
         Round& round = draft.round;
@@ -379,15 +391,7 @@ std::optional<Round> generate(std::size_t rule, Random& random,
         round.exercise = "node";
         round.title = "You are the load balancer";
         round.panels = {"servers"};
-        if (branch >= Branch::eject) {
-            draft.ejection();
-        } else if (branch >= Branch::checkFall) {
-            draft.check();
-        } else if (branch == Branch::success) {
-            draft.success();
-        } else if (branch >= Branch::passiveCount) {
-            draft.failure();
-        } else {
+        if (routes) {
             draft.routing(recipes[rule].policy);
             const auto run =
                 runScript(round.header + round.setup + round.outcome, catalog);
@@ -397,6 +401,14 @@ std::optional<Round> generate(std::size_t rule, Random& random,
             if (!isInstructive(
                     branch, {*before, symbolOf(run->actionAt(run->step()).n)}))
                 continue;
+        } else if (branch >= Branch::eject) {
+            draft.ejection();
+        } else if (branch >= Branch::checkFall) {
+            draft.check();
+        } else if (branch == Branch::success) {
+            draft.success();
+        } else {
+            draft.failure();
         }
         return round;
     }
