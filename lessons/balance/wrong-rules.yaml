@@ -1,5 +1,6 @@
 # See core/practice/README.md.
 # In a round, `order` lists the servers' numbers in the order of the rotation, starting after the last pick.
+# A hashing round has a Status row only if a server is down, so those formulas look at the first row, `state[1]`.
 added-sources: [score-resets, attempts-allowed, draining-server, weighted-open, balance/balancer/last-server]
 rules:
   - id: balance/rotation/skips-busy
@@ -177,7 +178,7 @@ rules:
         topic balance
         servers a:3 b:2
         policy smooth-weighted-round-robin
-      panels: [picks]
+      panels: [servers]
       before: Servers a and b have weights 3 and 2. By your rule, they would alternate forever and get equal shares.
       title: The remainder earns an extra turn
       run: |
@@ -195,8 +196,8 @@ rules:
   - id: balance/weighted-picks/turns-in-a-row
     habit: gave a server all of its turns in a row
     correction: >-
-      Only plain weighted round robin does that. The smooth version picks the highest score, which interleaves the
-      turns.
+      Only plain weighted round robin gives turns in blocks. The smooth version picks the highest score, which
+      interleaves the turns.
     lesson: balance/weights
     answers:
       - for: smooth-weights
@@ -230,7 +231,7 @@ rules:
         topic balance
         servers a:3 b:2
         policy smooth-weighted-round-robin
-      panels: [picks]
+      panels: [servers]
       before: Servers a and b have weights 3 and 2. By your rule, five requests go to a, a, a, b and b.
       title: The turns are interleaved
       run: |
@@ -314,7 +315,9 @@ rules:
         policy round-robin
         given a active=3
       panels: [servers]
-      before: Server a has three open requests, and server b has none. We will route three more by your rule.
+      before: >-
+        Server a has three open requests, and server b has none. We will route three more by your rule, which is round
+        robin.
       title: The busy server gets busier
       run: |
         request
@@ -406,7 +409,7 @@ rules:
       run: |
         request
         expect active.a = 1 and active.b = 2
-      highlight: [decision]
+      highlight: [score/a]
       after: >-
         The load balancer compares 0 open requests with 2, and picks server a. Counting finished requests would penalize
         a server for being fast.
@@ -509,14 +512,14 @@ rules:
       run: |
         request
         expect active.a = 3 and active.c = 0
-      highlight: [decision]
+      highlight: [score/a]
       after: >-
         The load balancer samples servers a and b, and picks a. Sometimes missing the best server is what keeps
         requests from herding onto it when the counts are stale.
 
   - id: balance/sampling/just-random
     habit: treated two choices as a single random choice
-    correction: The sample is random, but the pick is not. The less busy of the two servers always wins.
+    correction: The sample is random, but the pick is not. The server with the lower count always wins.
     lesson: balance/two-choices
     answers:
       - for: two-choices-share
@@ -560,18 +563,20 @@ rules:
         policy round-robin
         service 50 ms
         given S1 slow=11
-      setup: burst 5
-      panels: [servers, histogram-with-mean]
+      setup: |
+        burst 5
+        run until finished = 4
+      panels: [histogram-with-mean]
       before: >-
-        A request takes 550 ms on S1 and 50 ms on the other four servers. By your rule, a typical request takes 150 ms.
+        Four requests have taken 50 ms each, and a fifth will take 550 ms. By your rule, the median will rise to 150 ms.
       title: No request is close to the mean
       run: |
         run until finished = 5
         expect overall.mean = 150 and overall.p50 = 50
       highlight: [histogram-with-mean/mean]
       after: >-
-        Four of the five requests take 50 ms, so that is the median. The mean lies in the gap between them and the slow
-        one.
+        The mean rises to 150 ms, but the median stays at 50 ms. The mean lies in the gap between the fast requests and
+        the slow one.
 
   - id: balance/tail-latency/too-few-to-matter
     habit: left the slow servers out of p95 and p99
@@ -692,7 +697,7 @@ rules:
       run: |
         request
         expect active.a = 3 and active.b = 1
-      highlight: [decision]
+      highlight: [score/b]
       after: >-
         Behind three others, the request would take about 20 × 4 = 80 ms on server a. It goes to server b, where it
         should take only 50 ms.
@@ -725,7 +730,7 @@ rules:
       run: |
         request
         expect active.a = 4 and active.b = 1
-      highlight: [decision]
+      highlight: [score/a]
       after: >-
         The request would take about 100 × 2 = 200 ms on server b. It goes to server a, where it should take only
         20 × 4 = 80 ms.
@@ -754,7 +759,7 @@ rules:
       run: |
         request
         expect active.a = 2 and active.b = 0
-      highlight: [decision]
+      highlight: [score/a]
       after: >-
         Even with no queue, the request would take about 500 ms on server b. It goes to server a, whose cost is only
         20 × 2 = 40 ms.
@@ -778,7 +783,7 @@ rules:
         policy round-robin
         max-fails 2
       setup: crash b
-      panels: [servers, totals]
+      panels: [servers]
       before: Server b has crashed, and the failure limit is 2. By your rule, the next four requests all go to server a.
       title: Two requests fail first
       run: |
@@ -950,7 +955,7 @@ rules:
         max-fails 0
         rise 1
         given b state=checked-down condition=crashed
-      panels: [servers, totals]
+      panels: [servers]
       before: >-
         This load balancer follows your rule. Server b is out of rotation because it crashes soon after every restart.
       title: An unstable server gets traffic again
@@ -1095,7 +1100,7 @@ rules:
         queue 2
         given b state=checked-down
         given c state=checked-down
-      panels: [servers, totals]
+      panels: [servers]
       before: >-
         A faulty health check has marked two working servers down, and each server can hold three requests. This load
         balancer follows your rule.
@@ -1124,7 +1129,7 @@ rules:
         servers a b
         policy round-robin
       setup: burst 4
-      panels: [servers, totals]
+      panels: [servers]
       before: We are about to remove server b from the pool. By your rule, it never completes its two open requests.
       title: The server drains without an error
       run: |
@@ -1134,7 +1139,8 @@ rules:
         finish 4
         expect finished.b = 2 and active.b = 0 and failed = 0
       highlight: [b]
-      after: Server b completes both requests while new traffic goes to server a. Only now is it safe to shut down.
+      after: >-
+        Server b completes both requests while new traffic goes to server a. Only now is it safe to shut down server b.
 
   - id: balance/safe-removal/fixed-ejection-time
     habit: used the base time for a repeated ejection
@@ -1162,7 +1168,7 @@ rules:
         run 10 s
         burst 2
         expect ejections.b = 2 and failed = 2
-      panels: [servers, totals]
+      panels: [servers]
       before: >-
         Server b has crashed and has just been ejected for the second time. Your rule brings it back after the base
         time, 10 s.
@@ -1277,6 +1283,12 @@ rules:
           s4: each(i, 1..3, s3[i] + w[i] - if(i = position(s3, max(s3)), total, 0))
           last: ([s1, s2, s3, s4][k - 1])
         answer: position(last, max(last))
+      - for: score-resets
+        let:
+          s1: each(i, 1..3, w[i] - if(i = 1, cycle, 0))
+          s2: each(i, 1..3, s1[i] + w[i] - if(i = position(s1, max(s1)), cycle, 0))
+          s3: each(i, 1..3, s2[i] + w[i] - if(i = position(s2, max(s2)), cycle, 0))
+        answer: cycle * size(where(s, first([[0, 0, 0], s1, s2, s3], k), position(s, max(s)) = x))
       - for: score-table
         let:
           s1: each(i, 1..3, w[i] - if(i = 1, sum(w), 0))
@@ -1303,15 +1315,14 @@ rules:
         topic balance
         servers a:5 b:1
         policy smooth-weighted-round-robin
-      setup: |
-        request
-        expect current.a = -1 and current.b = 1
+        given a current=-1
+        given b current=1
       panels: [servers]
-      before: After one request, server a's score is −1 and server b's is 1. By your rule, server b is next.
-      title: Server a wins again
+      before: Server a's score is −1 and server b's is 1. By your rule, server b is next.
+      title: The weights change the winner
       run: |
         request
-        expect picks = a a
+        expect picks = a
         expect current.a = -2 and current.b = 2
       highlight: [requests/a]
       after: >-
@@ -1335,7 +1346,7 @@ rules:
       - for: balance/balancer/ring-hash
         each: split(input.Clockwise, ", ")[1]
       - for: balance/balancer/source-hash
-        when: size(state) > 2 and state.Status[input.Hash mod 3 + 1] = "down"
+        when: state[1][input.Hash mod 3 + 1] = "down"
         each: item.options[input.Hash mod 3 + 1]
       - for: passive-picks
         each: concat("S", (start + item.column - 2) mod n + 1)
@@ -1351,7 +1362,7 @@ rules:
         max-fails 0
         given a state=checked-down condition=hangs
         given b state=down
-      panels: [servers, totals]
+      panels: [servers]
       before: >-
         Server a is down because it has hung, and server b has been removed for maintenance. Your rule uses both anyway.
       title: Neither request succeeds
@@ -1365,15 +1376,14 @@ rules:
         rejection would have let both clients retry safely.
 
   - id: balance/sticky-sessions/mod-keeps-clients
-    habit: moved only the clients of the server that left
+    habit: treated hash mod N like consistent hashing
     correction: With hash mod N, removing a server changes N for every client, so most clients move.
     lesson: balance/hashing
     answers:
       - for: sessions-that-stay
         answer: where(i, 1..4, h[i] mod n = n - 1)
       - for: balance/balancer/source-hash
-        # The state lists a status only if a server is down.
-        when: size(state) > 2
+        when: state[1] contains "down"
         each: item.options[where(i, each(j, 0..1, (input.Hash + j) mod 3 + 1), state.Status[i] = "up")[1]]
     refutation:
       scenario: |
@@ -1397,8 +1407,8 @@ rules:
         request dan
         expect picks = b b a b a c c a
       after: >-
-        Hash mod 4 becomes hash mod 3, which sends each of these clients to a server that lacks its session. Your rule
-        holds only for consistent hashing.
+        Hash mod 4 becomes hash mod 3, which sends each of these clients to a server that lacks its session. A hash ring
+        would move only the clients of the removed server.
 
   - id: balance/sticky-sessions/everyone-moves
     habit: moved every client when the pool changed
@@ -1412,7 +1422,7 @@ rules:
       - for: ring-picks
         each: without(split(previous[item.number - 1], ", "), flatten(removed, picks[item.column]))[1]
       - for: balance/balancer/ring-hash
-        when: size(state) > 2
+        when: state[1] contains "down"
         let:
           ring: split(input.Clockwise, ", ")
         each: where(s, ring, s != ring[1] and state.Status[position("a b c", s)] = "up")[1]
@@ -1448,7 +1458,7 @@ rules:
     answers:
       - for: [balance/balancer/source-hash, balance/balancer/ring-hash, balance/balancer/bounded-hash]
         let:
-          pool: where(i, 1..3, size(state) < 4 or state.Status[i] = "up")
+          pool: where(i, 1..3, state[1][i] != "down")
           loads: each(i, pool, state.Open_requests[i])
         each: >-
           if(state.Open_requests[position("a b c", correct.to)] = min(loads), correct.to,
