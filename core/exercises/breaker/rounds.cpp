@@ -176,9 +176,17 @@ constexpr Recipe recipes[] = {
       libraries, "breaker/edge-cases"},
      Stage::open,
      Trigger::call},
+    {{"finished-probes", "Finished probes still count",
+      "A half-open breaker lets a call through only if it has sent fewer "
+      "probes than its limit, including those that have finished.",
+      "breaker/stampede", "breaker/probe-load"},
+     Stage::halfOpen,
+     Trigger::call},
 };
-static_assert(std::size(recipes) ==
-              static_cast<std::size_t>(Branch::manual) + 1);
+// This rule has no branch of its own: its call is on either side of the limit.
+constexpr std::size_t finishedProbesRule =
+    static_cast<std::size_t>(Branch::manual) + 1;
+static_assert(std::size(recipes) == finishedProbesRule + 1);
 
 // By Trigger.
 constexpr const char* prompts[] = {
@@ -300,10 +308,16 @@ struct Story {
     }
 };
 
+Branch drawBranch(std::size_t rule, Random& random) {
+    if (rule != finishedProbesRule) return static_cast<Branch>(rule);
+    // Most calls pass, because the skill's other round always rejects.
+    return random.below(3) == 0 ? Branch::probeLimit : Branch::nextProbe;
+}
+
 std::optional<Round> generate(std::size_t rule, Random& random,
                               const Catalog& catalog) {
     const Recipe& recipe = recipes[rule];
-    const auto branch = static_cast<Branch>(rule);
+    const Branch branch = drawBranch(rule, random);
     for (int attempt = 0; attempt < 300; ++attempt) {
         Round round;
         round.header = drawHeader(branch, recipe, random);
@@ -323,6 +337,8 @@ std::optional<Round> generate(std::size_t rule, Random& random,
         std::string error;
         const auto inputs = readInputs({*run, start}, error);
         if (inputs.size() != 1 || analyze(inputs[0]).branch != branch) continue;
+        if (rule == finishedProbesRule && inputs[0].before.probes.calls == 0)
+            continue;
         const bool isRate =
             branch == Branch::belowMinimum || branch == Branch::belowThreshold;
         const core::Tally tally =
