@@ -168,6 +168,9 @@ void CourseActions::setUpExam(const std::string& course) {
             setUpExam(course);
         },
         Qt::QueuedConnection);
+    connect(setup, &ExamSetup::syllabusChanged, this, [this] {
+        if (parts_.learn.isVisible()) parts_.learn.refresh();
+    });
     parts_.sheets.open(tr("Practice exam"), {}, setup, 860)->focusFirst();
 }
 

@@ -6,6 +6,7 @@ add_library(lockstep_practice STATIC
   check.cpp check.h
   choices.cpp choices.h
   definition.cpp definition.h
+  diagnosis.cpp diagnosis.h
   formula.cpp formula.h
   functions.cpp functions.h
   mastery.cpp mastery.h

@@ -2,6 +2,7 @@
 #include "practice/mastery.h"
 
 #include <algorithm>
+#include <bitset>
 #include <cmath>
 #include <set>
 #include <utility>
@@ -24,9 +25,39 @@ constexpr double reviewThreshold = 0.8;
 constexpr double minHalfLife = 7;
 constexpr double maxHalfLife = 448;
 
+constexpr std::size_t recentProblems = 8;
+constexpr double goodShare = 0.8;
+
+// The odds that a student has stopped guessing, at the start or at some later
+// answer. Each answer multiplies them by its likelihood ratio, which averages 1
+// for a guesser. After 50 guesses their mean is therefore 0.5 + 50 * 0.01 = 1,
+// and by Doob's inequality, the chance that they ever reach 100 is at most 1%.
+class LuckTest {
+public:
+    void add(const Evidence& answer) {
+        const double guess = std::clamp(answer.guessPercent / 100.0,
+                                        minBlindGuess, maxGuessChance);
+        odds_ += oddsPerAnswer;
+        odds_ *= answer.isCorrect ? (1 - slipChance) / guess
+                                  : slipChance / (1 - guess);
+        odds_ = std::min(odds_, threshold);
+    }
+    bool rulesOutLuck() const { return odds_ >= threshold; }
+
+private:
+    static constexpr double initialOdds = 0.5;
+    static constexpr double oddsPerAnswer = 0.01;
+    static constexpr double threshold = 100;
+    static constexpr double minBlindGuess = 0.125;
+
+    double odds_ = initialOdds;
+};
+
 class KnowledgeTracer {
 public:
-    explicit KnowledgeTracer(std::vector<SourceRecord> sources) {
+    KnowledgeTracer(std::vector<SourceRecord> sources,
+                    std::vector<RuleRecord> rules) {
+        result_.rules = std::move(rules);
         result_.sources = std::move(sources);
         for (const SourceRecord& source : result_.sources)
             hasGenerator_ = hasGenerator_ || source.isGenerator;
@@ -38,9 +69,16 @@ public:
         if (position_++ == 0) lastDay_ = spacedDay_ = answer.day;
         updateSources(answer);
         // Remembering an answer proves nothing, so it only postpones a review.
-        if (isNew || !answer.isCorrect) updateKnowledge(answer);
+        if (!answer.isCorrect || (isNew && isInformative(answer))) {
+            updateKnowledge(answer);
+            luck_.add(answer);
+        }
+        if (isNew || !answer.isCorrect)
+            addFindings(result_.rules, answer.findings, answer.isCorrect,
+                        position_);
+        lastPattern_ = answer.findings.pattern;
         updateHalfLife(answer);
-        if (isNew) ++result_.answered;
+        if (isNew) countAnswer(answer.isCorrect);
         if (!answer.isCorrect) {
             isMastered_ = false;
             streak_ = 0;
@@ -49,13 +87,15 @@ public:
             ++streak_;
             if (answer.origin == Evidence::Origin::exam)
                 result_.hasPassedExam = true;
-            isMastered_ = isMastered_ || meetsMastery();
+            isMastered_ =
+                isMastered_ || meetsMastery(answer.isFromEarlierRelease);
         }
     }
 
     Mastery finish(lesson::Day today) {
         if (position_ == 0) return result_;
         result_.probability = knowledgeOn(today);
+        result_.hasOpenMistake = hasMiss();
         result_.state = stateOn(today);
         while (knowledgeOn(today + result_.daysUntilReview) >=
                    reviewThreshold &&
@@ -71,17 +111,44 @@ public:
             return std::pair(-a.misses, a.lastAsked) <
                    std::pair(-b.misses, b.lastAsked);
         };
+        Findings testsAll;
+        for (const RuleRecord& rule : result_.rules)
+            testsAll.tested.push_back(rule.id);
         int count = 0;
         for (; hasGenerator_ && !isMastered_; ++count) {
             seen_.clear();
             const auto next = std::min_element(
                 result_.sources.begin(), result_.sources.end(), isMoreUrgent);
-            add({today, Evidence::Origin::practice, next->id, 0, 0, true});
+            add({today,
+                 Evidence::Origin::practice,
+                 next->id,
+                 0,
+                 0,
+                 true,
+                 {},
+                 testsAll});
         }
         return count;
     }
 
 private:
+    void countAnswer(bool isCorrect) {
+        recent_[result_.answered++ % recentProblems] = isCorrect;
+        result_.recentAnswered = std::min(result_.answered, recentProblems);
+        result_.recentCorrect = recent_.count();
+    }
+
+    // False if the previous answer or a suspected rule would be correct too.
+    bool isInformative(const Evidence& answer) const {
+        const Findings& findings = answer.findings;
+        if (findings.pattern != 0 && findings.pattern == lastPattern_)
+            return false;
+        return std::ranges::none_of(result_.rules, [&](const RuleRecord& rule) {
+            return rule.isSuspected() &&
+                   std::ranges::count(findings.tested, rule.id) == 0;
+        });
+    }
+
     // Rewording a lesson's question does not make it new.
     bool repeatsFixedQuestion(const Evidence& answer) const {
         return std::any_of(result_.sources.begin(), result_.sources.end(),
@@ -141,19 +208,31 @@ private:
                            [](const auto& one) { return one.misses > 0; });
     }
 
-    bool meetsMastery() const {
+    bool meetsMastery(bool isLax) const {
         for (const SourceRecord& source : result_.sources)
-            if (source.isGenerator && source.lastAsked == 0) return false;
+            if (source.isGenerator && source.lastAsked == 0 &&
+                !(isLax && source.isAdded))
+                return false;
+        const bool isConfirmed =
+            luck_.rulesOutLuck() && result_.hasGoodRecord() &&
+            std::ranges::all_of(result_.rules, &RuleRecord::isRuledOut);
+        if (!isConfirmed && !isLax) return false;
         return knowledge_ >= masteryThreshold && streak_ >= 2 &&
                result_.correct >= 3 && !hasMiss();
     }
 
+    bool needsWork() const {
+        if (isMastered_) return false;
+        if (std::ranges::any_of(result_.rules, &RuleRecord::isHeld) ||
+            result_.repeatsMistake())
+            return true;
+        if (result_.hasGoodRecord()) return false;
+        return hasMiss() || (hasGenerator_ && result_.recentCorrect * 2 <
+                                                  result_.recentAnswered);
+    }
+
     SkillState stateOn(lesson::Day today) const {
-        // One correct answer does not make up for a poor record.
-        const std::size_t mistakes = result_.answered - result_.correct;
-        const bool isMostlyWrong = hasGenerator_ && streak_ < 2 &&
-                                   mistakes > 1 && mistakes > result_.correct;
-        if (hasMiss() || isMostlyWrong) return SkillState::needsWork;
+        if (needsWork()) return SkillState::needsWork;
         if (isMastered_ && result_.probability >= reviewThreshold)
             return SkillState::mastered;
         // Without new problems, repeating the old ones is the only review.
@@ -166,6 +245,9 @@ private:
     Mastery result_;
     std::set<std::uint32_t> seen_;
     std::set<std::string> otherMisses_;  // of sources that cannot be asked
+    LuckTest luck_;
+    std::bitset<recentProblems> recent_;
+    std::uint32_t lastPattern_ = 0;
     std::size_t position_ = 0;
     double knowledge_ = priorKnowledge;  // on lastDay_
     double halfLife_ = minHalfLife;
@@ -178,9 +260,20 @@ private:
 
 }  // namespace
 
+bool Mastery::hasGoodRecord() const {
+    return static_cast<double>(recentCorrect) >=
+           goodShare * static_cast<double>(recentAnswered);
+}
+
+bool Mastery::repeatsMistake() const {
+    return std::ranges::any_of(
+        sources, [](const SourceRecord& one) { return one.misses > 1; });
+}
+
 Mastery estimateMastery(const std::vector<Evidence>& history,
-                        std::vector<SourceRecord> sources, lesson::Day today) {
-    KnowledgeTracer tracer(std::move(sources));
+                        std::vector<SourceRecord> sources, lesson::Day today,
+                        std::vector<RuleRecord> rules) {
+    KnowledgeTracer tracer(std::move(sources), std::move(rules));
     for (const Evidence& answer : history)
         tracer.add(answer);
     Mastery mastery = tracer.finish(today);

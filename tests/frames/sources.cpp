@@ -311,6 +311,11 @@ Sources problemsOf(const std::string& topic) {
                 if (const std::string error = watchLesson(problem->lesson, sink); !error.empty())
                     return source.id + ": " + error;
             }
+            for (const auto& rule : skill.wrongRules) {
+                const lesson::Reading reading = lesson::readLesson(rule->id, rule->refutation);
+                if (const std::string error = watchLesson(reading.lesson, sink); !error.empty())
+                    return rule->id + ": " + error;
+            }
         }
         return std::string();
     };

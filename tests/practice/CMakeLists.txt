@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-lockstep_test(test_practice practice_test.cpp LIBS lockstep_practice lockstep_slides)
+lockstep_test(test_practice practice_test.cpp wrong_rule_check.cpp wrong_rules_test.cpp
+  LIBS lockstep_practice lockstep_slides)
 target_compile_definitions(test_practice PRIVATE
   "MANUAL_PAGE=\"${PROJECT_SOURCE_DIR}/resources/manual/variable-questions.md\"")
 

@@ -30,10 +30,12 @@ protected:
     Rounds() : Student(52) {}
 
     void play(const std::string& role) {
+        role_ = role;
         study.start({StudyAction::Kind::role, {}, role}, random.next());
     }
     void goOn() {
         page.pressPrimary();
+        if (seesRefutation()) play(role_);
         if (!study.problem()) study.start(study.summary().actions.front(), random.next());
     }
 
@@ -57,6 +59,9 @@ protected:
     std::string rule() const { return lesson::plainText(page.screens()->ask()->explain); }
 
     const std::string acceptor = "paxos/acceptor";
+
+private:
+    std::string role_;
 };
 
 TEST_F(Rounds, OnePassCoversEveryRuleOfEveryRole) {

@@ -90,7 +90,7 @@ TEST_F(SavedSets, AFinishedExamTakesNoMoreAnswersFromAWindowThatStillShowsIt) {
     second.page.skipAnimation();
     second.enter(second.solution());
     EXPECT_FALSE(second.study.view().showsPage);
-    EXPECT_EQ(second.study.summary().title, "100% · 1 of 1 point");
+    EXPECT_EQ(second.study.summary().title, "8% · 1 of 12 points");
     EXPECT_EQ(countAnswers(launch()), 1U);
 }
 
@@ -198,7 +198,7 @@ TEST_F(SavedSets, AnUnfinishedExamIsMentionedUntilItIsDiscarded) {
     finishExam(first);
     discardExam(later.shelf, first.study.set().id);
     later.study.start({Kind::openExam}, 0);
-    EXPECT_EQ(later.study.summary().title, "100% · 2 of 2 points");
+    EXPECT_EQ(later.study.summary().title, "17% · 2 of 12 points");
 }
 
 TEST_F(SavedSets, ExamsMoveToAnotherDeviceAndBackAndCountOnce) {
@@ -223,7 +223,7 @@ TEST_F(SavedSets, ExamsMoveToAnotherDeviceAndBackAndCountOnce) {
     ASSERT_TRUE(importProgress(first.shelf, exportProgress(other.shelf)).succeeded);
     for (Student* student : {&first, &other}) {
         EXPECT_THAT(listExams(student->book).unfinished, IsEmpty());
-        EXPECT_THAT(listExams(student->book).finished.at(0).detail, StartsWith("100% · 2 of 2"));
+        EXPECT_THAT(listExams(student->book).finished.at(0).detail, StartsWith("17% · 2 of 12"));
         EXPECT_EQ(countAnswers(*student), 3U);
     }
 }

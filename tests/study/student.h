@@ -125,13 +125,29 @@ public:
         page.skipAnimation();
     }
 
+    // The answer of a student who follows a wrong rule, and makes no other mistake.
+    lesson::Answer followRule(const std::string& rule) const {
+        const practice::Problem& problem = *study.problem();
+        const auto wrong = problem.wrongAnswers.find(rule);
+        return wrong == problem.wrongAnswers.end() ? solution()
+                                                   : answerFrom(problem.ask(), wrong->second);
+    }
+
+    bool seesRefutation() const { return study.showsPage() && !study.problem(); }
+    void skipRefutation() {
+        while (seesRefutation())
+            page.advance();
+    }
+
+    // Stops at the results, or at the refutation of a wrong rule.
     void answerAll(const std::function<lesson::Answer()>& choose) {
+        skipRefutation();
         while (study.problem()) {
             page.skipAnimation();
             submit(choose());
             if (!page.defersFeedback()) page.advance();
         }
-        study.start({StudyAction::Kind::finishExam}, 0);
+        if (!seesRefutation()) study.start({StudyAction::Kind::finishExam}, 0);
     }
 
     void completeLesson(const std::string& id, bool isCorrect) {

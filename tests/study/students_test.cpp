@@ -6,6 +6,7 @@
 #include <set>
 
 #include "lesson/start_content.h"
+#include "practice/wrong_answer.h"
 #include "study/student.h"
 
 namespace lockstep::session {
@@ -87,8 +88,12 @@ TEST_P(SimulatedStudents, ASingleMisconceptionLeadsToItsLesson) {
         SCOPED_TRACE(source.id);
         const auto answer = [&] {
             if (student.study.entry().source != source.id) return student.solution();
+            // A mistake that a wrong rule explains would lead to that rule instead.
+            int tries = 0;
             lesson::Answer wrong = student.mistake();
-            while (!student.study.problem()->sourceToBlame(toText(wrong)).empty())
+            while (!student.study.problem()->sourceToBlame(toText(wrong)).empty() ||
+                   (!matchWrongRules(*student.study.problem(), toText(wrong)).empty() &&
+                    ++tries < 100))
                 wrong = student.mistake();
             return wrong;
         };

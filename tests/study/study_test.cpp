@@ -119,13 +119,13 @@ TEST_F(Studying, AnExamGivesNoFeedbackUntilTheEndAndThenRunsEveryMistake) {
     EXPECT_EQ(exportProgress(shelf), saved);
 }
 
-TEST_F(Studying, AQuickExamThatEndsEarlyScoresOnlyWhatWasReached) {
+TEST_F(Studying, AQuickExamThatEndsEarlyCountsTheUnansweredProblems) {
     study.startExam({{"raft", "paxos", "ring"}, ExamLength::quick}, 1);
     EXPECT_EQ(study.view().count, 10U);
     submit(solution());
     page.advance();
     study.start({Kind::finishExam}, 0);
-    EXPECT_EQ(study.summary().title, "50% · 1 of 2 points");
+    EXPECT_EQ(study.summary().title, "10% · 1 of 10 points");
     EXPECT_THAT(study.summary().detail, HasSubstr("8 problems"));
     EXPECT_THAT(study.summary().detail, HasSubstr("tested only 2 of"));
     EXPECT_EQ(study.summary().mistakes.size(), 1U);
@@ -171,13 +171,21 @@ TEST_F(Studying, AnEmptyBlankIsPointedOutBeforeTheExamEnds) {
     EXPECT_EQ(study.summary().unanswered.back().detail, "1 part still to answer.");
 }
 
-TEST_F(Studying, OneLuckyGuessIsNoReasonToSkipALesson) {
-    for (const std::uint32_t fingerprint : {1U, 2U}) {
-        for (SkillProgress& skill : book.skillsOf("ring"))
-            book.record(skill, {{today, practice::Evidence::Origin::exam, skill.sources.front().id,
-                                 fingerprint, 33, true}});
-        EXPECT_EQ(planCourse(book, "ring").skippableLessons.empty(), fingerprint == 1);
+TEST_F(Studying, SkippingALessonTakesSeveralAnswersAndItsPrerequisites) {
+    const auto skippable = [this] { return planCourse(book, "raft").skippableLessons; };
+    study.startExam({{"raft"}}, 1);
+    answerAll([this] { return solution(); });
+    EXPECT_THAT(skippable(), IsEmpty());
+    for (const std::uint64_t seed : {2U, 3U}) {
+        study.startExam({{"raft"}, ExamLength::thorough}, seed);
+        answerAll([this] { return solution(); });
     }
+    EXPECT_THAT(skippable(), Contains("raft/figure-8"));
+    SkillProgress votes = book.skillsOf("raft").front();
+    for (const std::uint32_t fingerprint : {1U, 2U})
+        book.record(votes, {{today, practice::Evidence::Origin::exam, votes.sources.front().id,
+                             fingerprint, 0, false}});
+    EXPECT_THAT(skippable(), ::testing::Not(Contains("raft/figure-8")));
 }
 
 TEST_F(Studying, MarkingNothingEarnsNothingAndMarkingEverythingEarnsLittle) {

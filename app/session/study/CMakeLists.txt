@@ -2,6 +2,8 @@
 # Skills, practice and exams.
 target_sources(lockstep_session PRIVATE
     earlier_answers.cpp
+    entry_grading.cpp
+    held_rules.cpp
     problem_set.cpp
     set_file.cpp
     set_list.cpp

@@ -25,7 +25,7 @@ double urgencyOf(const SkillProgress& skill, std::size_t source) {
     const SkillState state = skill.mastery.state;
     if (skill.mastery.sources[source].misses > 0) return 120;
     double urgency = 50;
-    if (state == SkillState::needsWork) urgency = 80;
+    if (state == SkillState::needsWork || skill.mastery.hasOpenMistake) urgency = 80;
     if (state == SkillState::due) urgency = 70;
     if (state == SkillState::mastered || (skill.isReady(source) && !skill.needsPractice() &&
                                           skill.mastery.sources[source].lastAsked > 0))
@@ -46,9 +46,14 @@ double repetitionPenalty(const SetEntry& candidate, const std::vector<SetEntry>&
 }
 
 // A role goes through all its rules, with one retry of each, so that a struggling student sees
-// them.
-double roleBonus(const practice::SourceRecord& rule, const std::vector<SetEntry>& asked) {
-    const bool isRetry = rule.misses == 1 && (asked.empty() || asked.back().source != rule.id);
+// them. A wrong rule that one more answer may confirm gets another retry.
+double roleBonus(const SkillProgress& skill, std::size_t source,
+                 const std::vector<SetEntry>& asked) {
+    const practice::SourceRecord& rule = skill.mastery.sources[source];
+    const practice::RuleRecord* wrong = skill.ruleToTest(skill.sources[source]);
+    const bool mayConfirm = wrong && wrong->isSuspected() && wrong->matches == 2;
+    const bool isRetry =
+        (rule.misses == 1 || mayConfirm) && (asked.empty() || asked.back().source != rule.id);
     return isRetry || rule.lastAsked == 0 ? 500 : 0;
 }
 
@@ -61,15 +66,23 @@ std::vector<SetEntry> highestFirst(const std::multimap<double, SetEntry>& scored
     return entries;
 }
 
-// A quick exam takes each course's first skills, starting with those that are not yet demonstrated.
+bool isExaminable(const SkillProgress& skill) { return skill.hasGenerator() && !skill.isLeftOut; }
+
+// A quick exam takes the weak skills, and then each course's first skills, starting with those that
+// are not yet demonstrated.
 std::vector<const SkillProgress*> examinedSkills(const std::vector<SkillProgress>& skills,
                                                  const ExamOptions& options) {
     constexpr std::size_t quickLength = 10;
     std::map<std::string, std::size_t> countByCourse;
     std::multimap<std::size_t, const SkillProgress*> byRank;
+    for (const SkillProgress& skill : skills) {
+        if (!isExaminable(skill) || !skill.isWeak()) continue;
+        byRank.emplace(0, &skill);
+        ++countByCourse[skill.course];
+    }
     for (const bool isPlaced : {false, true}) {
         for (const SkillProgress& skill : skills)
-            if (skill.hasGenerator() && skill.isPlaced() == isPlaced)
+            if (isExaminable(skill) && !skill.isWeak() && skill.isPlaced() == isPlaced)
                 byRank.emplace(countByCourse[skill.course]++, &skill);
     }
     std::vector<const SkillProgress*> chosen;
@@ -78,6 +91,38 @@ std::vector<const SkillProgress*> examinedSkills(const std::vector<SkillProgress
         chosen.push_back(skill);
     }
     return chosen;
+}
+
+// The indexes of the sources that an action may ask.
+std::vector<std::size_t> sourcesInScope(const SkillProgress& skill, const StudyAction& scope,
+                                        const exercises::Role* role) {
+    std::vector<std::size_t> indexes;
+    const auto rule = std::ranges::find(skill.wrongRules, scope.target, &practice::WrongRule::id);
+    for (std::size_t at = 0; at < skill.sources.size(); ++at) {
+        const practice::Source& source = skill.sources[at];
+        bool isInScope = scope.target.empty() ? !skill.isLeftOut : skill.skill.id == scope.target;
+        if (role) isInScope = source.role == role;
+        if (rule != skill.wrongRules.end()) isInScope = (*rule)->methodFor(source.id) != nullptr;
+        if (isInScope) indexes.push_back(at);
+    }
+    return indexes;
+}
+
+// Within a skill, a source waits while one of `others` can test a wrong rule that is more in doubt.
+double diagnosisPenalty(const SkillProgress& skill, std::size_t source,
+                        const std::vector<std::size_t>& others) {
+    constexpr double behindSuspectedRule = 300;
+    constexpr double behindUntestedRule = 150;
+    const practice::RuleRecord* own = skill.ruleToTest(skill.sources[source]);
+    const bool canWait = skill.mastery.sources[source].misses == 0 && (!own || own->lastTested > 0);
+    double penalty = 0;
+    for (const std::size_t at : others) {
+        const practice::RuleRecord* other = skill.ruleToTest(skill.sources[at]);
+        if (!other || (own && !isMoreInDoubt(*other, *own))) continue;
+        if (other->isSuspected()) return behindSuspectedRule;
+        if (other->lastTested == 0 && canWait) penalty = behindUntestedRule;
+    }
+    return penalty;
 }
 
 }  // namespace
@@ -115,23 +160,40 @@ int creditPercentOf(const practice::Problem& problem, const std::string& answer)
     return static_cast<int>(100 * problem.creditFor(answer));
 }
 
+std::vector<SetEntry> rankExamSources(const SkillProgress& skill, const std::string& taken,
+                                      Random& random) {
+    constexpr double suspectedRuleBonus = 20;
+    constexpr double mistakeBonus = 8;
+    // A variable question usually covers more of a skill than a single round does.
+    constexpr double roundPenalty = 0.5;
+    constexpr double takenPenalty = 100;
+    std::multimap<double, SetEntry> scored;
+    for (std::size_t at = 0; at < skill.sources.size(); ++at) {
+        const practice::Source& source = skill.sources[at];
+        double score = stalenessOf(skill, at) + randomFraction(random);
+        if (source.role) score -= roundPenalty;
+        if (source.id == taken) score -= takenPenalty;
+        if (skill.mastery.sources[at].misses > 0) score += mistakeBonus;
+        for (std::size_t rule = 0; rule < skill.wrongRules.size(); ++rule) {
+            const practice::RuleRecord& record = skill.mastery.rules[rule];
+            if (skill.wrongRules[rule]->methodFor(source.id) &&
+                !skill.wrongRules[rule]->methodFor(taken) && !record.isRuledOut())
+                score += record.isSuspected() ? suspectedRuleBonus * record.matches : 1;
+        }
+        scored.emplace(score, SetEntry{skill.skill.id, source.id});
+    }
+    return highestFirst(scored);
+}
+
 ProblemSet planExam(const std::vector<SkillProgress>& skills, const ExamOptions& options,
                     Random& random) {
     std::multimap<double, SetEntry> shuffled;
     for (const SkillProgress* examined : examinedSkills(skills, options)) {
-        const SkillProgress& skill = *examined;
-        // A variable question usually covers more of a skill than a single rule does.
-        std::multimap<double, SetEntry> scored;
-        for (std::size_t at = 0; at < skill.sources.size(); ++at) {
-            const practice::Source& source = skill.sources[at];
-            scored.emplace(
-                stalenessOf(skill, at) + randomFraction(random) - (source.role ? 0.5 : 0),
-                SetEntry{skill.skill.id, source.id});
-        }
-        const std::vector<SetEntry> best = highestFirst(scored);
-        shuffled.emplace(1 + randomFraction(random), best.front());
-        if (options.length == ExamLength::thorough)
-            shuffled.emplace(randomFraction(random), best[1 % best.size()]);
+        const SetEntry first = rankExamSources(*examined, {}, random).front();
+        shuffled.emplace(1 + randomFraction(random), first);
+        if (options.length != ExamLength::thorough) continue;
+        const SetEntry second = rankExamSources(*examined, first.source, random).front();
+        shuffled.emplace(randomFraction(random), second);
     }
     ProblemSet exam{.courses = options.courses, .entries = highestFirst(shuffled), .isExam = true};
     if (options.isTimed)
@@ -150,6 +212,24 @@ std::string describeExam(SkillBook& book, const ExamOptions& options) {
         {{"problems", text::count(count, "problem")}, {"minutes", count * examMinutesPerProblem}});
 }
 
+std::string describeWeakSkills(SkillBook& book, const std::vector<std::string>& courses) {
+    std::vector<std::string> names;
+    for (const SkillProgress& skill : book.skillsOfAll(courses))
+        if (isExaminable(skill) && skill.isWeak()) names.push_back(skill.skill.text);
+    if (names.empty()) return {};
+    return text::message("The exam includes your weak {skills}: {names}.",
+                         {{"skills", text::noun(names.size(), "skill", "skills")},
+                          {"names", text::join(names, "; ")}});
+}
+
+std::vector<SyllabusRow> listSyllabus(SkillBook& book, const std::vector<std::string>& courses) {
+    std::vector<SyllabusRow> rows;
+    for (const SkillProgress& skill : book.skillsOfAll(courses))
+        if (skill.hasGenerator())
+            rows.push_back({skill.skill.id, book.titleAmong(courses, skill), !skill.isLeftOut});
+    return rows;
+}
+
 std::vector<SetEntry> rankSources(const std::vector<SkillProgress>& skills,
                                   const StudyAction& scope, const std::vector<SetEntry>& asked,
                                   Random& random) {
@@ -165,18 +245,21 @@ std::vector<SetEntry> rankSources(const std::vector<SkillProgress>& skills,
         });
     std::multimap<double, SetEntry> scored;
     for (const SkillProgress& skill : skills) {
-        if (!role && !scope.target.empty() && skill.skill.id != scope.target) continue;
-        for (std::size_t at = 0; at < skill.sources.size(); ++at) {
+        const std::vector<std::size_t> inScope = sourcesInScope(skill, scope, role);
+        std::vector<std::size_t> fair = inScope;
+        std::erase_if(fair, [&](std::size_t at) { return followsLessons && !skill.isReady(at); });
+        for (const std::size_t at : inScope) {
             const practice::Source& source = skill.sources[at];
             const SetEntry entry{skill.skill.id, source.id};
             const auto isSame = [&](const SetEntry& other) { return other.source == source.id; };
-            if (role && source.role != role) continue;
+
             if (source.fixed && std::any_of(asked.begin(), asked.end(), isSame)) continue;
             double score =
                 urgencyOf(skill, at) - repetitionPenalty(entry, asked) + 2 * randomFraction(random);
+            score -= diagnosisPenalty(skill, at, fair);
             // A mix stays within the lessons that the student has taken, if there are any.
             if (!skill.isReady(at)) score -= followsLessons ? 1000 : 5;
-            if (role) score += roleBonus(skill.mastery.sources[at], asked);
+            if (role) score += roleBonus(skill, at, asked);
             scored.emplace(score, entry);
         }
     }

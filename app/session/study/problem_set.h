@@ -34,9 +34,12 @@ struct SetEntry {
     lesson::Day day = 0;         // of a submitted answer; 0 if it must not be added to a skill
     bool isSubmitted = false;    // it is part of the score
     bool isClosed = false;       // the page shows its feedback
+    practice::Findings findings = {};
 
     bool operator==(const SetEntry&) const = default;
     bool isLost() const { return skill.empty(); }
+    // An exam could not ask it, so it does not lower the score.
+    bool isExcused() const { return isLost() || (isClosed && !isSubmitted); }
     bool hasWork() const { return isSubmitted || !draft.empty(); }
     bool tests(const std::string& id) const { return skill == id || blamedSkill == id; }
     bool isSameProblem(const SetEntry& other) const {
@@ -77,12 +80,22 @@ struct ProblemSet {
 
 int creditPercentOf(const practice::Problem& problem, const std::string& answer);
 
-// Covers the skills that have a generator, in random order.
+// Covers the skills on the syllabus that have a generator, in random order. Weak skills are never
+// omitted.
 ProblemSet planExam(const std::vector<SkillProgress>& skills, const ExamOptions& options,
                     Random& random);
 // "12 problems · about 24 minutes". Empty if the exam would have no problems.
 std::string describeExam(SkillBook& book, const ExamOptions& options);
 
+// Names the weak skills among these courses. Empty if there are none.
+std::string describeWeakSkills(SkillBook& book, const std::vector<std::string>& courses);
+// The skills that an exam on these courses could test.
+std::vector<SyllabusRow> listSyllabus(SkillBook& book, const std::vector<std::string>& courses);
+
+// A skill's sources, the best for an exam first. `taken` is one that the exam has already, or
+// empty.
+std::vector<SetEntry> rankExamSources(const SkillProgress& skill, const std::string& taken,
+                                      Random& random);
 // The sources that a practice or role action may ask after `asked`, the most useful first.
 std::vector<SetEntry> rankSources(const std::vector<SkillProgress>& skills,
                                   const StudyAction& scope, const std::vector<SetEntry>& asked,

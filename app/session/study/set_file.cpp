@@ -158,6 +158,9 @@ private:
             entry.day = fields.integer();
             entry.isSubmitted = fields.flag();
             entry.isClosed = fields.flag();
+            const auto findings = practice::parseFindings(fields.hasMore() ? fields.raw() : "0");
+            if (!findings) return false;
+            entry.findings = *findings;
         }
         if (!fields.isValid() || fields.hasMore() || index >= maxSetEntries) return false;
         set_.entries.resize(std::max(index + 1, set_.entries.size()));
@@ -303,7 +306,7 @@ std::string encodeSet(const ProblemSet& set) {
                        entry.guessPercent, entry.creditPercent, entry.answer, entry.question,
                        entry.verdict, entry.blamed, entry.emptyBlanks, at, entry.skillText,
                        entry.blamedSkill, entry.draft, entry.revision, entry.day, entry.isSubmitted,
-                       entry.isClosed);
+                       entry.isClosed, formatFindings(entry.findings));
     }
     return text;
 }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "practice/stored_problem.h"
+#include "practice/wrong_answer.h"
 #include "session/study/set_file.h"
 #include "session/study/set_store.h"
 
@@ -34,9 +35,14 @@ std::optional<practice::Problem> SetProblems::problemAt(std::size_t index) {
     }
     if (problem) return problem;
     if (auto fresh = findReplacement(entry); fresh && !set_.isFinished && !entry.hasWork()) {
-        problem = generate(*fresh);
-        fresh->revision = entry.revision + 1;
-        if (problem) store(entry = *fresh, *problem);
+        std::vector<SetEntry> candidates =
+            rankExamSources(*findSkill(skills_, *fresh), {}, random_);
+        std::erase(candidates, *fresh);
+        candidates.insert(candidates.begin(), *fresh);
+        if (auto made = generateFirst(candidates, index)) {
+            made->entry.revision = entry.revision + 1;
+            store(entry = made->entry, problem.emplace(std::move(made->problem)));
+        }
     }
     if (!problem) unavailable_.insert(index);
     return problem;
@@ -49,6 +55,7 @@ std::optional<practice::Problem> SetProblems::regenerate(const SetEntry& entry) 
     if (!problem || problem->fingerprint != entry.fingerprint ||
         creditPercentOf(*problem, entry.answer) != entry.creditPercent)
         return std::nullopt;
+    if (!entry.findings.tested.empty()) addWrongAnswers(*problem, *source, catalog_);
     store(entry, *problem);
     return problem;
 }
@@ -65,30 +72,61 @@ std::optional<SetEntry> SetProblems::findReplacement(const SetEntry& entry) cons
     return std::nullopt;
 }
 
-// Repeats a problem only if the source seems to have no new ones left.
-std::optional<practice::Problem> SetProblems::generate(SetEntry& entry) {
-    constexpr int maxDrawsForNewProblem = 6;
-    const practice::Source* source = findSource(skills_, entry);
-    if (!source) return std::nullopt;
+practice::ProblemNeeds SetProblems::needsOf(const SetEntry& entry, std::size_t index) const {
+    constexpr std::size_t recentAnswers = 6;
     const SkillProgress& skill = *findSkill(skills_, entry);
-    std::optional<practice::Problem> made;
-    std::uint32_t seed = 0;
-    for (int draw = 0; draw < (source->fixed ? 1 : maxDrawsForNewProblem); ++draw) {
-        seed = static_cast<std::uint32_t>(1 + random_.below(UINT32_MAX));
-        made = practice::makeProblem(*source, seed, catalog_);
-        if (!made) return std::nullopt;
-        const auto isSame = [print = made->fingerprint](const auto& other) {
-            return other.fingerprint == print;
-        };
-        if (std::none_of(skill.history.begin(), skill.history.end(), isSame) &&
-            std::none_of(set_.entries.begin(), set_.entries.end(), isSame))
-            break;
+    practice::ProblemNeeds needs{entry.skill};
+    if (const auto* rule = skill.ruleToTest(*findSource(skills_, entry)))
+        needs.wrongRule = rule->id;
+    if (practice::skillOfRule(set_.target) == entry.skill) needs.wrongRule = set_.target;
+    for (std::size_t at = 0; at < skill.history.size(); ++at) {
+        needs.seen.insert(skill.history[at].fingerprint);
+        if (at + recentAnswers >= skill.history.size())
+            needs.recentPatterns.insert(skill.history[at].findings.pattern);
     }
-    if (!made) return std::nullopt;
-    entry = {entry.skill, entry.source, seed, made->fingerprint, made->guessPercent};
-    entry.question = lesson::plainText(made->ask().text);
-    entry.skillText = skill.skill.text;
-    return made;
+    // A role has to get through all of its rules, and to retry the ones that were missed.
+    const auto record =
+        std::ranges::find(skill.mastery.sources, entry.source, &practice::SourceRecord::id);
+    const bool isOwed = set_.isRole && (record->lastAsked == 0 || record->misses > 0);
+    if (!skill.history.empty() && !isOwed)
+        needs.previousPatterns.insert(skill.history.back().findings.pattern);
+    for (const SetEntry& other : set_.entries) {
+        needs.seen.insert(other.fingerprint);
+        if (set_.isExam && other.skill == entry.skill)
+            needs.previousPatterns.insert(other.findings.pattern);
+    }
+    if (index > 0) {
+        needs.previousPatterns.insert(set_.entries[index - 1].findings.pattern);
+        needs.previousAnswer = set_.entries[index - 1].answer;
+    }
+    return needs;
+}
+
+// Settles for a weaker problem only if several sources have nothing better.
+std::optional<SetProblems::NewProblem> SetProblems::generateFirst(
+    const std::vector<SetEntry>& candidates, std::size_t index) {
+    constexpr int maxWeakSources = 6;
+    std::optional<NewProblem> best;
+    int weakSources = 0;
+    for (const SetEntry& candidate : candidates) {
+        auto made = selectProblem(*findSource(skills_, candidate), needsOf(candidate, index),
+                                  random_, catalog_);
+        if (!made) continue;
+        practice::Problem& problem = made->problem;
+        if (!set_.isExam &&
+            std::ranges::count(set_.entries, problem.fingerprint, &SetEntry::fingerprint) > 0)
+            continue;
+        SetEntry entry{candidate.skill, candidate.source, made->seed, problem.fingerprint,
+                       problem.guessPercent};
+        entry.question = lesson::plainText(problem.ask().text);
+        entry.skillText = skillTextOf(skills_, entry);
+        entry.findings.pattern = answerPatternOf(problem);
+        for (const auto& [rule, answer] : problem.wrongAnswers)
+            entry.findings.tested.push_back(rule);
+        if (!best || made->meetsNeeds) best = NewProblem{std::move(entry), std::move(problem)};
+        if (made->meetsNeeds || ++weakSources == maxWeakSources) break;
+    }
+    return best;
 }
 
 void SetProblems::store(const SetEntry& entry, const practice::Problem& problem) const {

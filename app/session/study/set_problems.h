@@ -9,6 +9,7 @@
 
 #include "catalog/catalog.h"
 #include "kernel/random.h"
+#include "practice/selection.h"
 #include "session/study/problem_set.h"
 
 namespace lockstep::session {
@@ -28,14 +29,21 @@ public:
     // The problem that the entry was shown with. If that is impossible and the student has not
     // worked on it, the entry gets a new problem. Otherwise it becomes unavailable.
     std::optional<practice::Problem> problemAt(std::size_t index);
-    // Gives the entry a new problem from its source. The caller stores it.
-    std::optional<practice::Problem> generate(SetEntry& entry);
+    struct NewProblem {
+        SetEntry entry;
+        practice::Problem problem;
+    };
+    // A problem for position `index`, from the first of these sources that yields a telling one.
+    // The caller stores it.
+    std::optional<NewProblem> generateFirst(const std::vector<SetEntry>& candidates,
+                                            std::size_t index);
     void store(const SetEntry& entry, const practice::Problem& problem) const;
 
     // The entries that cannot be shown. This is not saved, because a course may come back.
     const std::set<std::size_t>& unavailable() const { return unavailable_; }
 
 private:
+    practice::ProblemNeeds needsOf(const SetEntry& entry, std::size_t index) const;
     std::optional<practice::Problem> regenerate(const SetEntry& entry) const;
     std::optional<SetEntry> findReplacement(const SetEntry& entry) const;
 

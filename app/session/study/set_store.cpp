@@ -176,7 +176,8 @@ practice::Evidence evidenceOf(const ProblemSet& set, const SetEntry& entry) {
             entry.fingerprint,
             entry.guessPercent,
             entry.creditPercent == 100,
-            fmt::format("{}/{}", set.id, entry.seed)};
+            fmt::format("{}/{}", set.id, entry.seed),
+            entry.findings};
 }
 
 }  // namespace

@@ -72,6 +72,26 @@ bool SkillProgress::isPlaced() const {
            (mastery.hasPassedExam && mastery.correct * 3 >= mastery.answered * 2);
 }
 
+bool SkillProgress::isDemonstrated() const {
+    using practice::SkillState;
+    constexpr double minProbability = 0.85;  // takes two answers that are hard to guess
+    if (!isPlaced()) return false;
+    if (mastery.state == SkillState::mastered || mastery.state == SkillState::due) return true;
+    return mastery.probability >= minProbability && mastery.hasGoodRecord() &&
+           !mastery.hasOpenMistake &&
+           std::ranges::all_of(mastery.rules, &practice::RuleRecord::isRuledOut);
+}
+
+const practice::RuleRecord* SkillProgress::ruleToTest(const practice::Source& source) const {
+    const practice::RuleRecord* first = nullptr;
+    for (std::size_t at = 0; at < mastery.rules.size(); ++at) {
+        if (wrongRules[at]->methodFor(source.id) &&
+            (!first || isMoreInDoubt(mastery.rules[at], *first)))
+            first = &mastery.rules[at];
+    }
+    return first;
+}
+
 bool SkillProgress::isReady(std::size_t source) const {
     return mastery.sources[source].lastAsked > 0 || isPlaced() ||
            std::count(lessonsAhead.begin(), lessonsAhead.end(), sources[source].lessonId) == 0;
@@ -86,8 +106,8 @@ bool SkillProgress::hasReadySource() const {
 bool SkillProgress::needsPractice() const {
     using practice::SkillState;
     constexpr double enoughUntilNextLesson = 0.9;
-    if (mastery.state == SkillState::mastered || !hasReadySource()) return false;
-    if (mastery.state != SkillState::learning) return true;
+    if (isLeftOut || mastery.state == SkillState::mastered || !hasReadySource()) return false;
+    if (mastery.state != SkillState::learning || mastery.hasOpenMistake) return true;
     if (!hasGenerator()) return false;
     bool waitsForLesson = false;
     for (std::size_t at = 0; at < sources.size(); ++at) {
@@ -130,6 +150,13 @@ const ShelfLesson* SkillBook::findListed(const std::string& lessonId) const {
     for (const auto& listed : shelf_.lessons())
         if (listed->lesson.meta.id == lessonId) return listed.get();
     return shelf_.find(lessonId).get();
+}
+
+std::string SkillBook::titleAmong(const std::vector<std::string>& courses,
+                                  const SkillProgress& skill) const {
+    const ShelfCourse* course = shelf_.findCourse(skill.course);
+    return course && courses.size() > 1 ? course->name() + " · " + skill.skill.text
+                                        : skill.skill.text;
 }
 
 std::vector<std::string> SkillBook::startedCourses() {
@@ -195,12 +222,32 @@ std::vector<SkillProgress> SkillBook::listSkills(const std::string& course) {
     return skills;
 }
 
+// A pack may use a built-in skill with only some of its sources, or with questions of its own.
+void SkillBook::addWrongRules(SkillProgress& skill) {
+    const std::string owner = skill.skill.id.substr(0, skill.skill.id.find('/'));
+    practice::WrongRuleFile& file = wrongRules_[owner];
+    if (file.rules.empty()) file = practice::builtInWrongRules(owner);
+    for (practice::Source& source : skill.sources) {
+        if (!source.role && !source.question.definition->file.embedded) continue;
+        source.isAdded = std::ranges::count(file.addedSources, source.id) > 0;
+        for (const auto& rule : file.rules) {
+            if (!rule->methodFor(source.id)) continue;
+            source.wrongRules.push_back(rule);
+            if (practice::skillOfRule(rule->id) == skill.skill.id &&
+                std::ranges::count(skill.wrongRules, rule) == 0)
+                skill.wrongRules.push_back(rule);
+        }
+    }
+}
+
 std::vector<SkillProgress> SkillBook::skillsOf(const std::string& course) {
     recoverAnswers();
     std::vector<SkillProgress> skills = listSkills(course);
     EarlierAnswers earlier(shelf_, today());
     for (SkillProgress& skill : skills) {
         skill.course = course;
+        skill.isLeftOut = loadIsLeftOut(shelf_, skill.skill.id);
+        addWrongRules(skill);
         skill.history = loadEvidence(shelf_, skill.skill.id, today());
         const std::vector<practice::Evidence> found = earlier.collect(skill);
         found.empty() ? estimate(skill) : record(skill, found);
@@ -237,8 +284,14 @@ void SkillBook::estimate(SkillProgress& skill) const {
     std::vector<practice::SourceRecord> records;
     records.reserve(skill.sources.size());
     for (const practice::Source& source : skill.sources)
-        records.push_back({source.id, !source.fixed});
-    skill.mastery = practice::estimateMastery(skill.history, std::move(records), today());
+        records.push_back(
+            {.id = source.id, .isGenerator = !source.fixed, .isAdded = source.isAdded});
+    std::vector<practice::RuleRecord> rules;
+    rules.reserve(skill.wrongRules.size());
+    for (const auto& rule : skill.wrongRules)
+        rules.push_back({rule->id});
+    skill.mastery =
+        practice::estimateMastery(skill.history, std::move(records), today(), std::move(rules));
 }
 
 }  // namespace lockstep::session

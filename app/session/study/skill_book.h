@@ -10,6 +10,7 @@
 
 #include "practice/mastery.h"
 #include "practice/problem.h"
+#include "practice/wrong_rule.h"
 #include "session/library/shelf.h"
 #include "session/study/study_view.h"
 
@@ -26,10 +27,17 @@ struct SkillProgress {
     std::vector<std::string> lessonsAhead = {};  // where the student has not yet met the skill
     std::vector<practice::Evidence> history = {};
     practice::Mastery mastery = {};
+    practice::WrongRules wrongRules = {};  // in the order of Mastery::rules
+    bool isLeftOut = false;
 
     bool hasGenerator() const { return !sources.empty() && !sources.front().fixed; }
-    // Whether the student has shown that its lessons can be skipped.
+    bool isWeak() const { return mastery.state == practice::SkillState::needsWork; }
+    // Whether the student seems to know it, so that practice is a better next step than a lesson.
     bool isPlaced() const;
+    // Whether there is enough evidence to tell the student to skip its lessons.
+    bool isDemonstrated() const;
+    // The wrong rule that a source's next problem should test. Null if it can test none.
+    const practice::RuleRecord* ruleToTest(const practice::Source& source) const;
     // Whether a source is fair to ask, because the student has met its subject.
     bool isReady(std::size_t source) const;
     bool hasReadySource() const;
@@ -54,6 +62,9 @@ public:
     ShelfLessons lessonsOf(const std::string& course) const;
     // Also works for a lesson that the browser has not downloaded. Null if there is none.
     const ShelfLesson* findListed(const std::string& lessonId) const;
+    // The skill's text, after its course's name if there are several courses.
+    std::string titleAmong(const std::vector<std::string>& courses,
+                           const SkillProgress& skill) const;
     // The keys of the courses that have any progress, with a teacher's courses first.
     std::vector<std::string> startedCourses();
 
@@ -73,9 +84,11 @@ private:
     void estimate(SkillProgress& skill) const;
     std::vector<practice::Question> questionsOf(const std::string& course);
     std::vector<SkillProgress> listSkills(const std::string& course);
+    void addWrongRules(SkillProgress& skill);
 
     const LessonShelf& shelf_;
     std::map<std::string, std::vector<practice::Question>> builtInQuestions_;
+    std::map<std::string, practice::WrongRuleFile> wrongRules_;
     bool hasRecovered_ = false;
 };
 

@@ -66,15 +66,41 @@ std::optional<LogLine> parseLogLine(std::string_view line) {
     if (!parsed.isAnswer || !answer.id.empty())
         answer.day = static_cast<lesson::Day>(takeNumber(maxDay));
     if (answer.id == "-") answer.id.clear();
+    answer.isFromEarlierRelease = line.empty();
+    if (parsed.isAnswer && !line.empty()) {
+        auto findings = practice::parseFindings(takeLogField(line));
+        if (!findings) return std::nullopt;
+        answer.findings = std::move(*findings);
+    }
     return isValid && line.empty() ? std::optional(std::move(parsed)) : std::nullopt;
 }
+
+constexpr std::string_view syllabusPrefix = "syllabus ";
+
+// 0 for any other line.
+std::uint32_t parseSyllabusLine(std::string_view line) {
+    if (!line.starts_with(syllabusPrefix)) return 0;
+    line.remove_prefix(syllabusPrefix.size());
+    return readNumber(line.substr(0, line.find('\r')), INT32_MAX).value_or(0);
+}
+
+// An odd count means that the skill is left out.
+std::uint32_t countSyllabusChanges(std::string_view contents) {
+    std::uint32_t count = 0;
+    for (const std::string_view line : script::linesOf(contents))
+        count = std::max(count, parseSyllabusLine(line));
+    return count;
+}
+
+bool isLogLine(std::string_view line) { return parseSyllabusLine(line) > 0 || parseLogLine(line); }
 
 std::string formatLogLine(const LogLine& line) {
     const Evidence& answer = line.answer;
     if (!line.isAnswer) return fmt::format("clock {} {}\n", line.rank, answer.day);
-    return fmt::format("{} {} {} {} {} {:d} {} {}\n", line.rank, static_cast<char>(answer.origin),
-                       answer.source, answer.fingerprint, answer.guessPercent, answer.isCorrect,
-                       answer.id.empty() ? "-" : answer.id, answer.day);
+    return fmt::format("{} {} {} {} {} {:d} {} {} {}\n", line.rank,
+                       static_cast<char>(answer.origin), answer.source, answer.fingerprint,
+                       answer.guessPercent, answer.isCorrect, answer.id.empty() ? "-" : answer.id,
+                       answer.day, formatFindings(answer.findings));
 }
 
 std::vector<LogLine> parseLog(std::string_view contents) {
@@ -93,7 +119,7 @@ std::optional<std::string> repairLog(std::string_view contents) {
         isIntact = isIntact && line.find('\0') == line.npos;
         // After a power failure, the next answer can follow a block of zeros.
         line.remove_prefix(line.rfind('\0') + 1);
-        if (parseLogLine(line)) {
+        if (isLogLine(line)) {
             usable.append(line) += '\n';
         } else {
             isIntact = false;
@@ -207,6 +233,22 @@ void appendEvidence(const LessonShelf& shelf, const std::string& skill,
     if (append(saved) != saved) shelf.files().update(file, skillFormat, append);
 }
 
+bool loadIsLeftOut(const LessonShelf& shelf, const std::string& skill) {
+    return countSyllabusChanges(shelf.files().read(skillFileOf(shelf, skill), skillFormat)) % 2 ==
+           1;
+}
+
+void setLeftOut(const LessonShelf& shelf, const std::string& skill, bool isLeftOut) {
+    if (loadIsLeftOut(shelf, skill) == isLeftOut) return;
+    shelf.files().update(skillFileOf(shelf, skill), skillFormat,
+                         [isLeftOut](const std::string& log) {
+                             const std::uint32_t count = countSyllabusChanges(log);
+                             return (count % 2 == 1) == isLeftOut
+                                        ? log
+                                        : fmt::format("{}{}{}\n", log, syllabusPrefix, count + 1);
+                         });
+}
+
 std::string exportEvidence(const LessonShelf& shelf) {
     std::string lines = shelf.files().read(shelf.progressFolder() / oldRulesFile, oldRulesFormat);
     for (const std::filesystem::path& file : shelf.files().list(shelf.progressFolder())) {
@@ -225,7 +267,7 @@ bool importEvidence(const LessonShelf& shelf, std::string_view archive) {
             files[oldRulesFile].append(line) += '\n';
         } else if (line.starts_with("skill.")) {
             current = isProgressFileName(line, "skill.") ? line : "";
-        } else if (!current.empty() && parseLogLine(line)) {
+        } else if (!current.empty() && isLogLine(line)) {
             files[current].append(line) += '\n';
         }
     }

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The saved answers of each skill. A skill has one file, skill.COURSE.NAME.txt, with a line for
-// each practice::Evidence: "20818 p counting-votes 3735928559 25 1 5e1f0c2b9a7d/81 20818".
+// each practice::Evidence: "20818 p counting-votes 3735928559 25 1 5e1f0c2b9a7d/81 20818 7".
 //
 // The first number orders the lines. It is the day, unless an earlier answer has a later day. The
-// last two fields, which release 0.6.0 did not write, are the answer's id and the day on the clock.
-// A line such as "clock 21183 20819" records only a reading of the clock.
+// last three fields, which release 0.6.0 did not write, are the answer's id, the day on the clock
+// and its practice::Findings. A line such as "clock 21183 20819" records only a reading of the
+// clock. "syllabus 3" counts how often the student has left the skill out or put it back.
 #pragma once
 
 #include <string>
@@ -27,6 +28,10 @@ bool hasEvidence(const LessonShelf& shelf, const std::string& skill);
 // Leaves out the answers that the file has already. SavedFiles::failure() reports a failure.
 void appendEvidence(const LessonShelf& shelf, const std::string& skill,
                     const std::vector<practice::Evidence>& answers, lesson::Day today);
+
+bool loadIsLeftOut(const LessonShelf& shelf, const std::string& skill);
+// A skill that is not on the student's syllabus is left out of exams and mixed practice.
+void setLeftOut(const LessonShelf& shelf, const std::string& skill, bool isLeftOut);
 
 // Release 0.5.0 saved one line per rule here: "node-rule TOPIC/ROLE/RULE correct".
 inline constexpr const char* oldRulesFile = "node-rules.txt";

@@ -7,6 +7,7 @@
 
 #include "exercises/checking.h"
 #include "lesson/review.h"
+#include "session/study/entry_grading.h"
 #include "session/study/set_file.h"
 #include "session/study/study_summary.h"
 
@@ -17,22 +18,6 @@ namespace {
 constexpr std::size_t mixedSetLength = 8;
 constexpr std::size_t skillSetLength = 5;
 constexpr int examSaveSeconds = 5;
-
-// Includes an answer that is not complete enough to submit.
-std::string draftOnPage(const TaskState& task) {
-    if (!task.work()) return lesson::toText(task.answer());
-    const exercises::Values& values = task.work()->values;
-    const bool isBlank = std::all_of(values.begin(), values.end(),
-                                     [](const std::string& value) { return value.empty(); });
-    return isBlank && !task.hasAnswer() ? "" : exercises::encode(*task.work()->sheet, values);
-}
-
-void gradeEntry(SetEntry& entry, const practice::Problem& problem, const std::string& answer) {
-    entry.answer = answer;
-    entry.creditPercent = creditPercentOf(problem, answer);
-    entry.verdict = answer.empty() ? "" : describeMistake(problem, answer);
-    entry.blamed = problem.sourceToBlame(answer);
-}
 
 }  // namespace
 
@@ -86,10 +71,14 @@ void StudyController::startPractice(const StudyAction& action, std::uint64_t see
     reset(std::move(set), action.course, Random(seed));
     prunePractice(book_.shelf(), set_);
     set_.endsWhenMastered = !chosen && needsPractice();
-    askNext();
+    const auto held = findHeldRule(skills_, set_.target);
+    if (!held || held->passesNeeded < practice::passesToClearRule) return askNext();
+    refutation_ = refutationOf(*held);
+    showRefutation(0);
 }
 
 void StudyController::reset(ProblemSet set, const std::string& course, const Random& random) {
+    refutation_.reset();
     problem_.reset();
     set_ = std::move(set);
     autosave_.reset(set_);
@@ -104,7 +93,33 @@ void StudyController::reset(ProblemSet set, const std::string& course, const Ran
 
 // --- Moving between problems --------------------------------------------------------------------
 
+std::optional<HeldRule> StudyController::diagnosis() const {
+    if (!problem_ || set_.isExam || set_.isFinished || !entry_.isSubmitted) return std::nullopt;
+    if (std::ranges::count(entry_.findings.matched, set_.target) > 0) return std::nullopt;
+    for (const std::string& rule : entry_.findings.matched)
+        if (auto held = findHeldRule(skills_, rule)) return held;
+    return std::nullopt;
+}
+
+void StudyController::showRefutation(std::size_t page) {
+    if (page == refutation_->lesson.pages.size()) {
+        refutation_.reset();
+        return askNext();
+    }
+    refutationPage_ = page;
+    entry_ = {};
+    progress() = {};
+    page_.open(*this, refutation_, page);
+    advanced.notify();
+}
+
+std::string StudyController::nextLabel() const {
+    if (refutation_) return refutationPage_ == 0 ? "Run it" : "Practice this";
+    return diagnosis() ? "See the pattern" : "";
+}
+
 bool StudyController::needsPractice() const {
+    if (findHeldRule(skills_, set_.target)) return true;
     return std::any_of(skills_.begin(), skills_.end(), [this](const SkillProgress& one) {
         if (set_.target.empty()) return one.needsPractice();
         return one.skill.id == set_.target && one.mastery.state != practice::SkillState::mastered;
@@ -114,17 +129,12 @@ bool StudyController::needsPractice() const {
 void StudyController::askNext() {
     if (set_.entries.size() >= set_.length || (set_.endsWhenMastered && !needsPractice()))
         return finish();
-    for (SetEntry& next : rankSources(skills_, set_.action(), set_.entries, problems_.random())) {
-        std::optional<practice::Problem> made = problems_.generate(next);
-        const auto isSame = [&](const SetEntry& other) {
-            return other.fingerprint == next.fingerprint;
-        };
-        if (!made || std::any_of(set_.entries.begin(), set_.entries.end(), isSame)) continue;
-        problems_.store(next, *made);
-        set_.entries.push_back(next);
-        return open(set_.entries.size() - 1, std::move(*made));
-    }
-    finish();
+    auto next = problems_.generateFirst(
+        rankSources(skills_, set_.action(), set_.entries, problems_.random()), set_.entries.size());
+    if (!next) return finish();
+    problems_.store(next->entry, next->problem);
+    set_.entries.push_back(next->entry);
+    open(set_.entries.size() - 1, std::move(next->problem));
 }
 
 // Shows the first available problem from `index` on.
@@ -172,6 +182,7 @@ void StudyController::open(std::size_t index, practice::Problem shown, bool isMo
 }
 
 void StudyController::showSummary() {
+    refutation_.reset();
     problem_.reset();
     page_.simulation().playback.pause();
     save();
@@ -185,8 +196,14 @@ std::uint64_t StudyController::choiceSeed() const {
 }
 
 void StudyController::nextPage() {
+    if (refutation_) return showRefutation(refutationPage_ + 1);
     load();
     if (set_.isFinished) return showSummary();
+    if (const auto held = diagnosis()) {
+        set_.isFinished = true;
+        save();
+        return startPractice(held->action, problems_.random().next());
+    }
     std::size_t next = current_ + 1;
     while (next < set_.entries.size() && set_.entries[next].isClosed)
         ++next;
@@ -200,6 +217,7 @@ std::optional<std::size_t> StudyController::previousIndex() const {
 }
 
 void StudyController::previousPage() {
+    if (refutation_) return showRefutation(0);
     load();
     if (set_.isFinished) return showSummary();
     while (const auto at = previousIndex())
@@ -235,8 +253,8 @@ void StudyController::finish() {
         SetEntry& entry = set_.entries[at];
         const bool isAvailable = !problems_.unavailable().contains(at);
         if (!entry.answer.empty() || (isAvailable && entry.seed != 0 && isNextShown))
-            markSubmitted(entry);
-        entry.isClosed = entry.isSubmitted;
+            submitEntry(entry, skills_, book_.today());
+        entry.isClosed = entry.isSubmitted || !isAvailable;
         // Neither does an answer that the student had no chance to complete.
         if (!isAvailable && entry.emptyBlanks > 0) entry.day = 0;
         if (isAvailable) isNextShown = entry.seed != 0;
@@ -288,15 +306,6 @@ void StudyController::countAnswers() {
     }
 }
 
-void StudyController::markSubmitted(SetEntry& answered) const {
-    answered.isSubmitted = true;
-    answered.day = book_.today();
-    for (const SkillProgress& skill : skills_) {
-        if (!answered.blamed.empty() && findSource(skills_, {skill.skill.id, answered.blamed}))
-            answered.blamedSkill = skill.skill.id;
-    }
-}
-
 SetEntry StudyController::withWorkOnPage() const {
     SetEntry entry = entry_;
     const TaskState& task = page_.task();
@@ -311,7 +320,7 @@ SetEntry StudyController::withWorkOnPage() const {
         entry.emptyBlanks = hasBlanks ? task.countBlanks().empty : 0;
     } else if (!entry.isSubmitted && !attempted.empty()) {
         gradeEntry(entry, *problem(), progress().attemptsAt(*attempted.begin()).first.given);
-        markSubmitted(entry);
+        submitEntry(entry, skills_, book_.today());
     }
     return entry;
 }
@@ -368,14 +377,18 @@ void StudyController::refresh() {
 // --- The view -----------------------------------------------------------------------------------
 
 StudyView StudyController::view() const {
-    StudyView shown{set_.isExam ? "Practice exam" : "Practice", course_, problem_.has_value(),
-                    current_ + 1, set_.plannedCount()};
+    StudyView shown{set_.isExam ? "Practice exam" : "Practice", course_, showsPage(),
+                    refutation_ ? 0 : current_ + 1, set_.plannedCount()};
     if (const exercises::Role* chosen = role()) shown.title = chosen->title;
     if (shown.course.empty() && set_.isExam && set_.courses.size() == 1)
         shown.course = set_.courses.front();
     if (!set_.entries.empty()) shown.reopen = set_.action();
     shown.reopen.course = shown.course;
     shown.status = describeTimeLeft(set_);
+    if (refutation_) {
+        shown.title = "A recurring mistake";
+        shown.stopLabel = "End practice";
+    }
     if (!problem_) return shown;
     if (!set_.isFinished) shown.note = describeMissingProblems(set_, problems_.unavailable());
     // In a round, the skill would tell the student which rule applies.
@@ -392,6 +405,12 @@ StudyView StudyController::view() const {
     const bool isPlaying = page_.screen() == PageController::Screen::outcome;
     if (!set_.isExam && !set_.isFinished)
         shown.status = describeScore(set_, isPlaying ? current_ : set_.entries.size());
+    if (set_.isFinished || isPlaying || !shown.note.empty()) return shown;
+    if (const auto found = diagnosis()) {
+        shown.note = found->action.reason;
+    } else if (const auto held = findHeldRule(skills_, set_.target)) {
+        shown.note = describeClearing(*held);
+    }
     return shown;
 }
 

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "session/lesson/page_controller.h"
+#include "session/study/held_rules.h"
 #include "session/study/problem_set.h"
 #include "session/study/set_problems.h"
 #include "session/study/set_store.h"
@@ -42,7 +43,8 @@ public:
     StudyView view() const;
     StudySummary summary() const;
     const ProblemSet& set() const { return set_; }
-    // Null if the summary is shown.
+    bool showsPage() const { return problem_ || refutation_; }
+    // Null if the summary or a refutation is shown.
     const practice::Problem* problem() const { return problem_ ? &*problem_ : nullptr; }
     const SetEntry& entry() const { return entry_; }  // requires a problem
     // Null unless the student has chosen one.
@@ -56,7 +58,10 @@ private:
         return !set_.isFinished && current_ + 1 >= set_.plannedCount();
     }
     void nextPage() override;
-    bool hasPreviousPage() const override { return defersFeedback() && previousIndex(); }
+    std::string nextLabel() const override;
+    bool hasPreviousPage() const override {
+        return refutation_ ? refutationPage_ > 0 : defersFeedback() && previousIndex();
+    }
     void previousPage() override;
     std::uint64_t choiceSeed() const override;
     TaskDrafts drafts() const override {
@@ -67,6 +72,9 @@ private:
     void reset(ProblemSet set, const std::string& course, const Random& random);
     void startPractice(const StudyAction& action, std::uint64_t seed);
     void askNext();
+    void showRefutation(std::size_t page);
+    // The held rule that the answer on the page has just followed, unless this set is about it.
+    std::optional<HeldRule> diagnosis() const;
     bool needsPractice() const;
     std::optional<std::size_t> previousIndex() const;
     void show(std::size_t index);
@@ -76,7 +84,7 @@ private:
 
     SetEntry withWorkOnPage() const;
     void adoptBlanks(const SetEntry& theirs);
-    void markSubmitted(SetEntry& answered) const;
+
     bool load();
     void save();
     void countAnswers();
@@ -96,6 +104,9 @@ private:
     SetEntry entry_;
     std::optional<practice::Problem> problem_;
     std::shared_ptr<const ShelfLesson> excerpt_;
+    // Comes before the first problem of a set about a wrong rule.
+    std::shared_ptr<const ShelfLesson> refutation_;
+    std::size_t refutationPage_ = 0;
     bool isRestoring_ = false;  // changes to the page are not the student's
     Lifetime lifetime_;
 };

@@ -11,6 +11,7 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "session/library/shelf_text.h"
+#include "session/study/held_rules.h"
 #include "session/study/set_list.h"
 
 namespace lockstep::session {
@@ -36,12 +37,19 @@ public:
         : book_(book),
           course_(course),
           lessons_(book.lessonsOf(course)),
-          skills_(book.skillsOf(course)) {}
+          skills_(book.skillsOf(course)) {
+        for (const SkillProgress& skill : skills_)
+            if (skill.isLeftOut) leftOut_.push_back(skill);
+        std::erase_if(skills_, [](const SkillProgress& skill) { return skill.isLeftOut; });
+    }
 
     const std::vector<SkillProgress>& skills() const { return skills_; }
 
     CourseStudy describe() const {
         CourseStudy study{course_};
+        for (const auto* group : {&skills_, &leftOut_})
+            for (const SkillProgress& skill : *group)
+                study.skills.push_back(describeSkill(book_, skill));
         if (skills_.empty()) return study;
         const std::size_t mastered = countOf(SkillState::mastered);
         study.tally =
@@ -50,8 +58,6 @@ public:
         study.isMastered = mastered == skills_.size();
         study.readiness =
             study.isMastered ? "You are ready for an exam on these skills." : describeGaps();
-        for (const SkillProgress& skill : skills_)
-            study.skills.push_back(describeSkill(book_, skill));
         return study;
     }
 
@@ -69,8 +75,7 @@ public:
                       [&](const StudyAction& other) { return other.kind == study.next.kind; });
         for (const auto& listed : lessons_) {
             if (isWeak(*listed)) study.weakLessons.push_back(listed->lesson.meta.id);
-            if (isPlaced(*listed) && !restsOnAGuess(*listed) &&
-                !book_.shelf().progressOf(*listed).done)
+            if (canSkip(*listed) && !book_.shelf().progressOf(*listed).done)
                 study.skippableLessons.push_back(listed->lesson.meta.id);
         }
         return study;
@@ -84,14 +89,15 @@ private:
     }
 
     bool hasExam() const {
-        return std::any_of(skills_.begin(), skills_.end(),
+        return !leftOut_.empty() ||
+               std::any_of(skills_.begin(), skills_.end(),
                            [](const SkillProgress& skill) { return skill.hasGenerator(); });
     }
 
     std::string describeGaps() const {
         if (countOf(SkillState::notStarted) == skills_.size())
-            return hasExam() ? "Know some of this already? A practice exam shows which lessons you "
-                               "can skip."
+            return hasExam() ? "Know some of this already? A practice exam can show which lessons "
+                               "to skip."
                              : "";
         if (countOf(SkillState::learning) + countOf(SkillState::mastered) == skills_.size()) {
             int needed = 0;
@@ -128,19 +134,58 @@ private:
         });
     }
 
-    // Whether one of its skills has only a single correct answer, which was easy to guess. The main
-    // button then offers practice to confirm it.
-    bool restsOnAGuess(const ShelfLesson& listed) const {
-        const std::vector<std::string> ids = skillIdsOf(listed.lesson.meta);
-        return std::any_of(skills_.begin(), skills_.end(), [&](const SkillProgress& one) {
-            constexpr int maxGuessPercent = 10;
-            return std::count(ids.begin(), ids.end(), one.skill.id) > 0 &&
-                   one.mastery.correct == 1 && one.history.front().guessPercent > maxGuessPercent;
-        });
+    static bool teaches(const ShelfLesson& listed, const SkillProgress& skill) {
+        return std::ranges::count(skillIdsOf(listed.lesson.meta), skill.skill.id) > 0;
+    }
+
+    bool isLeftOut(const ShelfLesson& listed) const {
+        const auto isTaught = [&](const SkillProgress& skill) { return teaches(listed, skill); };
+        return std::ranges::any_of(leftOut_, isTaught) && std::ranges::none_of(skills_, isTaught);
+    }
+
+    // A skill can span several lessons, so the evidence must include a problem from this one.
+    bool isDemonstrated(const ShelfLesson& listed) const {
+        bool hasOwnProblem = false;
+        bool hasSolvedOne = false;
+        for (const SkillProgress& skill : skills_) {
+            if (teaches(listed, skill) && !skill.isDemonstrated()) return false;
+            for (std::size_t at = 0; at < skill.sources.size(); ++at) {
+                if (skill.sources[at].lessonId != listed.lesson.meta.id) continue;
+                hasOwnProblem = true;
+                hasSolvedOne = hasSolvedOne || skill.mastery.sources[at].lastAsked > 0;
+            }
+        }
+        return isPlaced(listed) && hasOwnProblem == hasSolvedOne;
+    }
+
+    bool hasWeakSkill(const ShelfLesson& listed) const {
+        const auto isWeakHere = [&](const SkillProgress& skill) {
+            return skill.isWeak() && teaches(listed, skill);
+        };
+        if (isInCourse(listed)) return std::ranges::any_of(skills_, isWeakHere);
+        const std::string& id = listed.lesson.meta.id;
+        return std::ranges::any_of(book_.skillsOf(id.substr(0, id.find('/'))), isWeakHere);
+    }
+
+    // Nothing that it builds on may need work, and its prerequisites in this course must be
+    // completed or demonstrated.
+    bool canSkip(const ShelfLesson& listed) const {
+        if (!isDemonstrated(listed)) return false;
+        std::vector<std::string> needs = listed.lesson.meta.needs;
+        for (std::size_t at = 0; at < needs.size(); ++at) {
+            const ShelfLesson* need = book_.findListed(needs[at]);
+            if (!need || isLeftOut(*need)) continue;
+            if (hasWeakSkill(*need)) return false;
+            if (!isInCourse(*need)) continue;
+            if (!isDemonstrated(*need) && !book_.shelf().progressOf(*need).done) return false;
+            for (const std::string& id : need->lesson.meta.needs)
+                if (std::ranges::count(needs, id) == 0) needs.push_back(id);
+        }
+        return true;
     }
 
     bool isOpen(const ShelfLesson& listed) const {
-        return !isPlaced(listed) && !book_.shelf().progressOf(listed).done;
+        return !isLeftOut(listed) && !isPlaced(listed) && !book_.shelf().progressOf(listed).done;
     }
 
     bool isWeak(const ShelfLesson& listed) const {
@@ -182,6 +227,9 @@ private:
     // One mistake may be a slip, so it leads to a lesson only if nothing speaks against that.
     std::optional<StudyAction> repair(const SkillProgress& skill) const {
         if (skill.mastery.state != SkillState::needsWork || !skill.needsPractice()) return {};
+        // The counts lag behind a student who has just made up for their mistakes.
+        constexpr double recovered = 0.7;
+        if (!skill.mastery.hasOpenMistake && skill.mastery.probability >= recovered) return {};
         const std::string reason =
             text::message("Needs work: {skill}.", {{"skill", skill.skill.text}});
         for (std::size_t at = 0; at < skill.sources.size(); ++at) {
@@ -193,6 +241,8 @@ private:
     }
 
     StudyAction chooseNext() const {
+        for (const SkillProgress& skill : skills_)
+            if (const auto held = heldRulesOf(skill); !held.empty()) return held.front().action;
         const WayOn way = findWayOn(book_.shelf(), lessons_);
         if (way.lesson) {
             const lesson::Meta& meta = way.lesson->lesson.meta;
@@ -230,7 +280,8 @@ private:
     SkillBook& book_;
     std::string course_;
     ShelfLessons lessons_;
-    std::vector<SkillProgress> skills_;
+    std::vector<SkillProgress> skills_;  // on the syllabus
+    std::vector<SkillProgress> leftOut_;
 };
 
 std::string describeEvidence(const SkillProgress& skill) {
@@ -239,11 +290,16 @@ std::string describeEvidence(const SkillProgress& skill) {
     if (mastery.state == SkillState::mastered)
         return text::message("Review in {days}",
                              {{"days", text::count(mastery.daysUntilReview, "day")}});
-    std::string detail =
-        text::message("{correct} of {answered} correct",
-                      {{"correct", mastery.correct}, {"answered", mastery.answered}});
-    if (mastery.state == SkillState::needsWork && mastery.correct * 2 > mastery.answered)
-        return detail + " · needs a new problem";
+    if (mastery.state == SkillState::due && skill.hasGenerator()) return "Mastered earlier";
+    if (const auto held = heldRulesOf(skill); !held.empty()) return held.front().finding;
+    if (skill.isWeak() && mastery.hasGoodRecord())
+        return "One kind of problem missed twice in a row";
+    std::string detail = text::message(
+        mastery.answered > mastery.recentAnswered ? "{correct} of the last {answered} correct"
+                                                  : "{correct} of {answered} correct",
+        {{"correct", mastery.recentCorrect}, {"answered", mastery.recentAnswered}});
+    if (mastery.hasOpenMistake && mastery.recentCorrect * 2 > mastery.recentAnswered)
+        return detail + " · a mistake to retry";
     if (mastery.state != SkillState::learning) return detail;
     if (!skill.hasGenerator()) return detail + " · no new problems available";
     if (!skill.needsPractice()) return detail + " · more in a later lesson";
@@ -272,6 +328,10 @@ SkillRow describeSkill(const SkillBook& book, const SkillProgress& skill) {
                  describeEvidence(skill),
                  shareOfMastery(skill.mastery),
                  {StudyKind::practice, skill.course, skill.skill.id, "Practice this skill"}};
+    if (skill.isLeftOut)
+        return {row.text,  SkillState::notStarted, "Left out", "Not on your syllabus", 0,
+                row.action};
+    if (const auto held = heldRulesOf(skill); !held.empty()) row.action = held.front().action;
     if (!skill.sources.empty()) return row;
     for (const auto& listed : book.lessonsOf(skill.course)) {
         const std::vector<std::string> ids = skillIdsOf(listed->lesson.meta);

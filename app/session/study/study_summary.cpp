@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "exercises/checking.h"
 #include "lesson/results.h"
+#include "session/study/held_rules.h"
 #include "session/study/study_plan.h"
 
 namespace lockstep::session {
@@ -84,18 +85,20 @@ std::string describeExamResults(SkillBook& book, const std::vector<SkillProgress
                                 const ProblemSet& exam) {
     std::set<std::string> tested;
     for (const SetEntry& entry : exam.entries)
-        tested.insert(entry.skill);
+        if (entry.isSubmitted) tested.insert(entry.skill);
+    const auto all =
+        static_cast<std::size_t>(std::ranges::count(skills, false, &SkillProgress::isLeftOut));
     std::vector<std::string> lines;
-    if (tested.size() < skills.size())
+    if (tested.size() < all)
         lines.push_back(
             text::message("This exam tested only {tested} of {all} skills, so the score alone does "
                           "not show that you are ready.",
-                          {{"tested", tested.size()}, {"all", skills.size()}}));
+                          {{"tested", tested.size()}, {"all", all}}));
     for (const std::string& key : exam.courses) {
         ProblemSet part = exam;
         std::erase_if(part.entries, [&](const SetEntry& entry) {
             const SkillProgress* skill = findSkill(skills, entry);
-            return !skill || skill->course != key;
+            return !skill || skill->course != key || entry.isExcused();
         });
         if (part.entries.empty()) continue;
         const CourseStudy study = assessCourse(book, key);
@@ -108,22 +111,17 @@ std::string describeExamResults(SkillBook& book, const std::vector<SkillProgress
     return text::join(lines, "\n");
 }
 
-// Skills from several courses need the course's name.
-std::string skillTitleIn(const SkillBook& book, const ProblemSet& set, const SkillProgress& skill) {
-    const ShelfCourse* course = book.shelf().findCourse(skill.course);
-    return course && set.courses.size() > 1 ? course->name() + " · " + skill.skill.text
-                                            : skill.skill.text;
-}
-
-ProblemRow mistakeRowOf(const SkillBook& book, const std::vector<SkillProgress>& skills,
+ProblemRow problemRowOf(const SkillBook& book, const std::vector<SkillProgress>& skills,
                         const ProblemSet& set, std::size_t index) {
     const SetEntry& entry = set.entries[index];
     const SkillProgress* skill = findSkill(skills, entry);
-    const std::string title = skill ? skillTitleIn(book, set, *skill) : skillTextOf(skills, entry);
+    const std::string title =
+        skill ? book.titleAmong(set.courses, *skill) : skillTextOf(skills, entry);
     ProblemRow row{
         index,
         text::message("Problem {number}: {skill}", {{"number", index + 1}, {"skill", title}}),
         entry.question, entry.answer.empty() ? "Not answered." : entry.verdict, "Explain and run"};
+    if (entry.creditPercent == 100) return {index, row.title, row.question, {}, "Review"};
     if (set.isExam && entry.creditPercent > 0)
         row.detail +=
             text::message(" Partial credit: {percent}%.", {{"percent", entry.creditPercent}});
@@ -142,12 +140,12 @@ std::vector<SkillRow> skillRowsOf(const SkillBook& book, const std::vector<Skill
     std::multimap<double, SkillRow> byStrength;
     for (const SkillProgress& skill : skills) {
         const auto tests = [&](const SetEntry& entry) {
-            return entry.skill == skill.skill.id ||
+            return entry.tests(skill.skill.id) ||
                    (!entry.blamed.empty() && findSource(skills, {skill.skill.id, entry.blamed}));
         };
         if (std::none_of(set.entries.begin(), set.entries.end(), tests)) continue;
         SkillRow row = describeSkill(book, skill);
-        row.text = skillTitleIn(book, set, skill);
+        row.text = book.titleAmong(set.courses, skill);
         byStrength.emplace(row.share + (row.state == practice::SkillState::needsWork ? 0 : 1), row);
     }
     std::vector<SkillRow> rows;
@@ -164,24 +162,59 @@ ProblemSet submittedPartOf(ProblemSet set) {
 
 // Says what the score of an exam includes.
 std::string describeEnding(const ProblemSet& set, const std::set<std::size_t>& unavailable) {
-    if (set.secondsLeft == 0.0) return "Time is up. ";
+    std::string ending = set.secondsLeft == 0.0 ? "Time is up. " : "";
     std::size_t left = 0;
     for (std::size_t at = 0; set.isExam && at < set.entries.size(); ++at)
         if (!set.entries[at].isSubmitted && !unavailable.contains(at)) ++left;
-    if (left == 0) return {};
-    return text::message("The score leaves out {problems} that you did not reach. ",
+    if (left == 0) return ending;
+    return ending +
+           text::message("You earned no points for the {problems} that you did not reach. ",
                          {{"problems", text::count(left, "problem")}});
 }
 
-std::vector<StudyAction> nextStepsAfter(const ProblemSet& set, const StudySummary& summary,
-                                        const StudyAction& next, const std::string& course) {
+// The lesson for a skill that the student has not learned yet, and otherwise practice.
+SetRow repairStepFor(const SkillBook& book, const SkillProgress& skill, const ProblemSet& set) {
+    const SkillRow row = describeSkill(book, skill);
+    SetRow step{book.titleAmong(set.courses, skill), row.status + " · " + row.detail, row.action};
+    for (std::size_t at = 0; at < skill.sources.size() && skill.mastery.correct == 0; ++at) {
+        const std::string& id = skill.sources[at].lessonId;
+        if (skill.mastery.sources[at].misses > 0 && std::ranges::count(skill.lessonsAhead, id) > 0)
+            step.open = {SummaryKind::lesson, skill.course, id, "Take the lesson"};
+    }
+    return step;
+}
+
+// Recurring mistakes come first. After an exam, the skills with the most mistakes follow, whether
+// or not it caught them.
+std::vector<SetRow> nextStepsAfter(const SkillBook& book, const std::vector<SkillProgress>& skills,
+                                   const ProblemSet& set) {
+    constexpr std::size_t maxSteps = 3;
+    std::vector<SetRow> steps;
+    std::multimap<std::size_t, SetRow, std::greater<>> byMistakes;
+    for (const SkillProgress& skill : skills) {
+        if (skill.isLeftOut && set.target.empty()) continue;
+        const std::vector<HeldRule> rules = heldRulesOf(skill);
+        for (const HeldRule& held : rules)
+            steps.push_back({held.finding, held.rule->correction, held.action});
+        if (set.isExam && rules.empty() && (skill.isWeak() || skill.mastery.hasOpenMistake))
+            byMistakes.emplace(skill.mastery.recentAnswered - skill.mastery.recentCorrect,
+                               repairStepFor(book, skill, set));
+    }
+    for (const auto& [mistakes, step] : byMistakes)
+        steps.push_back(step);
+    steps.resize(std::min(steps.size(), maxSteps));
+    return steps;
+}
+
+std::vector<StudyAction> actionsAfter(const ProblemSet& set,
+                                      const std::vector<SkillProgress>& skills,
+                                      const StudyAction& next, const std::string& course) {
     std::vector<StudyAction> actions;
-    const bool retries = set.isExam && !summary.mistakes.empty();
-    const bool isPractice = next.kind == SummaryKind::practice;
-    if (!next.label.empty() && (set.isExam ? !retries || !isPractice : !set.isRole && !isPractice))
+    if (!next.label.empty() && (set.isExam || (!set.isRole && next.kind != SummaryKind::practice)))
         actions.push_back(next);
-    if (!set.isExam) actions.push_back({set.action().kind, course, set.target, "Keep practicing"});
-    if (retries) actions.push_back({SummaryKind::practice, course, {}, "Practice what you missed"});
+    const std::string target =
+        findWrongRule(skills, set.target) ? practice::skillOfRule(set.target) : set.target;
+    if (!set.isExam) actions.push_back({set.action().kind, course, target, "Keep practicing"});
     return actions;
 }
 
@@ -194,20 +227,28 @@ StudySummary describeResults(SkillBook& book, const std::vector<SkillProgress>& 
         return {describeResult(set), set.secondsLeft == 0.0 ? "Time is up." : "", {leave}};
     StudySummary summary{describeResult(set), describeEnding(set, unavailable)};
     for (std::size_t at = 0; at < set.entries.size(); ++at) {
-        if (!set.entries[at].isSubmitted || set.entries[at].creditPercent == 100) continue;
-        summary.mistakes.push_back(mistakeRowOf(book, skills, set, at));
-        if (unavailable.contains(at)) summary.mistakes.back().openLabel.clear();
+        const SetEntry& entry = set.entries[at];
+        if (!entry.isSubmitted) continue;
+        std::vector<ProblemRow>& rows =
+            entry.creditPercent == 100 ? summary.correct : summary.mistakes;
+        rows.push_back(problemRowOf(book, skills, set, at));
+        if (unavailable.contains(at)) rows.back().openLabel.clear();
     }
     summary.skills = skillRowsOf(book, skills, reached);
     if (!summary.skills.empty()) {
         // The next step is in the course of the weakest skill.
         const CourseStudy study = assessCourse(book, summary.skills.front().action.course);
         if (set.isExam) {
-            summary.detail += describeExamResults(book, skills, reached);
+            summary.detail += describeExamResults(book, skills, set);
+        } else if (const auto* rule = findWrongRule(skills, set.target);
+                   rule && set.endsWhenMastered && !findHeldRule(skills, set.target)) {
+            summary.detail = "You have cleared your recurring mistake. " + rule->correction;
         } else if (set.courses.size() == 1) {
             summary.detail = study.tally + ". " + study.readiness;
         }
-        summary.actions = nextStepsAfter(set, summary, study.next, course);
+        summary.nextSteps = nextStepsAfter(book, skills, set);
+        summary.actions = actionsAfter(
+            set, skills, summary.nextSteps.empty() ? study.next : StudyAction{}, course);
     }
     summary.actions.push_back(leave);
     return summary;
@@ -230,8 +271,8 @@ std::string describeScore(const ProblemSet& set, std::size_t count) {
 std::string describeResult(const ProblemSet& set) {
     if (set.countSubmitted() == 0) return "No problems answered";
     if (!set.isExam) return describeScore(set, set.entries.size());
-    ProblemSet scored = set.secondsLeft == 0.0 ? set : submittedPartOf(set);
-    std::erase_if(scored.entries, [](const SetEntry& entry) { return entry.isLost(); });
+    ProblemSet scored = set;
+    std::erase_if(scored.entries, [](const SetEntry& entry) { return entry.isExcused(); });
     return describeExamScore(scored);
 }
 

@@ -19,7 +19,9 @@ inline constexpr const char* rolesIntroduction =
     "what a mistake would cause.";
 inline constexpr const char* examIntroduction =
     "Every problem is new, and you get no feedback until the end. If you already know some of the "
-    "material, take the exam first to find out which lessons you can skip.";
+    "material, two problems per skill can show which lessons to skip.";
+inline constexpr const char* syllabusExplanation =
+    "Uncheck a skill that is not on your syllabus. Exams and mixed practice will leave it out.";
 inline constexpr const char* skippableNote = "You can skip this";
 inline constexpr const char* discardExamQuestion = "Discard this exam?";
 inline constexpr const char* discardExamWarning =
@@ -31,7 +33,7 @@ struct StudyAction {
         leave,      // to the course's page, or to Learn
         lesson,     // `target` is its id
         setUpExam,  // asks for ExamOptions
-        practice,   // the skill `target`, or else the course, or else all started courses
+        practice,   // the skill or wrong rule `target`, or else the course, or all started ones
         role,       // `target` is its key
         openExam,   // continues an exam, or shows its results
         finishExam,
@@ -46,7 +48,7 @@ struct StudyAction {
     std::string setId = {};
 };
 
-// A saved exam or practice set.
+// A saved exam or practice set, or a step to take after one.
 struct SetRow {
     std::string title;        // "Unfinished exam: Raft"
     std::string detail = {};  // "Problem 3 of 12 · 22:54 left · Yesterday"
@@ -95,7 +97,14 @@ struct RoleOffer {
     std::string title;
 };
 
-// A quick exam has up to ten basic skills. The others have one or two problems for every skill.
+struct SyllabusRow {
+    std::string skill;
+    std::string text;
+    bool isIncluded = true;
+};
+
+// A quick exam has the weak skills, and then basic ones up to ten in all. The others have one or
+// two problems for every skill.
 enum class ExamLength : std::uint8_t { quick, standard, thorough };
 
 struct ExamOptions {
@@ -121,18 +130,20 @@ struct StudySummary {
     std::vector<ProblemRow> mistakes = {};
     std::vector<SkillRow> skills = {};        // the weakest first
     std::vector<ProblemRow> unanswered = {};  // or incomplete, in an unfinished exam
+    std::vector<SetRow> nextSteps = {};       // the first, if any, is the primary action
+    std::vector<ProblemRow> correct = {};
 };
 
 struct StudyView {
     std::string title = {};   // "Practice", "Practice exam" or the role
     std::string course = {};  // its key; empty if there are several
     bool showsPage = false;   // or else StudyController::summary()
-    std::size_t number = 0;   // of the problem, from 1
+    std::size_t number = 0;   // of the problem, from 1; 0 on another page
     std::size_t count = 0;
     std::string skill = {};
     std::string status = {};     // "2 of 3 correct", or "12:30 left"
     std::string stopLabel = {};  // for StudyController::stop()
-    std::string note = {};       // about problems that cannot be shown
+    std::string note = {};       // about missing problems, or a recurring mistake
     StudyAction reopen = {};     // returns to this set; it has no setId if there is no set
 };
 

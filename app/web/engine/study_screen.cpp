@@ -3,6 +3,7 @@
 
 #include "session/study/set_list.h"
 #include "session/study/set_store.h"
+#include "session/study/skill_log.h"
 #include "web/engine/coursework.h"
 
 namespace lockstep::web {
@@ -35,7 +36,14 @@ void addExamQueries(Queries& queries, Context& context) {
     queries.on<request::ExamSetUp>(
         [&context](const auto& request) { return examSetUp(context, request); });
     queries.on<request::DescribeExam>([&context](const auto& request) {
-        return session::describeExam(context.skills, request.options);
+        return msg::ExamPreview{
+            .size = session::describeExam(context.skills, request.options),
+            .weakSkills = session::describeWeakSkills(context.skills, request.options.courses),
+            .syllabusExplanation = session::syllabusExplanation,
+            .syllabus = session::listSyllabus(context.skills, request.options.courses)};
+    });
+    queries.on<request::LeaveOutSkill>([&context](const auto& request) {
+        session::setLeftOut(context.shelf, request.skill, request.isLeftOut);
     });
     queries.on<request::CreateExam>([&context](const auto& request) {
         Random random(request.seed);
@@ -72,12 +80,12 @@ std::string StudyScreen::start(const request::OpenStudy& request) {
 }
 
 std::vector<Stage*> StudyScreen::stages() {
-    return controller_.problem() ? LessonPage::stages() : std::vector<Stage*>();
+    return controller_.showsPage() ? LessonPage::stages() : std::vector<Stage*>();
 }
 
 msg::ViewUpdate StudyScreen::view() {
     msg::StudyView shown{.header = {}, .isTimed = controller_.isTimed()};
-    if (controller_.problem()) {
+    if (controller_.showsPage()) {
         shown.page = pageView();
     } else {
         shown.summary = controller_.summary();

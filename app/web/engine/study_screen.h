@@ -20,9 +20,11 @@ public:
 
     // The last problem's page stays open behind the summary.
     std::vector<Stage*> stages() override;
-    bool isAnimating() const override { return controller_.problem() && LessonPage::isAnimating(); }
+    bool isAnimating() const override {
+        return controller_.showsPage() && LessonPage::isAnimating();
+    }
     bool tick(double seconds) override {
-        return controller_.problem() && LessonPage::tick(seconds);
+        return controller_.showsPage() && LessonPage::tick(seconds);
     }
 
 private:

@@ -20,6 +20,7 @@ using StudySummary = session::StudySummary;
 using StudyHeader = session::StudyView;
 using ExamLength = session::ExamLength;
 using ExamOptions = session::ExamOptions;
+using SyllabusRow = session::SyllabusRow;
 
 struct StudyView {
     static constexpr std::string_view kind = "study";
@@ -37,6 +38,13 @@ struct ExamSetUp {
     ExamHistory exams;
     std::string discardQuestion;
     std::string discardWarning;
+};
+
+struct ExamPreview {
+    std::string size;
+    std::string weakSkills;
+    std::string syllabusExplanation;
+    std::vector<SyllabusRow> syllabus;
 };
 
 }  // namespace lockstep::web::msg
@@ -63,8 +71,12 @@ struct ExamSetUp : Query<msg::ExamSetUp> {
     bool isPackage;
     std::string course;
 };
-struct DescribeExam : Query<std::string> {
+struct DescribeExam : Query<msg::ExamPreview> {
     msg::ExamOptions options;
+};
+struct LeaveOutSkill : Query<void> {
+    std::string skill;
+    bool isLeftOut;
 };
 struct DiscardExam : Query<void> {
     std::string id;

@@ -7,6 +7,7 @@
 
 #include "session/study/set_list.h"
 #include "session/study/set_store.h"
+#include "session/study/skill_log.h"
 #include "window/learn/set_rows.h"
 #include "window/widgets/choice_box.h"
 #include "window/widgets/plain_text.h"
@@ -29,7 +30,19 @@ ExamSetup::ExamSetup(session::SkillBook& book, const std::string& course, const 
         box->setChecked(std::count(selected.begin(), selected.end(), listed.key()) > 0);
         grid->addWidget(box, grid->count() / columns, grid->count() % columns);
         courses_.push_back(box);
+        connect(box, &QCheckBox::toggled, this, &ExamSetup::listSkills);
     }
+    skillsToggle_ = makeButton({}, "link", this);
+    skills_ = new QWidget(this);
+    columnIn(skills_, {}, 4);
+    skills_->hide();
+    connect(skillsToggle_, &QPushButton::clicked, this, [this] {
+        skills_->setVisible(skills_->isHidden());
+        listSkills();
+    });
+    QHBoxLayout* toggleRow = rowIn(nullptr);
+    addToBox(toggleRow, {skillsToggle_, flexibleSpace});
+    weakSkills_ = plainLabel({}, "body", nullptr, this);
     length_ = new ChoiceBox(look, this);
     length_->setAccessibleName(tr("Length"));
     length_->addItems({tr("A quick check of the basics"), tr("One problem per skill"),
@@ -45,8 +58,9 @@ ExamSetup::ExamSetup(session::SkillBook& book, const std::string& course, const 
                           : makeButton(tr("Start exam"), "primary", this);
     buttons->addWidget(start_);
     addToBox(column, {makeLabel(QString::fromUtf8(session::examIntroduction), "body", this),
-                      makeLabel(tr("COURSES"), "caps", this), grid,
-                      makeLabel(tr("LENGTH AND TIMER"), "caps", this), length_, isTimed_, buttons});
+                      makeLabel(tr("COURSES"), "caps", this), grid, toggleRow, skills_,
+                      makeLabel(tr("LENGTH AND TIMER"), "caps", this), length_, isTimed_,
+                      weakSkills_, buttons});
     if (QWidget* history = makeSetRows(exams.finished, choose_, this))
         addToBox(column, {makeLabel(tr("PAST EXAMS"), "caps", this), history});
     for (const QCheckBox* box : findChildren<QCheckBox*>())
@@ -91,9 +105,36 @@ session::ExamOptions ExamSetup::options() const {
     return chosen;
 }
 
+void ExamSetup::listSkills() {
+    clearLayout(*skills_->layout());
+    if (skills_->isHidden()) return;
+    skills_->layout()->addWidget(
+        makeLabel(QString::fromUtf8(session::syllabusExplanation), "muted", skills_));
+    QWidget* previous = skillsToggle_;
+    for (const session::SyllabusRow& row : session::listSyllabus(book_, options().courses)) {
+        auto* box = new QCheckBox(withoutKey(QString::fromStdString(row.text)), skills_);
+        box->setChecked(row.isIncluded);
+        connect(box, &QCheckBox::toggled, this, [this, skill = row.skill](bool isIncluded) {
+            session::setLeftOut(book_.shelf(), skill, !isIncluded);
+            describe();
+            Q_EMIT syllabusChanged();
+        });
+        skills_->layout()->addWidget(box);
+        setTabOrder(std::exchange(previous, box), box);
+    }
+}
+
 void ExamSetup::describe() {
+    const auto rows = session::listSyllabus(book_, options().courses);
+    skillsToggle_->setText(tr("Choose skills (%1 of %2)")
+                               .arg(std::ranges::count_if(rows, &session::SyllabusRow::isIncluded))
+                               .arg(rows.size()));
+    skillsToggle_->setVisible(!rows.empty());
+    weakSkills_->setText(
+        QString::fromStdString(session::describeWeakSkills(book_, options().courses)));
+    weakSkills_->setVisible(!weakSkills_->text().isEmpty());
     const QString line = QString::fromStdString(session::describeExam(book_, options()));
-    size_->setText(line.isEmpty() ? tr("Select a course that has practice problems.") : line);
+    size_->setText(line.isEmpty() ? tr("Choose at least one course and skill.") : line);
     start_->setEnabled(!line.isEmpty());
 }
 

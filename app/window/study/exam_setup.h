@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Asks for a practice exam's courses, length and timer, and lists the saved exams.
+// Asks for a practice exam's courses, skills, length and timer, and lists the saved exams.
 #pragma once
 
 #include <QCheckBox>
@@ -29,16 +29,21 @@ Q_SIGNALS:
     void started();
     void examChosen(const session::StudyAction& action);
     void discarded();
+    void syllabusChanged();
 
 private:
     void addUnfinished(const std::vector<session::SetRow>& exams);
     void confirmDiscard(const session::SetRow& exam);
     void describe();
+    void listSkills();
 
     session::SkillBook& book_;
     std::vector<QCheckBox*> courses_;  // each is named after its course's key
     QComboBox* length_ = nullptr;
     QCheckBox* isTimed_ = nullptr;
+    QPushButton* skillsToggle_ = nullptr;
+    QWidget* skills_ = nullptr;
+    QLabel* weakSkills_ = nullptr;
     QLabel* size_ = nullptr;
     QPushButton* start_ = nullptr;
     StudyHandler choose_ = [this](const session::StudyAction& action) {

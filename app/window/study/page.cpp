@@ -33,7 +33,7 @@ StudyPage::StudyPage(const session::LessonShelf& shelf, const Catalog& catalog,
     setRole(side_, "panel");
     count_ = makeLabel({}, "caps", side_);
     count_->setContentsMargins(26, 0, 26, 0);
-    note_ = makeLabel({}, "muted", side_);
+    note_ = makeLabel({}, "heading", side_);
     note_->setContentsMargins(26, 6, 26, 0);
     addToBox(columnIn(side_, {0, 16, 0, 8}), {count_, note_, {page_, 1}});
     buildScene(figures);
@@ -82,6 +82,7 @@ void StudyPage::showStatus() {
                         .arg(QString::fromStdString(view.title).toUpper())
                         .arg(view.number)
                         .arg(view.count));
+    if (view.number == 0) count_->setText(QString::fromStdString(view.title).toUpper());
     note_->setText(QString::fromStdString(view.note));
     note_->setVisible(!view.note.empty());
     skill_->setText(QString::fromStdString(view.skill));
@@ -121,7 +122,7 @@ void StudyPage::showScreen() {
 }
 
 void StudyPage::stop() {
-    if (controller_.problem() && controller_.stop()) return;
+    if (controller_.showsPage() && controller_.stop()) return;
     Q_EMIT studyRequested({session::StudyAction::Kind::leave, controller_.view().course});
 }
 

@@ -2,7 +2,9 @@
 #include "window/study/results.h"
 
 #include <QFrame>
+#include <utility>
 
+#include "window/learn/set_rows.h"
 #include "window/lesson/flow_layout.h"
 #include "window/lesson/text.h"
 #include "window/widgets/roles.h"
@@ -62,15 +64,18 @@ QWidget* makeStudyResults(const session::StudySummary& summary, const QString& h
     column->addWidget(makeLabel(heading.toUpper(), "caps", content));
     addResultText(*content, summary.title, "title");
     addResultText(*content, summary.detail, "body");
-    QLayout* row = addButtonRow(*content, look);
-    for (const session::StudyAction& action : summary.actions)
-        row->addWidget(
-            makeStudyButton(action, row->count() == 0 ? "primary" : nullptr, handler, content));
-    row->itemAt(0)->widget()->setObjectName(u"next"_s);
     const auto addHeading = [&](const QString& words) {
         column->addSpacing(10);
         column->addWidget(makeLabel(words, "caps", content));
     };
+    if (!summary.nextSteps.empty()) addHeading(QObject::tr("WHAT TO DO NEXT"));
+    const char* role = "primary";
+    for (const session::SetRow& step : summary.nextSteps)
+        column->addWidget(makeSetRow(step, std::exchange(role, nullptr), handler, content));
+    QLayout* row = addButtonRow(*content, look);
+    for (const session::StudyAction& action : summary.actions)
+        row->addWidget(makeStudyButton(action, std::exchange(role, nullptr), handler, content));
+    content->findChild<QPushButton*>()->setObjectName(u"next"_s);
     const auto addProblems = [&](const QString& words,
                                  const std::vector<session::ProblemRow>& problems) {
         if (!problems.empty()) addHeading(words);
@@ -83,6 +88,7 @@ QWidget* makeStudyResults(const session::StudySummary& summary, const QString& h
         addHeading(QObject::tr("SKILLS, WEAKEST FIRST"));
         column->addWidget(makeSkillList(summary.skills, look, handler, content));
     }
+    addProblems(QObject::tr("CORRECT ANSWERS"), summary.correct);
     column->addStretch(1);
     return page;
 }

@@ -3,7 +3,7 @@ import { useMemo, useState } from 'preact/hooks';
 import { Dialog } from '../components/dialog';
 import { Header, Title } from '../components/shell';
 import { openLink } from '../history';
-import type { ExamOptions, ExamSetUp } from '../protocol';
+import type { ExamOptions, ExamPreview, ExamSetUp } from '../protocol';
 import { links, randomSeed } from '../routes';
 import { useStore } from '../store';
 import { SetCard, SetCards } from './set_rows';
@@ -64,6 +64,33 @@ function DiscardDialog({
     );
 }
 
+function Syllabus({ preview: { syllabus, syllabusExplanation } }: { preview: ExamPreview }) {
+    const store = useStore();
+    if (syllabus.length === 0) return null;
+    const included = syllabus.filter((row) => row.isIncluded).length;
+    return (
+        <details class="past-exams">
+            <summary>
+                Choose skills ({included} of {syllabus.length})
+            </summary>
+            <fieldset>
+                <legend class="muted">{syllabusExplanation}</legend>
+                {syllabus.map(({ skill, text, isIncluded }) => (
+                    <Option
+                        key={skill}
+                        label={text}
+                        isChecked={isIncluded}
+                        onChange={() => {
+                            store.query('leaveOutSkill', { skill, isLeftOut: isIncluded });
+                            store.refresh();
+                        }}
+                    />
+                ))}
+            </fieldset>
+        </details>
+    );
+}
+
 /** Without a course, it suggests those that the student has started. */
 export function NewExamPage({ course }: { course: string }) {
     const store = useStore();
@@ -81,7 +108,11 @@ export function NewExamPage({ course }: { course: string }) {
         length: suggested.length > 1 ? 'quick' : 'standard',
         isTimed: false,
     });
-    const description = useMemo(() => store.query('describeExam', { options }), [store, options]);
+    const preview = useMemo(
+        () => store.query('describeExam', { options }),
+        [store, store.revision, options],
+    );
+    const description = preview.size;
     const change = (changes: Partial<ExamOptions>) => () => {
         setOptions({ ...options, ...changes });
     };
@@ -120,6 +151,7 @@ export function NewExamPage({ course }: { course: string }) {
                             <SetCards rows={exams.finished} />
                         </details>
                     )}
+                    {preview.weakSkills && <p>{preview.weakSkills}</p>}
                     <fieldset>
                         <legend class="caps">Length and timer</legend>
                         {LENGTHS.map(([length, label]) => (
@@ -137,6 +169,7 @@ export function NewExamPage({ course }: { course: string }) {
                             onChange={change({ isTimed: !options.isTimed })}
                         />
                     </fieldset>
+                    <Syllabus preview={preview} />
                     <fieldset>
                         <legend class="caps">Courses</legend>
                         {[...new Set([...suggested, ...courses])].map(({ id, title }) => {
@@ -156,7 +189,7 @@ export function NewExamPage({ course }: { course: string }) {
                     </fieldset>
                     <div class="row nowrap start-exam">
                         <p class="grow" role="status">
-                            {description || 'Choose at least one course.'}
+                            {description || 'Choose at least one course and skill.'}
                         </p>
                         <button
                             type="submit"

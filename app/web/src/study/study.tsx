@@ -5,9 +5,10 @@ import { CommandButton } from '../components/command_button';
 import { Header, Title } from '../components/shell';
 import { Progress } from '../lesson/lesson';
 import { LessonPage } from '../lesson/page';
-import type { StudyAction, StudySummary, StudyView } from '../protocol';
+import type { ProblemRow, StudyAction, StudySummary, StudyView } from '../protocol';
 import { links, navigate, showInAddressBar } from '../routes';
 import { useStore } from '../store';
+import { SetCard } from './set_rows';
 import { ActionButton, linkOf, SkillList } from './skills';
 
 // A longer gap between two ticks means that the device was asleep.
@@ -53,58 +54,78 @@ function useSetInAddress(reopen: StudyAction) {
     }, [store, link]);
 }
 
-/** `explained` is the problem whose explanation the student has come back from. */
-function Summary({ summary, explained }: { summary: StudySummary; explained: number | null }) {
-    const { title, detail, actions, mistakes, skills, unanswered } = summary;
-    const problems = [...mistakes, ...unanswered];
+interface ProblemsProps {
+    heading: string;
+    problems: ProblemRow[];
+    /** The problem whose explanation the student has come back from. */
+    explained: number | null;
+}
+
+function Problems({ heading, problems, explained }: ProblemsProps) {
     const returnCard = useRef<HTMLDivElement>(null);
     useLayoutEffect(() => returnCard.current?.querySelector('button')?.focus(), []);
+    if (problems.length === 0) return null;
+    return (
+        <section class="stack">
+            <h2>{heading}</h2>
+            {problems.map((row) => (
+                <div
+                    key={row.problem}
+                    ref={row.problem === explained ? returnCard : null}
+                    class="card"
+                >
+                    <div class="stack tight">
+                        <h3>{row.title}</h3>
+                        <p>{row.question}</p>
+                        {row.detail && <p class="muted">{row.detail}</p>}
+                        <div class="row links">
+                            {row.openLabel && (
+                                <CommandButton
+                                    kind="accent"
+                                    command={{ call: 'explainMistake', index: row.problem }}
+                                >
+                                    {row.openLabel}
+                                </CommandButton>
+                            )}
+                            <ActionButton action={row.lesson} kind="link" />
+                        </div>
+                    </div>
+                </div>
+            ))}
+        </section>
+    );
+}
+
+function Summary({ summary, explained }: { summary: StudySummary; explained: number | null }) {
+    const { title, detail, actions, mistakes, skills, unanswered, nextSteps, correct } = summary;
     return (
         <main class="page narrow">
             <div class="stack">
                 <Title>{title}</Title>
                 {detail.split('\n').map((line) => line && <p key={line}>{line}</p>)}
+                {nextSteps.length > 0 && <h2>What to do next</h2>}
+                {nextSteps.map((step, index) => (
+                    <SetCard key={index} row={step} isPrimary={index === 0} />
+                ))}
                 <div class="row">
                     {actions.map((action, index) => (
-                        <ActionButton key={index} action={action} kind={index ? '' : 'primary'} />
+                        <ActionButton
+                            key={index}
+                            action={action}
+                            kind={index + nextSteps.length > 0 ? '' : 'primary'}
+                        />
                     ))}
                 </div>
             </div>
-            {problems.length > 0 && (
-                <section class="stack">
-                    <h2>{mistakes.length > 0 ? 'Your mistakes' : 'Unfinished problems'}</h2>
-                    {problems.map((row) => (
-                        <div
-                            key={row.problem}
-                            ref={row.problem === explained ? returnCard : null}
-                            class="card"
-                        >
-                            <div class="stack tight">
-                                <h3>{row.title}</h3>
-                                <p>{row.question}</p>
-                                {row.detail && <p class="muted">{row.detail}</p>}
-                                <div class="row links">
-                                    {row.openLabel && (
-                                        <CommandButton
-                                            kind="accent"
-                                            command={{ call: 'explainMistake', index: row.problem }}
-                                        >
-                                            {row.openLabel}
-                                        </CommandButton>
-                                    )}
-                                    <ActionButton action={row.lesson} kind="link" />
-                                </div>
-                            </div>
-                        </div>
-                    ))}
-                </section>
-            )}
+            <Problems heading="Unfinished problems" problems={unanswered} explained={explained} />
+            <Problems heading="Your mistakes" problems={mistakes} explained={explained} />
             {skills.length > 0 && (
                 <section class="skill-box">
                     <h2>Skills</h2>
                     <SkillList skills={skills} />
                 </section>
             )}
+            <Problems heading="Correct answers" problems={correct} explained={explained} />
         </main>
     );
 }
@@ -118,10 +139,10 @@ export function StudyScreen({ view }: { view: StudyView }) {
     useExamClock(view.isTimed);
     useOtherTabs();
     useSetInAddress(header.reopen);
-    const hasListedMistakes = useRef(false);
+    const hasListedAnswers = useRef(false);
     const explained = useRef<number | null>(null);
-    if (summary?.mistakes.length) hasListedMistakes.current = true;
-    if (page && hasListedMistakes.current) explained.current = header.number - 1;
+    if (summary?.mistakes.length || summary?.correct.length) hasListedAnswers.current = true;
+    if (page && hasListedAnswers.current) explained.current = header.number - 1;
     const stop = () => {
         store.send({ call: 'stopStudy' });
         if (store.view.kind === 'study' && store.view.page) navigate(parent.link);
@@ -132,7 +153,9 @@ export function StudyScreen({ view }: { view: StudyView }) {
                 <span class="page-count study-status" role={view.isTimed ? 'timer' : 'status'}>
                     {header.status}
                 </span>
-                {page && <Progress number={header.number} count={header.count} page={page} />}
+                {page && header.number > 0 && (
+                    <Progress number={header.number} count={header.count} page={page} />
+                )}
                 {page && (
                     <button type="button" class="quiet" onClick={stop}>
                         {header.stopLabel}

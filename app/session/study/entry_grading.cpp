@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/study/entry_grading.h"
+
+#include <algorithm>
+
+#include "exercises/checking.h"
+#include "practice/wrong_answer.h"
+#include "session/study/held_rules.h"
+#include "session/study/study_summary.h"
+
+namespace lockstep::session {
+
+std::string draftOnPage(const TaskState& task) {
+    if (!task.work()) return lesson::toText(task.answer());
+    const exercises::Values& values = task.work()->values;
+    const bool isBlank = std::all_of(values.begin(), values.end(),
+                                     [](const std::string& value) { return value.empty(); });
+    return isBlank && !task.hasAnswer() ? "" : exercises::encode(*task.work()->sheet, values);
+}
+
+void gradeEntry(SetEntry& entry, const practice::Problem& problem, const std::string& answer) {
+    entry.answer = answer;
+    entry.creditPercent = creditPercentOf(problem, answer);
+    entry.verdict = answer.empty() ? "" : describeMistake(problem, answer);
+    entry.blamed = problem.sourceToBlame(answer);
+    entry.findings.matched = matchWrongRules(problem, answer);
+}
+
+void submitEntry(SetEntry& entry, const std::vector<SkillProgress>& skills, lesson::Day today) {
+    entry.isSubmitted = true;
+    entry.day = today;
+    for (const SkillProgress& skill : skills) {
+        if (!entry.blamed.empty() && findSource(skills, {skill.skill.id, entry.blamed}))
+            entry.blamedSkill = skill.skill.id;
+    }
+    // A wrong rule explains a mistake better than its position in the sheet does.
+    std::string explaining;
+    for (const std::string& rule : entry.findings.matched) {
+        if (findWrongRule(skills, rule) && explaining != entry.skill)
+            explaining = practice::skillOfRule(rule);
+    }
+    if (explaining.empty() || explaining == entry.blamedSkill) return;
+    const bool isOwn = explaining == entry.skill;
+    entry.blamedSkill = isOwn ? "" : explaining;
+    entry.blamed = isOwn ? "" : entry.source;
+}
+
+}  // namespace lockstep::session

@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Seeded, simulated students who follow a wrong rule, slip or guess. This tests the program's
+// logic, and is not evidence about real learners.
+#include <gmock/gmock.h>
+
+#include <cstdlib>
+
+#include "lesson/start_content.h"
+#include "practice/selection.h"
+#include "session/library/progress_archive.h"
+#include "session/study/skill_log.h"
+#include "study/student.h"
+
+namespace lockstep::session {
+namespace {
+
+using practice::SkillState;
+using ::testing::HasSubstr;
+
+// A student who practices one skill.
+class SkillStudent : public Student {
+public:
+    SkillStudent(std::uint64_t seed, SkillProgress practiced)
+        : Student(seed, heldFiles()), skill(std::move(practiced)) {}
+
+    // Answers one problem, and stays on its feedback.
+    void answer(const std::function<lesson::Answer()>& choose) {
+        if (study.problem() && study.entry().isSubmitted) page.advance();
+        skipRefutation();
+        if (!study.problem())
+            study.start({StudyAction::Kind::practice, skill.course, skill.skill.id}, random.next());
+        page.skipAnimation();
+        submit(choose());
+        book.reload(skill);
+    }
+    bool hasMastered() const { return skill.mastery.state == SkillState::mastered; }
+
+    SkillProgress skill;
+};
+
+std::vector<SkillProgress> freshSkills(const std::string& course) {
+    return Student(0).book.skillsOf(course);
+}
+
+std::uint64_t seedsPerStudent() { return std::getenv("LOCKSTEP_LONG") ? 10 : 1; }
+
+class WrongRuleStudents : public ::testing::TestWithParam<std::string> {};
+
+void expectDiagnosis(SkillStudent& student, const practice::WrongRule& rule) {
+    const auto follow = [&] { return student.followRule(rule.id); };
+    while (student.study.view().note.find(rule.habit) == std::string::npos) {
+        ASSERT_LT(student.asked.size(), 8U);
+        student.answer(follow);
+        ASSERT_FALSE(student.hasMastered());
+    }
+    EXPECT_EQ(heldRulesOf(student.skill).size(), 1U);
+    student.page.advance();
+    ASSERT_TRUE(student.seesRefutation());
+    EXPECT_THAT(student.page.view().heading, HasSubstr("times, you " + rule.habit));
+
+    student.answer(follow);
+    EXPECT_LT(student.study.entry().creditPercent, 100);
+    for (int pass = 0; pass < practice::passesToClearRule; ++pass) {
+        EXPECT_TRUE(student.skill.isWeak());
+        student.answer([&] { return student.solution(); });
+    }
+    EXPECT_TRUE(heldRulesOf(student.skill).empty());
+}
+
+TEST_P(WrongRuleStudents, AreToldWithinEightProblemsAndCanClearTheRule) {
+    for (const SkillProgress& skill : freshSkills(GetParam())) {
+        EXPECT_GE(skill.wrongRules.size(), 2U) << skill.skill.id;
+        for (const auto& rule : skill.wrongRules) {
+            for (std::uint64_t seed = 1; seed <= seedsPerStudent(); ++seed) {
+                SCOPED_TRACE(rule->id + ", seed " + std::to_string(seed));
+                SkillStudent student(seed, skill);
+                expectDiagnosis(student, *rule);
+            }
+        }
+    }
+}
+
+// Each slip is a blind guess, and one answer in ten is a slip.
+TEST_P(WrongRuleStudents, AStudentWhoOnlySlipsIsRarelyAccused) {
+    int students = 0;
+    int accused = 0;
+    for (const SkillProgress& skill : freshSkills(GetParam())) {
+        for (std::uint64_t seed = 1; seed <= seedsPerStudent(); ++seed) {
+            SkillStudent student(static_cast<std::uint64_t>(++students), skill);
+            while (student.asked.size() < 20 && heldRulesOf(student.skill).empty())
+                student.answer([&] {
+                    return student.random.below(10) == 0 ? student.mistake() : student.solution();
+                });
+            if (!heldRulesOf(student.skill).empty()) ++accused;
+        }
+    }
+    RecordProperty("accused", accused);
+    EXPECT_LE(accused * 50, students);
+}
+
+INSTANTIATE_TEST_SUITE_P(Of, WrongRuleStudents,
+                         ::testing::ValuesIn(lesson::startContent().mainTopics),
+                         [](const auto& one) { return one.param; });
+
+TEST(EveryCourse, NoProblemIsSolvedByAConstantOrThePreviousAnswer) {
+    Student reader(0);
+    for (const ShelfCourse& course : reader.shelf.courses()) {
+        for (const SkillProgress& skill : reader.book.skillsOf(course.key())) {
+            SkillStudent student(1, skill);
+            std::uint32_t previous = 0;
+            while (student.asked.size() < 6) {
+                student.answer([&] { return student.solution(); });
+                const SetEntry& entry = student.study.entry();
+                EXPECT_FALSE(hasConstantAnswer(*student.study.problem())) << entry.source;
+                EXPECT_NE(std::exchange(previous, entry.findings.pattern), entry.findings.pattern)
+                    << entry.source;
+            }
+        }
+    }
+}
+
+class LongerLogStudent : public ::testing::Test, protected Student {
+protected:
+    LongerLogStudent() : Student(7) {
+        while (!seesRefutation() && asked.size() < 8) {
+            study.start({StudyAction::Kind::practice, "raft", skill}, random.next());
+            answerAll([this] { return followRule(rule); });
+        }
+    }
+
+    const std::string skill = "raft/compare-logs";
+    const std::string rule = skill + "/longer-log";
+};
+
+TEST_F(LongerLogStudent, WatchesTheRuleLoseAWrite) {
+    EXPECT_EQ(page.view().heading, "Three times, you chose the longer log");
+    page.advance();
+    EXPECT_TRUE(page.isWatching());
+    page.skipAnimation();
+    EXPECT_NE(simulation.run.timeline().brokenSoFar(), 0U);
+    EXPECT_EQ(page.footer().primary, "Practice this");
+}
+
+TEST_F(LongerLogStudent, EveryExamTestsAndNamesTheRuleOnAnyDevice) {
+    Student device(8);
+    ASSERT_TRUE(importProgress(device.shelf, exportProgress(shelf)).succeeded);
+    EXPECT_EQ(planCourse(device.book, "raft").next.target, rule);
+    const ExamOptions options{{"paxos", "ring", "breaker", "raft"}, ExamLength::quick};
+    EXPECT_THAT(describeWeakSkills(device.book, options.courses),
+                HasSubstr("election restriction"));
+    device.study.startExam(options, 1);
+    device.answerAll([&] { return device.followRule(rule); });
+    const StudySummary results = device.study.summary();
+    EXPECT_FALSE(results.mistakes.empty());
+    EXPECT_THAT(results.nextSteps.at(0).title, HasSubstr("you chose the longer log"));
+    EXPECT_EQ(results.mistakes.size() + results.correct.size(), device.asked.size());
+    device.study.explain(results.correct.at(0).problem);
+    device.page.skipAnimation();
+    EXPECT_EQ(device.page.screen(), PageController::Screen::feedback);
+}
+
+TEST_F(LongerLogStudent, CanLeaveTheSkillOutAndPutItBack) {
+    setLeftOut(shelf, skill, true);
+    Student device(8);
+    ASSERT_TRUE(importProgress(device.shelf, exportProgress(shelf)).succeeded);
+    EXPECT_EQ(planCourse(device.book, "raft").tally, "0 of 11 skills mastered");
+    device.study.startExam({{"raft"}}, 1);
+    EXPECT_EQ(std::ranges::count(device.study.set().entries, skill, &SetEntry::skill), 0);
+    setLeftOut(device.shelf, skill, false);
+    EXPECT_EQ(planCourse(device.book, "raft").next.target, rule);
+}
+
+}  // namespace
+}  // namespace lockstep::session
