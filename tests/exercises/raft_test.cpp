@@ -168,6 +168,18 @@ TEST_F(RaftRounds, TheCorrectDecisionIsHarmlessAndAnyOtherPlays) {
     }
 }
 
+TEST_F(RaftRounds, NewerAndEqualLogsGetTheVoteUnderTheirOwnRule) {
+    const std::string id = "qualified-log";
+    std::size_t rule = 0;
+    while (role.rules.at(rule).id != id)
+        ++rule;
+    for (int draw = 0; draw < 16; ++draw) {
+        EXPECT_THAT(answers(generate(id)), ::testing::EndsWith("restart true"));
+        const auto round = role.generate(rule, random, testing::catalog());
+        EXPECT_TRUE(round && !round->otherRules.contains("reply"));
+    }
+}
+
 TEST_F(RaftRounds, TypicalMistakesViolateSafety) {
     const struct {
         const char* rule;

@@ -37,7 +37,8 @@ std::string reasonFor(Variable variable, const ServerStep& step,
 
 // The id of the rule that decides this item of the step's sheet. Null if one
 // rule covers the item and the rest of the step.
-const char* ruleFor(std::string_view item, const ServerStep& step);
+const char* ruleFor(std::string_view item, const ServerStep& step,
+                    std::string_view roundRule);
 
 // Both decisions are commands that start at the run's current step.
 Consequence findConsequence(const Timeline& run, ServerId server,

@@ -256,7 +256,7 @@ private:
         if (!sheet) return false;
         const ServerStep step = stepsAt(request, cast_[0]).front();
         for (const Item& item : sheet->items) {
-            const char* other = ruleFor(item.id, step);
+            const char* other = ruleFor(item.id, step, rule);
             if (other && other != rule) round_.otherRules[item.id] = other;
         }
         return true;

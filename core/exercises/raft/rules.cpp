@@ -214,6 +214,17 @@ constexpr RuleStories allRules[] = {
       "raft/election", "raft/timeouts"},
      "elect BAC, write? B, sync BAC, heartbeat B, ask BA|"
      "elect CB, write+ C, sync CB, elect BA, heartbeat B, ask BA"},
+    {{"qualified-log", "Vote for a newer or equal log",
+      "A candidate's log is up to date enough if it equals yours, or if it "
+      "ends in a later term, even with fewer entries.",
+      "raft/leader-crash", "raft/compare-logs"},
+     "elect AC, write A, write+ A, reboot A, elect BC, write B, timeout B, ask "
+     "BA|"
+     "five, elect CAD, write C, write+ C, sync CA, elect BDE, write B, timeout "
+     "B, ask BA|"
+     "elect CAB, write+ C, sync CAB, timeout B, ask BA|"
+     "five, elect CAB, write+ C, sync CAB, timeout D, timeout D, pass DA, "
+     "timeout B, ask BA"},
 };
 
 const char* appendRule(std::string_view item, const ServerStep& step,
@@ -237,7 +248,8 @@ const char* appendRule(std::string_view item, const ServerStep& step,
 
 }  // namespace
 
-const char* ruleFor(std::string_view item, const ServerStep& step) {
+const char* ruleFor(std::string_view item, const ServerStep& step,
+                    std::string_view roundRule) {
     const Server& node = step.before;
     if (step.inputTerm() < node.currentTerm) return nullptr;
     const bool isNewTerm = step.inputTerm() > node.currentTerm;
@@ -249,6 +261,8 @@ const char* ruleFor(std::string_view item, const ServerStep& step) {
     }
     if (const auto* request = step.input<RequestVote>(); request && isNewTerm) {
         if (adoptsTerm) return "step-down";
+        // These rounds grant the vote, but they test the log comparison.
+        if (roundRule == "qualified-log") return nullptr;
         if (step.accepted()) return "grant-vote";
         return request->lastLogTerm < node.log.lastTerm() ? "older-log"
                                                           : "shorter-log";
