@@ -53,7 +53,7 @@ void judgeRules(const Problem& problem, const Source& source,
         if (skillOfRule(rule->id) != needs.skill) continue;
         const auto other = problem.wrongAnswers.find(rule->id);
         if (other == none) {
-            ++found.rulesThatSolveIt;
+            if (rule->isTestedBy(source.id)) ++found.rulesThatSolveIt;
         } else if (target != none && other != target &&
                    other->second == target->second) {
             found.confusesRules = true;

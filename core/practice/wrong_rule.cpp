@@ -58,6 +58,7 @@ WrongMethod readMethod(lesson::YamlNode node, lesson::Faults& faults) {
         return templates;
     };
     method.sources = wordsIn(fields, "for");
+    method.otherSources = wordsIn(fields, "also");
     method.when = formula("when");
     method.answer = formula("answer");
     method.each = formula("each");
@@ -122,8 +123,15 @@ WrongRule readWrongRule(lesson::YamlNode node, lesson::Faults& faults) {
 
 const WrongMethod* WrongRule::methodFor(std::string_view source) const {
     for (const WrongMethod& method : methods)
-        if (std::ranges::count(method.sources, source) > 0) return &method;
+        if (std::ranges::count(method.sources, source) > 0 ||
+            std::ranges::count(method.otherSources, source) > 0)
+            return &method;
     return nullptr;
+}
+
+bool WrongRule::isTestedBy(std::string_view source) const {
+    const WrongMethod* method = methodFor(source);
+    return method && std::ranges::count(method->sources, source) > 0;
 }
 
 WrongRuleFile readWrongRules(std::string_view text) {

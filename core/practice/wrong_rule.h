@@ -19,6 +19,7 @@ using NamedFormulas = std::vector<std::pair<std::string, Formula>>;
 // How a wrong rule answers the problems of some sources.
 struct WrongMethod {
     std::vector<std::string> sources;
+    std::vector<std::string> otherSources;  // `also`
     Place place;
     NamedFormulas values;  // `let`
     std::optional<Formula> when;
@@ -49,6 +50,8 @@ struct WrongRule {
 
     // Null if the rule does not affect this source.
     const WrongMethod* methodFor(std::string_view source) const;
+    // Whether practice can turn to this source to test the rule.
+    bool isTestedBy(std::string_view source) const;
 };
 
 using WrongRules = std::vector<std::shared_ptr<const WrongRule>>;

@@ -60,10 +60,10 @@ private:
     }
 
     void checkSkill(const std::string& skill, const std::vector<Source>& sources) {
-        constexpr int maxRules = 4;  // more could not be told apart in eight problems
+        constexpr int maxRules = 6;  // more could not be told apart in eight problems
         const auto count = std::ranges::count_if(
             course_.file.rules, [&](const auto& rule) { return skillOfRule(rule->id) == skill; });
-        require(count >= 2 && count <= maxRules, skill, "a skill needs two to four wrong rules");
+        require(count >= 2 && count <= maxRules, skill, "a skill needs two to six wrong rules");
         report_ << skill << '\n';
         std::set<std::uint32_t> roundPatterns;
         for (const Source& source : sources) {
@@ -91,6 +91,9 @@ private:
         std::map<std::string, int> failures;
         std::set<std::uint32_t> patterns;
         int constant = 0;
+        const auto isTested = [&](const WrongRule& rule) {
+            return skillOfRule(rule.id) == skill && rule.isTestedBy(source.id);
+        };
         const std::clock_t start = std::clock();
         for (std::uint64_t seed = 1; seed <= samplesPerSource; ++seed) {
             auto problem = makeProblem(source, seed, catalog_);
@@ -102,9 +105,10 @@ private:
             }
             addFaults("file", addWrongAnswers(*problem, source, catalog_));
             patterns.insert(answerPatternOf(*problem));
-            for (const auto& [rule, answer] : problem->wrongAnswers) {
-                ++failures[rule];
-                if (skillOfRule(rule) == skill) countFailure(rule, *problem);
+            for (const auto& rule : source.wrongRules) {
+                if (!problem->wrongAnswers.contains(rule->id)) continue;
+                ++failures[rule->id];
+                if (isTested(*rule)) countFailure(rule->id, *problem);
             }
         }
         report_ << fmt::format(
@@ -114,8 +118,8 @@ private:
         require(constant + minFailures <= samplesPerSource, source.id, "most answers are constant");
         for (const auto& rule : source.wrongRules) {
             report_ << fmt::format("    {} fails {}\n", rule->id, failures[rule->id]);
-            require(failures[rule->id] >= (skillOfRule(rule->id) == skill ? minFailures : 1),
-                    rule->id, "it fails too rarely on " + source.id);
+            require(failures[rule->id] >= (isTested(*rule) ? minFailures : 1), rule->id,
+                    "it fails too rarely on " + source.id);
         }
         return patterns;
     }
@@ -128,9 +132,10 @@ private:
         require(std::ranges::count(around_.lessonIds, rule.lessonId) > 0, rule.id,
                 "unknown lesson");
         for (const WrongMethod& method : rule.methods)
-            for (const std::string& source : method.sources)
-                require(sourceIds_.contains(source) && rule.methodFor(source) == &method, rule.id,
-                        "unknown or repeated source " + source);
+            for (const auto* list : {&method.sources, &method.otherSources})
+                for (const std::string& source : *list)
+                    require(sourceIds_.contains(source) && rule.methodFor(source) == &method,
+                            rule.id, "unknown or repeated source " + source);
         const Coverage& coverage = coverage_[rule.id];
         require(coverage.problems.size() >= minProblems, rule.id,
                 "fewer than 12 problems of its skill test it");

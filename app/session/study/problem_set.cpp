@@ -102,7 +102,7 @@ std::vector<std::size_t> sourcesInScope(const SkillProgress& skill, const StudyA
         const practice::Source& source = skill.sources[at];
         bool isInScope = scope.target.empty() ? !skill.isLeftOut : skill.skill.id == scope.target;
         if (role) isInScope = source.role == role;
-        if (rule != skill.wrongRules.end()) isInScope = (*rule)->methodFor(source.id) != nullptr;
+        if (rule != skill.wrongRules.end()) isInScope = (*rule)->isTestedBy(source.id);
         if (isInScope) indexes.push_back(at);
     }
     return indexes;
@@ -176,8 +176,8 @@ std::vector<SetEntry> rankExamSources(const SkillProgress& skill, const std::str
         if (skill.mastery.sources[at].misses > 0) score += mistakeBonus;
         for (std::size_t rule = 0; rule < skill.wrongRules.size(); ++rule) {
             const practice::RuleRecord& record = skill.mastery.rules[rule];
-            if (skill.wrongRules[rule]->methodFor(source.id) &&
-                !skill.wrongRules[rule]->methodFor(taken) && !record.isRuledOut())
+            if (skill.wrongRules[rule]->isTestedBy(source.id) &&
+                !skill.wrongRules[rule]->isTestedBy(taken) && !record.isRuledOut())
                 score += record.isSuspected() ? suspectedRuleBonus * record.matches : 1;
         }
         scored.emplace(score, SetEntry{skill.skill.id, source.id});

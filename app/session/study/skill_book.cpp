@@ -85,7 +85,7 @@ bool SkillProgress::isDemonstrated() const {
 const practice::RuleRecord* SkillProgress::ruleToTest(const practice::Source& source) const {
     const practice::RuleRecord* first = nullptr;
     for (std::size_t at = 0; at < mastery.rules.size(); ++at) {
-        if (wrongRules[at]->methodFor(source.id) &&
+        if (wrongRules[at]->isTestedBy(source.id) &&
             (!first || isMoreInDoubt(mastery.rules[at], *first)))
             first = &mastery.rules[at];
     }
@@ -233,7 +233,7 @@ void SkillBook::addWrongRules(SkillProgress& skill) {
         for (const auto& rule : file.rules) {
             if (!rule->methodFor(source.id)) continue;
             source.wrongRules.push_back(rule);
-            if (practice::skillOfRule(rule->id) == skill.skill.id &&
+            if (practice::skillOfRule(rule->id) == skill.skill.id && rule->isTestedBy(source.id) &&
                 std::ranges::count(skill.wrongRules, rule) == 0)
                 skill.wrongRules.push_back(rule);
         }
