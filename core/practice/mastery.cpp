@@ -227,8 +227,10 @@ private:
             result_.repeatsMistake())
             return true;
         if (result_.hasGoodRecord()) return false;
-        return hasMiss() || (hasGenerator_ && result_.recentCorrect * 2 <
-                                                  result_.recentAnswered);
+        const std::size_t mistakes =
+            result_.recentAnswered - result_.recentCorrect;
+        return hasMiss() || (hasGenerator_ && mistakes > 1 &&
+                             mistakes > result_.recentCorrect);
     }
 
     SkillState stateOn(lesson::Day today) const {

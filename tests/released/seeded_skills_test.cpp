@@ -106,13 +106,15 @@ protected:
     }
 };
 
-TEST_P(SkillsOfARelease, EachAnswerCountsOnceAndEachMistakeNeedsWork) {
+TEST_P(SkillsOfARelease, EachAnswerCountsOnceAndEachMistakeComesBack) {
     expectEachAnswerOnce();
     std::vector<std::string> mastered;
     for (const session::SkillProgress& skill : skills()) {
         const practice::Mastery& mastery = skill.mastery;
         EXPECT_EQ(mastery.answered, skill.history.size()) << skill.skill.id;
-        EXPECT_EQ(mastery.state == SkillState::needsWork, mastery.correct < mastery.answered)
+        EXPECT_EQ(skill.isWeak(), !mastery.hasGoodRecord()) << skill.skill.id;
+        EXPECT_EQ(mastery.hasOpenMistake && skill.needsPractice(),
+                  mastery.correct < mastery.answered)
             << skill.skill.id;
         if (mastery.state == SkillState::mastered) mastered.push_back(skill.skill.id);
     }

@@ -80,6 +80,28 @@ TEST_P(WrongRuleStudents, AreToldWithinEightProblemsAndCanClearTheRule) {
     }
 }
 
+// The course's mix has to find the rule too. By default, this samples every tenth rule.
+TEST_P(WrongRuleStudents, AreToldInMixedPractice) {
+    std::uint64_t seed = 0;
+    for (const SkillProgress& skill : freshSkills(GetParam())) {
+        for (const auto& rule : skill.wrongRules) {
+            if (++seed * seedsPerStudent() % 10 != 0) continue;
+            Student student(seed, heldFiles());
+            const auto askedOfSkill = [&] {
+                return std::ranges::count(student.asked, skill.skill.id, &SetEntry::skill);
+            };
+            while (!findHeldRule(student.book.skillsOf(GetParam()), rule->id) &&
+                   askedOfSkill() < 8) {
+                student.study.start({StudyAction::Kind::practice, GetParam()},
+                                    student.random.next());
+                student.answerAll([&] { return student.followRule(rule->id); });
+            }
+            EXPECT_TRUE(findHeldRule(student.book.skillsOf(GetParam()), rule->id)) << rule->id;
+            EXPECT_LE(askedOfSkill(), 8) << rule->id;
+        }
+    }
+}
+
 // Each slip is a blind guess, and one answer in ten is a slip.
 TEST_P(WrongRuleStudents, AStudentWhoOnlySlipsIsRarelyAccused) {
     int students = 0;

@@ -38,6 +38,8 @@ Phrase messageDetail(const World& world, const Promise& promise, bool isBrief) {
 }
 
 Phrase messageDetail(const World& world, const Nack& nack, bool) {
+    // A student's wrong decision can reject any ballot.
+    if (!world.below(nack.ballot, nack.promised)) return ' ' + ballotLabel(world, nack.ballot);
     return ' ' + ballotLabel(world, nack.ballot) +
            revealing(promisedFact, " < " + ballotLabel(world, nack.promised));
 }
