@@ -10,7 +10,7 @@ rules:
     answers:
       - for: crash-tolerance
         answer: running - floor(running / 2) - 1
-      - for: competing-candidates
+      - also: competing-candidates
         items:
           leader: if(early > size(forB), a, b)
       - for: partitioned-write
@@ -74,6 +74,10 @@ rules:
       - for: vote-replies
         items:
           role: if(current + 1 >= n / 2, "leader", "candidate")
+      - also: competing-candidates
+        when: 2 * (max(early, size(forB)) + 1) = n
+        items:
+          leader: if(early > size(forB), a, b)
     refutation:
       scenario: |
         topic raft
@@ -142,18 +146,18 @@ rules:
       highlight: [S1]
       after: S1 becomes the leader as soon as S2's vote arrives. This is why three servers can tolerate one crash.
 
-  - id: raft/count-votes/every-reply
-    habit: counted an old or duplicate vote
-    correction: A candidate counts each voter once, and only for its current term.
+  - id: raft/count-votes/old-votes
+    habit: counted a vote from an earlier term
+    correction: A candidate starts a new count in each election and ignores votes from earlier terms.
     lesson: raft/split-vote
     answers:
       - for: vote-replies
         let:
-          counted: 1 + current + late + repeated
+          counted: 1 + current + late
         items:
           votes: counted
           role: if(counted >= majority, "leader", "candidate")
-      - for: [raft/server/stale-vote, raft/server/duplicate-vote]
+      - for: raft/server/stale-vote
         items:
           role: ("leader")
           send: ("AppendEntries")
@@ -187,6 +191,92 @@ rules:
       after: >-
         S1 declares itself the winner, but S2 still has its vote for term 2 and gives it to S3. Term 2 now has two
         leaders.
+
+  - id: raft/count-votes/duplicate-votes
+    habit: counted the same server's vote twice
+    correction: A candidate counts voters, not replies. A duplicate reply adds nothing.
+    lesson: raft/split-vote
+    answers:
+      - for: vote-replies
+        let:
+          counted: 1 + current + repeated
+        items:
+          votes: counted
+          role: if(counted >= majority, "leader", "candidate")
+      - for: raft/server/duplicate-vote
+        items:
+          role: ("leader")
+          send: ("AppendEntries")
+    refutation:
+      scenario: |
+        topic raft
+        servers 5
+      setup: |
+        partition S1 S2 | S3 S4 S5
+        timeout S1
+        deliver request-vote S1->S2
+        duplicate vote S2->S1
+      panels: [cluster]
+      before: >-
+        S1 needs three votes but can reach only S2. The network has duplicated S2's reply, and S1 follows your rule.
+      title: Two voters pass for a majority
+      run: |
+        deliver vote S2->S1
+        deliver vote S2->S1
+        decide S1 role=leader
+        timeout S4
+        deliver request-vote S4->S3
+        deliver vote S3->S4
+        deliver request-vote S4->S5
+        deliver vote S5->S4
+        expect leaders = "S1 S4"
+        expect broken contains election-safety
+      highlight: [S1, S4]
+      after: >-
+        S1 counts three votes and declares itself the winner. The other three servers elect S4, so term 1 has two
+        leaders.
+
+  - id: raft/count-votes/every-vote
+    habit: required more than a majority of the votes
+    correction: >-
+      A candidate wins as soon as more than half of the servers have voted for it. It does not wait for the rest.
+    lesson: raft/election
+    answers:
+      - for: vote-replies
+        items:
+          role: ("candidate")
+      - for: crash-tolerance
+        answer: 0
+      - also: competing-candidates
+        items:
+          leader: ("none")
+      - also: raft/server/win-election
+        items:
+          role: ("candidate")
+          send: ("none")
+    refutation:
+      scenario: |
+        topic raft
+        servers 3
+        flaw all-must-agree
+        given S3 role=down
+      panels: [cluster]
+      before: These servers follow your rule and wait for every vote. S3 has crashed.
+      title: One crash blocks every election
+      run: |
+        timeout S1
+        deliver request-vote S1->S2
+        deliver vote S2->S1
+        expect leaders = none
+        timeout S2
+        deliver request-vote S2->S1
+        deliver vote S1->S2
+        expect S2.votes = "S1 S2"
+        expect leaders = none
+      highlight: [S2]
+      after: >-
+        S1 and then S2 get two of the three votes, but neither becomes the leader. Waiting adds no safety, because no
+        rival can also get two votes in the same term.
 
   - id: raft/grant-vote/second-vote
     habit: let a server vote for two candidates in one term
@@ -291,8 +381,8 @@ rules:
         expect leaders = S1
       panels: [cluster]
       before: >-
-        S2 elected S1 in term 1 and has since moved to term 2. S3's request for term 1 is still in flight, and S2 will
-        follow your rule.
+        S1 won term 1 with S2's vote, and S2 has since moved to term 2. S3's request for term 1 is still in flight, and
+        S2 will follow your rule.
       title: Term 1 gets a second leader
       run: |
         decide S2 message=4 term=1 role=follower voted=S3 reply=true
@@ -302,7 +392,7 @@ rules:
       highlight: [S1, S3]
       after: >-
         S2 goes back to term 1 and elects S3 as well. A server remembers only its vote in the current term, so it cannot
-        know whether an earlier vote is still available.
+        tell whether it already voted in an earlier one.
 
   - id: raft/grant-vote/needs-higher-term
     habit: denied a valid request in the voter's own term
@@ -458,7 +548,7 @@ rules:
         cluster has no leader.
 
   - id: raft/timeouts/same-term-retry
-    habit: retried an election in the same term
+    habit: held a new election without incrementing the term
     correction: A server increments its term for every election, including a retry.
     lesson: raft/split-vote
     answers:
@@ -503,7 +593,8 @@ rules:
   - id: raft/commit/old-term-majority
     habit: committed an earlier term's entry by counting replicas
     correction: >-
-      A leader counts replicas only for entries from its own term. Older entries are committed when one of those is.
+      A leader counts replicas only for entries from its own term. Committing such an entry also commits everything
+      before it.
     lesson: raft/figure-8
     answers:
       - for: commit-trace
@@ -511,6 +602,8 @@ rules:
       - for: raft/server/old-term-entry
         items:
           commit: input.matches_up_to
+      - also: committed-entries
+        each: item.number <= median
     refutation:
       scenario: |
         topic raft
@@ -557,8 +650,7 @@ rules:
         let:
           newest: each(x, stored, if(x > older, x, 1))
         each: reverse(sort(flatten(first(newest, item.number), 1, 1, 1)))[4]
-      - for: raft/server/commit
-        when: size(node.others) = 4
+      - also: raft/server/commit
         items:
           commit: max(state.commitIndex, min(flatten(state.matchIndex, input.matches_up_to)))
       - for: partitioned-write
@@ -567,6 +659,10 @@ rules:
         items:
           commit: min(stored)
           role: ("leader")
+      - for: deposed-commit
+        answer: commit
+      - for: joint-quorum
+        answer: size(order)
     refutation:
       scenario: |
         topic raft
@@ -592,7 +688,7 @@ rules:
       highlight: [cell/S1/2, cell/S1/3]
       after: >-
         S1 and S2 store both new entries, but neither entry is committed. Waiting adds no safety, because S3 could not
-        win an election without them.
+        win an election without those entries.
 
   - id: raft/commit/followers-only
     habit: left the leader's own log out of the majority
@@ -607,8 +703,7 @@ rules:
         let:
           newest: each(x, stored, if(x > older, x, 1))
         each: reverse(sort(flatten(first(newest, item.number), 1, 1, 1)))[3]
-      - for: raft/server/commit
-        when: size(node.others) = 4
+      - also: raft/server/commit
         items:
           commit: state.commitIndex
       - for: partitioned-write
@@ -618,6 +713,8 @@ rules:
         answer: max(commit, sort(far)[2])
       - for: joining-server
         answer: flatten(descending, 1)[majority + 1]
+      - for: joint-quorum
+        answer: max(each(group, [old, new], position(order, where(s, order, group contains s)[floor(size(group) / 2) + 1])))
     refutation:
       scenario: |
         topic raft
@@ -698,6 +795,80 @@ rules:
         expect broken contains state-machine-safety
       highlight: [cell/S1/2, cell/S2/2]
       after: S1 crashes, and S2 wins without ever having seen the write. It commits a different command at index 2.
+
+  - id: raft/commit/one-acknowledgment
+    habit: committed an entry after a single acknowledgment
+    correction: >-
+      An entry must be on a majority of the servers. In a cluster of five, that takes the leader and two followers.
+    lesson: raft/replication
+    answers:
+      - for: commit-trace
+        each: max(each(x, first(stored, item.number), if(x > older, x, 1)))
+      - also: commit-index
+        answer: max(stored)
+      - also: committed-entries
+        each: item.number <= if(max(stored) > older, max(stored), 1)
+      - for: raft/server/await-replicas
+        items:
+          commit: input.matches_up_to
+      - for: deposed-commit
+        answer: total
+    refutation:
+      scenario: |
+        topic raft
+        servers 5
+        given S1 role=leader log=1,1 commit=1 match.S2=2
+        given S2 log=1,1 commit=1
+        given S3 log=1 commit=1
+        given S4 log=1 commit=1
+        given S5 log=1 commit=1
+      panels: [logs]
+      before: Only S2 has acknowledged entry 2. The leader, S1, follows your rule.
+      title: The next leader lacks a committed write
+      run: |
+        decide S1 commit=2
+        crash S1
+        timeout S3
+        deliver request-vote S3->S4
+        deliver vote S4->S3
+        deliver request-vote S3->S5
+        deliver vote S5->S3
+        expect leaders = S3
+        expect broken contains leader-completeness
+      highlight: [cell/S1/2, log/S3]
+      after: >-
+        S1 commits entry 2 and crashes. S3 then wins with votes from S4 and S5, although none of the three has that
+        entry.
+
+  - id: raft/commit/own-term-only
+    habit: left entries uncommitted before a committed entry
+    correction: Committing an entry also commits every entry before it, including those from earlier terms.
+    lesson: raft/figure-8
+    answers:
+      - for: committed-entries
+        each: item.number = 1 or (item.number > older and item.number <= median)
+    refutation:
+      scenario: |
+        topic raft
+        servers 3
+        given S1 role=leader term=4 log=1,2 commit=1
+        given S2 term=4 log=1,2 commit=1
+        given S3 term=4 log=1 commit=1
+      panels: [logs]
+      before: >-
+        S1 leads term 4 and is about to receive a write. By your rule, entry 2 stays uncommitted because it is from term
+        2.
+      title: Entries 2 and 3 are committed together
+      run: |
+        request S1 x=9
+        deliver append S1->S2
+        deliver append-reply S2->S1
+        expect S1.commit = 3
+        expect S1.applied = 3
+      highlight: [cell/S1/2, cell/S1/3]
+      after: >-
+        Entry 3 reaches a majority, and the commit index jumps from 1 to 3. Every future leader must have entry 3, and
+        any log with that entry also has entry 2.
 
   - id: raft/append-entries/no-check
     habit: accepted a request that fails the consistency check
@@ -836,7 +1007,7 @@ rules:
         older than it is.
 
   - id: raft/append-entries/append-at-end
-    habit: added a request's entries to the end of the log
+    habit: appended entries without regard to their indexes
     correction: >-
       The entries belong right after prevLogIndex. A follower skips those that it already has and replaces those that
       conflict.
@@ -869,6 +1040,43 @@ rules:
       after: >-
         S2 stores the leader's entry at index 3 and reports success. Once index 2 is committed, the two servers apply
         different commands there.
+
+  - id: raft/append-entries/never-overwrites
+    habit: refused to overwrite a follower's conflicting entry
+    correction: >-
+      Only a leader's log is append-only. Once the consistency check passes, a follower replaces conflicting entries
+      with the leader's.
+    lesson: raft/figure-7
+    answers:
+      - for: log-after-requests
+        each: flatten(repeat(1, shared), repeat(2, stale), repeat("none", 6))[item.column]
+      - for: raft/server/conflict
+        items:
+          log: join(state.log, " ")
+          commit: state.commitIndex
+          reply: ("false")
+    refutation:
+      scenario: |
+        topic raft
+        servers 3
+        given S1 role=leader term=3 log=1,3 commit=1 next.S2=2
+        given S2 term=3 log=1,2 commit=1
+        given S3 term=3 log=1 role=down
+      panels: [logs]
+      before: >-
+        S3 is down, so S1 needs S2 to commit entry 2. By your rule, S2 keeps its own entry 2 and blocks every write.
+      title: The leader's entry replaces S2's
+      run: |
+        heartbeat S1
+        deliver append S1->S2
+        deliver append-reply S2->S1
+        expect S2.terms = "1 3"
+        expect S1.commit = 2
+        expect broken = none
+      highlight: [cell/S2/2]
+      after: >-
+        S2 overwrites its entry, and S1 commits the new one. The old entry cannot have been committed, because a leader
+        has all the entries committed in earlier terms.
 
   - id: raft/compare-logs/longer-log
     habit: chose the longer log
@@ -916,15 +1124,17 @@ rules:
     answers:
       - for: up-to-date-log
         answer: where(i, 1..4, lastTerms[voters[i]] <= lastTerms[c])
-      - for: failover
+      - also: failover
         items:
           leader: concat("S", order[1])
           term: term + 1
-      - for: raft/server/shorter-log
+      - also: raft/server/shorter-log
         items:
           voted: node.sender
           timer: ("restart")
           reply: ("true")
+      - for: possible-leaders
+        each: running contains item.row and size(where(i, running, lastTerms[i] <= lastTerms[item.row])) >= 3
     refutation:
       scenario: |
         topic raft
@@ -967,6 +1177,8 @@ rules:
           voted: ("none")
           timer: ("running")
           reply: ("false")
+      - also: possible-leaders
+        each: running contains item.row and 10 * lastTerms[item.row] + lengths[item.row] > sort(ranks)[2]
     refutation:
       scenario: |
         topic raft
@@ -1027,6 +1239,55 @@ rules:
       after: >-
         S1 denies its vote, but S2 and S3 are a majority. This is safe, because S1's extra entry was never committed.
 
+  - id: raft/compare-logs/ignores-logs
+    habit: granted votes without comparing the logs
+    correction: >-
+      A higher term is not enough to earn a vote. The candidate's log must also be at least as up to date as the
+      voter's.
+    lesson: raft/leader-crash
+    answers:
+      - for: up-to-date-log
+        # Otherwise, the answer shows only that length was ignored.
+        when: lastTerms[c] < max(lastTerms)
+        answer: 1..4
+      - for: possible-leaders
+        each: running contains item.row
+      - also: failover
+        items:
+          leader: concat("S", order[1])
+          term: term + 1
+      - also: [raft/server/shorter-log, raft/server/older-log, raft/server/step-down]
+        when: node.event = "RequestVote"
+        items:
+          voted: node.sender
+          timer: ("restart")
+          reply: ("true")
+    refutation:
+      scenario: |
+        topic raft
+        servers 3
+        flaw grants-stale-log
+        given S1 term=2 log=1,2,2 commit=3 role=down
+        given S2 term=2 log=1,2,2
+        given S3 term=2 log=1
+      panels: [logs]
+      before: >-
+        S1 committed entries 2 and 3 and crashed. S3 has neither entry and is about to time out. S2 follows your rule.
+      title: Two committed writes are lost
+      run: |
+        timeout S3
+        deliver request-vote S3->S2
+        deliver vote S2->S3
+        deliver append S3->S2
+        deliver append-reply S2->S3
+        request S3 x=9
+        deliver append S3->S2
+        deliver append-reply S2->S3
+        expect S2.terms = "1 3"
+        expect broken contains leader-completeness
+      highlight: [cell/S2/2]
+      after: S3 wins with S2's vote. Its first write replaces both committed entries in S2's log.
+
   - id: raft/stale-leader/minority-commits
     habit: let a leader commit without a majority
     correction: A leader on the minority side of a partition can append new entries, but it cannot commit them.
@@ -1067,7 +1328,7 @@ rules:
       after: Both leaders commit an entry at index 2. Only one of those writes can survive when the partition heals.
 
   - id: raft/stale-leader/knows-at-once
-    habit: assumed that a cut-off leader knows to stop
+    habit: assumed that a cut-off leader makes no progress
     correction: >-
       In basic Raft, a leader keeps appending entries and counting acknowledgments until it sees a higher term.
     lesson: raft/deposed-leader
@@ -1087,8 +1348,7 @@ rules:
       setup: |
         partition S1 | S2 S3
       panels: [cluster, logs]
-      before: >-
-        A partition has isolated the leader, S1. By your rule, S1 stops working by the time that the others replace it.
+      before: A partition has isolated the leader, S1. By your rule, S1 does nothing more once the others replace it.
       title: The old leader keeps working
       run: |
         timeout S2
@@ -1104,7 +1364,7 @@ rules:
         uncommitted.
 
   - id: raft/stale-leader/keeps-role
-    habit: kept a leader or candidate in its role in a higher term
+    habit: did not make a server step down for a higher term
     correction: A leader or candidate that sees a higher term in any message becomes a follower.
     lesson: raft/minority
     answers:
@@ -1172,6 +1432,8 @@ rules:
         items:
           role: ("leader")
           send: ("AppendEntries")
+      - for: rejoining-follower
+        answer: term
     refutation:
       scenario: |
         topic raft
@@ -1287,6 +1549,8 @@ rules:
       - for: trace-indexes
         each: if(item.column = 1, if(previous[3 * item.row - 5] > 0 or previous[3 * item.row - 4] <= shared + 1, "true", "false"), if(previous[3 * item.row - 3] = "true", shared + newer + item.column - 2, if(item.column = 2, 0, previous[3 * item.row - 4] - 1)))
       - for: [raft/server/commit, raft/server/await-replicas, raft/server/old-term-entry]
+        also: raft/server/late-reply
+        when: input.success = "true"
         items:
           match: size(state.log)
           next: size(state.log) + 1
@@ -1348,6 +1612,88 @@ rules:
       after: >-
         The checks at indexes 4 and 3 fail because S2 has no entry there, and the check at index 2 finds the conflict.
         Only then does nextIndex reach 2.
+
+  - id: raft/indexes/index-only
+    habit: checked prevLogIndex but not prevLogTerm
+    correction: >-
+      Having an entry at prevLogIndex is not enough. The follower rejects the request unless that entry's term is
+      prevLogTerm.
+    lesson: raft/figure-7
+    answers:
+      - for: backtracking
+        answer: max(newer - stale, 0)
+      - for: trace-indexes
+        let:
+          rejections: max(next - 1 - shared - stale, 0)
+        each: if(item.row - 1 <= rejections, ["false", 0, next - item.row + 1][item.column], if(item.column = 1, "true", min(next - rejections - 1 + batch * (item.row - 1 - rejections), shared + newer) + item.column - 2))
+      - for: log-after-requests
+        when: next = shared + 2
+        let:
+          sent: split(leaderLog, ",")
+        each: if(item.row > 3 or item.column < next, item.answer, if(item.column < next + batch and item.column <= size(sent), sent[item.column], "none"))
+      - for: raft/server/mismatch
+        let:
+          added: without(input.entries, "none")
+        items:
+          log: join(flatten(first(state.log, min(input.prevLogIndex, size(state.log))), added), " ")
+          commit: max(state.commitIndex, min(input.leaderCommit, input.prevLogIndex + size(added)))
+          reply: ("true")
+    refutation:
+      scenario: |
+        topic raft
+        servers 3
+        flaw skips-consistency-check
+        given S1 role=leader term=3 log=1,3 commit=1
+        given S2 term=3 log=1,2
+        given S3 term=3 log=1,3
+      panels: [indexes]
+      before: >-
+        S2 has an entry at index 2, but its term differs from the leader's. S2 follows your rule when S1 sends entry 3.
+      title: Two logs share an entry but differ before it
+      run: |
+        request S1 x=9
+        deliver append S1->S2
+        deliver append-reply S2->S1
+        expect S2.terms = "1 2 3"
+        expect S1.match.S2 = 3
+        expect broken contains log-matching
+      highlight: [cell/S1/2, cell/S2/2]
+      after: >-
+        S2 accepts entry 3, which violates the Log Matching Property. S1 sets matchIndex to 3, so it never goes back to
+        repair entry 2.
+
+  - id: raft/indexes/one-per-success
+    habit: advanced the indexes by one for a batch of entries
+    correction: >-
+      A success confirms every entry in the request. matchIndex becomes the last index sent, and nextIndex is one
+      higher.
+    lesson: raft/next-index
+    answers:
+      - for: trace-indexes
+        when: batch > 1
+        let:
+          rejections: max(next - 1 - shared, 0)
+        each: if(item.column = 1 or item.row - 1 <= rejections, item.answer, next - 2 * rejections + item.row + item.column - 4)
+    refutation:
+      scenario: |
+        topic raft
+        servers 3
+        batch 3
+        given S1 role=leader log=1,1,1,1 commit=1 next.S2=2
+        given S2 log=1
+        given S3 log=1
+      panels: [indexes]
+      before: >-
+        S1 is about to send entries 2 to 4 to S2 in one request. By your rule, the reply moves nextIndex from 2 to 3.
+      title: One reply confirms three entries
+      run: |
+        heartbeat S1
+        deliver append S1->S2
+        deliver append-reply S2->S1
+        expect S1.match.S2 = 4
+        expect S1.next.S2 = 5
+      highlight: [log/S2]
+      after: S1 sets matchIndex to 4 and nextIndex to 5. It has no reason to send entries 3 and 4 again.
 
   - id: raft/recovery/forgets-vote
     habit: cleared a server's vote when it restarted
@@ -1486,6 +1832,80 @@ rules:
         expect S2.applied = 5
       highlight: [cell/S2/4, cell/S2/5]
       after: S2 applies only entries 4 and 5. It could not replay the first three, because the snapshot replaced them.
+
+  - id: raft/recovery/forgets-term
+    habit: reset a server's term when it restarted
+    correction: A server writes its term and vote to disk, along with its log. All three survive a crash.
+    lesson: raft/disk
+    answers:
+      - for: state-after-restart
+        items:
+          term: 0
+          vote: ("none")
+      - for: raft/server/restart
+        items:
+          term: 0
+          voted: ("none")
+    refutation:
+      scenario: |
+        topic raft
+        servers 3
+      setup: |
+        timeout S1
+        deliver request-vote S1->S2
+        deliver vote S2->S1
+        timeout S3
+      panels: [cluster]
+      before: >-
+        S1 has won term 1 with S2's vote, and S3 is a candidate in the same term. S2 follows your rule and is about to
+        restart.
+      title: S2 enters term 1 twice
+      run: |
+        crash S2
+        restart S2
+        decide S2 term=0 voted=none
+        deliver request-vote S3->S2
+        deliver vote S2->S3
+        expect leaders = "S1 S3"
+        expect broken contains election-safety
+      highlight: [S1, S3]
+      after: >-
+        S2 comes back in term 0, so S3's request looks like a new election. S2 grants it, and term 1 has two leaders.
+
+  - id: raft/recovery/forgets-log
+    habit: emptied a server's log when it restarted
+    correction: A server writes each entry to disk before acknowledging it, so the log survives a crash.
+    lesson: raft/disk
+    answers:
+      - for: [state-after-restart, raft/server/restart]
+        items:
+          log: ("none")
+    refutation:
+      scenario: |
+        topic raft
+        servers 3
+        given S1 role=leader log=1,1 commit=2 match.S2=2
+        given S2 log=1,1 commit=2
+        given S3 log=1 commit=1
+      panels: [logs]
+      before: >-
+        Entry 2 is committed and stored on S1 and S2. Both are about to lose power, and S2 will follow your rule when it
+        restarts.
+      title: The new leader lacks a committed write
+      run: |
+        crash S1
+        crash S2
+        restart S2
+        decide S2 length=0
+        timeout S3
+        deliver request-vote S3->S2
+        deliver vote S2->S3
+        expect leaders = S3
+        expect broken contains leader-completeness
+      highlight: [cell/S1/2]
+      after: >-
+        S2 comes back with an empty log and votes for S3. It cannot get entry 2 back from the new leader, which never
+        had it.
 
   - id: raft/clients/executes-retry
     habit: executed a retried command again
@@ -1637,7 +2057,7 @@ rules:
   - id: raft/disruptions/pre-vote-raises-term
     habit: raised the term for a pre-vote that failed
     correction: >-
-      With pre-vote, a server increments its term only after a majority says that it would vote for that server.
+      With pre-vote, a server starts a new term only after a majority of the servers say that they would vote for it.
     lesson: raft/pre-vote
     answers:
       - for: rejoining-follower
@@ -1674,7 +2094,7 @@ rules:
       after: Both pre-votes fail, so S3 never leaves term 1. It accepts the next heartbeat, and S1 remains the leader.
 
   - id: raft/disruptions/harmless-rejoin
-    habit: let a leader ignore a rejoining server's higher term
+    habit: kept a leader in its term after it saw a higher one
     correction: >-
       Without pre-vote, an isolated server increments its term at every timeout. Even a healthy leader adopts that term
       when it sees it.
@@ -1720,7 +2140,8 @@ rules:
   - id: raft/disruptions/always-steps-down
     habit: made a leader step down just because it lost followers
     correction: >-
-      A leader steps down on its own only if CheckQuorum is on and it cannot reach a majority, counting itself.
+      Losing followers makes a leader step down only if CheckQuorum is on and it cannot reach a majority, counting
+      itself.
     lesson: raft/check-quorum
     answers:
       - for: partial-partition
@@ -1752,8 +2173,8 @@ rules:
         expect leaders = S1
       highlight: [S1]
       after: >-
-        After 600 ms without a reply, S1 is still sending heartbeats. Nothing in basic Raft makes a leader check whether
-        they are answered.
+        After 600 ms without a reply, S1 is still sending heartbeats. In basic Raft, a leader has no timeout that makes
+        it step down.
 
   - id: raft/disruptions/free-pre-votes
     habit: counted pre-votes from servers that still had a leader
@@ -1941,3 +2362,55 @@ rules:
       after: >-
         S1 steps down before any follower stores entry 2. S2 wins the next election without that entry, so it still
         counts S1 as a member.
+
+  - id: raft/membership/pooled-majority
+    habit: counted one majority of the old and new servers combined
+    correction: >-
+      A joint configuration needs two separate majorities: one of the old servers and one of the new servers.
+    lesson: raft/membership
+    answers:
+      - for: joint-quorum
+        # Otherwise, the answer is the same as that of new-only.
+        when: overall != forNew
+        answer: overall
+    refutation:
+      scenario: |
+        topic raft
+        servers 3
+        membership joint
+        catch-up off
+        batch 5
+        given S1 role=leader log=1:noop commit=1
+        given S2 log=1:noop commit=1
+        given S3 log=1:noop commit=1
+      setup: |
+        cut S1-S2
+        cut S1-S3
+        add S4 with=S5 without=S2,S3
+        deliver append S1->S4
+        deliver append-reply S4->S1
+        deliver append S1->S5
+        deliver append-reply S5->S1
+        expect S4.terms = "1 1"
+        expect S1.commit = 1
+      panels: [logs]
+      before: >-
+        Entry 2 is a joint configuration for replacing S2 and S3 with S4 and S5. Three of the five servers store it, and
+        S1 follows your rule.
+      title: The old servers commit a different entry
+      run: |
+        decide S1 commit=2
+        timeout S2
+        deliver request-vote S2->S3
+        deliver vote S3->S2
+        deliver append S2->S3
+        deliver append-reply S3->S2
+        request S2 x=9
+        deliver append S2->S3
+        deliver append-reply S3->S2
+        expect S2.commit = 2
+        expect broken contains state-machine-safety
+      highlight: [cell/S1/2, cell/S2/2]
+      after: >-
+        S1 commits entry 2, but S2 and S3 have never seen it. As a majority of the old configuration, they elect S2 and
+        commit a different entry at index 2.
