@@ -11,7 +11,23 @@ rules:
       - for: slow-rotation
         answer: s * where(t, 1..total, (n - 1) * t + floor(t / factor) >= total)[1]
       - for: periodic-reports
-        each: size(where(r, 0..count - 1, (start - 1 + r) mod case.n + 1 = item.number))
+        # rN lists the servers of the first N reports. Until the next one, requests rotate over the least busy, qN.
+        let:
+          n: case.n
+          r1: ([(start - 1) mod n + 1])
+          q1: where(i, each(j, 0..n - 1, (r1[1] + j) mod n + 1), size(where(r, r1, r = i)) = floor(1 / n))
+          r2: flatten(r1, q1[(case.p - 1) mod size(q1) + 1])
+          q2: where(i, each(j, 0..n - 1, (r2[2] + j) mod n + 1), size(where(r, r2, r = i)) = floor(2 / n))
+          r3: flatten(r2, q2[(case.p - 1) mod size(q2) + 1])
+          q3: where(i, each(j, 0..n - 1, (r3[3] + j) mod n + 1), size(where(r, r3, r = i)) = floor(3 / n))
+          r4: flatten(r3, q3[(case.p - 1) mod size(q3) + 1])
+          q4: where(i, each(j, 0..n - 1, (r4[4] + j) mod n + 1), size(where(r, r4, r = i)) = floor(4 / n))
+          r5: flatten(r4, q4[(case.p - 1) mod size(q4) + 1])
+          q5: where(i, each(j, 0..n - 1, (r5[5] + j) mod n + 1), size(where(r, r5, r = i)) = floor(5 / n))
+          r6: flatten(r5, q5[(case.p - 1) mod size(q5) + 1])
+          q6: where(i, each(j, 0..n - 1, (r6[6] + j) mod n + 1), size(where(r, r6, r = i)) = floor(6 / n))
+          r7: flatten(r6, q6[(case.p - 1) mod size(q6) + 1])
+        each: size(where(r, first(r7, count), r = item.number))
       - for: balance/balancer/round-robin
         let:
           order: each(i, 0..2, (position("a b c", state.Last_pick) + i) mod 3 + 1)
@@ -92,8 +108,6 @@ rules:
     answers:
       - for: slow-rotation
         answer: s * factor
-      - for: draining-server
-        answer: open
     refutation:
       scenario: |
         topic balance
@@ -200,7 +214,7 @@ rules:
       interleaves the turns.
     lesson: balance/weights
     answers:
-      - for: smooth-weights
+      - also: smooth-weights
         let:
           p: flatten(repeat(1, w[1]), repeat(2, w[2]), repeat(3, w[3]))
         answer: p[k]
@@ -288,8 +302,119 @@ rules:
         expect active.a = 0 and active.b = 3
       highlight: [requests/b]
       after: >-
-        Server a is already idle while server b has three requests left. The weights call for six requests and two,
+        Server a is already idle while server b has three requests left. The weights call for a split of six to two,
         which would take both servers the same time.
+
+  - id: balance/weighted-picks/heaviest-wins
+    habit: picked a server just because its weight was highest
+    correction: A weight is a share of the traffic, not a priority. Servers with lower weights get turns too.
+    lesson: balance/weights
+    answers:
+      - for: wrong-weight
+        let:
+          p: repeat(position(w, max(w)), 3)
+        each: >-
+          if(item.row = 1, item.options[p[item.column - 1]],
+          previous[item.number - 4] + w[item.row - 1] - if(p[item.column - 1] = item.row - 1, w[item.row - 1], 0))
+      - for: score-table
+        let:
+          p: repeat(position(w, max(w)), 3)
+        each: >-
+          if(item.row = 1, item.options[p[item.column - 1]],
+          previous[item.number - 4] + w[item.row - 1] - if(p[item.column - 1] = item.row - 1, sum(w), 0))
+      - for: score-resets
+        answer: if(w[x] = max(w), k * cycle, 0)
+      - for: weighted-open
+        each: open[item.number] + if(w[item.number] = max(w), total, 0)
+      - for: smooth-weights
+        answer: position(w, max(w))
+      - for:
+          - balance/balancer/smooth
+          - balance/balancer/smooth-tie
+          - balance/balancer/weighted
+          - balance/balancer/weighted-least
+        when: state.Weight[position("a b c", correct.to)] < max(state.Weight)
+        items:
+          to: item.options[position(state.Weight, max(state.Weight))]
+          turns: max(state.Weight) - 1
+    refutation:
+      scenario: |
+        topic balance
+        servers a:3 b:2
+        policy weighted-round-robin
+      panels: [servers]
+      before: Servers a and b have weights 3 and 2. We will route five requests by your rule.
+      title: Server b starves
+      run: |
+        decide request to=a
+        decide request to=a
+        decide request to=a
+        decide request to=a
+        decide request to=a
+        expect active.a = 5 and active.b = 0
+      highlight: [b]
+      after: >-
+        Server b should have received two requests, but it gets none. Server a does all the work, and 40% of the
+        capacity goes unused.
+
+  - id: balance/weighted-picks/compares-first
+    habit: compared the scores before adding the weights
+    correction: First add each server's weight to its score. Then pick the highest score.
+    lesson: balance/weights
+    answers:
+      - also: smooth-weights
+        let:
+          s1: each(i, 1..3, w[i] - if(i = 1, total, 0))
+          s2: each(i, 1..3, s1[i] + w[i] - if(i = position(s1, max(s1)), total, 0))
+          s3: each(i, 1..3, s2[i] + w[i] - if(i = position(s2, max(s2)), total, 0))
+          s4: each(i, 1..3, s3[i] + w[i] - if(i = position(s3, max(s3)), total, 0))
+          last: ([s1, s2, s3, s4][k - 1])
+        answer: position(last, max(last))
+      - for: score-resets
+        let:
+          s1: each(i, 1..3, w[i] - if(i = 1, cycle, 0))
+          s2: each(i, 1..3, s1[i] + w[i] - if(i = position(s1, max(s1)), cycle, 0))
+          s3: each(i, 1..3, s2[i] + w[i] - if(i = position(s2, max(s2)), cycle, 0))
+        answer: cycle * size(where(s, first([[0, 0, 0], s1, s2, s3], k), position(s, max(s)) = x))
+      - for: score-table
+        let:
+          s1: each(i, 1..3, w[i] - if(i = 1, sum(w), 0))
+          p2: position(s1, max(s1))
+          s2: each(i, 1..3, s1[i] + w[i] - if(i = p2, sum(w), 0))
+          p: ([1, p2, position(s2, max(s2))])
+        each: >-
+          if(item.row = 1, item.options[p[item.column - 1]],
+          previous[item.number - 4] + w[item.row - 1] - if(p[item.column - 1] = item.row - 1, sum(w), 0))
+      - for: wrong-weight
+        let:
+          s1: ([0, w[2], w[3]])
+          p2: position(s1, max(s1))
+          s2: each(i, 1..3, s1[i] + if(i = p2, 0, w[i]))
+          p: ([1, p2, position(s2, max(s2))])
+        each: >-
+          if(item.row = 1, item.options[p[item.column - 1]],
+          previous[item.number - 4] + w[item.row - 1] - if(p[item.column - 1] = item.row - 1, w[item.row - 1], 0))
+      - also: [balance/balancer/smooth, balance/balancer/smooth-tie]
+        items:
+          to: item.options[position(state.Score, max(state.Score))]
+    refutation:
+      scenario: |
+        topic balance
+        servers a:5 b:1
+        policy smooth-weighted-round-robin
+        given a current=-1
+        given b current=1
+      panels: [servers]
+      before: Server a's score is −1 and server b's is 1. By your rule, server b is next.
+      title: The weights change the winner
+      run: |
+        request
+        expect picks = a
+        expect current.a = -2 and current.b = 2
+      highlight: [requests/a]
+      after: >-
+        The load balancer compares −1 + 5 = 4 with 1 + 1 = 2, and picks server a. Subtracting the total weight, 6,
+        then leaves that server at −2.
 
   - id: balance/least-busy/takes-turns
     habit: took turns instead of comparing the loads
@@ -450,8 +575,42 @@ rules:
         expect active.a = 0 and active.b = 3
       highlight: [requests/b]
       after: >-
-        Server a is idle before server b has finished a single request. It had the lighter load from the start, because
-        3/4 is less than 1/1.
+        Server a is idle before server b has finished a single request. Server a had the lighter load all along,
+        because 3/4 is less than 1/1.
+
+  - id: balance/least-busy/first-wins-ties
+    habit: gave a tie to the first server in the list
+    correction: Under least connections, this load balancer gives a tie to the first tied server after its last pick.
+    lesson: balance/least-connections
+    answers:
+      - for: next-six-picks
+        let:
+          finishes: where(i, 1..3, counts[i] > 0)[1]
+        each: >-
+          each(loads, [each(i, 1..3, counts[i] + size(where(p, previous, p = item.options[i])) - if(i = finishes and
+          item.column > early, 1, 0))], item.options[position(loads, min(loads))])[1]
+      - for: balance/balancer/least-tie
+        each: item.options[position(state.Open_requests, min(state.Open_requests))]
+    refutation:
+      scenario: |
+        topic balance
+        servers a b c
+        policy least-connections
+      panels: [servers]
+      before: >-
+        Each request finishes before the next one arrives, so all three servers are always tied. By your rule, server a
+        gets every request.
+      title: Tied servers take turns
+      run: |
+        request
+        finish 1
+        request
+        finish 2
+        request
+        expect picks = a b c
+      after: >-
+        The requests go to servers a, b and c. If the first server won every tie, it would do all the work whenever
+        traffic is light.
 
   - id: balance/sampling/fresh-counts
     habit: treated stale counts as if they were up to date
@@ -497,7 +656,8 @@ rules:
       - for: balance/balancer/ewma
         let:
           costs: each(i, 1..3, state.Latency__ms_[i] * (state.Open_requests[i] + 1))
-        each: item.options[position(costs, min(costs))]
+        each: >-
+          if(costs[position("a b c", correct.to)] = min(costs), correct.to, item.options[position(costs, min(costs))])
     refutation:
       scenario: |
         topic balance
@@ -514,8 +674,8 @@ rules:
         expect active.a = 3 and active.c = 0
       highlight: [score/a]
       after: >-
-        The load balancer samples servers a and b, and picks a. Sometimes missing the best server is what keeps
-        requests from herding onto it when the counts are stale.
+        The load balancer samples servers a and b, and picks a. Because the least busy server is not always sampled,
+        it cannot attract every request when the counts are stale.
 
   - id: balance/sampling/just-random
     habit: treated two choices as a single random choice
@@ -546,6 +706,32 @@ rules:
       highlight: [requests/a]
       after: >-
         All six requests go to servers b and c. Whenever server a is sampled, it loses to the other server in the pair.
+
+  - id: balance/sampling/sampled-is-picked
+    habit: gave a server every request for which it was sampled
+    correction: >-
+      Two servers are sampled, but only the less busy one gets the request. Count only the pairs in which a server wins.
+    lesson: balance/two-choices
+    answers:
+      - for: two-choices-share
+        answer: (n - 1) * m
+    refutation:
+      scenario: |
+        topic balance
+        servers a b
+        policy two-choices
+        given a active=4
+      panels: [servers]
+      before: >-
+        With only two servers, both are in every sample. By your rule, server a gets each of the next three requests.
+      title: Sampled three times, but never picked
+      run: |
+        request
+        request
+        request
+        expect active.a = 4 and active.b = 3
+      highlight: [requests/b]
+      after: Server a loses all three comparisons because it has more open requests. Each request goes only to server b.
 
   - id: balance/tail-latency/mean-is-typical
     habit: used the mean as the median latency
@@ -670,6 +856,62 @@ rules:
         Both requests go to the fast server. That happens with probability 1/2 × 1/2 = 25%, so only 75% of page loads
         are slow.
 
+  - id: balance/tail-latency/percentile-is-maximum
+    habit: used the highest latency as p95
+    correction: >-
+      The 95th percentile (p95) leaves out the slowest 5% of requests. A server that gets less than 5% of them cannot
+      determine it alone.
+    lesson: balance/slow-server
+    answers:
+      - for: latency-percentiles
+        items:
+          p95: s * b
+    refutation:
+      scenario: |
+        topic balance
+        servers 25
+        policy round-robin
+        service 50 ms
+        given S1 slow=10
+      setup: |
+        burst 25
+        run until finished = 24
+      panels: [histogram]
+      before: Of 25 requests, 24 have taken 50 ms, and the last will take 500 ms. By your rule, p95 will rise to 500 ms.
+      title: The slow request changes p99 but not p95
+      run: |
+        run until finished = 25
+        expect overall.p95 = 50 and overall.p99 = 500
+      after: >-
+        Because 96% of the requests finished within 50 ms, p95 stays at 50 ms. It takes a higher percentile, such as
+        p99, to reveal the slow request.
+
+  - id: balance/tail-latency/all-must-be-slow
+    habit: counted a page as slow only if every request was slow
+    correction: A page waits for all of its requests, so one slow request is enough to delay it.
+    lesson: balance/slow-server
+    answers:
+      - for: fan-out
+        answer: round(100 * pow(k / n, m))
+    refutation:
+      scenario: |
+        topic balance
+        servers a b c
+        policy round-robin
+        service 50 ms
+        given a slow=10
+      setup: |
+        burst 3
+      panels: [servers]
+      before: >-
+        A page has sent one request to each server, and only server a is slow. By your rule, the page loads quickly.
+      title: The page is still waiting
+      run: |
+        run until finished = 2
+        expect time = 50 and active.a = 1
+      highlight: [requests/a]
+      after: Servers b and c respond after 50 ms. The page cannot finish loading until server a responds too.
+
   - id: balance/ewma-cost/latency-only
     habit: picked the faster server, however busy it was
     correction: Peak EWMA compares latency × (open requests + 1), so a fast server loses once its queue is long enough.
@@ -677,11 +919,11 @@ rules:
     answers:
       - for: ewma-costs
         each: concat("S", x)
-      - for: balance/balancer/ewma
+      - also: balance/balancer/ewma
         let:
           pair: each(s, split(input.Sampled, ", "), position("a b c", s))
           costs: each(i, pair, state.Latency__ms_[i])
-        each: item.options[pair[position(costs, min(costs))]]
+        each: if(costs[1] = costs[2], correct.to, item.options[pair[position(costs, min(costs))]])
     refutation:
       scenario: |
         topic balance
@@ -714,7 +956,7 @@ rules:
         let:
           pair: each(s, split(input.Sampled, ", "), position("a b c", s))
           costs: each(i, pair, state.Open_requests[i])
-        each: item.options[pair[position(costs, min(costs))]]
+        each: if(costs[1] = costs[2], correct.to, item.options[pair[position(costs, min(costs))]])
     refutation:
       scenario: |
         topic balance
@@ -851,7 +1093,9 @@ rules:
         fail-timeout 10 s
         given b state=failed
       panels: [servers]
-      before: Server b has been marked down for 10 s, but it works again. We will wait 12 s, and then follow your rule.
+      before: >-
+        Server b has just been marked down, but it already works again. We will wait until its 10 s fail timeout has
+        passed, and then follow your rule.
       title: A working server is never used again
       run: |
         run 12 s
@@ -901,6 +1145,86 @@ rules:
       after: >-
         Request 1 gets all three servers marked down, so request 2 is rejected. A limit of two attempts would have
         spared server c.
+
+  - id: balance/passive-checks/retries-same-server
+    habit: retried a request on the server that had just failed it
+    correction: Retry on the next server in the rotation that has not already failed this request.
+    lesson: balance/health
+    answers:
+      - for: attempts-allowed
+        let:
+          lost: size(where(i, 0..total - 1, dead contains concat("S", i mod n + 1)))
+        items:
+          retries: lost * (tries - 1)
+          errors: lost
+      - for: balance/balancer/retry
+        also: balance/balancer/passive-count
+        when: correct.to != "none"
+        items:
+          to: node.sender
+    refutation:
+      scenario: |
+        topic balance
+        servers a b
+        policy round-robin
+        max-fails 0
+        next-server on
+        next-tries 2
+      setup: |
+        request
+      panels: [servers]
+      before: >-
+        Server a is about to crash while handling request 1, which has one attempt left. By your rule, that attempt also
+        goes to server a.
+      title: Another server handles the retry
+      run: |
+        crash a
+        expect retried = 1 and active.b = 1 and failed = 0
+      highlight: [requests/b]
+      after: >-
+        The load balancer retries on server b, so the client sees no error. Server a is still down, so a second attempt
+        there could only fail.
+
+  - id: balance/passive-checks/exceed-limit
+    habit: kept using a server that had reached the failure limit
+    correction: Take a server out as soon as its failures reach the limit. The latest failure counts too.
+    lesson: balance/health
+    answers:
+      - for: passive-picks
+        header: max-fails ${limit + 1}
+      - for: failures-after-ejection
+        header: outlier ${k + 1}
+      - for: [balance/balancer/passive-count, balance/balancer/retry]
+        items:
+          status: ("up")
+      - for: balance/balancer/eject
+        each: ("no")
+      - also: balance/balancer/fail-timeout
+        each: item.options[position("a b c", state.Last_pick) mod 3 + 1]
+    refutation:
+      scenario: |
+        topic balance
+        servers a b
+        policy round-robin
+        max-fails 2
+      setup: |
+        crash a
+        request
+        request
+        expect failed = 1
+      panels: [servers]
+      before: >-
+        Server a has crashed and failed one request, and the failure limit is 2. By your rule, it gets two more
+        requests.
+      title: The second failure takes the server out
+      run: |
+        request
+        request
+        request
+        expect picks = a b a b b
+        expect failed = 2 and health.a = failed
+      highlight: [a]
+      after: Request 3 fails and brings the count to the limit. Request 5 therefore skips server a and goes to server b.
 
   - id: balance/active-checks/one-failure
     habit: marked a server down as soon as a check failed
@@ -1047,6 +1371,80 @@ rules:
         The checks at 5 s and 10 s fail, so detection takes only 1 + 5 = 6 s. Threshold × interval is the worst case,
         when a server crashes just after a check.
 
+  - id: balance/active-checks/exceed-threshold
+    habit: waited for one check more than the threshold
+    correction: >-
+      A server's status changes as soon as the count reaches the threshold. The first check in the streak counts as 1.
+    lesson: balance/health
+    answers:
+      - for: health-check-delay
+        answer: correct + interval
+      - for: servers-in-rotation
+        header: |
+          fall ${fall + 1}
+          rise ${rise + 1}
+      - for: balance/balancer/check-fall
+        items:
+          status: ("up")
+      - for: balance/balancer/check-rise
+        items:
+          status: ("down")
+    refutation:
+      scenario: |
+        topic balance
+        servers a b
+        policy round-robin
+        fall 2
+      setup: |
+        crash b
+        check
+        expect health.b = up
+      panels: [servers]
+      before: >-
+        Server b has failed one check, and the unhealthy threshold is 2. By your rule, it stays in rotation after the
+        next check.
+      title: Two failed checks are enough
+      run: |
+        check
+        request
+        request
+        expect health.b = checked-down and active.a = 2 and failed = 0
+      highlight: [b]
+      after: >-
+        The second failed check takes server b out of rotation. Both new requests go to server a, and neither fails.
+
+  - id: balance/active-checks/latest-check
+    habit: judged each server by its latest check alone
+    correction: A server keeps its status until enough checks in a row contradict it. Go through its checks in order.
+    lesson: balance/health
+    answers:
+      - for: servers-in-rotation
+        each: bad[25 + item.column] = 0
+    refutation:
+      scenario: |
+        topic balance
+        servers a b
+        policy round-robin
+        fall 2
+        rise 2
+        given b state=checked-down
+      setup: |
+        crash a
+      panels: [servers]
+      before: >-
+        Both thresholds are 2. Server a is about to fail its first check, and server b is about to pass its first. By
+        your rule, b replaces a in the rotation.
+      title: One check changes neither status
+      run: |
+        check
+        restart a
+        request
+        request
+        expect health.a = up and health.b = checked-down and active.a = 2
+      after: >-
+        Server a restarts and gets both requests, while server b still needs a second successful check. The thresholds
+        keep an unstable server from changing status at every check.
+
   - id: balance/safe-removal/no-ejection-limit
     habit: ejected more servers than the limit allows
     correction: If ejecting a server would exceed the ejection limit, it stays in rotation, however often it fails.
@@ -1185,151 +1583,7 @@ rules:
         Server b returns 10 s early and fails a third request. With longer and longer ejections, a server that stays
         broken causes errors less and less often.
 
-  - id: balance/debugging/intended-behavior
-    habit: answered as if the code had no bug
-    correction: >-
-      Trace what the code does, not what it is meant to do. A small change to the scores can change the shares.
-    lesson: balance/short-version
-    answers:
-      - for: wrong-weight
-        commands: flaw own-weight off
-      - for: score-resets
-        answer: k * w[x]
-    refutation:
-      scenario: |
-        topic balance
-        servers a:3 b:2 c:1
-        policy smooth-weighted-round-robin
-        flaw own-weight on
-      panels: [servers]
-      before: >-
-        This load balancer subtracts the chosen server's own weight instead of the total. If the bug were harmless,
-        weights 3, 2 and 1 would split six requests in the same ratio.
-      title: The bug changes the shares
-      run: |
-        request
-        request
-        request
-        request
-        request
-        request
-        expect picks.a = 4 and picks.c = 0 and failed = 0
-      after: >-
-        Server a gets four requests, and server c gets none. Nothing fails, so the bug is easy to miss unless a test
-        checks the exact shares.
-
-  - id: balance/debugging/heaviest-wins
-    habit: picked the server with the highest weight
-    correction: A weight is a share of the traffic, not a priority. Servers with lower weights get turns too.
-    lesson: balance/weights
-    answers:
-      - for: wrong-weight
-        let:
-          p: repeat(position(w, max(w)), 3)
-        each: >-
-          if(item.row = 1, item.options[p[item.column - 1]],
-          previous[item.number - 4] + w[item.row - 1] - if(p[item.column - 1] = item.row - 1, w[item.row - 1], 0))
-      - for: score-table
-        let:
-          p: repeat(position(w, max(w)), 3)
-        each: >-
-          if(item.row = 1, item.options[p[item.column - 1]],
-          previous[item.number - 4] + w[item.row - 1] - if(p[item.column - 1] = item.row - 1, sum(w), 0))
-      - for: score-resets
-        answer: if(w[x] = max(w), k * cycle, 0)
-      - for: weighted-open
-        each: open[item.number] + if(w[item.number] = max(w), total, 0)
-      - for: smooth-weights
-        answer: position(w, max(w))
-      - for:
-          - balance/balancer/smooth
-          - balance/balancer/smooth-tie
-          - balance/balancer/weighted
-          - balance/balancer/weighted-least
-        when: state.Weight[position("a b c", correct.to)] < max(state.Weight)
-        items:
-          to: item.options[position(state.Weight, max(state.Weight))]
-          turns: max(state.Weight) - 1
-    refutation:
-      scenario: |
-        topic balance
-        servers a:3 b:2
-        policy weighted-round-robin
-      panels: [servers]
-      before: Servers a and b have weights 3 and 2. We will route five requests by your rule.
-      title: Server b starves
-      run: |
-        decide request to=a
-        decide request to=a
-        decide request to=a
-        decide request to=a
-        decide request to=a
-        expect active.a = 5 and active.b = 0
-      highlight: [b]
-      after: >-
-        Server b should have received two requests, but it gets none. Server a does all the work, and 40% of the
-        capacity goes unused.
-
-  - id: balance/debugging/compares-first
-    habit: compared the scores before adding the weights
-    correction: First add each server's weight to its score. Then pick the highest score.
-    lesson: balance/weights
-    answers:
-      - for: smooth-weights
-        let:
-          s1: each(i, 1..3, w[i] - if(i = 1, total, 0))
-          s2: each(i, 1..3, s1[i] + w[i] - if(i = position(s1, max(s1)), total, 0))
-          s3: each(i, 1..3, s2[i] + w[i] - if(i = position(s2, max(s2)), total, 0))
-          s4: each(i, 1..3, s3[i] + w[i] - if(i = position(s3, max(s3)), total, 0))
-          last: ([s1, s2, s3, s4][k - 1])
-        answer: position(last, max(last))
-      - for: score-resets
-        let:
-          s1: each(i, 1..3, w[i] - if(i = 1, cycle, 0))
-          s2: each(i, 1..3, s1[i] + w[i] - if(i = position(s1, max(s1)), cycle, 0))
-          s3: each(i, 1..3, s2[i] + w[i] - if(i = position(s2, max(s2)), cycle, 0))
-        answer: cycle * size(where(s, first([[0, 0, 0], s1, s2, s3], k), position(s, max(s)) = x))
-      - for: score-table
-        let:
-          s1: each(i, 1..3, w[i] - if(i = 1, sum(w), 0))
-          p2: position(s1, max(s1))
-          s2: each(i, 1..3, s1[i] + w[i] - if(i = p2, sum(w), 0))
-          p: ([1, p2, position(s2, max(s2))])
-        each: >-
-          if(item.row = 1, item.options[p[item.column - 1]],
-          previous[item.number - 4] + w[item.row - 1] - if(p[item.column - 1] = item.row - 1, sum(w), 0))
-      - for: wrong-weight
-        let:
-          s1: ([0, w[2], w[3]])
-          p2: position(s1, max(s1))
-          s2: each(i, 1..3, s1[i] + if(i = p2, 0, w[i]))
-          p: ([1, p2, position(s2, max(s2))])
-        each: >-
-          if(item.row = 1, item.options[p[item.column - 1]],
-          previous[item.number - 4] + w[item.row - 1] - if(p[item.column - 1] = item.row - 1, w[item.row - 1], 0))
-      - for: [balance/balancer/smooth, balance/balancer/smooth-tie]
-        items:
-          to: item.options[position(state.Score, max(state.Score))]
-    refutation:
-      scenario: |
-        topic balance
-        servers a:5 b:1
-        policy smooth-weighted-round-robin
-        given a current=-1
-        given b current=1
-      panels: [servers]
-      before: Server a's score is −1 and server b's is 1. By your rule, server b is next.
-      title: The weights change the winner
-      run: |
-        request
-        expect picks = a
-        expect current.a = -2 and current.b = 2
-      highlight: [requests/a]
-      after: >-
-        The load balancer compares −1 + 5 = 4 with 1 + 1 = 2, and picks server a. Subtracting the total weight, 6,
-        then leaves that server at −2.
-
-  - id: balance/debugging/ignores-status
+  - id: balance/safe-removal/ignores-status
     habit: sent a request to a server that was out of rotation
     correction: Outside panic mode, skip every server that is down or removed. If none is left, reject the request.
     lesson: balance/health
@@ -1374,6 +1628,97 @@ rules:
       after: >-
         Request 1 is stuck at server a, and request 2 is lost when the operator shuts down server b. An immediate
         rejection would have let both clients retry safely.
+
+  - id: balance/safe-removal/shutdown-waits
+    habit: expected every open request to finish before a shutdown
+    correction: >-
+      Draining takes as long as the open requests need. If you shut the server down sooner, the unfinished requests
+      fail.
+    lesson: balance/health
+    answers:
+      - for: draining-server
+        answer: open
+    refutation:
+      scenario: |
+        topic balance
+        servers a b
+        policy round-robin
+        service 2 s
+      setup: |
+        burst 6
+        down b
+      panels: [servers]
+      before: >-
+        Server b has been removed with three open requests, which take 2 s each. We will shut it down after 3 s. By your
+        rule, it completes all three.
+      title: Two requests are lost
+      run: |
+        run 3 s
+        crash b
+        expect finished.b = 1 and failed = 2
+      highlight: [b]
+      after: Server b completes only one request before the shutdown. It needed 3 × 2 = 6 s to drain.
+
+  - id: balance/debugging/intended-behavior
+    habit: answered as if the code had no bug
+    correction: >-
+      Trace what the code does, not what it is meant to do. A small change to the scores can change the shares.
+    lesson: balance/short-version
+    answers:
+      - for: wrong-weight
+        commands: flaw own-weight off
+      - for: score-resets
+        answer: k * w[x]
+    refutation:
+      scenario: |
+        topic balance
+        servers a:3 b:2 c:1
+        policy smooth-weighted-round-robin
+        flaw own-weight on
+      panels: [servers]
+      before: >-
+        This load balancer subtracts the chosen server's own weight instead of the total. If the bug were harmless,
+        weights 3, 2 and 1 would split six requests in the same ratio.
+      title: The bug changes the shares
+      run: |
+        request
+        request
+        request
+        request
+        request
+        request
+        expect picks.a = 4 and picks.c = 0 and failed = 0
+      after: >-
+        Server a gets four requests, and server c gets none. Nothing fails, so the bug is easy to miss unless a test
+        checks the exact shares.
+
+  - id: balance/debugging/gives-up-early
+    habit: rejected a request although a server was available
+    correction: If the next server is down, keep looking. Reject a request only when no server is available.
+    lesson: balance/short-version
+    answers:
+      - for: [balance/balancer/last-server, balance/balancer/skip-down]
+        each: ("none")
+      - for: [balance/balancer/fail-timeout, balance/balancer/panic]
+        when: position("a b c", correct.to) != position("a b c", state.Last_pick) mod 3 + 1
+        each: ("none")
+    refutation:
+      scenario: |
+        topic balance
+        servers a b c
+        policy round-robin
+        given a state=checked-down condition=crashed
+        given b state=checked-down condition=crashed
+      panels: [servers]
+      before: It is server a's turn, but servers a and b are both down. By your rule, the next request is rejected.
+      title: One available server is enough
+      run: |
+        request
+        expect active.c = 1 and rejected = 0
+      highlight: [requests/c]
+      after: >-
+        The load balancer skips both servers and picks server c. Giving up sooner would turn away clients that a healthy
+        server could have served.
 
   - id: balance/sticky-sessions/mod-keeps-clients
     habit: treated hash mod N like consistent hashing
@@ -1513,3 +1858,36 @@ rules:
       after: >-
         Server c gets all five, because a hash spreads clients rather than requests. A bound of 1.25 would have limited
         it to three (1.25 × 5/3, rounded up).
+
+  - id: balance/sticky-sessions/next-in-list
+    habit: moved a client to the next server in alphabetical order
+    correction: >-
+      Continue clockwise from the client's hash. The order on the ring has nothing to do with the servers' names.
+    lesson: balance/hashing
+    answers:
+      - for: ring-picks
+        each: without(each(j, 0..2, pool[(position(pool, picks[item.column]) + j - 1) mod 5 + 1]), removed)[1]
+      - also: balance/balancer/ring-hash
+        let:
+          home: position("a b c", split(input.Clockwise, ", ")[1])
+        each: item.options[if(state[1][home] = "down", home mod 3 + 1, home)]
+    refutation:
+      scenario: |
+        topic balance
+        servers a b c d e
+        policy ring-hash
+      setup: |
+        request cat
+        request eva
+        expect picks = b b
+      panels: [moves]
+      before: Clients `cat` and `eva` both use server b. By your rule, removing it sends both to server c.
+      title: The clients move to different servers
+      run: |
+        down b
+        request cat
+        request eva
+        expect picks = b b e c
+      after: >-
+        Client `cat` moves to server e, and `eva` moves to server c. Each server has many points on the ring, so its
+        clients do not all move to one neighbor.

@@ -1,5 +1,7 @@
 # See core/practice/README.md.
 # In these formulas, call 99 means "never", and previous[3 * j] is the state that the rule gave for call j.
+# On calls-that-get-through, a breaker that opens at call o sends its next call at probeAfter[o], and opens again at
+# nextOpening[o]. There, call 9 means "never".
 added-sources:
   - unsteady-recovery
   - failed-and-slow-calls
@@ -8,7 +10,7 @@ added-sources:
   - breaker/breaker/finished-probes
 rules:
   - id: breaker/count-failures/total-failures
-    habit: kept counting failures after a success
+    habit: did not reset the failure count after a success
     correction: A success resets the count of consecutive failures to 0.
     lesson: breaker/states
     answers:
@@ -17,15 +19,24 @@ rules:
           counts: each(i, 1..size(bad), sum(first(bad, i)))
           opensAt: min(where(i, 1..size(bad), counts[i] >= k), 99)
         each: if(item.row = 2, counts[min(item.column, opensAt)], if(item.column >= opensAt, "open", "closed"))
-      - for: [calls-that-get-through, state-after-each-call]
-        when: >-
-          size(where(i, 2..min(where(i, k..size(bad), sum(first(bad, i)) - sum(first(bad, i - k)) = k), 99), bad[i] <
-          bad[i - 1])) > 0
+      - for: calls-that-get-through
         let:
-          counts: each(i, 1..size(bad), sum(first(bad, i)))
-          opensAt: min(where(i, 1..size(bad), counts[i] >= k), 99)
-        assume:
-          bad: each(i, 1..8, if(i > opensAt, bad[i], if(i > opensAt - k, 1, 0)))
+          times: each(i, 1..8, sum(first(gaps, i)))
+          tripFrom: each(p, 1..8, min(where(i, p..8, sum(first(bad, i)) - sum(first(bad, p - 1)) >= k), 9))
+          probeAfter: each(o, 1..9, min(where(i, 1..8, i > o and times[i] > times[o] + wait), 9))
+          nextOpening: each(p, probeAfter, if(p = 9 or bad[p] = 1, p, tripFrom[p]))
+          openings: ([tripFrom[1], nextOpening[tripFrom[1]], nextOpening[nextOpening[tripFrom[1]]]])
+        each: size(where(o, openings, o < item.column and item.column < probeAfter[o])) = 0
+      - for: [state-after-each-call, unsteady-recovery]
+        let:
+          needed: >-
+            split(split(sheet.note, "Probes: ")[2], ".")[1]
+        # The breaker has been in its current state since call s + 1.
+        each: >-
+          each(n, [item.column], if(n = 1, "closed", each(s, [max(0, where(j, 1..n - 1, previous[3 * j] != previous[3 *
+          n - 3]))], if(previous[3 * n - 3] = "closed", if(sum(first(bad, n)) - sum(first(bad, s)) >= k, "open",
+          "closed"), if(bad[n] = 1, "open", if(previous[3 * n - 3] = "open", if((n - 1 - s) mod ceil(wait) = 0,
+          "half-open", "open"), if(n - s >= needed, "closed", "half-open")))))[1]))[1]
       - for: breaker/breaker/reset-count
         items:
           failures: state.Failures_in_a_row
@@ -149,6 +160,42 @@ rules:
         A hung service returns no errors, so the breaker stays closed. Two more calls block, and call 5 finds no free
         thread.
 
+  - id: breaker/count-failures/first-failure-opens
+    habit: opened the breaker before it reached the threshold
+    correction: >-
+      A single failure only adds 1 to the count. The breaker stays closed until the count reaches the threshold.
+    lesson: breaker/states
+    answers:
+      - for: consecutive-failures
+        each: if(item.row = 2, 1, "open")
+      - for: [calls-that-get-through, state-after-each-call, unsteady-recovery, calls-by-scope]
+        header: trip consecutive 1
+      - for: calls-in-outage
+        answer: 1 + floor((total - 1) / ceil(wait))
+      - for: breaker/breaker/count-failure
+        items:
+          state: ("open")
+    refutation:
+      scenario: |
+        topic breaker
+        trip consecutive 1
+        label caller Orders
+        label dependency Billing
+      panels: [graph]
+      before: This breaker follows your rule and opens at the first failure. A brief glitch is about to fail one call.
+      title: One error blocks three good calls
+      run: |
+        down
+        call
+        up
+        succeed
+        succeed
+        succeed
+        expect failed = 1 and rejected = 3 and state = open
+      after: >-
+        Billing recovers at once, but calls 2 to 4 are rejected. A threshold above 1 lets a breaker tolerate an isolated
+        error.
+
   - id: breaker/fail-fast/open-means-passing
     habit: swapped the meanings of open and closed
     correction: >-
@@ -261,6 +308,9 @@ rules:
       - for: breaker/breaker/trip-on-count
         items:
           state: ("closed")
+      - also: breaker-scope
+        when: shared and size(starts) = 1
+        answer: 1
     refutation:
       scenario: |
         topic breaker
@@ -295,12 +345,6 @@ rules:
         each: >-
           if(scope = "service", item.column < pairs[1], hosts[item.column] = well or position(hosts, hosts[item.column])
           = item.column)
-      - for: breaker/breaker/pass-closed
-        when: >-
-          (split(state.Threshold, " ") contains "row") and state.Failures_in_a_row + 1 = split(state.Threshold, " ")[1]
-        items:
-          state: ("open")
-          call: ("reject")
     refutation:
       scenario: |
         topic breaker
@@ -322,6 +366,62 @@ rules:
       after: >-
         The breaker stays closed while call 3 is in progress, and opens when the error comes back. Call 4 is the first
         to be rejected.
+
+  - id: breaker/fail-fast/sees-recovery
+    habit: ended the wait as soon as the dependency recovered
+    correction: >-
+      An open breaker cannot see the dependency. Until its wait is over, it rejects even the calls that would succeed.
+    lesson: breaker/states
+    answers:
+      - for: calls-that-get-through
+        let:
+          times: each(i, 1..8, sum(first(gaps, i)))
+          tripFrom: >-
+            each(p, 1..8, min(where(i, p..8, i >= p + k - 1 and sum(first(bad, i)) - sum(first(bad, i - k)) = k), 9))
+          probeAfter: each(o, 1..9, min(where(i, 1..8, i > o and (bad[i] = 0 or times[i] > times[o] + wait)), 9))
+          nextOpening: each(p, probeAfter, if(p = 9 or bad[p] = 1, p, tripFrom[p]))
+          openings: ([tripFrom[1], nextOpening[tripFrom[1]], nextOpening[nextOpening[tripFrom[1]]]])
+        each: size(where(o, openings, o < item.column and item.column < probeAfter[o])) = 0
+      - for: [state-after-each-call, unsteady-recovery]
+        let:
+          needed: >-
+            split(split(sheet.note, "Probes: ")[2], ".")[1]
+          streaks: where(i, k..size(bad), sum(first(bad, i)) - sum(first(bad, i - k)) = k)
+        each: >-
+          each(n, [item.column], if(n = 1 or previous[3 * n - 3] = "closed", if(streaks contains n, "open", "closed"),
+          if(previous[3 * n - 3] = "open", if(bad[n] = 0, "half-open", "open"), if(bad[n] = 1, "open", if(n -
+          max(where(j, 1..n - 1, previous[3 * j] = "open")) >= needed, "closed", "half-open")))))[1]
+      - for: fallback-age
+        answer: 0
+      - for: fallback-responses
+        items:
+          cached: correct.cached - blocked
+    refutation:
+      scenario: |
+        topic breaker
+        trip consecutive 2
+        wait 5 s
+        label caller Orders
+        label dependency Billing
+      setup: |
+        down
+        call
+        call
+      panels: [graph]
+      before: >-
+        An outage has just opened this breaker, and its wait is 5 s. Billing is about to restart, so by your rule the
+        next call gets through.
+      title: Calls to a healthy service are rejected
+      run: |
+        up
+        run 1 s
+        succeed
+        run 1 s
+        succeed
+        expect dependency = up and state = open and rejected = 2
+      after: >-
+        Billing is back, but calls 3 and 4 never reach it. The breaker will learn of the recovery only from a probe, 3 s
+        from now.
 
   - id: breaker/half-open/closes-after-wait
     habit: closed the breaker as soon as its wait was over
@@ -420,7 +520,7 @@ rules:
         Calls 5 to 7 all reach Billing and fail. A breaker that had stayed half-open would have reopened after call 5.
 
   - id: breaker/half-open/failed-probe-tolerated
-    habit: stayed half-open after a failed probe
+    habit: did not reopen the breaker after a failed probe
     correction: >-
       A breaker that counts consecutive failures reopens after one failed probe. Its threshold applies only while it is
       closed.
@@ -446,6 +546,8 @@ rules:
         items:
           state: ("half-open")
           wait: ("keep")
+      - also: missing-timestamp
+        answer: total - size(where(t, 0..total - 1, t mod (k + floor(wait)) < k))
     refutation:
       scenario: |
         topic breaker
@@ -464,7 +566,7 @@ rules:
       before: >-
         This breaker took three failures to open, and call 4 is the first of its three probes. By your rule, two more
         calls get through even if call 4 fails.
-      title: One failure ends the test
+      title: One failed probe is enough
       run: |
         fail 4
         call
@@ -533,7 +635,7 @@ rules:
         open, but it rejects nothing.
 
   - id: breaker/failure-rate/no-minimum
-    habit: opened the breaker before it had enough calls
+    habit: opened the breaker before the minimum number of calls
     correction: The breaker ignores its rates until the window holds the minimum number of calls.
     lesson: breaker/thresholds
     answers:
@@ -680,7 +782,7 @@ rules:
         slow
         expect failed = 0 and slow-rate = 0.75 and state = open
       after: >-
-        Three of four calls are slow, which is 75%. The breaker stops them because slow calls tie up threads in Orders,
+        Three of four calls are slow, which is 75%. The breaker opens because slow calls tie up threads in Orders,
         whatever their results.
 
   - id: breaker/failure-rate/success-never-opens
@@ -723,6 +825,51 @@ rules:
       after: >-
         The success lowers the failure rate to 75%. That is still above the threshold, and the breaker now has enough
         results to act.
+
+  - id: breaker/failure-rate/slow-as-failed
+    habit: counted slow calls as failures
+    correction: >-
+      A slow call that succeeds is not a failure. Compare the failure rate and the slow call rate with their thresholds
+      separately.
+    lesson: breaker/thresholds
+    answers:
+      - for: failed-and-slow-calls
+        let:
+          opensAt: min(where(i, minimum..9, 100 * (errors[i] + slow[i]) >= rate * i), 99)
+        each: if(item.column >= opensAt, "open", "closed")
+      - for: breaker/breaker/below-threshold
+        when: state.Window contains "slow"
+        let:
+          now: split(input.Time_now, " ")[1]
+          results: flatten(state.Window, [if(now - split(input.Began_at, " ")[1] > 2, "slow", input.Result)])
+          words: split(state.Threshold, " ")
+          kept: >-
+            where(i, 1..size(results), i = size(results) or if(words[6] = "s", now - split(state.Window_headings[i], "
+            ")[1], size(results) - i) < words[5])
+          rate: 100 * size(where(i, kept, results[i] != "OK")) / size(kept)
+        items:
+          state: if(rate >= split(state.Threshold, "%")[1], "open", "closed")
+    refutation:
+      scenario: |
+        topic breaker
+        trip count-window 4
+        minimum-calls 4
+        slow-rate 50 %
+        label caller Orders
+        label dependency Billing
+      setup: |
+        succeed
+        fail
+        succeed
+      panels: [graph]
+      before: >-
+        Both thresholds are 50% of four calls, and one of the first three has failed. By your rule, a slow call now
+        opens the breaker.
+      title: The two rates are not added
+      run: |
+        slow
+        expect rate = 0.25 and slow-rate = 0.25 and state = closed
+      after: The failure rate is 25%, and so is the slow call rate. Neither reaches 50%, so the breaker stays closed.
 
   - id: breaker/window/keeps-old-results
     habit: counted results that had left the window
@@ -1029,6 +1176,37 @@ rules:
         expect starved = 1
       after: Calls 1 and 2 time out after 1 s. Billing is still hung, but calls 4 and 5 each get a thread.
 
+  - id: breaker/blocked-threads/timeouts-add-up
+    habit: added up the timeouts of overlapping calls
+    correction: Each call's timeout runs from its own start. Overlapping calls time out as far apart as they started.
+    lesson: breaker/cascade
+    answers:
+      - for: calls-before-opening
+        answer: ceil(k * timeout / gap)
+    refutation:
+      scenario: |
+        topic breaker
+        trip consecutive 2
+        timeout 1 s
+        service 600 s
+        threads 3
+        label caller Orders
+        label dependency Billing
+      setup: |
+        call
+        run 200 ms
+        call
+      panels: [graph]
+      before: >-
+        Two calls started 200 ms apart and have hung. The threshold is two and the timeout is 1 s, so by your rule the
+        breaker opens at 2 s.
+      title: The timeouts overlap
+      run: |
+        run 1100 ms
+        call
+        expect opened = 1200 and rejected = 1
+      after: Call 1 times out at 1 s, and call 2 at 1.2 s. The breaker is already open when call 3 arrives at 1.3 s.
+
   - id: breaker/probe-load/no-probe-limit
     habit: let calls through beyond the probe limit
     correction: A half-open breaker lets calls through only up to its probe limit, and rejects the rest.
@@ -1057,7 +1235,7 @@ rules:
       before: >-
         This breaker follows your rule, and its wait is over. Billing has recovered, but it can handle only two calls at
         once.
-      title: The test overloads Billing
+      title: The probes overload Billing
       run: |
         call
         call
@@ -1111,6 +1289,7 @@ rules:
       - for: [synchronized-probes, remaining-probes]
         answer: callers
       - for: [breaker/breaker/next-probe, breaker/breaker/finished-probes]
+        when: split(state.Probes_sent, " ")[1] > size(without(state.Probe_results, ["none"]))
         items:
           call: ("reject")
     refutation:
@@ -1298,7 +1477,7 @@ rules:
         that.
 
   - id: breaker/scope/shared-as-per-host
-    habit: let a shared breaker tell the hosts apart
+    habit: treated a shared breaker as one breaker per host
     correction: >-
       A shared breaker has one count and one state for all the hosts. When it opens, it blocks the healthy hosts too.
     lesson: breaker/per-host
@@ -1427,58 +1606,6 @@ rules:
         expect state = closed and fallbacks = 2 and unanswered = 0
       after: Both calls fail, and both users get the cached response. The breaker has not even opened yet.
 
-  - id: breaker/cached-response/sees-recovery
-    habit: ended the wait as soon as the dependency recovered
-    correction: >-
-      An open breaker cannot see the dependency. Until its wait is over, it rejects even the calls that would succeed.
-    lesson: breaker/states
-    answers:
-      - for: calls-that-get-through
-        let:
-          early: where(i, 1..8, bad[i] = 0 and sheet.items[3 * i].answer != "yes")[1]
-        assume:
-          gaps: each(i, 1..8, if(i = early, ceil(wait), gaps[i]))
-      - for: [state-after-each-call, unsteady-recovery]
-        let:
-          needed: >-
-            split(split(sheet.note, "Probes: ")[2], ".")[1]
-          streaks: where(i, k..size(bad), sum(first(bad, i)) - sum(first(bad, i - k)) = k)
-        each: >-
-          each(n, [item.column], if(n = 1 or previous[3 * n - 3] = "closed", if(streaks contains n, "open", "closed"),
-          if(previous[3 * n - 3] = "open", if(bad[n] = 0, "half-open", "open"), if(bad[n] = 1, "open", if(n -
-          max(where(j, 1..n - 1, previous[3 * j] = "open")) >= needed, "closed", "half-open")))))[1]
-      - for: fallback-age
-        answer: 0
-      - for: fallback-responses
-        items:
-          cached: correct.cached - blocked
-    refutation:
-      scenario: |
-        topic breaker
-        trip consecutive 2
-        wait 5 s
-        label caller Orders
-        label dependency Billing
-      setup: |
-        down
-        call
-        call
-      panels: [graph]
-      before: >-
-        An outage has opened this breaker for 5 s. Billing is about to restart, so by your rule the next call gets
-        through.
-      title: Calls to a healthy service are rejected
-      run: |
-        up
-        run 1 s
-        succeed
-        run 1 s
-        succeed
-        expect dependency = up and state = open and rejected = 2
-      after: >-
-        Billing is back, but calls 3 and 4 never reach it. The breaker will learn of the recovery only from a probe, 3 s
-        from now.
-
   - id: breaker/cached-response/empty-cache
     habit: served a response from an empty cache
     correction: A cached fallback has nothing to return until at least one call has succeeded.
@@ -1541,6 +1668,68 @@ rules:
         call
         expect age = 6000 and opened = 4000
       after: The breaker has been open for only 2 s. The cached response was already 4 s old when it opened.
+
+  - id: breaker/cached-response/rejections-are-errors
+    habit: skipped the fallback for calls that were rejected
+    correction: The fallback runs in the caller, so it also covers calls that an open breaker rejects.
+    lesson: breaker/fallback
+    answers:
+      - for: fallback-responses
+        items:
+          errors: cold + blocked
+          cached: correct.cached - blocked
+    refutation:
+      scenario: |
+        topic breaker
+        trip consecutive 1
+        wait 10 s
+        fallback on
+        label caller Orders
+        label dependency Billing
+      setup: |
+        succeed
+        down
+        call
+      panels: [graph]
+      before: >-
+        The cache holds a response, and the breaker has just opened. By your rule, the next two users see an error.
+      title: Rejected calls use the cache
+      run: |
+        run 1 s
+        call
+        call
+        expect rejected = 2 and fallbacks = 3 and unanswered = 0
+      after: Neither call reaches Billing. Both users get the cached response at once.
+
+  - id: breaker/cached-response/age-from-outage
+    habit: measured a response's age from the start of the outage
+    correction: A cached response dates from the last successful call, which can be well before the outage.
+    lesson: breaker/fallback
+    answers:
+      - for: fallback-age
+        answer: asked - good * gap - 1
+    refutation:
+      scenario: |
+        topic breaker
+        trip consecutive 2
+        wait 10 s
+        fallback on
+        label caller Orders
+        label dependency Billing
+      setup: |
+        succeed
+        run 3 s
+        down
+      panels: [graph]
+      before: >-
+        Orders cached a response 3 s ago, and Billing has just gone down. By your rule, a call 2 s from now gets a
+        response that is 2 s old.
+      title: The response is 5 s old
+      run: |
+        run 2 s
+        call
+        expect age = 5000
+      after: The outage has lasted only 2 s. The cached response was already 3 s old when the outage began.
 
   - id: breaker/edge-cases/always-counts-late
     habit: counted a late result that the breaker ignores
