@@ -49,6 +49,7 @@ rules:
       - for: counting-promises
         answer: 1
       - for: paxos/proposer/wait
+        also: [paxos/proposer/duplicate, paxos/proposer/old-promise]
         let:
           best: if(input.accepted = "none", state.highest_report, input.accepted)
         items:
@@ -82,14 +83,14 @@ rules:
         have reported x.
 
   - id: paxos/two-phases/every-message
-    habit: counted a duplicate or outdated promise
+    habit: counted a duplicate or outdated reply
     correction: >-
-      A quorum consists of different acceptors that have all promised the current ballot. Count acceptors, not messages.
+      A reply counts only for the ballot that it names, and each acceptor counts only once toward a quorum.
     lesson: paxos/one-proposer
     answers:
       - for: counting-promises
         answer: quorum
-      - for: paxos/proposer/duplicate
+      - also: paxos/proposer/duplicate
         let:
           best: if(input.accepted = "none", state.highest_report, input.accepted)
         items:
@@ -100,6 +101,9 @@ rules:
         items:
           counted: item.options[2]
           next: concat("Accept ", if(best = "none", state.own_value, split(best, " ")[1]))
+      - for: paxos/proposer/old-reject
+        items:
+          next: ("Abandon")
     refutation:
       scenario: |
         topic paxos
@@ -183,6 +187,35 @@ rules:
         A4 and A5 have nothing to report, so P2 gets y chosen too. Waiting for three of the five would have forced P2 to
         hear about x from A3.
 
+  - id: paxos/two-phases/one-way
+    habit: counted one message delay for each phase
+    correction: Each phase takes a round trip, because the proposer must wait for the replies.
+    lesson: paxos/one-proposer
+    answers:
+      - for: ballot-timing
+        each: min(item.number, 2) * delay
+      - for: leader-timing
+        answer: (k + 1) * delay
+    refutation:
+      scenario: |
+        topic paxos
+        learners 0
+        latency 10 ms
+        proposers 1
+      panels: [space-time]
+      before: Every message takes 10 ms, so by your rule P1 finishes both phases in 20 ms.
+      title: Two phases take four message delays
+      run: |
+        propose P1 x
+        run until P1.phase = accepting
+        expect time = 20
+        run until chosen = x
+        expect time = 30
+        run until P1.phase = done
+        expect time = 40
+      after: >-
+        At 20 ms, P1 has only just received its promises. The acceptors choose x at 30 ms, and P1 finds out at 40 ms.
+
   - id: paxos/chosen/promises-choose
     habit: treated promises as acceptances
     correction: A promise only rules out lower ballots. A value is chosen when a majority accepts it in phase 2.
@@ -197,8 +230,14 @@ rules:
           chosen: 2 * delay
           known: 2 * delay
       - for: paxos/proposer/late-promise
+        also: [paxos/proposer/not-chosen, paxos/proposer/old-accepted]
         items:
           next: reverse(item.options)[1]
+      - for: preemption
+        answer: 1
+      - for: competing-ballots
+        items:
+          chosen: values[turns[1]]
     refutation:
       scenario: |
         topic paxos
@@ -335,7 +374,7 @@ rules:
         each: if(item.column = 1, accepted, replies)[item.row] >= 1
       - for: counting-acceptances
         each: if(item.column = 3, size(without(first(order, item.row), higher)) >= 1, item.answer)
-      - for: [paxos/proposer/not-chosen, paxos/proposer/old-accepted]
+      - also: [paxos/proposer/not-chosen, paxos/proposer/old-accepted]
         items:
           next: item.options[2]
       - for: ballot-timing
@@ -366,6 +405,44 @@ rules:
         expect chosen = y and A1.accepted = 1.P2=y and broken = none
       highlight: [registers/A1]
       after: A2 and A3 have nothing to report, so P2 is free to propose y. Even A1 accepts y, and no trace of x remains.
+
+  - id: paxos/chosen/known-at-once
+    habit: assumed that the proposer learns the result instantly
+    correction: A proposer knows that its value is chosen only after Accepted replies from a majority have reached it.
+    lesson: paxos/one-proposer
+    answers:
+      - for: chosen-and-known
+        each: accepted[item.row] >= quorum
+      - for: ballot-timing
+        items:
+          known: 3 * delay
+    refutation:
+      scenario: |
+        topic paxos
+        learners 0
+        latency 10 ms
+        proposers 1
+      setup: |
+        propose P1 x
+        drop prepare P1->A3
+        deliver prepare P1->A1
+        deliver prepare P1->A2
+        deliver promise A1->P1
+        deliver promise A2->P1
+        drop accept P1->A3
+      panels: [cluster]
+      before: A1 and A2 are about to accept x. By your rule, P1 knows the result as soon as they do.
+      title: P1 does not know that x is chosen
+      run: |
+        deliver accept P1->A1
+        deliver accept P1->A2
+        drop accepted A1->P1
+        drop accepted A2->P1
+        expect chosen = x and P1.phase = accepting
+      highlight: [proposal/P1]
+      after: >-
+        Both replies are lost, so P1 is still waiting. It cannot tell this run from one in which its requests never
+        arrived.
 
   - id: paxos/select-value/own-value
     habit: kept the proposer's own value despite a report
@@ -562,6 +639,58 @@ rules:
         Neither promise reports a value, so P2 gets y chosen. That is safe: if x had been chosen, A2 or A3 would have
         reported it.
 
+  - id: paxos/select-value/first-report
+    habit: adopted the value that was reported first
+    correction: >-
+      The order of the promises does not matter. Compare all the reports in the quorum, and adopt the one with the
+      highest ballot.
+    lesson: paxos/later-adopts
+    answers:
+      - also: value-selection
+        when: top > 0
+        answer: position(unique(without(rounds, 0)), without(each(i, quorum, rounds[i]), 0)[1]) + 1
+      - for: quorum-values
+        when: rounds[1] != rounds[2]  # Otherwise, the answer is usually that of most-common.
+        let:
+          reports: >-
+            each(r, 1..4, without(each(c, where(i, sheet.items, i.row = r and i.given), split(c.answer, " ")[1]),
+            ["none"]))
+        each: flatten(reports[item.row], "w")[1]
+      - for: paxos/proposer/highest
+        items:
+          report: state.highest_report
+          next: concat("Accept ", split(state.highest_report, " ")[1])
+      - for: recovered-log
+        when: sides[1] = 1
+        each: if(old contains item.row, commands[position(old, item.row)], item.answer)
+    refutation:
+      scenario: |
+        topic paxos
+        learners 0
+        latency 10 ms
+        given A1 accepted=1.P1=x
+        given A2 accepted=1.P2=y
+        given A3 accepted=1.P2=y
+      panels: [cluster]
+      before: >-
+        A2 and A3 have chosen y, while A1 still holds x from a failed ballot. P1 will retry and follow your rule
+        instead.
+      title: A fast reply revives an old value
+      run: |
+        propose P1 x
+        drop prepare P1->A3
+        deliver prepare P1->A1
+        deliver promise A1->P1
+        deliver prepare P1->A2
+        decide P1 5 counted=A1+A2 report=1.P1=x value=x next=accept
+        drop accept P1->A3
+        deliver accept P1->A1
+        deliver accept P1->A2
+        expect chosen = "y x"
+        expect broken contains agreement
+      highlight: [chosen/first]
+      after: A1's promise happens to arrive first, so P1 ignores A2's report of y. Now x is chosen too.
+
   - id: paxos/acceptor-state/first-value-stays
     habit: refused to replace an acceptor's accepted value
     correction: >-
@@ -590,6 +719,7 @@ rules:
           taken: where(i, heard, ranks[i] = max(each(j, where(k, heard, k <= i), ranks[j])))
         each: taken contains item.row - 1
       - for: [restart-trace, faulty-acceptor]
+        when: bug < 2  # With bug 2, A1 never rejects an Accept. With bug 3, it never accepts x.
         let:
           event: each(row, sheet.rows, split(row, " ")[2])
           requested: each(row, sheet.rows, reverse(split(row, " "))[1])
@@ -644,6 +774,10 @@ rules:
       - for: paxos/acceptor/accept-higher
         items:
           promised: state.promised
+      - also: acceptor-rules
+        let:
+          taken: where(i, accepts, size(where(j, without(1..i, accepts), ranks[j] > ranks[i])) = 0)
+        answer: reverse(flatten(4, where(k, 1..3, taken contains accepts[k])))[1]
     refutation:
       scenario: |
         topic paxos
@@ -660,7 +794,7 @@ rules:
         expect chosen = y and A3.promised = none
       panels: [cluster]
       before: >-
-        A3 follows your rule instead. It has just accepted y in 1.P2, so y is chosen, but A3 has promised nothing. An
+        A3 follows your rule instead. It has joined A2 in choosing y in 1.P2, but it has promised nothing. An
         older Accept request for x is still on its way.
       title: An old request overwrites the chosen value
       run: |
@@ -708,6 +842,9 @@ rules:
           promised: state.promised
           accepted: state.accepted
           reply: ("Reject")
+      - for: faulty-acceptor
+        when: bug = 1
+        each: if(item.column = 2, "none", item.answer)
     refutation:
       scenario: |
         topic paxos
@@ -753,6 +890,7 @@ rules:
           if(item.column = 1 or item.answer != sheet.items[item.number - 2].answer, item.answer, if(event[item.row] =
           "Prepare" and previous[item.number - 1] != previous[item.number - 3], "none", previous[item.number - 2]))
       - for: paxos/acceptor/report
+        also: paxos/acceptor/repeat
         items:
           accepted: ("none")
           reply: >-
@@ -783,6 +921,60 @@ rules:
         expect broken contains agreement
       highlight: [chosen/first]
       after: A2 was the only acceptor in P2's quorum that knew about x. Without its report, P2 gets y chosen too.
+
+  - id: paxos/acceptor-state/latest-prepare
+    habit: let a late Prepare lower the promise
+    correction: >-
+      A promise never decreases. An acceptor rejects a Prepare with a lower ballot, even if that request is the most
+      recent.
+    lesson: paxos/ballots
+    answers:
+      - also: acceptor-rules
+        let:
+          since: each(i, 1..5, max(flatten(1, without(1..i, accepts))))
+          taken: where(i, 1..5, ranks[i] = max(each(j, since[i]..i, ranks[j])))
+        answer: reverse(flatten(4, where(k, 1..3, taken contains accepts[k])))[1]
+      - for: acceptor-trace
+        let:
+          since: each(i, 1..5, max(flatten(1, without(1..i, accepts))))
+          taken: where(i, 1..5, ranks[i] = max(each(j, since[i]..i, ranks[j])))
+        each: >-
+          if(not (taken contains item.row - 1), previous[item.number - 2], if(item.column = 1, ballots[item.row - 1],
+          if(accepts contains item.row - 1, concat(["x", "y", "z"][position(accepts, item.row - 1)], " (",
+          ballots[item.row - 1], ")"), previous[item.number - 2])))
+      - for: granted-requests
+        let:
+          since: each(i, 1..6, max(flatten(1, without(1..i, accepts))))
+          taken: where(i, 1..6, ranks[i] = max(each(j, since[i]..i, ranks[j])))
+        each: taken contains item.row - 1
+      - for: [paxos/acceptor/reject-prepare, paxos/acceptor/tie]
+        when: node.event = "Prepare"
+        items:
+          promised: input.ballot
+          reply: item.options[size(item.options) - 1]
+    refutation:
+      scenario: |
+        topic paxos
+        learners 0
+        latency 10 ms
+        given A1 accepted=1.P1=x
+        given A2 accepted=1.P2=y
+        given A3 accepted=1.P2=y
+      setup: |
+        send prepare 1.P1 A2
+        send accept 1.P1=x A2
+      panels: [cluster]
+      before: >-
+        A2 and A3 have chosen y in 1.P2. P1's older Prepare and Accept requests are still on their way to A2, which
+        follows your rule instead.
+      title: An old ballot chooses a second value
+      run: |
+        decide A2 1 promised=1.P1
+        deliver accept P1->A2
+        expect chosen = "y x"
+        expect broken contains agreement
+      highlight: [chosen/first]
+      after: The late Prepare erases the promise that A2 made to P2. A2 then accepts x and forms a majority with A1.
 
   - id: paxos/compare-ballots/id-first
     habit: compared proposer IDs before rounds
@@ -823,6 +1015,15 @@ rules:
           promised: state.promised
           accepted: state.accepted
           reply: ("Reject")
+      - for: value-selection
+        when: each(i, quorum, rounds[i]) contains 2
+        answer: position(unique(without(rounds, 0)), 2) + 1
+      - for: quorum-values
+        let:
+          reports: >-
+            each(r, 1..4, without(each(c, where(i, sheet.items, i.row = r and i.given), split(c.answer, " ")[1]),
+            ["none"]))
+        each: if(reports[item.row] contains values[2], values[2], item.answer)
     refutation:
       scenario: |
         topic paxos
@@ -940,7 +1141,8 @@ rules:
           accepted: item.options[2]
           reply: ("Accepted")
       - for: preemption
-        answer: 1
+        when: not wins
+        answer: 4
       - for: competing-ballots
         items:
           chosen: values[turns[1]]
@@ -998,6 +1200,10 @@ rules:
       - for: paxos/acceptor/reject-prepare
         items:
           reply: item.options[size(item.options) - 1]
+      - also: paxos/acceptor/tie
+        items:
+          accepted: if(node.event = "Accept", item.options[2], state.accepted)
+          reply: item.options[size(item.options) - 1]
     refutation:
       scenario: |
         topic paxos
@@ -1030,6 +1236,62 @@ rules:
       after: >-
         A2 completes a majority for x after telling P2 that it had nothing to report. P2 is already proposing y, so y is
         chosen too.
+
+  - id: paxos/compare-ballots/needs-higher-round
+    habit: rejected a request in the same round as the promise
+    correction: >-
+      Our acceptors reject only ballots below the promise. They grant an equal ballot, or one with the same round and a
+      higher proposer ID.
+    lesson: paxos/ballots
+    answers:
+      - for: [paxos/acceptor/repeat, paxos/acceptor/tie, paxos/acceptor/accept, paxos/acceptor/replace]
+        items:
+          promised: state.promised
+          accepted: state.accepted
+          reply: ("Reject")
+      - also: acceptor-rules
+        let:
+          taken: where(i, 1..5, size(where(j, 1..i, ceil(ranks[j] / 2) >= ceil(ranks[i] / 2))) = 1)
+        answer: reverse(flatten(4, where(k, 1..3, taken contains accepts[k])))[1]
+      - also: acceptor-trace
+        let:
+          taken: where(i, 1..5, size(where(j, 1..i, ceil(ranks[j] / 2) >= ceil(ranks[i] / 2))) = 1)
+        each: >-
+          if(not (taken contains item.row - 1), previous[item.number - 2], if(item.column = 1, ballots[item.row - 1],
+          if(accepts contains item.row - 1, concat(["x", "y", "z"][position(accepts, item.row - 1)], " (",
+          ballots[item.row - 1], ")"), previous[item.number - 2])))
+      - also: granted-requests
+        let:
+          taken: where(i, 1..6, size(where(j, 1..i, ceil(ranks[j] / 2) >= ceil(ranks[i] / 2))) = 1)
+        each: taken contains item.row - 1
+    refutation:
+      scenario: |
+        topic paxos
+        learners 0
+        latency 10 ms
+        proposers 1
+      setup: |
+        propose P1 x
+        drop prepare P1->A3
+        deliver prepare P1->A1
+        deliver prepare P1->A2
+        deliver promise A1->P1
+        deliver promise A2->P1
+        drop accept P1->A3
+      panels: [cluster]
+      before: >-
+        A1 and A2 have promised 1.P1, and P1's Accept requests carry that same ballot. Both acceptors follow your rule
+        instead.
+      title: The acceptors reject the ballot that they promised
+      run: |
+        decide A1 6 reply=reject
+        decide A2 7 reply=reject
+        settle
+        expect chosen = none and count(A*.accepted = none) = 3
+      highlight: [registers/A1, registers/A2]
+      after: >-
+        Nothing is chosen, although P1 has no competitor. Both phases use one ballot, so every retry would fail in the
+        same way.
 
   - id: paxos/preemption/promise-is-lock
     habit: let the first proposer lock out a higher ballot
@@ -1091,7 +1353,7 @@ rules:
         Paxos survive the crash of a proposer.
 
   - id: paxos/preemption/highest-wins
-    habit: let the highest ballot win however late it started
+    habit: let the highest ballot win even when it came too late
     correction: >-
       A higher ballot preempts a lower one only if its Prepare arrives before the lower Accept. It cannot undo a chosen
       value.
@@ -1287,12 +1549,10 @@ rules:
     lesson: paxos/forgetful
     answers:
       - for: restart-trace
-        when: bug = 0
         header: |
           flaw forgets-promise on
           flaw forgets-acceptance on
-      - for: paxos/acceptor/restart
-        when: state.accepted != "none"
+      - also: paxos/acceptor/restart
         each: ("none")
     refutation:
       scenario: |
@@ -1366,6 +1626,43 @@ rules:
       after: >-
         A2 and A3 choose y. The delayed request has the same ballot, so A2 accepts it, and x is chosen too. A promise of
         2.P1 would have blocked that request.
+
+  - id: paxos/restart/promise-from-accepted
+    habit: reset the promise to the accepted ballot on a restart
+    correction: The promise can be higher than the accepted ballot, so an acceptor must store it separately.
+    lesson: paxos/forgetful
+    answers:
+      - for: restart-trace
+        let:
+          highest: each(i, 1..3, position(order, max(first([order[1], order[3], order[4]], i))))
+          late: position(later, "accept") + 2
+        each: >-
+          if(item.row < 4, item.answer, if(item.column = 1, ballots[highest[item.row - 3]], if(item.row = late + 2 and
+          highest[late - 1] = late, concat("y (", ballots[late], ")"), previous[item.number - 2])))
+    refutation:
+      scenario: |
+        topic paxos
+        learners 0
+        latency 10 ms
+        given A1 promised=2.P1
+        given A2 promised=2.P1 accepted=1.P1=x
+        given A3 accepted=1.P2=y
+      setup: |
+        send accept 1.P2=y A2
+        crash A2
+      panels: [cluster]
+      before: >-
+        A2 accepted x in 1.P1, promised 2.P1, and crashed. By your rule, it restarts with a promise of 1.P1 and accepts
+        this request for y in 1.P2.
+      title: The higher promise survives
+      run: |
+        restart A2
+        deliver accept P2->A2
+        expect A2.promised = 2.P1 and A2.accepted = 1.P1=x
+      highlight: [registers/A2]
+      after: >-
+        A2 reloads 2.P1 and rejects y. P1 may be relying on that promise to get x chosen, so accepting y could produce
+        two chosen values.
 
   - id: paxos/find-bugs/correct-protocol
     habit: traced correct Paxos instead of the faulty server
@@ -1655,6 +1952,88 @@ rules:
         P2 proposes `a` again, and A3 now holds it too. A no-op would have overwritten a command that some replica may
         already have executed.
 
+  - id: paxos/replicate-log/lowest-ballot
+    habit: adopted the report with the lowest ballot
+    correction: >-
+      The report with the highest ballot wins. If an older value had been chosen, that ballot would carry it too.
+    lesson: paxos/later-adopts
+    answers:
+      - for: value-selection
+        when: top > 0
+        answer: position(unique(without(rounds, 0)), min(without(each(i, quorum, rounds[i]), 0))) + 1
+      - for: quorum-values
+        let:
+          reports: >-
+            each(r, 1..4, without(each(c, where(i, sheet.items, i.row = r and i.given), split(c.answer, " ")[1]),
+            ["none"]))
+        each: flatten(where(v, values, reports[item.row] contains v), "w")[1]
+      - also: paxos/proposer/highest
+        let:
+          lower: if(correct.report = input.accepted, state.highest_report, input.accepted)
+        items:
+          next: concat("Accept ", split(lower, " ")[1])
+      - for: recovered-log
+        each: if(old contains item.row, commands[position(old, item.row)], item.answer)
+    refutation:
+      scenario: |
+        topic paxos
+        learners 0
+        latency 10 ms
+        given A1 accepted=1.P1=x
+        given A2 accepted=1.P2=y
+        given A3 accepted=1.P2=y
+      panels: [cluster]
+      before: >-
+        A2 and A3 have chosen y, while A1 still holds x from a failed ballot. P1 will retry and follow your rule
+        instead.
+      title: The older value is chosen too
+      run: |
+        propose P1 x
+        drop prepare P1->A3
+        deliver prepare P1->A2
+        deliver promise A2->P1
+        deliver prepare P1->A1
+        decide P1 5 counted=A1+A2 report=1.P1=x value=x next=accept
+        drop accept P1->A3
+        deliver accept P1->A1
+        deliver accept P1->A2
+        expect chosen = "y x"
+        expect broken contains agreement
+      highlight: [chosen/first]
+      after: >-
+        P1 hears both values and prefers x, which was proposed first but never reached a majority. Now two values are
+        chosen.
+
+  - id: paxos/replicate-log/no-phase-one
+    habit: left out a new leader's phase 1
+    correction: A new leader must run phase 1 once, to find out what the acceptors have already accepted.
+    lesson: paxos/multi
+    answers:
+      - for: leader-timing
+        answer: 2 * k * delay
+    refutation:
+      scenario: |
+        topic paxos
+        learners 0
+        latency 10 ms
+        multi on
+        given A1 accepted.1=1.P1=a
+        given A2 accepted.1=1.P1=a
+      panels: [slots]
+      before: >-
+        The new leader, P2, does not know that `a` is chosen in slot 1. By your rule, it sends its own command, `b`, to
+        that slot right away.
+      title: Phase 1 protects the chosen command
+      run: |
+        propose P2 b
+        drop prepare P2->A1
+        run until chosen.2 = b
+        expect chosen.1 = a and time = 30
+      highlight: [cell/observer/1]
+      after: >-
+        P2 first spends a round trip on promises, and A2 reports `a`. P2 therefore keeps `a` in slot 1 and puts `b` in
+        slot 2.
+
   - id: paxos/reconfigure/next-slot
     habit: switched members right after the change was chosen
     correction: A change that is chosen in slot i takes effect in slot i + α. The old members decide the slots in between.
@@ -1893,7 +2272,7 @@ rules:
         promise from A1 or A2.
 
   - id: paxos/size-quorums/phase-two-only
-    habit: counted tolerated crashes from Q2 alone
+    habit: required enough running acceptors only for phase 2
     correction: A new proposer must complete both phases, so enough acceptors must be running for the larger quorum.
     lesson: paxos/flexible
     answers:
@@ -1926,7 +2305,7 @@ rules:
         already finished phase 1.
 
   - id: paxos/size-quorums/phase-one-only
-    habit: counted tolerated crashes from Q1 alone
+    habit: required enough running acceptors only for phase 1
     correction: >-
       Promises do not choose a value. A new proposer also needs Q2 running acceptors, so the larger quorum sets the
       limit.

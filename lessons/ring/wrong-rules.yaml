@@ -242,8 +242,6 @@ rules:
         let:
           starts: each(x, others, each(d, [1, 2, 4, 8, 16, 32], (x + d) mod 64))
         each: size(where(h, starts[item.number], (h - n + 64) mod 64 < (cw[2] - n + 64) mod 64)) > 0
-      - for: [chord-route, chord-detour]
-        each: item.answer = "yes" and item.id != concat("n", cw[far])
     refutation:
       scenario: |
         topic ring
@@ -433,6 +431,35 @@ rules:
       after: >-
         B's arc includes its own point, so the reader never asks C. In code, this bug is a `>` that should be `>=`.
 
+  - id: ring/find-owner/order-does-not-matter
+    habit: expected binary search to work on an unsorted list
+    correction: >-
+      Binary search discards half of the list at each step. Unless the list is sorted, that half may contain the
+      successor.
+    lesson: ring/short-version
+    answers:
+      - for: unsorted-search
+        answer: successor
+    refutation:
+      scenario: |
+        topic ring
+        servers s50 s20 s80
+        hash number
+        vnodes 1
+        keys k40
+        flaw unsorted
+      panels: [ring]
+      before: >-
+        The client stores its points in the order 50, 20, 80. Your rule predicts that a search for 40 will still find
+        the server at 50.
+      title: The search misses the successor
+      run: |
+        lookup k40
+        expect owner.k40 = s80
+      after: >-
+        The middle entry, 20, is less than 40, so the search discards it and the entry before it. The request goes to
+        the server at 80.
+
   - id: ring/balance-load/equal-shares
     habit: gave every server an equal share
     correction: A server's share is the total length of its arcs. With only a few points, those lengths vary widely.
@@ -462,7 +489,7 @@ rules:
         for unequal arcs.
 
   - id: ring/balance-load/linear-improvement
-    habit: assumed that twice the points halves the deviation
+    habit: assumed that doubling the points halves the deviation
     correction: >-
       With v virtual nodes per server, the standard deviation is proportional to 1/√v. Halving it takes four times as
       many points.
@@ -580,7 +607,7 @@ rules:
         expect keys.B = 4
         add D 40
         expect moved = 2 and owner.k48 = B and owner.k54 = B
-      after: Only `k26` and `k32` move to D. The first point clockwise from `k48` and `k54` is still B's.
+      after: Only `k26` and `k32` move to D. The first point clockwise from `k48` and `k54` still belongs to B.
 
   - id: ring/moved-keys/one-heir
     habit: gave all of a departed server's keys to one server
@@ -641,6 +668,40 @@ rules:
       after: >-
         D takes every key from 11 to 53. The ring never counts keys or evens them out, so the result depends on where
         the point falls.
+
+  - id: ring/moved-keys/keys-stay
+    habit: kept every key on its old server
+    correction: >-
+      A lookup calculates the owner from the current servers. When the servers change, existing keys can get new owners
+      too.
+    lesson: ring/adding-removing
+    answers:
+      - for: [ring-join, mod-n-moves]
+        answer: 0
+      - for: mark-moved
+        each: ("no")
+      - for: ring/client/join
+        each: state[item.number + 2]
+    refutation:
+      scenario: |
+        topic ring
+        servers A B C
+        hash number
+        given A at=20
+        given B at=60
+        given C at=85
+        key-positions cart=32
+      panels: [ring]
+      before: A client writes `cart` to B, and then D joins at 45. Your rule leaves the data on B.
+      title: The read goes to the new server
+      run: |
+        write cart B
+        add D 45
+        lookup cart
+        expect owner.cart = D
+      after: >-
+        The ring keeps no record of where a key was written. The reader reaches D first, so it finds the cart only if
+        the data has moved there.
 
   - id: ring/weighted-shares/old-total
     habit: used the old total weight
@@ -737,7 +798,7 @@ rules:
         vnodes 400
         keys 1000
       panels: [shares]
-      before: Servers b and c have a combined weight of 4. By your rule, a weight of 2 gives server a 2/4 of the keys.
+      before: Servers b and c have a combined weight of 4. By your rule, server a gets half the keys at weight 2.
       title: Server a gets only about a third
       run: |
         weight a 2
@@ -747,7 +808,7 @@ rules:
         of 4.
 
   - id: ring/place-bounded/ignore-capacity
-    habit: left keys on a successor that was already full
+    habit: put keys on a successor that was already full
     correction: >-
       A server that has reached its capacity takes no more keys. Continue clockwise to the first server with room.
     lesson: ring/bounded-loads
@@ -800,11 +861,11 @@ rules:
           other: loads[6 - full - asked]
           even: (loads[asked] + other + excess) / 2
         answer: max(loads[asked], min(loads[asked] + excess, if(asked = second, ceil(even), floor(even))))
-      - for: fill-bounded
+      - also: fill-bounded
         let:
           ahead: each(h, hashes, each(x, spots, (x - h + 100) mod 100))
           walks: each(d, ahead, each(x, sort(d), ["A", "B", "C"][position(d, x)]))
-        each: where(s, flatten([walks[item.number][1]], item.options), size(where(x, previous, x = s)) <= if(s = walks[item.number][1], 1, min(each(t, item.options, size(where(x, previous, x = t))))))[1]
+        each: where(s, walks[item.number], size(where(x, previous, x = s)) <= if(s = walks[item.number][1], 1, min(each(t, item.options, size(where(x, previous, x = t))))))[1]
       - for: ring/client/full
         let:
           h: input.hash
@@ -907,6 +968,37 @@ rules:
       after: >-
         A keeps two keys and passes `k26` to B. With a capacity of 1, the cluster would have only three places for four
         keys.
+
+  - id: ring/place-bounded/mean-capacity
+    habit: used the mean load as the capacity
+    correction: >-
+      Multiply the mean load by the load bound, and then round up. The extra room lets more keys stay on their
+      successors.
+    lesson: ring/bounded-loads
+    answers:
+      - for: bounded-capacity
+        answer: ceil(total / n)
+    refutation:
+      scenario: |
+        topic ring
+        servers A B C
+        hash number
+        bound 1.5
+        given A at=35
+        given B at=65
+        given C at=90
+        keys k6 k13 k20 k27 k73 k81
+      panels: [shares]
+      before: >-
+        A has four of the six keys, and the mean load is 2. When we apply a bound of 1.5, your rule moves two keys off
+        A.
+      title: A keeps three keys
+      run: |
+        expect keys.A = 4
+        scheme bounded
+        expect capacity.A = 3 and keys.A = 3 and moved = 1
+      after: >-
+        The capacity is 1.5 × 2 = 3, so only one key moves. The bound limits the imbalance but does not eliminate it.
 
   - id: ring/preference-list/count-points
     habit: counted virtual nodes instead of distinct servers
@@ -1045,6 +1137,11 @@ rules:
           ahead: each(h, hashes, each(x, spots, (x - h + 100) mod 100))
           walks: each(d, ahead, each(x, sort(d), ["A", "B", "C", "D"][ceil(position(d, x) / 2)]))
         each: join(unique(walks[item.number]), " ")
+      - also: [ring/client/replicas, ring/client/distinct, ring/client/too-few]
+        let:
+          ahead: each(x, state.position, (x - input.hash + 100) mod 100)
+          walk: each(x, sort(ahead), state.server[position(ahead, x)])
+        each: flatten(unique(walk), ["none", "none"])[item.number + 1]
     refutation:
       scenario: |
         topic ring
@@ -1317,6 +1414,36 @@ rules:
         Server e gets four entries, and server h gets three. Because no server loses a turn, their shares differ by at
         most one entry.
 
+  - id: ring/other-schemes/next-server
+    habit: gave the failed server's keys to the next server
+    correction: >-
+      Rendezvous hashing has no ring and no neighbors. Each of a failed server's keys goes to the running server with
+      the highest score.
+    lesson: ring/which-scheme
+    answers:
+      - for: rendezvous-owners
+        when: gone < 4  # The server after d is the new one, which inherit-keys covers.
+        each: if(keys[item.column].scores[gone] = max(keys[item.column].scores), servers[gone + 1], item.answer)
+    refutation:
+      scenario: |
+        topic ring
+        servers a b c d
+        scheme rendezvous
+        keys news
+      setup: |
+        lookup news
+        expect owner.news = c
+      panels: [ring]
+      before: Server c has the highest score for `news`. If c fails, your rule gives the key to d.
+      title: The runner-up gets the key
+      run: |
+        remove c
+        lookup news
+        expect owner.news = b
+      after: >-
+        Server b outscores d, so it gets the key. Each key has its own ranking, which spreads a failed server's load
+        across the cluster.
+
   - id: ring/build-fingers/count-nodes
     habit: counted nodes instead of IDs to place fingers
     correction: >-
@@ -1402,6 +1529,9 @@ rules:
           gaps: each(h, each(i, 2..6, (n + i) mod 64), each(x, ids, (x - h + 64) mod 64))
           found: each(d, gaps, position(d, min(d)))
         each: concat("n", ids[found[item.number]])
+      - also: chord-changed-fingers
+        when: (p - cw[7] + 64) mod 64 < 6  # Otherwise, the answer is that of only-predecessor.
+        each: size(where(d, 1..6, (n - others[item.number] - d + 128) mod 64 < (n - p + 64) mod 64)) > 0
     refutation:
       scenario: |
         topic chord
@@ -1448,6 +1578,62 @@ rules:
       after: >-
         Finger 6 of n56 starts at (56 + 32) mod 64 = 24. That ID now belongs to n26, so refreshing the finger replaces
         n32.
+
+  - id: ring/build-fingers/start-as-node
+    habit: gave a finger's start instead of its node
+    correction: >-
+      Adding the offset gives only the start of a finger. The finger points to the first node at or after that ID.
+    lesson: ring/finger-tables
+    answers:
+      - for: chord-fingers
+        each: concat("n", table[item.number + 1])
+      - also: chord-changed-fingers
+        each: ([1, 2, 4, 8, 16, 32] contains (n - others[item.number] + 64) mod 64)
+    refutation:
+      scenario: |
+        topic chord
+        servers n8 n14 n21 n32 n42 n51 n56
+        stabilize-every never
+        given n8 fingers=n14,n14,n14,n21,n32
+      panels: [ring, fingers-n8]
+      before: n8 is about to look up its finger 6. Your rule predicts a pointer to n40, because 8 + 32 = 40.
+      title: There is no node at 40
+      run: |
+        fix-finger n8 6
+        settle
+        expect n8.start.6 = 40 and n8.finger.6 = n42
+      after: Most IDs have no node. The lookup finds that n42 owns ID 40, so n8 stores the address of n42.
+
+  - id: ring/build-fingers/no-repeats
+    habit: skipped a node because an earlier finger pointed to it
+    correction: Each finger is calculated independently, so several fingers can point to the same node.
+    lesson: ring/finger-tables
+    answers:
+      - for: chord-fingers
+        let:
+          clockwise: each(x, cw, concat("n", x))
+        each: >-
+          clockwise[max(position(clockwise, item.answer) - 1, position(clockwise, flatten(clockwise[2],
+          previous)[item.number])) mod 8 + 1]
+    refutation:
+      scenario: |
+        topic chord
+        servers n8 n14 n21 n32 n42 n51 n56
+        stabilize-every never
+        given n8 fingers=n14,n21,n32
+      panels: [ring, fingers-n8]
+      before: >-
+        The first three fingers of n8 follow your rule and point to three different nodes. Now n8 refreshes fingers 2
+        and 3.
+      title: All three fingers point to n14
+      run: |
+        fix-finger n8 2
+        fix-finger n8 3
+        settle
+        expect n8.finger.2 = n14 and n8.finger.3 = n14
+      after: >-
+        The fingers start at 9, 10, and 12, and n14 owns all three IDs. Fingers repeat whenever their starts fall
+        between the same two nodes.
 
   - id: ring/trace-lookup/straight-to-owner
     habit: sent the query straight to the owner
@@ -1563,6 +1749,27 @@ rules:
       after: >-
         n8 times out and sends the query to n32 instead. The lookup takes longer, but it still reaches the owner, n56.
 
+  - id: ring/trace-lookup/stops-at-predecessor
+    habit: ended the lookup at the node before the key
+    correction: Fingers lead to the key's predecessor. That node passes the query to its successor, which owns the key.
+    lesson: ring/chord-lookups
+    answers:
+      - for: [chord-route, chord-detour]
+        each: item.answer = "yes" and item.id != concat("n", cw[far])
+    refutation:
+      scenario: |
+        topic chord
+        servers n8 n14 n21 n32 n42 n51 n56
+        stabilize-every never
+      panels: [ring]
+      before: n8 is about to look up key 54. Your rule ends the lookup at n51.
+      title: The owner is one hop farther
+      run: |
+        lookup n8 54
+        settle
+        expect route = "n8 n42 n51 n56" and owner = n56
+      after: n51 owns only IDs 43 to 51. Key 54 lies between n51 and its successor, so the query continues to n56.
+
   - id: ring/repair-ring/instant-join
     habit: linked a new node before its neighbors learned of it
     correction: >-
@@ -1633,8 +1840,8 @@ rules:
   - id: ring/repair-ring/always-recovers
     habit: assumed that a node always finds its next live neighbor
     correction: >-
-      A node can use only the addresses in its own tables. A successor list of length r survives only r − 1 consecutive
-      failures.
+      A node can use only the addresses in its own tables. A successor list of length r runs out when the next r nodes
+      all fail.
     lesson: ring/chord-failures
     answers:
       - for: chord-crashes
