@@ -91,7 +91,7 @@ int searchLessons(const std::vector<lesson::Lesson>& lessons, const lesson::Glos
 
     std::string text = results.term && !asJson ? formatDefinition(*results.term) : "";
     for (const lesson::SearchHit& hit : results.hits) {
-        // A hit for a whole course has no line here.
+        // A hit for a course or its summary has no line here.
         const auto found = std::find_if(lessons.begin(), lessons.end(),
                                         [&hit](const auto& one) { return one.meta.id == hit.id; });
         if (found != lessons.end()) text += formatLesson(*found, asJson, &hit, results.term);

@@ -2,7 +2,7 @@
 // Bundles the site: node build.js BUILD_FOLDER
 // Reads both modules from that folder, and writes player/site and player/standalone.html into it.
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import {
@@ -30,14 +30,30 @@ async function addCompressed(name, input) {
     return addAsset(`${name}.bin`, await cached([input], pack));
 }
 
+/** The fields of the standard figures that search indexes. */
+function galleryListing() {
+    /** @type {Record<string, string>} */
+    const listing = {};
+    const folder = join(resources, 'gallery');
+    for (const path of readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort()) {
+        const [id = '', extension] = path.split('.');
+        if (extension !== 'lockstep-figure') continue;
+        const text = readFileSync(join(folder, path), 'utf8');
+        const fields = text.match(/^(title|alt|keywords):.*\n( .*\n)*/gm) ?? [];
+        listing[`gallery/${id}`] = `---\n${fields.join('')}---\n`;
+    }
+    return listing;
+}
+
 /**
- * Returns the paths of each course's lessons and of their speaker notes. The notes are separate so
+ * Returns the paths of each download's files and of any speaker notes. The notes are separate so
  * that `lockstep publish --no-notes` can leave them out.
  */
 async function addCourses() {
     /** @type {unknown} */
     const parsed = JSON.parse(readBuilt('split/courses.json').toString());
     const courses = /** @type {Record<string, Record<string, string>>} */ (parsed);
+    courses.reference = { ...courses.reference, ...galleryListing() };
     /** @type {Record<string, { lessons: string, notes: string }>} */
     const paths = {};
     for (const [name, lessons] of Object.entries(courses)) {
@@ -51,7 +67,10 @@ async function addCourses() {
         }
         paths[name] = {
             lessons: await addCompressed(name, JSON.stringify(lessons)),
-            notes: await addCompressed(`speaker-notes-${name}`, JSON.stringify(notes)),
+            notes:
+                Object.keys(notes).length > 0
+                    ? await addCompressed(`speaker-notes-${name}`, JSON.stringify(notes))
+                    : '',
         };
     }
     return paths;
@@ -92,13 +111,20 @@ const rules = await addCompressed('rules', readBuilt('core/catalog/rules/rules.j
 const licenses = addAsset('licenses.txt', readBuilt('licenses.txt'));
 const courses = await addCourses();
 const lessons = Object.values(courses).map((course) => course.lessons);
-const notes = Object.values(courses).map((course) => course.notes);
+const notes = Object.values(courses)
+    .map((course) => course.notes)
+    .filter(Boolean);
 const { js, css } = await bundleStudent(teachingBundle.borrowed, {
     ASSETS: { student, teaching, rules, licenses, courses },
 });
+const loading = await bundle({ entryPoints: ['src/styles/loading.css'] });
 const loader = await bundle({
     entryPoints: ['src/loader.ts'],
     constants: {
+        STYLE: {
+            plain: addAsset('style.css', css),
+            gzipped: addAsset('style.bin', gzipSync(css, { level: 9 })),
+        },
         SCRIPT: {
             plain: addAsset('main.js', js),
             gzipped: addAsset('main.bin', gzipSync(js, { level: 9 })),
@@ -114,13 +140,13 @@ site.set(
         page({
             policy: policy(
                 `'self' 'sha256-${sha256(js, 'base64')}'`,
-                "'self'",
+                `'self' 'sha256-${sha256(css, 'base64')}'`,
                 "font-src 'self' data:; img-src 'self' data: blob:; connect-src 'self'; worker-src 'self'; manifest-src 'self'",
             ),
             head: [
                 `<link rel="icon" href="${icon}">`,
                 ...(await addManifest(iconSource)),
-                `<link rel="stylesheet" href="${addAsset('style.css', fontRules((path) => path.replace('assets/', '')) + css)}">`,
+                `<link rel="stylesheet" href="${addAsset('loading.css', fontRules((path) => path.replace('assets/', '')) + loading.css)}">`,
             ].join('\n'),
             body: `<script src="${addAsset('loader.js', loader.js)}"></script>`,
         }),
@@ -136,7 +162,10 @@ const serviceWorker = await bundle({
 site.set('sw.js', Buffer.from(serviceWorker.js));
 
 const inlineCss =
-    fontRules((path) => `data:font/woff2;base64,${base64Of(path)}`) + css + teachingBundle.css;
+    fontRules((path) => `data:font/woff2;base64,${base64Of(path)}`) +
+    loading.css +
+    css +
+    teachingBundle.css;
 const inlineJs = js + teachingBundle.js;
 const standalone = page({
     policy: policy(

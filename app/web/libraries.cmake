@@ -41,6 +41,12 @@ target_compile_definitions(utf8proc PRIVATE UTF8PROC_STATIC)
 set(LOCKSTEP_UTF8PROC_INCLUDE "${sources}/utf8proc")
 set(LOCKSTEP_UTF8PROC utf8proc)
 
+set(files libstemmer/libstemmer runtime/api runtime/utilities src_c/stem_UTF_8_english)
+list(TRANSFORM files REPLACE ".+" "${sources}/snowball/\\0.c")
+lockstep_web_library(stemmer ${files})
+set(LOCKSTEP_STEMMER_INCLUDE "${sources}/snowball/include")
+set(LOCKSTEP_STEMMER stemmer)
+
 set(files adler32 compress crc32 deflate inffast inflate inftrees trees zutil)
 list(TRANSFORM files REPLACE ".+" "${sources}/zlib/\\0.c")
 lockstep_web_library(zlib ${files})

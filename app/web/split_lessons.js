@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Copies the lessons folder for embedding: node split_lessons.js FROM TO PATH...
-// A lesson keeps only its front matter, which is enough to list it. The whole lessons, their old
-// links and the practice questions go into TO/courses.json, from which build.js makes one download
-// per course.
+// A lesson keeps only the front matter that lists it. Its text goes into TO/courses.json, along with
+// the other files that the module can start without. build.js makes the downloads from that.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 
@@ -26,24 +25,39 @@ function trimArchive(archive) {
     return lines.join('\n');
 }
 
+/**
+ * The name of the download that has this file, unless it stays in the module.
+ * @param {string} path
+ */
+function downloadOf(path) {
+    const course = basename(dirname(path));
+    if (/\/(glossary|misconceptions|syllabus)\.md$/.test(path) && !LESSON.test(path))
+        return 'reference';
+    if (/\/(practice\.md|wrong-rules\.yaml)$/.test(path)) return `practice-${course}`;
+    return LESSON.test(path) || /^lessons\/\w+\/(links|released)\.txt$/.test(path) ? course : null;
+}
+
+/** @param {string} lesson */
+function listingOf(lesson) {
+    const frontMatter = lesson.slice(0, lesson.indexOf('\n---\n') + 1);
+    return frontMatter.replace(/^(remember|source):.*\n( .*\n)*/gm, '') + '---\n';
+}
+
 /** @type {Record<string, Record<string, string>>} */
-const courses = {};
+const downloads = {};
 const [from = '', to = '', ...paths] = process.argv.slice(2);
 for (const path of paths) {
     let bytes = readFileSync(join(from, path));
-    if (LESSON.test(path)) {
-        (courses[basename(dirname(path))] ??= {})[path] = bytes.toString();
-        bytes = bytes.subarray(0, bytes.indexOf('\n## '));
-    } else if (/^lessons\/\w+\/(practice\.md|links\.txt)$/.test(path)) {
-        (courses[basename(dirname(path))] ??= {})[path] = bytes.toString();
-        bytes = bytes.subarray(0, 1);
-    } else if (basename(path) === 'released.txt') {
-        (courses[basename(dirname(path))] ??= {})[path] = trimArchive(bytes.toString());
-        bytes = bytes.subarray(0, 1);
+    const download = downloadOf(path);
+    if (download) {
+        const text = bytes.toString();
+        (downloads[download] ??= {})[path] =
+            basename(path) === 'released.txt' ? trimArchive(text) : text;
+        bytes = LESSON.test(path) ? Buffer.from(listingOf(text)) : bytes.subarray(0, 1);
     }
     const target = join(to, path);
     mkdirSync(dirname(target), { recursive: true });
     // Editing a lesson's pages should not relink the module.
     if (!existsSync(target) || !bytes.equals(readFileSync(target))) writeFileSync(target, bytes);
 }
-writeFileSync(join(to, 'courses.json'), JSON.stringify(courses));
+writeFileSync(join(to, 'courses.json'), JSON.stringify(downloads));

@@ -58,9 +58,18 @@ download_sources() {
     done
 }
 
+# generate_stemmer FOLDER: turns Snowball's sources into a libstemmer that knows only English.
+generate_stemmer() (
+    cd "$1" && mkdir -p src_c && cc -o snowball compiler/*.c &&
+        ./snowball algorithms/english.sbl -o src_c/stem_UTF_8_english -eprefix english_UTF_8_ -r ../runtime -u &&
+        echo 'english UTF_8 english' >english.txt &&
+        perl libstemmer/mkmodules.pl libstemmer/modules.h src_c english.txt mkinc.mak utf8 &&
+        sed 's/@MODULES_H@/modules.h/' libstemmer/libstemmer_c.in >libstemmer/libstemmer.c
+)
+
 use_library_sources() {
     local sources="$tools/sources" libraries=() name archives
-    for name in cmark-gfm fmtlib fribidi harfbuzz libmd libzip utf8proc yaml-cpp zlib; do
+    for name in cmark-gfm fmtlib fribidi harfbuzz libmd libzip snowball utf8proc yaml-cpp zlib; do
         [[ -d $sources/include && -d $sources/$name ]] || libraries+=("$name")
     done
     ((${#libraries[@]} > 0)) || return 0
@@ -74,6 +83,7 @@ use_library_sources() {
         rm -rf "${sources:?}"/{"$name",partial}
         mkdir -p "$sources/partial"
         tar -xf "${archives[0]}" -C "$sources/partial" --strip-components=1 --exclude='*/test'
+        [[ $name != snowball ]] || quietly "generate the stemmer" generate_stemmer "$sources/partial"
         mv "$sources/partial" "$sources/$name"
     done
     rm -rf "$tools/apt"
@@ -121,7 +131,7 @@ print_licenses() {
     echo 'Lockstep is free software under the GNU General Public License, version 3 or later.'
     for file in "$root"/resources/fonts/OFL-*.txt "$web"/node_modules/{preact,xz-decompress}/LICENSE* \
         "$sources"/{cmark-gfm/COPYING,fmtlib/LICENSE*,libmd/COPYING,utf8proc/LICENSE.md,yaml-cpp/LICENSE} \
-        "$sources"/{fribidi/COPYING,harfbuzz/COPYING,libzip/LICENSE,zlib/LICENSE} \
+        "$sources"/{fribidi/COPYING,harfbuzz/COPYING,libzip/LICENSE,snowball/COPYING,zlib/LICENSE} \
         /usr/share/doc/{libfast-float-dev,libxxhash-dev,nlohmann-json3-dev}/copyright \
         "$emscripten_root/LICENSE"; do
         [[ -f $file ]] || continue

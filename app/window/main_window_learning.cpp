@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The part of the main window that moves between lessons, courses and practice.
+#include "lesson/link_ids.h"
 #include "session/study/set_list.h"
 #include "window/author/author.h"
 #include "window/author/lesson_buttons.h"
+#include "window/builder/figure_files.h"
+#include "window/builder/figure_screens.h"
 #include "window/course_actions.h"
 #include "window/learn/learn_page.h"
 #include "window/learn/words.h"
@@ -35,6 +38,20 @@ void MainWindow::connectLearning() {
         const auto lecture = lessonPanel_->shelf().find(id);
         if (lecture && !presenting_->audienceWindow()) presenting_->presentLesson(*lecture);
     });
+    const SearchPage* results = &learnPage_->results();
+    connect(results, &SearchPage::misconceptionAsked, this, &MainWindow::showBeliefs);
+    connect(results, &SearchPage::figureAsked, this,
+            [this](const QString& id) { figureScreens_->open({id.toStdString()}); });
+    connect(results, &SearchPage::scenarioAsked, this,
+            [this](const QString& topic, const QString& scenario) {
+                const std::string id = topic.toStdString();
+                const std::size_t index = lesson::findScenario(id, scenario.toStdString()).index;
+                const bool plays = !look_.reducedMotion();
+                session::SandboxController& sandbox = session_.sandbox();
+                std::string error = sandbox.openTopic(*catalog_.find(id), plays && index == 0);
+                if (error.empty() && index > 0) error = sandbox.openScenario(index, plays);
+                error.empty() ? showOpened() : banner_->complain(QString::fromStdString(error));
+            });
     connect(lessonPanel_, &LessonPanel::summaryAsked, this, [this](const QString& topic) {
         leaveRunFor(learnPage_);
         learnPage_->showSummary(topic);

@@ -54,9 +54,6 @@ add_library(lockstep_lesson STATIC
   run.cpp run.h
   sandbox.cpp sandbox.h
   sandbox_checker.cpp sandbox_checker.h
-  search.cpp search.h
-  search_document.cpp search_document.h
-  search_words.cpp search_words.h
   sheet_builder.cpp sheet_builder.h
   sheet_reader.cpp sheet_reader.h
   side_by_side.cpp side_by_side.h
@@ -87,3 +84,4 @@ target_link_libraries(lockstep_lesson
   PUBLIC lockstep_exercises lockstep_script lockstep_catalog lockstep_kernel lockstep_options
   PRIVATE lockstep_io ${yaml} "${LOCKSTEP_CMARK_EXTENSIONS}" "${LOCKSTEP_CMARK_LIBRARY}")
 lockstep_enable_exceptions(lockstep_lesson yaml.cpp)
+include(search.cmake)

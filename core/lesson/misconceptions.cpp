@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "base/message.h"
-#include "catalog/embedded.h"
+#include "lesson/files.h"
 #include "lesson/markdown.h"
 #include "script/text.h"
 
@@ -88,8 +88,8 @@ std::vector<Misconception> readMisconceptions(std::string_view text,
 
 std::vector<Misconception> embeddedMisconceptions() {
     Faults ignored;
-    const std::string_view text = embeddedLesson("lessons/misconceptions.md");
-    if (text.data() == nullptr) return {};
+    const std::string text = embeddedText("lessons/misconceptions.md");
+    if (text.empty()) return {};
     return readMisconceptions(text, ignored);
 }
 

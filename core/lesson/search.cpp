@@ -2,343 +2,318 @@
 #include "lesson/search.h"
 
 #include <algorithm>
-#include <bitset>
-#include <optional>
+#include <array>
+#include <cmath>
 #include <set>
 #include <tuple>
 #include <utility>
 
 #include "base/text.h"
 #include "kernel/suggestion.h"
+#include "lesson/search_excerpt.h"
+#include "lesson/search_query.h"
 
 namespace lockstep::lesson {
 
+struct IndexedDocument {
+    SearchDocument source;
+    Stems title = {};
+    Stems keywords = {};
+    std::vector<Stems> passages = {};  // the conclusions come first
+    std::vector<std::pair<SearchPhrase, std::size_t>> termPositions = {};
+    double length = 0;
+    AnswerGuard guard = {};
+};
+
 namespace {
 
-constexpr std::size_t maxQueryWords = 16;
-constexpr std::size_t maxSynonymWords = 4;
-constexpr std::size_t maxAbbreviationLetters = 4;
-constexpr std::size_t excerptBytes = 170;
-constexpr std::size_t excerptLeadBytes = 60;
+// BM25's k1 and b, and the smoothing of its inverse document frequency.
+constexpr double bm25Saturation = 2;
+constexpr double bm25LengthEffect = 0.4;
+constexpr double bm25Smoothing = 0.5;
 
-using QueryWordSet = std::bitset<maxQueryWords>;
-using ByteRanges = std::vector<std::pair<std::size_t, std::size_t>>;
+// How many occurrences in the body one occurrence in another field is worth.
+constexpr double titleFieldWeight = 8;
+constexpr double keywordFieldWeight = 2;
+constexpr double conclusionFieldWeight = 3;
 
-// What one field of a document contains of the query.
-struct FieldMatch {
-    QueryWordSet whole;     // query words that occur as whole words
-    QueryWordSet prefixes;  // query words that begin a longer word
-    ByteRanges phrases;     // where the whole query or a synonym of it occurs
-    ByteRanges words;       // where any part of it occurs as whole words
-    ByteRanges partial;     // the longer words
-};
+constexpr std::size_t neighborDistance = 3;  // in words
+constexpr double neighborWeight = 0.3;
+constexpr double bestPassageWeight = 0.4;
+constexpr double titleMatchBonus = 0.5;
+// By SearchKind. A lesson is usually the most useful answer.
+constexpr std::array searchKindWeights{1.0, 0.9, 0.75, 0.8, 0.9, 0.8, 0.8};
+constexpr double namedKindWeight = 1.2;  // as in "quorum figure"
+constexpr double taughtTermLectureWeight = 0.65;
+// A partial match needs this share of the best score.
+constexpr double minScoreShare = 0.4;
+constexpr std::size_t maxCorrectedWords = 3;
 
-struct DocumentMatch {
-    FieldMatch title;
-    FieldMatch keywords;
-    FieldMatch quotable;
-    FieldMatch rest;
-    std::optional<std::size_t> termPosition;  // of the query in `terms:`
-    bool linksToTerm = false;
+using QueryMatches = std::vector<SearchQuery::Match>;
 
-    QueryWordSet whole() const {
-        return title.whole | keywords.whole | quotable.whole | rest.whole;
-    }
-    QueryWordSet prefixes() const {
-        return title.prefixes | keywords.prefixes | quotable.prefixes |
-               rest.prefixes;
-    }
-    std::ptrdiff_t phrasesInText() const {
-        return std::ssize(quotable.phrases) + std::ssize(rest.phrases);
-    }
-    std::ptrdiff_t occurrences() const {
-        if (phrasesInText() > 0) return phrasesInText();
-        return std::ssize(quotable.words) + std::ssize(quotable.partial) +
-               std::ssize(rest.words) + std::ssize(rest.partial);
-    }
-};
+enum class MatchTier { teaches, links, words, completions };
 
-enum class MatchTier {
-    teaches,
-    title,
-    titleWords,
-    links,
-    keywords,
-    keywordPrefix,
-    phrase,
-    words,
-    titlePrefix,
-    prefix,
-};
-
-// The smallest is the best.
-struct SearchRank {
-    bool isGuess = false;  // a short word matched only as a prefix
-    bool isLecture = false;
-    MatchTier tier = MatchTier::prefix;
-    SearchKind kind = SearchKind::lesson;
-    bool lacksTitleMatch = false;
+struct SearchCandidate {
+    const IndexedDocument* document = nullptr;
+    // For each keyword, and then for each keyword next to the following one.
+    std::vector<double> frequencies;
+    QueryMatches title = {};
+    std::vector<QueryMatches> passages = {};
+    MatchTier tier = MatchTier::completions;
+    bool lacksTermInTitle = false;
     std::size_t termPosition = 0;
-    std::ptrdiff_t negatedCount = 0;
+    bool hasAllKeywords = true;
+    double score = 0;
 
-    auto operator<=>(const SearchRank&) const = default;
+    // The smallest is the best.
+    auto rank() const {
+        return std::tuple(tier, lacksTermInTitle, termPosition, -score,
+                          document);
+    }
+
+    void count(const QueryMatches& matches, double weight) {
+        const std::size_t firstPair = frequencies.size() / 2;
+        for (auto one = matches.begin(); one != matches.end(); ++one) {
+            frequencies[one->keyword] += weight * one->weight;
+            if (one->weight > SearchQuery::completionWeight)
+                tier = MatchTier::words;
+            for (auto next = one + 1;
+                 next != matches.end() &&
+                 next->start <= one->start + neighborDistance;
+                 ++next) {
+                const auto [low, high] =
+                    std::minmax(one->keyword, next->keyword);
+                if (low + 1 == high)
+                    frequencies[firstPair + low] +=
+                        weight * one->weight * next->weight;
+            }
+        }
+    }
 };
 
-// Some words around the first range, within its paragraph.
-void addExcerpt(const std::string& text, std::size_t first, ByteRanges ranges,
-                SearchHit& hit) {
-    const std::size_t lineStart = text.rfind('\n', first) + 1;
-    const std::size_t lineEnd = std::min(text.find('\n', first), text.size());
-    std::size_t start = lineStart;
-    if (first > lineStart + excerptLeadBytes)
-        start =
-            std::min(text.find(' ', first - excerptLeadBytes), first - 1) + 1;
-    const std::size_t end =
-        std::min(text.find(' ', start + excerptBytes), lineEnd);
-    const std::string lead = start > lineStart ? "… " : "";
-    hit.excerpt = lead + text.substr(start, end - start);
-    if (end < lineEnd) hit.excerpt += " …";
-    std::sort(ranges.begin(), ranges.end());
-    std::size_t done = start;
-    for (const auto& [from, to] : ranges) {
-        if (from < start || to <= done || to > end) continue;
-        const std::size_t begin = std::max(from, done);
-        hit.highlights.push_back({begin - start + lead.size(), to - begin});
-        done = to;
+// Scores the documents for one query.
+class SearchRanking {
+public:
+    SearchRanking(const SearchQuery& query,
+                  const std::vector<IndexedDocument>& documents)
+        : query_(query),
+          phrase_(query.words()),
+          term_(query.term()),
+          rarity_(2 * query.keywordCount()) {
+        const auto total = static_cast<double>(documents.size());
+        double averageLength = 1;
+        for (const IndexedDocument& document : documents)
+            averageLength += document.length / total;
+        for (const IndexedDocument& document : documents)
+            collect(document, averageLength);
+        for (std::size_t at = 0; at < rarity_.size(); ++at) {
+            double count = 0;
+            for (const SearchCandidate& one : candidates_)
+                count += std::min(1.0, 2 * one.frequencies[at]);
+            rarity_[at] = std::log((total + 1) / (count + bm25Smoothing));
+        }
+        for (SearchCandidate& one : candidates_)
+            score(one);
     }
-}
 
-// The position in `terms:` of the term that has this name.
-std::optional<std::size_t> positionInTerms(const SearchDocument& document,
-                                           const SearchPhrase& name) {
-    for (std::size_t at = 0; at < document.terms.size(); ++at) {
-        const auto& names = document.terms[at];
-        if (std::find(names.begin(), names.end(), name) != names.end())
-            return at;
+    std::vector<const SearchCandidate*> bestFirst() const {
+        std::vector<const SearchCandidate*> kept;
+        for (const SearchCandidate& one : candidates_) {
+            if (one.tier < MatchTier::words || one.hasAllKeywords ||
+                one.score >= minScoreShare * bestScore_)
+                kept.push_back(&one);
+        }
+        std::sort(kept.begin(), kept.end(),
+                  [](auto* a, auto* b) { return a->rank() < b->rank(); });
+        return kept;
     }
-    return std::nullopt;
-}
+
+    // The total rarity of the distinct keywords among the matches.
+    double coverage(const QueryMatches& matches) const {
+        double sum = 0;
+        for (std::size_t at = 0; at < query_.keywordCount() && !matches.empty();
+             ++at)
+            sum += rarity_[at] * bestWeight(matches, at);
+        return sum;
+    }
+
+private:
+    static double bestWeight(const QueryMatches& matches, std::size_t keyword) {
+        double best = 0;
+        for (const SearchQuery::Match& match : matches)
+            if (match.keyword == keyword) best = std::max(best, match.weight);
+        return best;
+    }
+
+    void collect(const IndexedDocument& document, double averageLength) {
+        SearchCandidate one{&document, std::vector<double>(rarity_.size()),
+                            query_.match(document.title)};
+        one.count(one.title, titleFieldWeight);
+        one.count(query_.match(document.keywords), keywordFieldWeight);
+        const double bodyWeight =
+            1 / (1 + bm25LengthEffect * (document.length / averageLength - 1));
+        for (const Stems& passage : document.passages) {
+            const bool isConclusion =
+                one.passages.size() < document.source.conclusions.size();
+            const bool isTakeaway =
+                isConclusion && document.source.kind == SearchKind::lesson;
+            one.passages.push_back(query_.match(passage));
+            one.count(one.passages.back(),
+                      isTakeaway ? conclusionFieldWeight : bodyWeight);
+        }
+        const std::vector<const Term*>& linked = document.source.linkedTerms;
+        const bool isLesson = document.source.kind == SearchKind::lesson;
+        if (isLesson && std::count(linked.begin(), linked.end(), term_) > 0)
+            one.tier = MatchTier::links;
+        for (const auto& [name, position] : document.termPositions) {
+            if (!isLesson || name != phrase_) continue;
+            one.tier = MatchTier::teaches;
+            one.termPosition = position;
+            isTaught_ = true;
+            break;
+        }
+        const double most =
+            *std::max_element(one.frequencies.begin(), one.frequencies.end());
+        if (most > 0 || one.tier < MatchTier::words)
+            candidates_.push_back(std::move(one));
+    }
+
+    double weightOf(SearchKind kind) const {
+        const std::string label = inSmallLetters(searchKindLabel(kind));
+        for (const SearchWord& word : query_.words())
+            if (word.lower == label || word.stem == label)
+                return namedKindWeight;
+        if (isTaught_ && kind == SearchKind::lecture)
+            return taughtTermLectureWeight;
+        return searchKindWeights[static_cast<std::size_t>(kind)];
+    }
+
+    void score(SearchCandidate& one) {
+        bool isInTitle = true;
+        for (std::size_t at = 0; at < rarity_.size(); ++at) {
+            const double frequency = one.frequencies[at];
+            const bool isPair = at >= query_.keywordCount();
+            one.score += (isPair ? neighborWeight : 1) * rarity_[at] *
+                         frequency / (frequency + bm25Saturation);
+            if (isPair) continue;
+            one.hasAllKeywords = one.hasAllKeywords && frequency > 0;
+            isInTitle = isInTitle && bestWeight(one.title, at) >= 1;
+        }
+        double bestPassage = coverage(one.title);
+        for (const QueryMatches& matches : one.passages)
+            bestPassage = std::max(bestPassage, coverage(matches));
+        one.score += bestPassageWeight * bestPassage;
+        const SearchKind kind = one.document->source.kind;
+        one.score *= weightOf(kind);
+        bestScore_ = std::max(bestScore_, one.score);
+        // A term is in many titles, and its lessons should stay ahead of them.
+        if (isInTitle && (!isTaught_ || kind <= SearchKind::course))
+            one.score *= 1 + titleMatchBonus;
+        if (one.tier == MatchTier::teaches) one.lacksTermInTitle = !isInTitle;
+        if (one.tier == MatchTier::links && isTaught_)
+            one.tier = MatchTier::words;
+        if (one.tier == MatchTier::words && term_ && !isTaught_ && isInTitle)
+            one.tier = MatchTier::links;
+    }
+
+    const SearchQuery& query_;
+    SearchPhrase phrase_;
+    const Term* term_;
+    std::vector<double> rarity_;  // inverse document frequencies
+    std::vector<SearchCandidate> candidates_;
+    double bestScore_ = 0;
+    bool isTaught_ = false;  // some lesson lists the query in `terms:`
+};
 
 }  // namespace
 
-// A set of two-byte word beginnings. It rules out nearly every word of a text
-// without comparing strings.
-class WordBeginnings {
-public:
-    // Admits every word that could begin with this one, or be its beginning.
-    void add(const SearchWord& word) {
-        const std::size_t index = indexOf(word);
-        const std::size_t row = index - index % byteValues;
-        pairs_.set(index).set(row);
-        if (word.stem.size() > 1) return;
-        for (std::size_t second = 0; second < byteValues; ++second)
-            pairs_.set(row + second);
-    }
-    bool admits(const SearchWord& word) const { return pairs_[indexOf(word)]; }
+struct SearchIndex::Contents {
+    SearchVocabulary vocabulary;
+    std::vector<IndexedDocument> documents;
+    std::vector<TermName> names;         // headings before aliases
+    std::vector<std::string> spellings;  // the words that a typo may have meant
 
-private:
-    static constexpr std::size_t byteValues = 256;
-
-    // The second byte of a one-letter stem is its terminator.
-    static std::size_t indexOf(const SearchWord& word) {
-        return static_cast<unsigned char>(word.stem[0]) * byteValues +
-               static_cast<unsigned char>(word.stem[1]);
-    }
-
-    std::bitset<byteValues * byteValues> pairs_;
-};
-
-class SearchIndex::Query {
-public:
-    Query(std::string_view text, const SearchIndex& index)
-        : words_(splitSearchWords(text)) {
-        if (words_.size() > maxQueryWords) words_.resize(maxQueryWords);
-        trimFiller(index);
-        term_ = index.termNamed(words_);
-        for (std::size_t at = 0; at < words_.size(); ++at)
-            required_[at] = !isFillerWord(words_[at]);
-        if (required_.none()) required_ = rangeOf(0, words_.size());
-        for (std::size_t from = 0; from < words_.size(); ++from) {
-            beginnings_.add(words_[from]);
-            for (std::size_t to = from + 1; to <= words_.size(); ++to)
-                addPart(from, to, index);
+    void add(SearchDocument source, const std::vector<Course>& courses) {
+        IndexedDocument& one = documents.emplace_back();
+        std::string context = '\n' + searchKindLabel(source.kind);
+        for (const Course& course : courses) {
+            if (course.topic == source.course)
+                context +=
+                    '\n' + course.title.substr(0, course.title.find(':'));
         }
-        const SearchPhrase phrase(words_);
-        for (const SearchDocument& document : index.documents_)
-            isTaught_ = isTaught_ || positionInTerms(document, phrase);
-    }
-
-    bool empty() const { return words_.empty(); }
-    const Term* term() const { return term_; }
-
-    // Nothing if the document does not match. Otherwise it fills in the hit.
-    std::optional<SearchRank> rank(const SearchDocument& document,
-                                   SearchHit& hit) const {
-        const DocumentMatch found{
-            match(document.title),
-            match(document.keywords),
-            match(document.quotable),
-            match(document.unquotable),
-            positionInTerms(document, SearchPhrase(words_)),
-            std::count(document.linkedTerms.begin(), document.linkedTerms.end(),
-                       term_) > 0};
-        const bool isCertain = found.termPosition || found.linksToTerm;
-        if (!isCertain && !covers(found.whole() | found.prefixes()))
-            return std::nullopt;
-        hit = {document.kind, document.id, {}, {}};
-        quote(document, found.quotable, covers(found.whole()), hit);
-        const QueryWordSet inTitle =
-            found.title.whole | (found.title.prefixes & longWords());
-        return SearchRank{
-            .isGuess = !isCertain && !covers(found.whole() | longWords()),
-            .isLecture = document.kind == SearchKind::lecture,
-            .tier = tierOf(found),
-            .kind = document.kind,
-            .lacksTitleMatch = !covers(inTitle),
-            .termPosition = found.termPosition.value_or(0),
-            .negatedCount = -found.occurrences()};
-    }
-
-private:
-    // Consecutive words of the query, and the phrases that can stand for them.
-    struct Part {
-        QueryWordSet words;
-        std::vector<SearchPhrase> phrases;
-    };
-
-    static QueryWordSet rangeOf(std::size_t from, std::size_t to) {
-        QueryWordSet set;
-        for (std::size_t at = from; at < to; ++at)
-            set.set(at);
-        return set;
-    }
-
-    MatchTier tierOf(const DocumentMatch& found) const {
-        const QueryWordSet heading = found.title.whole | found.keywords.whole;
-        const QueryWordSet begun =
-            found.title.prefixes | found.keywords.prefixes;
-        if (found.termPosition) return MatchTier::teaches;
-        if (!found.title.phrases.empty()) return MatchTier::title;
-        if (covers(found.title.whole)) return MatchTier::titleWords;
-        if (found.linksToTerm && !isTaught_) return MatchTier::links;
-        if (covers(heading)) return MatchTier::keywords;
-        if (covers(heading | (begun & longWords())))
-            return MatchTier::keywordPrefix;
-        if (found.phrasesInText() > 0) return MatchTier::phrase;
-        if (covers(found.whole())) return MatchTier::words;
-        if (covers(found.title.whole | found.title.prefixes))
-            return MatchTier::titlePrefix;
-        return MatchTier::prefix;
-    }
-
-    static void quote(const SearchDocument& document, const FieldMatch& match,
-                      bool hasWholeWords, SearchHit& hit) {
-        ByteRanges ranges = match.words;
-        if (!hasWholeWords) {
-            ranges.insert(ranges.end(), match.partial.begin(),
-                          match.partial.end());
-        }
-        if (ranges.empty()) return;
-        const auto& best = match.phrases.empty() ? ranges : match.phrases;
-        addExcerpt(document.quotableText, best.front().first, ranges, hit);
-    }
-
-    // Stops at a term, because some begin with filler: "in-doubt transaction".
-    void trimFiller(const SearchIndex& index) {
-        if (std::all_of(words_.begin(), words_.end(), isFillerWord)) return;
-        while (!index.termNamed(words_)) {
-            if (isFillerWord(words_.back())) {
-                words_.pop_back();
-            } else if (isFillerWord(words_.front())) {
-                words_.erase(words_.begin());
-            } else {
-                break;
+        one.title = vocabulary.add(source.title);
+        one.keywords = vocabulary.add(source.keywords + context);
+        for (const auto* list : {&source.conclusions, &source.passages}) {
+            for (const std::string& text : *list) {
+                one.passages.push_back(vocabulary.add(text));
+                one.length += static_cast<double>(one.passages.back().size());
             }
         }
-    }
-
-    void addPart(std::size_t from, std::size_t to, const SearchIndex& index) {
-        const auto words = std::span(words_).subspan(from, to - from);
-        const bool isWholeQuery = words.size() == words_.size();
-        if (!isWholeQuery && words.size() > maxSynonymWords) return;
-        Part part{rangeOf(from, to), {SearchPhrase(words)}};
-        if ((part.words & required_).none()) return;
-        if (const Term* term = index.termNamed(words)) {
-            for (const std::string& name : allNamesOf(*term)) {
-                const std::vector<SearchWord> synonym = splitSearchWords(name);
-                if (!synonym.empty()) beginnings_.add(synonym.front());
-                part.phrases.emplace_back(synonym);
-            }
+        for (std::size_t at = 0; at < source.terms.size(); ++at) {
+            for (const std::string& name : source.terms[at])
+                one.termPositions.emplace_back(SearchPhrase(name), at);
         }
-        parts_.push_back(std::move(part));
+        for (const SearchDocument::Question& question : source.questions)
+            one.guard.add(question, vocabulary);
+        source.passages.clear();
+        source.questions.clear();
+        one.source = std::move(source);
     }
 
-    bool covers(const QueryWordSet& found) const {
-        return (found & required_) == required_;
+    // A lesson must keep its own answers, and other material its course's.
+    bool mayQuote(const IndexedDocument& from, std::size_t conclusion) const {
+        const bool isLesson = from.source.kind == SearchKind::lesson;
+        return std::none_of(
+            documents.begin(), documents.end(),
+            [&](const IndexedDocument& other) {
+                const bool isRelated =
+                    &other == &from ||
+                    (!isLesson && other.source.kind == SearchKind::lesson &&
+                     other.source.course == from.source.course);
+                return isRelated && other.guard.revealsAnswer(
+                                        from.passages[conclusion], vocabulary);
+            });
     }
 
-    QueryWordSet longWords() const {
-        QueryWordSet set;
-        for (std::size_t at = 0; at < words_.size(); ++at)
-            set[at] = words_[at].lower.size() > maxAbbreviationLetters;
-        return set;
-    }
-
-    void matchParts(std::span<const SearchWord> text, FieldMatch& found) const {
-        for (const Part& part : parts_) {
-            std::size_t length = 0;
-            for (const SearchPhrase& phrase : part.phrases)
-                length = std::max(length, phrase.matchLength(text));
-            if (length == 0) continue;
-            found.whole |= part.words;
-            found.words.emplace_back(text[0].start, text[length - 1].end);
-            if (part.words.count() == words_.size())
-                found.phrases.push_back(found.words.back());
+    SearchHit hitFor(const SearchCandidate& one,
+                     const SearchRanking& ranking) const {
+        const SearchDocument& source = one.document->source;
+        SearchHit hit{source.kind, source.id,     {},
+                      {},          source.course, source.title};
+        std::size_t best = 0;
+        double bestCoverage = 0;
+        for (std::size_t at = 0; at < source.conclusions.size(); ++at) {
+            const double coverage = ranking.coverage(one.passages[at]);
+            if (coverage <= bestCoverage || !mayQuote(*one.document, at))
+                continue;
+            best = at;
+            bestCoverage = coverage;
         }
+        if (bestCoverage > 0)
+            setExcerpt(hit, source.conclusions[best], one.passages[best]);
+        return hit;
     }
 
-    // The words that may be unfinished. A short term is complete: someone who
-    // types "CAP" or "log" does not mean "capacity" or "logical". So is a
-    // letter that another word follows, as in "R + W > N".
-    QueryWordSet openEndedWords() const {
-        QueryWordSet set;
-        if (term_ && longWords().none()) return set;
-        for (std::size_t at = 0; at < words_.size(); ++at)
-            set[at] = words_[at].lower.size() > 1 || at + 1 == words_.size();
-        return set & required_;
-    }
-
-    FieldMatch match(std::span<const SearchWord> text) const {
-        const QueryWordSet openEnded = openEndedWords();
-        FieldMatch found;
-        for (; !text.empty(); text = text.subspan(1)) {
-            const SearchWord& word = text.front();
-            if (!beginnings_.admits(word)) continue;
-            matchParts(text, found);
-            for (std::size_t at = 0; at < words_.size(); ++at) {
-                const SearchWord& typed = words_[at];
-                const bool isPrefix =
-                    openEnded[at] && (word.lower.starts_with(typed.lower) ||
-                                      word.stem.starts_with(typed.stem));
-                if (!isPrefix || word.stem == typed.stem) continue;
-                found.prefixes.set(at);
-                found.partial.emplace_back(word.start, word.end);
-            }
+    // Empty unless an unknown word is close to a title's word or a keyword.
+    std::string suggest(const SearchQuery& query) const {
+        std::vector<std::string> words;
+        std::size_t attempts = 0;
+        bool isCorrected = false;
+        for (const SearchWord& word : query.words()) {
+            words.push_back(word.lower);
+            const bool isKnown = vocabulary.find(word) != unknownStem ||
+                                 !vocabulary.completions(word.lower).empty();
+            if (isKnown || ++attempts > maxCorrectedWords) continue;
+            words.back() = nearest(word.lower, spellings).value_or(word.lower);
+            isCorrected = isCorrected || words.back() != word.lower;
         }
-        return found;
+        return isCorrected ? text::join(words, " ") : "";
     }
-
-    std::vector<SearchWord> words_;
-    QueryWordSet required_;
-    std::vector<Part> parts_;
-    WordBeginnings beginnings_;
-    const Term* term_ = nullptr;
-    bool isTaught_ = false;  // some lesson lists it in `terms:`
 };
 
 SearchIndex::SearchIndex(std::vector<const Lesson*> lessons,
                          const std::vector<Course>& courses,
-                         const Glossary& glossary) {
+                         const Glossary& glossary, SearchDocuments others) {
     const auto orderOf = [&courses](const Lesson* lesson) {
         const std::string key = courseOf(lesson->meta.topic);
         const auto course =
@@ -348,85 +323,44 @@ SearchIndex::SearchIndex(std::vector<const Lesson*> lessons,
     };
     std::sort(lessons.begin(), lessons.end(),
               [&](auto* a, auto* b) { return orderOf(a) < orderOf(b); });
+    auto all = std::make_shared<Contents>();
     for (const Lesson* lesson : lessons)
-        documents_.push_back(makeSearchDocument(*lesson, glossary));
-    for (const Course& course : courses)
-        documents_.push_back(makeSearchDocument(course));
+        all->add(lessonDocument(*lesson, glossary), courses);
+    for (const Course& course : courses) {
+        all->add(courseDocument(course), courses);
+        if (!course.summary.empty()) all->add(summaryDocument(course), courses);
+    }
+    for (SearchDocument& document : others)
+        all->add(std::move(document), courses);
 
     const std::vector<std::string> headings = glossary.words();
+    std::string known;
     for (const std::string& heading : headings)
-        names_.push_back({SearchPhrase(heading), glossary.find(heading)});
+        all->names.push_back({SearchPhrase(heading), glossary.find(heading)});
     for (const std::string& heading : headings) {
         const Term* term = glossary.find(heading);
+        known += text::join(allNamesOf(*term), " ") + ' ';
         for (const std::string& alias : term->aliases)
-            names_.push_back({SearchPhrase(alias), term});
+            all->names.push_back({SearchPhrase(alias), term});
     }
-}
-
-const Term* SearchIndex::termNamed(std::span<const SearchWord> words) const {
-    if (words.empty()) return nullptr;
-    const SearchPhrase phrase(words);
-    for (const Name& name : names_) {
-        if (name.phrase == phrase) return name.term;
-    }
-    return nullptr;
-}
-
-SearchResults SearchIndex::findWithoutSuggestion(std::string_view text) const {
-    const Query query(text, *this);
-    if (query.empty()) return {};
-    std::vector<std::pair<SearchRank, SearchHit>> ranked;
-    for (const SearchDocument& document : documents_) {
-        SearchHit hit;
-        if (const auto rank = query.rank(document, hit))
-            ranked.emplace_back(*rank, std::move(hit));
-    }
-    std::stable_sort(
-        ranked.begin(), ranked.end(),
-        [](const auto& a, const auto& b) { return a.first < b.first; });
-    SearchResults results;
-    results.term = query.term();
-    for (auto& entry : ranked)
-        results.hits.push_back(std::move(entry.second));
-    return results;
-}
-
-// Tries the nearest glossary name, and then corrects the words one by one.
-std::string SearchIndex::suggest(std::string_view query) const {
-    std::vector<std::string> names;
-    for (const Name& name : names_) {
-        for (std::string& spelling : allNamesOf(*name.term))
-            names.push_back(std::move(spelling));
-    }
-    if (auto name = nearest(query, names)) return *name;
-
-    std::set<std::string> known;
-    for (const SearchDocument& document : documents_) {
-        for (const auto* field : {&document.title, &document.keywords}) {
-            for (const SearchWord& word : *field)
-                known.insert(word.lower);
-        }
-    }
-    for (const SearchWord& word : splitSearchWords(text::join(names, " ")))
-        known.insert(word.lower);
-    const std::vector<std::string> vocabulary(known.begin(), known.end());
-    std::vector<std::string> words;
-    for (const SearchWord& word : splitSearchWords(query)) {
-        if (words.size() == maxQueryWords) break;
-        const bool isRight = isFillerWord(word) ||
-                             !findWithoutSuggestion(word.lower).hits.empty();
-        words.push_back(
-            isRight ? word.lower
-                    : nearest(word.lower, vocabulary).value_or(word.lower));
-    }
-    const std::string corrected = text::join(words, " ");
-    return findWithoutSuggestion(corrected).hits.empty() ? "" : corrected;
+    for (const IndexedDocument& one : all->documents)
+        known += one.source.title + ' ' + one.source.keywords + ' ';
+    std::set<std::string> seen;
+    for (const SearchWord& word : splitSearchWords(known))
+        if (seen.insert(word.lower).second)
+            all->spellings.push_back(word.lower);
+    contents_ = std::move(all);
 }
 
 SearchResults SearchIndex::find(std::string_view query) const {
-    SearchResults results = findWithoutSuggestion(query);
-    if (results.hits.empty() && !results.term)
-        results.suggestion = suggest(query);
+    const SearchQuery parsed(query, contents_->vocabulary, contents_->names);
+    if (parsed.keywordCount() == 0) return {};
+    const SearchRanking ranking(parsed, contents_->documents);
+    SearchResults results;
+    results.term = parsed.term();
+    for (const SearchCandidate* one : ranking.bestFirst())
+        results.hits.push_back(contents_->hitFor(*one, ranking));
+    if (!results.term) results.suggestion = contents_->suggest(parsed);
     return results;
 }
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Searches lessons, lectures and courses, for the window and the command line.
+// Ranked search, shared by the window, the browser and the command line.
 #pragma once
 
 #include <cstddef>
-#include <span>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -19,47 +19,36 @@ struct SearchHit {
     };
 
     SearchKind kind = SearchKind::lesson;
-    std::string id;       // a lesson's id, or a course's topic
+    std::string id;       // see SearchDocument
     std::string excerpt;  // empty if no match can be quoted safely
     std::vector<Highlight> highlights;
+    std::string course = {};
+    std::string title = {};
 };
 
 struct SearchResults {
     const Term* term = nullptr;   // the glossary term that the query names
     std::vector<SearchHit> hits;  // best first
-    std::string suggestion;       // if nothing was found: a query that works
+    std::string suggestion;       // the query with its spelling corrected
 };
 
-// A hit contains every word of the query, or a synonym from the glossary.
-// From best to worst, a hit
-//   1. lists the query, or an alias of it, in `terms:`,
-//   2. has it in its title,
-//   3. links to it, if it is a glossary term that no lesson lists,
-//   4. has it in its subtitle or as part of its terms,
-//   5. has it in its text.
-// Lectures follow all of these. Last come hits in which a short word of the
-// query only begins a longer word.
+// Ranks partial matches with BM25 over weighted fields, after stemming and
+// without stop words. Neighboring words and words in the same passage add to
+// the score. If the query is a term, the lessons that teach it come first.
 class SearchIndex {
 public:
-    // The glossary must outlive the index. Ties follow the order of `courses`.
+    // The glossary must outlive the index. Ties follow the order of `courses`,
+    // whose summaries are indexed too.
     SearchIndex(std::vector<const Lesson*> lessons,
-                const std::vector<Course>& courses, const Glossary& glossary);
+                const std::vector<Course>& courses, const Glossary& glossary,
+                SearchDocuments others = {});
 
     SearchResults find(std::string_view query) const;
 
 private:
-    struct Name {
-        SearchPhrase phrase;
-        const Term* term;
-    };
-    class Query;
+    struct Contents;
 
-    const Term* termNamed(std::span<const SearchWord> words) const;
-    SearchResults findWithoutSuggestion(std::string_view query) const;
-    std::string suggest(std::string_view query) const;
-
-    std::vector<SearchDocument> documents_;
-    std::vector<Name> names_;  // headings before aliases
+    std::shared_ptr<const Contents> contents_;
 };
 
 }  // namespace lockstep::lesson

@@ -2,88 +2,123 @@
 #include "lesson/search_document.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
+#include "kernel/suggestion.h"
+#include "lesson/front_matter.h"
 #include "lesson/link.h"
+#include "lesson/misconceptions.h"
+#include "lesson/sandbox.h"
 
 namespace lockstep::lesson {
 
 namespace {
 
-// Collects the text of a lesson's pages, in reading order.
 class SearchTextCollector {
 public:
-    explicit SearchTextCollector(const Glossary& glossary)
-        : glossary_(glossary) {}
+    SearchTextCollector(const Glossary& glossary, SearchDocument& document)
+        : glossary_(glossary), document_(document) {}
 
     void addPage(const Page& page) {
-        unquotable += page.title + '\n';
-        // Prose after a task discusses its outcome, and so does a later page
-        // that has no task of its own.
-        bool isIntroduction =
-            !hasSeenTask_ ||
-            std::any_of(page.pieces.begin(), page.pieces.end(), isTask);
+        document_.keywords += '\n' + page.title;
         for (const Piece& piece : page.pieces) {
             if (const auto* prose = std::get_if<Prose>(&piece)) {
-                add(prose->nodes, isIntroduction ? quotable : unquotable);
+                add(prose->nodes);
             } else if (const auto* goal = std::get_if<Goal>(&piece)) {
-                add(goal->text, quotable);
+                add(goal->text);
+                add(goal->explain);
                 for (const auto& hint : goal->hints)
-                    add(hint, unquotable);
+                    add(hint);
             } else if (const auto* ask = std::get_if<Ask>(&piece)) {
                 addQuestion(*ask);
             }
-            if (!isTask(piece)) continue;
-            hasSeenTask_ = true;
-            isIntroduction = false;
         }
     }
-
-    std::string quotable;
-    std::string unquotable;
-    std::vector<const Term*> linkedTerms;
 
 private:
-    static bool isTask(const Piece& piece) {
-        return std::holds_alternative<Ask>(piece) ||
-               std::holds_alternative<Goal>(piece);
-    }
-
     void addQuestion(const Ask& ask) {
-        add(ask.text, quotable);
-        for (const auto* nodes : {&ask.explain, &ask.otherwise, &ask.hint})
-            add(*nodes, unquotable);
+        for (const auto* nodes :
+             {&ask.text, &ask.explain, &ask.otherwise, &ask.hint})
+            add(*nodes);
+        SearchDocument::Question& question = document_.questions.emplace_back();
+        question.text = plainText(ask.text);
         for (const Choice& choice : ask.choices) {
-            add(choice.text, unquotable);
-            add(choice.feedback, unquotable);
+            add(choice.text);
+            add(choice.feedback);
+            if (!choice.misconception.empty()) continue;
+            question.choices.push_back(
+                choice.text.empty() ? choice.value : plainText(choice.text));
         }
     }
 
-    void add(const std::vector<Node>& nodes, std::string& text) {
-        if (nodes.empty()) return;
-        // A line of code or of a table makes no sense as an excerpt.
-        std::vector<Node> prose;
-        for (const Node& node : nodes) {
-            if (node.kind == NodeKind::listing ||
-                node.kind == NodeKind::table) {
-                unquotable += plainText(node) + '\n';
-            } else {
-                prose.push_back(node);
-            }
-        }
-        text += plainText(prose) + '\n';
+    void add(const std::vector<Node>& nodes) {
+        for (const Node& node : nodes)
+            document_.passages.push_back(plainText(node));
         visitLinks(nodes, [this](const Node& link) {
             if (link.link != LinkKind::term) return;
             if (const Term* term = glossary_.find(link.target))
-                linkedTerms.push_back(term);
+                document_.linkedTerms.push_back(term);
         });
     }
 
     const Glossary& glossary_;
-    bool hasSeenTask_ = false;
+    SearchDocument& document_;
 };
 
+bool introducesMistakes(const std::string& text) {
+    constexpr std::array signs{"mistake", "misconception", "myth", "pitfall"};
+    const std::string lower = inSmallLetters(text);
+    return std::any_of(signs.begin(), signs.end(), [&](const char* sign) {
+        return lower.find(sign) != std::string::npos;
+    });
+}
+
+std::string courseOfScript(const std::string& script) {
+    constexpr std::string_view keyword = "topic ";
+    const std::size_t start = script.find(keyword) + keyword.size();
+    return courseOf(script.substr(start, script.find('\n', start) - start));
+}
+
+SearchDocument misconceptionDocument(const Misconception& one) {
+    SearchDocument document{SearchKind::misconception, one.id,
+                            courseOfScript(one.script.text),
+                            "Misconception: “" + one.belief + "”"};
+    for (const Node& node : one.text)
+        document.passages.push_back(plainText(node));
+    document.passages.push_back(plainText(one.after));
+    // The first sentence says why the belief is tempting, and the rest of that
+    // paragraph corrects it.
+    std::string& opening = document.passages.front();
+    if (const std::size_t end = opening.find(". "); end != std::string::npos) {
+        document.conclusions.push_back(opening.substr(end + 2));
+        opening.erase(end);
+    }
+    return document;
+}
+
+void addScenarioDocuments(const std::string& topic,
+                          SearchDocuments& documents) {
+    for (const Sandbox::Example& one : builtInSandbox(topic).scenarios) {
+        SearchDocument document{SearchKind::scenario, topic + '/' + one.id,
+                                courseOf(topic), one.name};
+        document.passages = {one.description, one.suggestion};
+        // The result of breaking a rule is not true of the real algorithm.
+        const bool isFlawed = one.script.text.find("flaw") != std::string::npos;
+        (isFlawed ? document.passages : document.conclusions)
+            .push_back(one.result);
+        documents.push_back(std::move(document));
+    }
+}
+
 }  // namespace
+
+std::string searchKindLabel(SearchKind kind) {
+    constexpr std::array labels{"Lesson",  "Course",        "Lecture",
+                                "Summary", "Misconception", "Scenario",
+                                "Figure"};
+    return labels[static_cast<std::size_t>(kind)];
+}
 
 std::vector<std::string> allNamesOf(const Term& term) {
     std::vector<std::string> names{term.word};
@@ -91,52 +126,86 @@ std::vector<std::string> allNamesOf(const Term& term) {
     return names;
 }
 
-SearchDocument makeSearchDocument(const Lesson& lesson,
-                                  const Glossary& glossary) {
+SearchDocument lessonDocument(const Lesson& lesson, const Glossary& glossary) {
     const Meta& meta = lesson.meta;
-    SearchDocument document;
-    document.kind = meta.isLecture ? SearchKind::lecture : SearchKind::lesson;
-    document.id = meta.id;
-    document.title = splitSearchWords(meta.title);
-
-    std::string keywords = meta.subtitle;
+    SearchDocument document{
+        meta.isLecture ? SearchKind::lecture : SearchKind::lesson,
+        meta.id,
+        courseOf(meta.topic),
+        meta.title,
+        meta.subtitle,
+        meta.remember};
     for (const std::string& listed : meta.terms) {
         const Term* term = glossary.find(listed);
-        auto& names = document.terms.emplace_back();
-        for (const std::string& name :
-             term ? allNamesOf(*term) : std::vector{listed}) {
-            names.emplace_back(name);
-            keywords += '\n' + name;
-        }
+        document.terms.push_back(term ? allNamesOf(*term)
+                                      : std::vector{listed});
+        for (const std::string& name : document.terms.back())
+            document.keywords += '\n' + name;
+        if (term)
+            document.passages.push_back(listed + ' ' +
+                                        plainText(term->meaning));
     }
-    document.keywords = splitSearchWords(keywords);
-
-    SearchTextCollector text(glossary);
+    document.passages.push_back(meta.subtitle);
+    SearchTextCollector text(glossary, document);
     for (const Page& page : lesson.pages)
         text.addPage(page);
-    for (const std::string& takeaway : meta.remember)
-        text.unquotable += takeaway + '\n';
-    document.quotable = splitSearchWords(text.quotable);
-    document.unquotable = splitSearchWords(text.unquotable);
-    document.quotableText = std::move(text.quotable);
-    document.linkedTerms = std::move(text.linkedTerms);
     return document;
 }
 
-SearchDocument makeSearchDocument(const Course& course) {
-    SearchDocument document;
-    document.kind = SearchKind::course;
-    document.id = course.topic;
-    document.title = splitSearchWords(course.title);
-    document.quotableText = course.problem;
-    for (const std::string& objective : course.able)
-        document.quotableText += '\n' + objective;
-    document.quotable = splitSearchWords(document.quotableText);
-    std::string summary;
-    for (const SummarySection& section : course.summary)
-        summary += section.heading + '\n' + plainText(section.text) + '\n';
-    document.unquotable = splitSearchWords(summary);
+SearchDocument courseDocument(const Course& course) {
+    return {SearchKind::course, course.topic, course.topic, course.title, {},
+            {course.problem},   course.able};
+}
+
+SearchDocument summaryDocument(const Course& course) {
+    SearchDocument document{
+        SearchKind::summary, course.topic, course.topic,
+        course.title.substr(0, course.title.find(':')) + ": summary"};
+    for (const SummarySection& section : course.summary) {
+        document.keywords += section.heading + '\n';
+        bool listsMistakes = introducesMistakes(section.heading);
+        for (const Node& node : section.text) {
+            const std::string text = plainText(node);
+            listsMistakes = listsMistakes || introducesMistakes(text);
+            auto& list =
+                listsMistakes ? document.passages : document.conclusions;
+            if (isListNode(node)) {
+                for (const Node& item : node.children)
+                    list.push_back(plainText(item));
+            } else if (node.kind == NodeKind::paragraph &&
+                       !text.ends_with(':')) {
+                list.push_back(text);
+            } else {
+                document.passages.push_back(text);
+            }
+        }
+    }
     return document;
+}
+
+SearchDocument figureDocument(const std::string& id, std::string_view text) {
+    SearchDocument document{SearchKind::figure, id,
+                            courseOf(id.substr(0, id.find('/'))), id};
+    Faults ignored;  // the tests check the standard figures
+    const auto header = cutFrontMatter(text, {}, ignored);
+    if (!header || !header->fields) return document;
+    Fields fields(*header->fields, {}, ignored);
+    document.title = fields.textIfAny("title");
+    for (const YamlNode& keyword : fields.texts("keywords"))
+        document.keywords += keyword.text + '\n';
+    // This can describe a flaw or a worksheet's solution, so it is not quoted.
+    document.passages.push_back(fields.textIfAny("alt"));
+    return document;
+}
+
+void addReferenceDocuments(SearchDocuments& documents) {
+    for (const Misconception& one : embeddedMisconceptions())
+        documents.push_back(misconceptionDocument(one));
+    for (const Course& course : embeddedCourses()) {
+        addScenarioDocuments(course.topic, documents);
+        for (const std::string& topic : course.otherTopics)
+            addScenarioDocuments(topic, documents);
+    }
 }
 
 }  // namespace lockstep::lesson

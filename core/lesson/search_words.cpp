@@ -29,26 +29,6 @@ CharacterClass classifyCharacter(std::string_view character) {
                                                                     : separator;
 }
 
-// Both the query and the text are rewritten, so a rule may also change words
-// that have only one spelling.
-void unifySpelling(std::string& word) {
-    struct Rule {
-        std::string_view from;
-        std::string_view to;
-    };
-    static constexpr Rule rules[] = {{"iz", "is"},      {"yz", "ys"},
-                                     {"our", "or"},     {"gement", "gment"},
-                                     {"ueing", "uing"}, {"lling", "ling"},
-                                     {"lled", "led"},   {"ntre", "nter"},
-                                     {"ence", "ense"},  {"ogue", "og"}};
-    constexpr std::size_t firstPosition = 2;  // keeps "four" apart from "for"
-    for (const Rule& rule : rules) {
-        const std::size_t at = word.find(rule.from, firstPosition);
-        if (at != std::string::npos)
-            word.replace(at, rule.from.size(), rule.to);
-    }
-}
-
 std::string stemOfWord(std::string word) {
     // The length limits keep abbreviations such as CAS apart from "case".
     if (word.size() <= 3) return word;
@@ -90,6 +70,27 @@ SearchWord readSearchWord(std::string_view text, std::size_t start) {
 }
 
 }  // namespace
+
+// Both the query and the text are rewritten, so a rule may also change words
+// that have only one spelling.
+void unifySpelling(std::string& word) {
+    struct Rule {
+        std::string_view from;
+        std::string_view to;
+    };
+    static constexpr Rule rules[] = {
+        {"isa", "iza"},      {"ise", "ize"},    {"isi", "izi"},
+        {"yse", "yze"},      {"ysi", "yzi"},    {"our", "or"},
+        {"gement", "gment"}, {"ueing", "uing"}, {"lling", "ling"},
+        {"lled", "led"},     {"ntre", "nter"},  {"fence", "fense"},
+        {"cence", "cense"},  {"ogue", "og"}};
+    constexpr std::size_t firstPosition = 2;  // keeps "four" apart from "for"
+    for (const Rule& rule : rules) {
+        const std::size_t at = word.find(rule.from, firstPosition);
+        if (at != std::string::npos)
+            word.replace(at, rule.from.size(), rule.to);
+    }
+}
 
 std::vector<SearchWord> splitSearchWords(std::string_view text) {
     std::vector<SearchWord> words;

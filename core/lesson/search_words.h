@@ -21,6 +21,9 @@ struct SearchWord {
 
 std::vector<SearchWord> splitSearchWords(std::string_view text);
 
+// Makes the British and American spellings of a lowercase word the same.
+void unifySpelling(std::string& word);
+
 // A word that says nothing about the subject, as in "what is a quorum".
 bool isFillerWord(const SearchWord& word);
 

@@ -242,9 +242,9 @@ TEST(Walls, TheWindowsDependenciesPointDown) {
 // Standard C++ headers have no extension, so any .h file that belongs neither to Lockstep nor to
 // one of its libraries is a system header.
 bool isSystemHeader(const std::string& include) {
-    static const std::regex library(
-        R"((fast_float|fmt|gtest|yaml-cpp|libav\w+|libswscale)/.*|)"
-        R"((cmark-gfm.*|fribidi|gif_lib|hb-subset|md5|sqlite3|utf8proc|xxhash|zip|zlib)\.h)");
+    static const std::regex library(R"((fast_float|fmt|gtest|yaml-cpp|libav\w+|libswscale)/.*|)"
+                                    R"((cmark-gfm.*|fribidi|gif_lib|hb-subset|libstemmer|)"
+                                    R"(md5|sqlite3|utf8proc|xxhash|zip|zlib)\.h)");
     if (include.find("DBus") != std::string::npos || include.ends_with("_dbus.h")) return true;
     if (!include.ends_with(".h")) return false;
     for (const char* root : {"core", "core/include", "core/topics", "app", "resources"})

@@ -16,6 +16,7 @@ std::vector<Row> reachPaperStates();
 Row nextQuestion();
 std::vector<Row> nodeRounds();
 std::vector<Row> nextProblems();
+std::vector<Row> searchResults();
 Row exploredStates();
 Row exploredMemory();
 std::vector<Row> exploredPaxos();

@@ -49,6 +49,7 @@ constexpr Measure measures[] = {
     {"next question", one<lockstep::bench::nextQuestion>},
     {"node rounds", lockstep::bench::nodeRounds},
     {"study", lockstep::bench::nextProblems},
+    {"lesson-search", lockstep::bench::searchResults},
     {"grading", lockstep::bench::gradingAClass},
 };
 

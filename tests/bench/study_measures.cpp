@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include <algorithm>
 #include <chrono>
+#include <ctime>
 
 #include "core_measures.h"
 #include "study/student.h"
@@ -45,6 +47,22 @@ std::vector<Row> nextProblems() {
         }
     }
     return {first, next};
+}
+
+// Uses each lesson's takeaways as queries, because long queries are the slowest.
+std::vector<Row> searchResults() {
+    const session::Student student(1);
+    const lesson::SearchIndex& index = student.shelf.searchIndex();
+    Row row{"The slowest search", 0, Wanted::below, 50, "ms", {}};
+    for (const auto& listed : student.shelf.lessons()) {
+        for (const std::string& query : listed->lesson.meta.remember) {
+            const std::clock_t start = std::clock();
+            index.find(query);
+            row.measured = std::max(
+                row.measured, 1000.0 * static_cast<double>(std::clock() - start) / CLOCKS_PER_SEC);
+        }
+    }
+    return {row};
 }
 
 }  // namespace lockstep::bench

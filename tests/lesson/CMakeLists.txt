@@ -22,7 +22,6 @@ lockstep_test(test_lesson
   reader_test.cpp
   results_test.cpp
   review_test.cpp
-  search_test.cpp
   stops_test.cpp
   stopwatch_test.cpp
   tools_test.cpp
@@ -31,3 +30,6 @@ lockstep_test(test_lesson
   LIBS lockstep_lesson lockstep_lab lockstep_catalog)
 # Its files have many small texts, and the same names for them.
 set_target_properties(test_lesson PROPERTIES UNITY_BUILD_BATCH_SIZE 10)
+
+lockstep_test(test_lesson_search search_test.cpp search_content_test.cpp
+  LIBS lockstep_lesson lockstep_lab lockstep_catalog)

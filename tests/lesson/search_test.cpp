@@ -120,6 +120,10 @@ TEST_F(Searching, SpellingDoesNotMatter) {
         {"vector clocks", "A vector clock"},
         {"retries", "Retry"},
         {"retry", "Retries"},
+#if __has_include(<libstemmer.h>)
+        {"elected", "Elections"},
+        {"committing", "Commit"},
+#endif
         {"caches", "Cache"},
         {"hashes", "Hash"},
         {"linearisability", "Linearizability"},
@@ -128,7 +132,8 @@ TEST_F(Searching, SpellingDoesNotMatter) {
         {"acknowledgements", "Acknowledgment"},
         {"duelling", "Dueling proposers"},
         {"how does gossip work?", "Gossip"},
-        {"what's a saga", "Sagas"}};
+        {"what's a saga", "Sagas"}
+    };
     for (const auto& [query, title] : pairs) {
         lessons_.clear();
         add("a-prose", "Other", std::string(query) + "\n");
@@ -146,15 +151,21 @@ TEST_F(Searching, AnAbbreviationIsNotAPrefix) {
 
 TEST_F(Searching, TheBeginningOfAWordMatchesWhileTyping) {
     add("a", "Split vote", "Two servers stand for election.\n");
-    add("b", "Electing a leader", "One key, but the monkey has none.\n");
+    add("b", "Electing a leader", "One key, but the monkey has none.\n").remember = {
+        "One key, but the monkey has none."};
     EXPECT_THAT(ids("ELEC"), ElementsAre("b", "a"));
     EXPECT_THAT(highlighted(find("key").hits.at(0)), ElementsAre("key"));
 }
 
-TEST_F(Searching, AllWordsMustMatch) {
+TEST_F(Searching, PartialMatchesFollowCompleteOnes) {
     add("a", "Split vote", "Two servers tie.\n").subtitle = "Nobody wins";
     EXPECT_THAT(ids("vote server wins"), ElementsAre("a"));
-    for (const char* query : {"vote monkey", " ,; ", "", "\xE2\x80", "’"})
+    add("b", "Other", "The servers vote.\n");
+    add("c", "Unrelated", "Why does the sun shine?\n");
+    EXPECT_THAT(ids("why does the server split the vote, monkey"),
+                ::testing::Not(::testing::Contains("c")));
+    EXPECT_THAT(ids("vote monkey"), ElementsAre("a", "b"));
+    for (const char* query : {"monkey", " ,; ", "", "\xE2\x80", "’"})
         EXPECT_THAT(ids(query), IsEmpty()) << query;
     EXPECT_THAT(ids(std::string(100'000, 'x')), IsEmpty());
 }
@@ -163,7 +174,7 @@ TEST_F(Searching, AnExcerptIsCutBetweenWordsAndHighlightsTheMatch) {
     std::string padding;
     for (int count = 0; count < 40; ++count)
         padding += "Größe ";
-    add("a", "Long", padding + "needle " + padding + "\n");
+    add("a", "Long").remember = {padding + "needle " + padding};
     const SearchHit hit = find("needle").hits.at(0);
     EXPECT_TRUE(hit.excerpt.starts_with("… Größe")) << hit.excerpt;
     EXPECT_TRUE(hit.excerpt.ends_with("Größe …")) << hit.excerpt;
@@ -171,7 +182,7 @@ TEST_F(Searching, AnExcerptIsCutBetweenWordsAndHighlightsTheMatch) {
     EXPECT_THAT(highlighted(hit), ElementsAre("needle"));
 }
 
-TEST_F(Searching, AnswersAreSearchedButNeverQuoted) {
+TEST_F(Searching, EverythingIsSearchedButOnlyConclusionsWithoutAnswersAreQuoted) {
     add("a", "Title", "Words.\n\n" + fenced("ask", R"(kind: one
 text: Who leads?
 choices:
@@ -179,11 +190,10 @@ choices:
   - {text: Gamma, feedback: delta}
 explain: epsilon
 )") + "\nAfterward.\n\n## Recap\n\nOmega.\n")
-        .remember = {"Takeaway."};
-    EXPECT_EQ(find("words").hits.at(0).excerpt, "Words.");
-    EXPECT_EQ(find("leads").hits.at(0).excerpt, "Who leads?");
-    for (const char* word :
-         {"Alpha", "beta", "Gamma", "delta", "epsilon", "afterward", "omega", "takeaway"}) {
+        .remember = {"Takeaway.", "Alpha leads eventually."};
+    EXPECT_EQ(find("takeaway").hits.at(0).excerpt, "Takeaway.");
+    for (const char* word : {"words", "leads", "Alpha", "beta", "Gamma", "delta", "epsilon",
+                             "afterward", "omega", "eventually"}) {
         ASSERT_THAT(ids(word), ElementsAre("a")) << word;
         EXPECT_EQ(find(word).hits.front().excerpt, "") << word;
     }

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The speed targets of the browser version: tests/run --web --bench
+import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { item, linkTo, pointOf } from './support/diagram';
 import { button, expect, test } from './support/fixtures';
 import { courses, lessonsOf, mainCourses, questionsOf } from './support/lessons';
 import { writePack } from './support/pack';
-import { lockstep } from './support/programs';
+import { lockstep, root } from './support/programs';
 import {
     consequenceButton,
     fixSeed,
@@ -93,6 +94,27 @@ test('a step is drawn', async ({ page }) => {
         times[Math.floor(times.length * 0.95)] ?? NaN,
         'ms',
     ).toBeLessThanOrEqual(16);
+});
+
+test('search results appear', async ({ page }) => {
+    const file = readFileSync(`${root}/tests/lesson/search_questions.txt`, 'utf8');
+    await page.goto('#/search/quorum');
+    await expect(page.locator('a.card').first()).toBeVisible();
+    const slowest = await page.getByRole('searchbox').evaluate(
+        async (field: HTMLInputElement, questions) => {
+            let slowest = 0;
+            for (const question of questions) {
+                const start = performance.now();
+                field.value = question;
+                field.dispatchEvent(new Event('input'));
+                await new Promise(requestAnimationFrame);
+                slowest = Math.max(slowest, performance.now() - start);
+            }
+            return slowest;
+        },
+        [...(file.match(/^.*(?= \|)/gm) ?? [])],
+    );
+    report('The slowest search', slowest, 'ms').toBeLessThanOrEqual(50);
 });
 
 /** Milliseconds from a click until the frame that shows `selector`. */

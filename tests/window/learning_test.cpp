@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Learn: its page, its courses, its search, as somebody clicks and types through them.
 #include "lesson/course.h"
+#include "window/builder/figure_screens.h"
 #include "window/learn/learn_page.h"
 #include "window/lesson/page.h"
 #include "window/lesson/panel.h"
@@ -10,6 +11,7 @@
 #include "window/panels/header_bar.h"
 #include "window/presenting/presenting.h"
 #include "window/sections/sections.h"
+#include "window/study/beliefs.h"
 #include "window/tour_panel.h"
 #include "window/widgets/entry_button.h"
 #include "window/widgets/section_page.h"
@@ -178,6 +180,30 @@ TEST_F(Learning, WhatIsTypedIsFoundInLessonsCoursesAndWords) {
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
     QApplication::processEvents();
     EXPECT_TRUE(window->isInWorkspace());
+}
+
+TEST_F(Learning, EveryKindOfSearchResultOpens) {
+    const auto openResult = [&](const QString& query, const QString& id) {
+        window->showLessons();
+        page().search()->setText(query);
+        const auto& found = page().results().found();
+        const auto result = std::find_if(found.begin(), found.end(),
+                                         [&](const auto* one) { return one->objectName() == id; });
+        ASSERT_NE(result, found.end()) << id.toStdString();
+        (*result)->click();
+        settle();
+    };
+    openResult(u"paxos summary"_s, u"paxos/summary"_s);
+    ASSERT_TRUE(page().showsSummary());
+    EXPECT_EQ(page().shownCourse()->key(), "paxos");
+    openResult(u"find a key scenario"_s, u"ring/find-a-key"_s);
+    ASSERT_TRUE(window->isInWorkspace());
+    EXPECT_EQ(std::string(session().topic().id), "ring");
+    EXPECT_EQ(session().sandbox().scenario(), 1U);
+    openResult(u"structure of a Raft log"_s, u"raft/log-structure"_s);
+    EXPECT_FALSE(window->figureScreens().areas().empty());
+    openResult(u"a proposer always proposes its own value"_s, u"M13"_s);
+    EXPECT_NE(window->findChild<window::BeliefsPage*>(), nullptr);
 }
 
 TEST_F(Learning, WhatIsMistypedIsAskedBack) {

@@ -355,7 +355,8 @@ const lesson::Glossary& LessonShelf::glossary() const {
     return all;
 }
 
-const lesson::SearchIndex& LessonShelf::searchIndex() const {
+const lesson::SearchIndex& LessonShelf::searchIndex(
+    lesson::SearchDocuments (*listFigures)()) const {
     if (searchIndex_) return *searchIndex_;
     std::set<std::string> ids;
     std::vector<lesson::Course> summaries;
@@ -374,7 +375,9 @@ const lesson::SearchIndex& LessonShelf::searchIndex() const {
     for (const std::string& id : ids) {
         if (const auto one = find(id)) complete.push_back(&one->lesson);
     }
-    return searchIndex_.emplace(std::move(complete), summaries, glossary());
+    lesson::SearchDocuments others = listFigures ? listFigures() : lesson::SearchDocuments();
+    lesson::addReferenceDocuments(others);
+    return searchIndex_.emplace(std::move(complete), summaries, glossary(), std::move(others));
 }
 
 void LessonShelf::setLearner(std::string_view token) {

@@ -106,9 +106,11 @@ public:
 
     // The built-in terms and those of all packs and added lessons.
     const lesson::Glossary& glossary() const;
-    // Covers all courses, packs and added lessons. A hit's id is for find() or findCourse(). Do not
-    // keep the reference or the results' `term`: add(), addPack() and removePack() rebuild it.
-    const lesson::SearchIndex& searchIndex() const;
+    // Covers all courses, packs and added lessons. It also has the misconceptions, the scenarios
+    // and the figures, which are listed only when the index is built. Do not keep the reference or
+    // the results' `term`: add(), addPack() and removePack() rebuild it.
+    const lesson::SearchIndex& searchIndex(
+        lesson::SearchDocuments (*listFigures)() = nullptr) const;
 
     // Any text that is unique to the learner, which decides the order of their choices. Without
     // one, or with "0", choices are not shuffled.

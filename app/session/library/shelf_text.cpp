@@ -85,6 +85,19 @@ CourseProgress progressIn(const ShelfCourse& course, const LessonShelf& shelf) {
     return total;
 }
 
+std::string lineOf(const lesson::SearchHit& hit, const LessonShelf& shelf) {
+    using lesson::SearchKind;
+    const bool hasPages = hit.kind == SearchKind::lesson || hit.kind == SearchKind::lecture;
+    const auto found = hasPages ? shelf.find(hit.id) : nullptr;
+    const ShelfCourse* course =
+        found ? shelf.courseOf(found->lesson) : shelf.findCourse(hit.course);
+    std::string line = lesson::searchKindLabel(hit.kind);
+    if (found) line += " · " + durationOf(*found);
+    if (!course) return line;
+    return hit.kind == SearchKind::course ? line + " · " + lineOf(*course, 0)
+                                          : course->name() + " · " + line;
+}
+
 std::vector<std::string> excerptPieces(const lesson::SearchHit& hit) {
     std::vector<std::string> pieces;
     std::size_t done = 0;

@@ -33,5 +33,7 @@ CourseProgress progressIn(const ShelfCourse& course, const LessonShelf& shelf);
 inline constexpr std::size_t maxSearchResults = 30;
 // Alternates between plain and highlighted text, starting and ending with plain.
 std::vector<std::string> excerptPieces(const lesson::SearchHit& hit);
+// A search result's course and kind: "Raft · Scenario".
+std::string lineOf(const lesson::SearchHit& hit, const LessonShelf& shelf);
 
 }  // namespace lockstep::session

@@ -2,6 +2,8 @@
 #include "web/engine/library.h"
 
 #include <algorithm>
+#include <array>
+#include <filesystem>
 
 #include "catalog/embedded.h"
 #include "io/read_file.h"
@@ -65,6 +67,20 @@ Nullable<msg::RuleCode> ruleCode(const std::string& link) {
     return msg::RuleCode{.path = std::string(source.path), .code = code};
 }
 
+// The student's module has no gallery, so the page downloads the figures' front matter.
+lesson::SearchDocuments downloadedFigures() {
+    const std::string folder = "/built-in/gallery";
+    lesson::SearchDocuments documents;
+    std::error_code error;
+    for (const auto& file : std::filesystem::recursive_directory_iterator(folder, error)) {
+        if (!file.is_regular_file(error)) continue;
+        const std::string path = file.path().string();
+        documents.push_back(lesson::figureDocument(path.substr(folder.size() + 1),
+                                                   io::readFile(path, script::longestText).bytes));
+    }
+    return documents;
+}
+
 }  // namespace
 
 void Library::addQueries(Queries& queries) {
@@ -79,7 +95,8 @@ void Library::addQueries(Queries& queries) {
     queries.on<request::SummaryDiagram>(
         [this](const auto& request) { return summaryDiagramMessage(context_, request); });
     queries.on<request::Topics>([this] { return topics(); });
-    queries.on<request::Search>([this](const auto& request) { return search(request.text); });
+    queries.on<request::Search>(
+        [this](const auto& request) { return search(request.text, request.canTeach); });
     queries.on<request::Misconceptions>([] { return misconceptionsMessage(); });
     queries.on<request::Code>([](const auto& request) { return ruleCode(request.link); });
     queries.on<request::Term>([this](const auto& request) {
@@ -254,31 +271,34 @@ std::vector<msg::TopicGroup> Library::topics() const {
     return groups;
 }
 
-msg::SearchResults Library::search(const std::string& query) const {
+msg::SearchResults Library::search(const std::string& query, bool canTeach) const {
+    using lesson::SearchKind;
+    // By SearchKind.
+    constexpr std::array pages{"lesson",         "course",  "present", "summary",
+                               "misconceptions", "sandbox", "figure"};
     const session::LessonShelf& shelf = context_.shelf;
-    lesson::SearchResults results = shelf.searchIndex().find(query);
-    // Lectures are on the Teach page. Students find only those that a teacher has published.
+    lesson::SearchResults results = shelf.searchIndex(downloadedFigures).find(query);
+    // A published lecture opens like a lesson. Other lectures and figures need the teaching tools.
     const session::ShelfLessons published = publishedLessons(context_);
+    const auto kindToOpen = [&](const lesson::SearchHit& hit) {
+        const bool isPublished =
+            hit.kind == SearchKind::lecture &&
+            std::any_of(published.begin(), published.end(),
+                        [&](const auto& one) { return one->lesson.meta.id == hit.id; });
+        return isPublished ? SearchKind::lesson : hit.kind;
+    };
     std::erase_if(results.hits, [&](const lesson::SearchHit& hit) {
-        const auto found = hit.kind == lesson::SearchKind::course ? nullptr : shelf.find(hit.id);
-        return found && found->lesson.meta.isLecture &&
-               std::none_of(published.begin(), published.end(),
-                            [&](const auto& one) { return one->lesson.meta.id == hit.id; });
+        return !canTeach &&
+               (hit.kind == SearchKind::figure || kindToOpen(hit) == SearchKind::lecture);
     });
     std::vector<msg::SearchHit> hits;
     for (const lesson::SearchHit& hit : results.hits) {
         if (hits.size() == session::maxSearchResults) break;
-        const bool isCourse = hit.kind == lesson::SearchKind::course;
-        const auto found = isCourse ? nullptr : shelf.find(hit.id);
-        const session::ShelfCourse* course =
-            found ? shelf.courseOf(found->lesson) : shelf.findCourse(hit.id);
-        hits.push_back(
-            {.id = hit.id,
-             .isCourse = isCourse,
-             .title = found ? found->lesson.meta.title : course->course.title,
-             .line = found ? (course ? course->name() + " · " : "") + session::durationOf(*found)
-                           : session::lineOf(*course, 0),
-             .excerpt = session::excerptPieces(hit)});
+        hits.push_back({.page = pages[static_cast<std::size_t>(kindToOpen(hit))],
+                        .id = hit.id,
+                        .title = hit.title,
+                        .line = session::lineOf(hit, shelf),
+                        .excerpt = session::excerptPieces(hit)});
     }
     return {.term = results.term ? std::optional(termMessage(*results.term)) : std::nullopt,
             .hits = std::move(hits),

@@ -18,7 +18,7 @@ private:
     msg::Overview overview(bool isPackage);
     Nullable<msg::Course> course(const std::string& key);
     std::vector<msg::TopicGroup> topics() const;
-    msg::SearchResults search(const std::string& query) const;
+    msg::SearchResults search(const std::string& query, bool canTeach) const;
     msg::TopicCard topicCard(const TopicInfo& info) const;
     msg::TopicCard courseCard(const session::ShelfCourse& course,
                               const session::StudyOverview& study) const;

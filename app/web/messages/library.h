@@ -100,8 +100,8 @@ struct Roles {
 };
 
 struct SearchHit {
+    std::string page;  // the first part of its link, which the id follows
     std::string id;
-    bool isCourse;
     std::string title;
     std::string line;
     std::vector<std::string> excerpt;  // alternates between plain and matching text
@@ -145,7 +145,10 @@ struct SummaryDiagram : Query<Nullable<msg::SummaryDiagram>> {
     bool isPrinted;
 };
 struct Topics : Query<std::vector<msg::TopicGroup>> {};
-struct Search : Query<msg::SearchResults>, msg::Text {};
+struct Search : Query<msg::SearchResults> {
+    std::string text;
+    bool canTeach;
+};
 struct Misconceptions : Query<std::vector<msg::Misconception>> {};
 struct Glossary : Query<std::vector<msg::Term>> {};
 struct Term : Query<Nullable<msg::Term>> {

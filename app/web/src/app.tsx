@@ -104,7 +104,7 @@ function Content({ route }: { route: Route }) {
         case 'glossary':
             return <GlossaryPage />;
         case 'misconceptions':
-            return <MisconceptionsPage />;
+            return <MisconceptionsPage id={route.id} />;
         case 'roles':
             return <RolesPage />;
         case 'course':

@@ -5,7 +5,10 @@ import { loadCompressed, loadPublished, once } from './assets';
 import { createFile } from './engine';
 
 const FOLDER = '/built-in';
-export const allCourses = Object.keys(ASSETS.courses);
+/** The glossaries, the misconceptions and the list of figures. */
+export const REFERENCE = 'reference';
+/** Every download, in the order of prefetching. A course has "NAME" and "practice-NAME". */
+export const allCourses = [...new Set([REFERENCE, ...Object.keys(ASSETS.courses)])];
 
 type Texts = Record<string, string>;
 /** The downloads that each engine has. */
@@ -22,7 +25,8 @@ export const coursesFor = (link: string) => courseIn(link, /^#\/lesson\/(\w+)/) 
 /** The same for a student without saved work. */
 export function coursesForFirstVisit(link: string): string[] {
     if (/^#?\/?$|^#\/(embed\/)?(sandbox|run)\b/.test(link)) return [];
-    return courseIn(link, /^#\/course\/(\w+)/) ?? coursesFor(link);
+    const course = courseIn(link, /^#\/course\/(\w+)/);
+    return course?.flatMap((name) => [name, `practice-${name}`]) ?? coursesFor(link);
 }
 
 async function loadByPath<Value>(asset: string): Promise<Record<string, Value>> {
@@ -35,7 +39,7 @@ async function loadCourse(assets: { lessons: string; notes: string }): Promise<T
     const { hasNotes = true } = await loadPublished();
     const [texts, notes] = await Promise.all([
         loadByPath<string>(assets.lessons),
-        hasNotes ? loadByPath<string[]>(assets.notes) : null,
+        hasNotes && assets.notes ? loadByPath<string[]>(assets.notes) : null,
     ]);
     for (const [path, text] of Object.entries(texts))
         texts[path] = text.replace(

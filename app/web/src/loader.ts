@@ -1,19 +1,34 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Starts the site's script from a compressed copy, because some web servers compress nothing.
+// Loads the script and styles from compressed copies, because some web servers compress nothing.
 
 export {};
 
 declare const SCRIPT: { plain: string; gzipped: string };
+declare const STYLE: typeof SCRIPT;
 
 function addScript(properties: Partial<HTMLScriptElement>) {
     document.head.append(Object.assign(document.createElement('script'), properties));
 }
 
-/** The content security policy has this script's hash. */
-async function runCompressed() {
-    const { body } = await fetch(SCRIPT.gzipped);
-    addScript({
-        text: await new Response(body?.pipeThrough(new DecompressionStream('gzip'))).text(),
+/** Empty if it fails. The content security policy has the hash of the text. */
+async function unpack(path: string): Promise<string> {
+    if (location.protocol === 'file:') return '';
+    try {
+        const { body } = await fetch(path);
+        return await new Response(body?.pipeThrough(new DecompressionStream('gzip'))).text();
+    } catch {
+        return '';
+    }
+}
+
+async function addStyle() {
+    const textContent = await unpack(STYLE.gzipped);
+    const style = Object.assign(document.createElement('style'), { textContent });
+    if (textContent && document.head.appendChild(style).sheet) return;
+    // The server may forbid inline styles.
+    await new Promise((done) => {
+        const link = { rel: 'stylesheet', href: STYLE.plain, onload: done, onerror: done };
+        document.head.append(Object.assign(document.createElement('link'), link));
     });
 }
 
@@ -25,7 +40,8 @@ async function load() {
         offer = event;
     });
     const repeatOffer = () => offer && dispatchEvent(offer);
-    if (location.protocol !== 'file:') await runCompressed().catch(() => undefined);
+    const [text] = await Promise.all([unpack(SCRIPT.gzipped), addStyle()]);
+    if (text) addScript({ text });
     if ('lockstepModules' in window) repeatOffer();
     // The server may forbid inline scripts. The plain script also explains other failures.
     else addScript({ src: SCRIPT.plain, onload: repeatOffer });

@@ -4,7 +4,7 @@ import type { VNode } from 'preact';
 import { fromBase64, toBase64, transform } from './bytes';
 import { holdRun, readHeldRun } from './held_runs';
 import { entryLink, entryState, openLink, replaceEntry } from './history';
-import type { Command, LessonBookmark, StudyAction } from './protocol';
+import type { Command, LessonBookmark, SearchHit, StudyAction } from './protocol';
 import { readPreference, writePreference } from './storage';
 
 const MAX_LINK_LENGTH = 64_000;
@@ -29,7 +29,8 @@ export const SET_UP = '?setup';
 export const FROM_LESSON = 'fromLesson';
 
 export type Route =
-    | { page: 'learn' | 'topics' | 'glossary' | 'misconceptions' | 'roles' }
+    | { page: 'learn' | 'topics' | 'glossary' | 'roles' }
+    | { page: 'misconceptions'; id: string }
     | { page: 'course' | 'summary' | 'new-exam'; topic: string }
     | { page: 'search'; text: string }
     | { page: 'screen'; open: Command; isEmbedded: boolean }
@@ -64,6 +65,7 @@ export const links = {
     course: (key: string) => (key && key !== '_instructor' ? path('course', key) : '#/'),
     summary: (topic: string) => path('summary', topic),
     search: (text: string) => `#/search/${encodeURIComponent(text)}`,
+    searchHit: ({ page, id }: SearchHit) => path(page, id),
     lesson: (id: string, pageId = '') => path('lesson', id) + (pageId && `?page=${pageId}`),
     sandbox: (topic: string, scenarioId = '') =>
         scenarioId ? path('sandbox', topic, scenarioId) : path('sandbox', topic),
@@ -165,8 +167,9 @@ async function parse(fragment: string, teachingPage?: TeachingPage): Promise<Rou
         case '':
             return { page: 'learn' };
         case 'glossary':
-        case 'misconceptions':
             return { page };
+        case 'misconceptions':
+            return { page, id: name };
         case 'course':
         case 'summary':
         case 'new-exam':

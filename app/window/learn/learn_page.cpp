@@ -28,6 +28,7 @@ LearnPage::LearnPage(const LessonShelf& shelf, session::SkillBook& book, const C
     connect(course_, &CourseView::lectureAsked, this, &LearnPage::lectureAsked);
     connect(results_, &SearchPage::lectureAsked, this, &LearnPage::lectureAsked);
     connect(course_, &CourseView::summaryAsked, this, &LearnPage::showSummary);
+    connect(results_, &SearchPage::summaryAsked, this, &LearnPage::showSummary);
     connect(summary_, &SummaryView::courseAsked, this,
             [this](const QString& topic) { showCourse(topic); });
     connect(overview_, &Overview::courseAsked, this,
@@ -57,6 +58,13 @@ void LearnPage::addTools() {
     connect(search_, &QLineEdit::returnPressed, this, [this] {
         if (isShown(results_) && !results_->found().empty()) results_->found().front()->click();
     });
+    // Queued, because the focus also passes through the field when the view changes.
+    connect(
+        qApp, &QApplication::focusChanged, this,
+        [this] {
+            if (search_->hasFocus()) results_->prepare();
+        },
+        Qt::QueuedConnection);
     auto* find = new QShortcut(QKeySequence(QKeySequence::Find), this);
     connect(find, &QShortcut::activated, this, [this] {
         search_->setFocus();

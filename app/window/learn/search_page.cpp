@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "builder/gallery.h"
 #include "session/library/shelf_text.h"
 #include "window/learn/words.h"
 #include "window/lesson/text.h"
@@ -35,6 +36,13 @@ QString excerptHtml(const lesson::SearchHit& hit) {
 QString resultLine(const QString& html, const QColor& color) {
     if (html.isEmpty()) return {};
     return u"<div style='margin-top:3px; color:%1'>%2</div>"_s.arg(color.name(), html);
+}
+
+lesson::SearchDocuments galleryDocuments() {
+    lesson::SearchDocuments documents;
+    for (const builder::GalleryEntry& entry : builder::gallery())
+        documents.push_back(lesson::figureDocument(entry.id, entry.text));
+    return documents;
 }
 
 }  // namespace
@@ -82,23 +90,30 @@ void FoundButton::paintEvent(QPaintEvent*) {
 SearchPage::SearchPage(const LessonShelf& shelf, const Look& look, QWidget* parent)
     : QWidget(parent), shelf_(shelf), look_(look), column_(columnIn(this, {}, 8)) {}
 
+void SearchPage::prepare() const { shelf_.searchIndex(galleryDocuments); }
+
 void SearchPage::find(const QString& typed) {
     found_.clear();
     clearLayout(*column_);
-    const lesson::SearchResults results = shelf_.searchIndex().find(typed.toStdString());
+    const lesson::SearchResults results =
+        shelf_.searchIndex(galleryDocuments).find(typed.toStdString());
+    if (results.hits.empty() && !results.term)
+        column_->addWidget(
+            makeLabel(tr("No results for \"%1\".").arg(typed.trimmed()), "body", this));
+    showSuggestion(QString::fromStdString(results.suggestion));
     definition_ = results.term ? makeDefinition(*results.term) : nullptr;
     if (definition_) column_->addWidget(definition_);
     for (const lesson::SearchHit& hit : results.hits) {
         if (found_.size() == session::maxSearchResults) break;
-        const bool isCourse = hit.kind == lesson::SearchKind::course;
-        found_.push_back(isCourse ? makeCourseButton(hit) : makeLessonButton(hit));
-        column_->addWidget(found_.back());
+        FoundButton* button = found_.emplace_back(makeResultButton(hit));
+        const QString id = QString::fromStdString(hit.id);
+        button->setObjectName(hit.kind == lesson::SearchKind::summary ? id + u"/summary"_s : id);
+        connect(button, &FoundButton::clicked, this,
+                [this, kind = hit.kind, id] { openResult(kind, id); });
+        column_->addWidget(button);
     }
-    if (results.hits.empty() && !definition_)
-        showNoResults(typed.trimmed(), QString::fromStdString(results.suggestion));
     if (results.hits.size() > session::maxSearchResults) {
-        const QString note =
-            tr("Showing the first %1 of %2 results. Add a word to narrow them down.");
+        const QString note = tr("Showing the best %1 of %2 results.");
         column_->addWidget(
             makeLabel(note.arg(session::maxSearchResults).arg(results.hits.size()), "muted", this));
     }
@@ -127,30 +142,37 @@ FoundButton* SearchPage::makeLessonButton(const lesson::SearchHit& hit) {
     const QString html = resultLine(subtitleOf(*found).toHtmlEscaped(), look_.color(Ink::text)) +
                          resultLine(terms.toHtmlEscaped(), look_.color(Ink::accent)) +
                          resultLine(excerptHtml(hit), look_.color(Ink::muted));
-    auto* button = new FoundButton(course + u" · "_s + status, titleOf(*found), html, look_, this);
-    button->setObjectName(id);
-    connect(button, &FoundButton::clicked, this, [this, isLecture, id] {
-        isLecture ? Q_EMIT lectureAsked(id) : Q_EMIT lessonAsked(id);
-    });
-    return button;
+    return new FoundButton(course + u" · "_s + status, titleOf(*found), html, look_, this);
 }
 
-FoundButton* SearchPage::makeCourseButton(const lesson::SearchHit& hit) {
-    const ShelfCourse& course = *shelf_.findCourse(hit.id);
-    const QString problem = QString::fromStdString(course.course.problem).toHtmlEscaped();
-    auto* button = new FoundButton(
-        tr("Course · %1").arg(QString::fromStdString(session::lineOf(course, 0))),
-        QString::fromStdString(course.course.title),
-        resultLine(hit.excerpt.empty() ? problem : excerptHtml(hit), look_.color(Ink::muted)),
-        look_, this);
-    const QString topic = QString::fromStdString(hit.id);
-    button->setObjectName(topic);
-    connect(button, &FoundButton::clicked, this, [this, topic] { Q_EMIT courseAsked(topic); });
-    return button;
+FoundButton* SearchPage::makeResultButton(const lesson::SearchHit& hit) {
+    using lesson::SearchKind;
+    if (hit.kind == SearchKind::lesson || hit.kind == SearchKind::lecture)
+        return makeLessonButton(hit);
+    QString html = excerptHtml(hit);
+    if (html.isEmpty() && hit.kind == SearchKind::course)
+        html = QString::fromStdString(shelf_.findCourse(hit.id)->course.problem).toHtmlEscaped();
+    return new FoundButton(QString::fromStdString(session::lineOf(hit, shelf_)),
+                           QString::fromStdString(hit.title),
+                           resultLine(html, look_.color(Ink::muted)), look_, this);
 }
 
-void SearchPage::showNoResults(const QString& query, const QString& suggestion) {
-    column_->addWidget(makeLabel(tr("No results for \"%1\".").arg(query), "body", this));
+void SearchPage::openResult(lesson::SearchKind kind, const QString& id) {
+    using lesson::SearchKind;
+    switch (kind) {
+        case SearchKind::lesson: Q_EMIT lessonAsked(id); break;
+        case SearchKind::course: Q_EMIT courseAsked(id); break;
+        case SearchKind::lecture: Q_EMIT lectureAsked(id); break;
+        case SearchKind::summary: Q_EMIT summaryAsked(id); break;
+        case SearchKind::misconception: Q_EMIT misconceptionAsked(id); break;
+        case SearchKind::figure: Q_EMIT figureAsked(id); break;
+        case SearchKind::scenario:
+            Q_EMIT scenarioAsked(id.section(u'/', 0, 0), id.section(u'/', 1));
+            break;
+    }
+}
+
+void SearchPage::showSuggestion(const QString& suggestion) {
     if (suggestion.isEmpty()) return;
     auto* button = makeButton(withoutKey(tr("Did you mean \"%1\"?").arg(suggestion)), "link", this);
     column_->addWidget(button, 0, Qt::AlignLeft);

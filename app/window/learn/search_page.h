@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The results of a search in the lessons, lectures and courses, updated as the user types.
+// The results of a search, updated as the user types.
 #pragma once
 
 #include <QAbstractButton>
@@ -43,6 +43,8 @@ class SearchPage final : public QWidget {
 public:
     SearchPage(const LessonShelf& shelf, const Look& look, QWidget* parent = nullptr);
 
+    // Builds the index, so that the first keystroke does not wait for it.
+    void prepare() const;
     void find(const QString& typed);
     const std::vector<FoundButton*>& found() const { return found_; }
     // Null unless the query names a glossary term.
@@ -52,14 +54,19 @@ Q_SIGNALS:
     void lessonAsked(const QString& id);
     void lectureAsked(const QString& id);
     void courseAsked(const QString& topic);
+    void summaryAsked(const QString& topic);
+    void misconceptionAsked(const QString& id);
+    void scenarioAsked(const QString& topic, const QString& scenario);
+    void figureAsked(const QString& id);
     // Something like it that there is.
     void wordsAsked(const QString& words);
 
 private:
     QWidget* makeDefinition(const lesson::Term& term);
     FoundButton* makeLessonButton(const lesson::SearchHit& hit);
-    FoundButton* makeCourseButton(const lesson::SearchHit& hit);
-    void showNoResults(const QString& query, const QString& suggestion);
+    FoundButton* makeResultButton(const lesson::SearchHit& hit);
+    void openResult(lesson::SearchKind kind, const QString& id);
+    void showSuggestion(const QString& suggestion);
 
     const LessonShelf& shelf_;
     const Look& look_;

@@ -6,6 +6,7 @@ import { installRules } from '../courses';
 import type { MathNode, TextNode } from '../protocol';
 import { useStore } from '../store';
 import { Dialog } from './dialog';
+import { useReference } from './use_reference';
 
 const containers = {
     paragraph: 'p',
@@ -18,10 +19,19 @@ const containers = {
 
 function TermDialog({ word, onClose }: { word: string; onClose: () => void }) {
     const store = useStore();
-    const term = useMemo(() => store.query('term', { word }), [store, word]);
+    const status = useReference();
+    const term = useMemo(
+        () => (status ? null : store.query('term', { word })),
+        [store, word, status],
+    );
+    // The key positions the popup again once it has its full size.
     return (
-        <Dialog title={term?.word ?? word} isPopup onClose={onClose}>
-            {term ? <RichText nodes={term.meaning} /> : <p>This term is not in the glossary.</p>}
+        <Dialog key={status} title={term?.word ?? word} isPopup onClose={onClose}>
+            {term ? (
+                <RichText nodes={term.meaning} />
+            ) : (
+                <p role="status">{status || 'This term is not in the glossary.'}</p>
+            )}
         </Dialog>
     );
 }

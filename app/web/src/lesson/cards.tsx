@@ -7,6 +7,7 @@ import { ForfeitDialog } from '../components/forfeit_dialog';
 import { Icon } from '../components/icon';
 import { RichText } from '../components/rich_text';
 import { SettingEditor } from '../components/setting';
+import { useReference } from '../components/use_reference';
 import { MisconceptionText } from '../library/reference';
 import type { Feedback, Goal, Question, TextNode } from '../protocol';
 import { useStore } from '../store';
@@ -152,14 +153,18 @@ export function QuestionCard({ question }: { question: Question }) {
 
 function MisconceptionDialog({ id, onClose }: { id: string; onClose: () => void }) {
     const store = useStore();
+    const status = useReference();
     const found = useMemo(
-        () => store.query('misconceptions', {}).find((one) => one.id === id),
-        [store, id],
+        () => (status ? null : store.query('misconceptions', {}).find((one) => one.id === id)),
+        [store, id, status],
     );
-    if (!found) return null;
+    if (!found && !status) return null;
     return (
-        <Dialog title={`Misconception: “${found.belief}”`} onClose={onClose}>
-            <MisconceptionText misconception={found} />
+        <Dialog
+            title={found ? `Misconception: “${found.belief}”` : 'Misconception'}
+            onClose={onClose}
+        >
+            {found ? <MisconceptionText misconception={found} /> : <p role="status">{status}</p>}
         </Dialog>
     );
 }

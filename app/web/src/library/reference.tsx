@@ -69,20 +69,27 @@ export function MisconceptionText({ misconception }: { misconception: Misconcept
     );
 }
 
-export function MisconceptionsPage() {
+/** Shows only the misconception with this id, if there is one. */
+export function MisconceptionsPage({ id }: { id: string }) {
     const store = useStore();
     const misconceptions = useMemo(() => store.query('misconceptions', {}), [store]);
+    const chosen = misconceptions.find((one) => one.id === id);
     return (
         <>
             <Header parent={{ link: links.learn, label: 'Learn' }} title="Common misconceptions" />
             <main class="page narrow">
                 <Title>Common misconceptions</Title>
-                {misconceptions.map((one) => (
+                {(chosen ? [chosen] : misconceptions).map((one) => (
                     <section key={one.id} class="stack">
                         <h2>“{one.belief}”</h2>
                         <MisconceptionText misconception={one} />
                     </section>
                 ))}
+                {chosen && (
+                    <p>
+                        <a href={links.misconceptions}>Show all misconceptions</a>
+                    </p>
+                )}
             </main>
         </>
     );

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { RichText } from '../components/rich_text';
 import { Header } from '../components/shell';
 import type { SearchResults } from '../protocol';
@@ -10,8 +10,7 @@ const TYPING_PAUSE_MS = 200;
 const MAX_QUERY_LENGTH = 200;
 
 function summaryOf({ hits, total, term }: SearchResults, text: string): string {
-    if (total > hits.length)
-        return `Showing the first ${hits.length} of ${total} results. Add a word to narrow them down.`;
+    if (total > hits.length) return `Showing the best ${hits.length} of ${total} results.`;
     if (total === 0) return term ? '' : `No results for “${text}”.`;
     return total === 1 ? '1 result' : `${total} results`;
 }
@@ -20,18 +19,26 @@ export function SearchPage({ initialText }: { initialText: string }) {
     const store = useStore();
     const field = useRef<HTMLInputElement>(null);
     const [text, setText] = useState(initialText.slice(0, MAX_QUERY_LENGTH));
-    const [found, setFound] = useState<{ text: string; results: SearchResults } | null>(null);
-    useEffect(() => field.current?.focus(), []);
+    const [isIndexed, setIsIndexed] = useState(false);
+    const { canTeach } = store;
+    useEffect(() => {
+        field.current?.focus();
+        // The first query builds the index, so it runs once the page is visible.
+        store.query('search', { text: '', canTeach });
+        setIsIndexed(true);
+    }, [store, canTeach]);
     useEffect(() => {
         const timer = setTimeout(() => {
-            showInAddressBar(links.search(text));
-            setFound(text.trim() ? { text, results: store.query('search', { text }) } : null);
+            if (!store.isOpeningLink) showInAddressBar(links.search(text));
         }, TYPING_PAUSE_MS);
         return () => {
             clearTimeout(timer);
         };
     }, [store, text]);
-    const results = found?.results;
+    const results = useMemo(
+        () => (isIndexed && text.trim() ? store.query('search', { text, canTeach }) : null),
+        [store, text, canTeach, isIndexed],
+    );
     return (
         <>
             <Header title="Search" />
@@ -45,7 +52,7 @@ export function SearchPage({ initialText }: { initialText: string }) {
                         ref={field}
                         type="search"
                         class="large"
-                        placeholder="A term, an abbreviation, or a phrase"
+                        placeholder="A question or a term"
                         maxLength={MAX_QUERY_LENGTH}
                         value={text}
                         onInput={(event) => {
@@ -53,7 +60,7 @@ export function SearchPage({ initialText }: { initialText: string }) {
                         }}
                     />
                     <p class="muted" role="status">
-                        {found ? summaryOf(found.results, found.text) : text.trim() && 'Searching…'}
+                        {results ? summaryOf(results, text) : text.trim() && 'Searching…'}
                     </p>
                 </div>
                 {results?.suggestion && (
@@ -72,10 +79,13 @@ export function SearchPage({ initialText }: { initialText: string }) {
                 )}
                 <ul class="stack plain">
                     {results?.hits.map((hit) => (
-                        <li key={hit.id}>
+                        <li key={links.searchHit(hit)}>
                             <a
                                 class="card"
-                                href={hit.isCourse ? links.course(hit.id) : links.lesson(hit.id)}
+                                href={links.searchHit(hit)}
+                                onClick={() => {
+                                    showInAddressBar(links.search(text));
+                                }}
                             >
                                 <div>
                                     <h2>{hit.title}</h2>
