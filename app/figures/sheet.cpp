@@ -13,7 +13,6 @@ namespace sheets {
 namespace {
 
 constexpr double sheetMargin = 6;
-constexpr double calloutGap = 14;
 constexpr double legibleScale = 0.9;
 constexpr double touchScale = 0.95;  // keeps a blank 32 pixels high
 constexpr Font noteFont{size::label, Weight::regular, Ink::muted};
@@ -69,19 +68,15 @@ std::vector<Figure> arrangements(const ShapedCells& cells, Size space) {
 }
 
 // Centers one figure above or beside another.
-Figure joined(Figure first, Figure second, double gap, bool isBeside = false) {
+Figure joined(Figure first, Figure second, double gap) {
     const Size a = first.size;
     const Size b = second.size;
     if (a.height <= 0 || b.height <= 0) gap = 0;
     Figure both;
-    both.size = isBeside ? Size{a.width + gap + b.width, std::max(a.height, b.height)}
-                         : Size{std::max(a.width, b.width), a.height + gap + b.height};
-    const auto [width, height] = both.size;
-    insert(both, std::move(first),
-           isBeside ? Point{0, (height - a.height) / 2} : Point{(width - a.width) / 2, 0});
-    insert(both, std::move(second),
-           isBeside ? Point{a.width + gap, (height - b.height) / 2}
-                    : Point{(width - b.width) / 2, a.height + gap});
+    const double width = std::max(a.width, b.width);
+    both.size = {width, a.height + gap + b.height};
+    insert(both, std::move(first), Point{(width - a.width) / 2, 0});
+    insert(both, std::move(second), Point{(width - b.width) / 2, a.height + gap});
     return both;
 }
 
@@ -147,118 +142,6 @@ Block fitSheet(const ShapedCells& cells, Size space, double maxScale) {
     return std::move(larger.scale >= 1 ? larger : block);
 }
 
-enum class Detail : std::uint8_t { working, text, title };
-
-// Empty if there is nothing to say.
-Figure drawCallout(const Work& work, double width, Detail detail) {
-    constexpr double padding = 12;
-    Figure figure;
-    if (!work.check || work.check->isCorrect()) return figure;
-    const exercises::Explanation& why = work.check->explanation;
-    if (why.title.empty() && (why.text.empty() || detail == Detail::title)) return figure;
-    Mark& mark = addMark(figure, "explanation", Role::note, Layer::front, {},
-                         why.title + (why.title.empty() ? "" : ". ") + why.text);
-    mark.add("box", Box{}, outlined(Ink::panel, Ink::no, 1.4));
-    const double inner = width - 2 * padding;
-    double y = 9;
-    const auto addParagraph = [&](const std::string& text, const Font& font) {
-        const double height = font.measure(text, inner).height;
-        addText(mark, text, {padding, y + height / 2}, font, Anchor::start, inner);
-        if (height > 0) y += height + 4;
-    };
-    addParagraph(why.title, {size::body, Weight::bold, Ink::no});
-    if (detail != Detail::title) addParagraph(why.text, {});
-    for (const exercises::Explanation::Line& line : why.lines) {
-        if (detail != Detail::working) break;
-        constexpr Font strong{size::label, Weight::semibold};
-        const Font font = line.isCause ? strong : noteFont;
-        const Size value = strong.measure(line.value, 0.6 * inner);
-        const double wrap = inner - value.width - padding;
-        const double height = std::max(value.height, font.measure(line.label, wrap).height) + 6;
-        if (line.isCause) addShape(mark, Box{{6, y, width - 12, height}, 5}, filled(Ink::lit));
-        addText(mark, line.label, {padding, y + height / 2}, font, Anchor::start, wrap);
-        addText(mark, line.value, {width - padding, y + height / 2}, strong, Anchor::end,
-                0.6 * inner);
-        mark.description += ' ' + line.label + ": " + line.value + '.';
-        y += height;
-    }
-    figure.size = {width, y + 6};
-    mark.get("box").shape = Box{{0, 0, width, figure.size.height}, 9};
-    return figure;
-}
-
-// The callout has a space of its own. It says less rather than make the sheet illegible.
-Block fitWithCallout(const ShapedCells& cells, Size space, double maxScale) {
-    constexpr double widthBelow = 372;
-    constexpr double widthBeside = 270;
-    const bool savesHeight = showsTopic(cells.sheet) || cells.sheet.layout == Sheet::Layout::ring;
-    Block alone = fitSheet(cells, space, maxScale);
-    for (const Detail detail : {Detail::working, Detail::text, Detail::title}) {
-        Block best;
-        for (const bool isBeside : {savesHeight, !savesHeight}) {
-            Figure callout = drawCallout(
-                cells.work, isBeside ? widthBeside : std::min(widthBelow, space.width), detail);
-            if (callout.marks.empty() || callout.size.height > space.height) continue;
-            const Size rest =
-                isBeside ? Size{space.width - widthBeside - calloutGap, space.height}
-                         : Size{space.width, space.height - callout.size.height - calloutGap};
-            if (isBeside && rest.width < widthBeside) continue;
-            Block block = fitSheet(cells, rest, maxScale);
-            if (block.scale <= 1.15 * best.scale) continue;
-            best = {joined(std::move(block.figure), std::move(callout), calloutGap, isBeside),
-                    block.scale};
-        }
-        const double tolerance = detail == Detail::title && !showsTopic(cells.sheet) ? 0.88 : 1;
-        if (best.scale >= tolerance * std::min(minScaleOf(cells.sheet), alone.scale)) return best;
-    }
-    return alone;
-}
-
-// Slides the callout toward its item, and joins them with a line that avoids the other items.
-void pointCallout(Figure& figure, const Work& work, const Rect& area) {
-    if (figure.marks.empty() || figure.marks.back().id.kind() != "explanation") return;
-    const Mark* target = findMark(figure, blankId(*work.check->firstMistake).key());
-    if (!target) return;
-    Mark& callout = figure.marks.back();
-    const Rect item = boundsOf(*target);
-    Rect box = boundsOf(callout);
-    const bool isBelow = std::all_of(figure.marks.begin(), figure.marks.end() - 1, [&](auto& mark) {
-        return mark.id.kind() != "blank" || mark.place.y < box.y;
-    });
-    const auto limit = [](double x, double low, double high) {
-        return std::max(low, std::min(x, high));
-    };
-    const Point offset = item.center() - box.center();
-    const Point shift =
-        isBelow ? Point{limit(offset.x, area.x - box.x, area.right() - box.right()), 0}
-                : Point{0, limit(offset.y, area.y - box.y, area.bottom() - box.bottom())};
-    callout.place = callout.place + shift;
-    box = grown(moved(box, shift), -0.7);
-
-    const Point along = isBelow ? Point{0, 1} : Point{1, 0};
-    const Point across{along.y, along.x};
-    Point start =
-        isBelow ? Point{item.center().x, item.bottom()} : Point{item.right(), item.center().y};
-    const Rect corridor = isBelow ? Rect{start.x, start.y + 6, 1, box.y - start.y - 12}
-                                  : Rect{start.x + 6, start.y, box.x - start.x - 12, 1};
-    const bool isBlocked = std::any_of(figure.marks.begin(), figure.marks.end(), [&](auto& mark) {
-        return mark.layer >= Layer::labels && overlap(boundsOf(mark), corridor);
-    });
-    const bool isAdjacent = std::max(corridor.width, corridor.height) < 30;
-    // The blanks of a node line up on their right.
-    const double sideX = work.sheet->layout == Sheet::Layout::node ? item.right() + 4 : item.x - 3;
-    if (!isAdjacent && isBlocked)
-        start = isBelow ? Point{sideX, item.center().y} : Point{item.right(), item.bottom() + 2};
-    const Point base = isBelow ? Point{limit(start.x, box.x + 16, box.right() - 16), box.y}
-                               : Point{box.x, limit(start.y, box.y + 16, box.bottom() - 16)};
-    const Point local = base - callout.place;
-    Path tip = segment(local - across * 7, local - along * 9);
-    addShape(callout, tip.lineTo(local + across * 7).close(), filled(Ink::no));
-    if (isAdjacent) return;
-    addShape(addMark(figure, "explanation-line", Role::decoration, Layer::links),
-             segment(start, base - along * 9), stroked(Ink::no, 1.3, Dash::dotted));
-}
-
 bool isTableCell(const Mark& mark) { return mark.find("slot") != nullptr; }
 
 // A remark goes to the right of a table's cell, unless another cell is there.
@@ -314,10 +197,9 @@ bool addAnchoredCells(Figure& figure, const ShapedCells& cells) {
     return true;
 }
 
-void addCentered(Figure& figure, Figure block, const Rect& area, const Work& work) {
+void addCentered(Figure& figure, Figure block, const Rect& area) {
     const Point corner = around(area.center(), block.size).corner();
     insert(figure, std::move(block), corner);
-    pointCallout(figure, work, area);
 }
 
 // At most size::small, which is large enough.
@@ -351,7 +233,7 @@ Figure shareWithTopic(const ShapedCells& cells, Rect& area, Figure& block,
         const bool isBeside = share.width < 1;
         if (isBeside && whole.width < 1.3 * whole.height) continue;
         const double width = share.width * whole.width;
-        auto [sheet, scale] = fitWithCallout(cells, {width, share.height * whole.height}, 1);
+        auto [sheet, scale] = fitSheet(cells, {width, share.height * whole.height}, 1);
         const double height = isBeside ? whole.height : sheet.size.height;
         const Rect part{whole.right() - width, whole.bottom() - height, width, height};
         Figure rest =
@@ -383,32 +265,29 @@ Figure compose(const ShapedCells& cells, Size size, const DrawTopic& drawTopic) 
     };
     Figure figure;
     if (cells.sheet.layout == Sheet::Layout::anchors) {
-        Figure block =
-            joined(drawNote(cells.sheet, area.width),
-                   drawCallout(cells.work, std::min(area.width, 440.0), Detail::text), calloutGap);
+        Figure block = drawNote(cells.sheet, area.width);
         const Rect strip = stripFor(block);
         figure =
             drawTopic({size.width, block.marks.empty() ? size.height : std::max(strip.y - 8, 1.)});
         if (addAnchoredCells(figure, cells)) {
             figure.size = size;
-            addCentered(figure, std::move(block), strip, cells.work);
+            addCentered(figure, std::move(block), strip);
             return figure;
         }
     }
     Figure block;
     if (!showsTopic(cells.sheet)) {
-        block =
-            fitWithCallout(cells, {area.width, area.height}, std::clamp(spare, 1.0, 1.6)).figure;
+        block = fitSheet(cells, {area.width, area.height}, std::clamp(spare, 1.0, 1.6)).figure;
     } else {
         figure = shareWithTopic(cells, area, block, drawTopic);
     }
     figure.size = size;
-    addCentered(figure, std::move(block), area, cells.work);
+    addCentered(figure, std::move(block), area);
     return figure;
 }
 
 // A checked grid keeps the rows and columns that the student filled in, unless the remarks would
-// make it too small to read or tap, or leave no room for the callout.
+// make it too small to read or tap.
 Figure composeKeepingShape(const Work& work, Size size, const DrawTopic& drawTopic) {
     ShapedCells cells(work);
     Figure best = compose(cells, size, drawTopic);
@@ -417,7 +296,6 @@ Figure composeKeepingShape(const Work& work, Size size, const DrawTopic& drawTop
     cells.shape = shapeOf(compose(ShapedCells(unchecked), size, drawTopic));
     if (shapeOf(best) == cells.shape) return best;
     Figure kept = compose(cells, size, drawTopic);
-    if (findMark(best, "explanation") && !findMark(kept, "explanation")) return best;
     const bool isPhone = size.width < 430;
     if (shapeOf(kept) != cells.shape || smallestText(kept) < (isPhone ? 8 : 9.5)) return best;
     if (isPhone && showsTopic(cells.sheet)) {
@@ -438,7 +316,7 @@ bool showsTopic(const exercises::Sheet& sheet) {
 Size sheetSize(const exercises::Work& work, double width) {
     const double margins = 2 * sheets::sheetMargin;
     const Figure block =
-        sheets::fitWithCallout(sheets::ShapedCells(work), {width - margins, 2 * width}, 1).figure;
+        sheets::fitSheet(sheets::ShapedCells(work), {width - margins, 2 * width}, 1).figure;
     return {width, std::ceil(block.size.height + margins)};
 }
 
@@ -447,8 +325,7 @@ Figure sheetFigure(const exercises::Work& work, Size size, const DrawTopic& draw
     figure.title = work.sheet->node.caption;
     for (const Mark& mark : figure.marks) {
         const std::string_view kind = mark.id.kind();
-        const bool isOfSheet =
-            kind == "sheet" || kind == "blank" || kind == "given" || kind == "explanation";
+        const bool isOfSheet = kind == "sheet" || kind == "blank" || kind == "given";
         if (!isOfSheet || mark.description.empty()) continue;
         if (!figure.description.empty()) figure.description += ' ';
         figure.description += mark.description;

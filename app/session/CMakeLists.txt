@@ -22,7 +22,7 @@ add_library(lockstep_session STATIC
     lesson/lesson_report.cpp
     lesson/lesson_status.cpp
     lesson/page_controller.cpp
-    lesson/page_footer.cpp
+    lesson/page_footer.cpp lesson/page_list.cpp
     lesson/page_screens.cpp
     lesson/page_timing.cpp
     library/drafts.cpp
@@ -72,7 +72,7 @@ add_library(lockstep_session STATIC
     set_up/set_up_controller.cpp
     start/tour_controller.cpp
     task/goal_checklist.cpp
-    task/goal_controls.cpp
+    task/goal_controls.cpp task/goal_decisions.cpp
     task/sheet_input.cpp
     task/sheet_text.cpp
     task/target_picker.cpp

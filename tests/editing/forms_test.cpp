@@ -117,9 +117,14 @@ int checkGoalForms(const lesson::Goal& goal, const session::FormGuide& guide, Ti
             for (const auto& choice : picker.choices)
                 if (choice.item.name() == run.setup().name(action->a)) offer = choice.next().offer;
             if (!offer || offer->open.empty() || action->verb == Verb::partition) continue;
-            const auto form = session::responseTo(*offer, run, guide).form;
-            EXPECT_TRUE(form);
-            if (!form) continue;
+            const figures::Response response = session::responseTo(*offer, run, guide);
+            const auto& form = response.form;
+            ++forms;
+            if (!form) {
+                const auto& lines = response.edit.actions;
+                EXPECT_TRUE(!lines.empty() && acceptedAction(lines[0], run) == action);
+                continue;
+            }
             // If every suggestion would fail the goal, the student has to type a value.
             const bool isBlank = form->fields.back().value.empty() &&
                                  !form->fields.back().label.ends_with("(optional)") &&
@@ -131,9 +136,9 @@ int checkGoalForms(const lesson::Goal& goal, const session::FormGuide& guide, Ti
                 EXPECT_TRUE(guide.effectOf(preset) != fails || guide.effectOf(line) == fails)
                     << preset;
             }
-            const figures::Edit edit = form->submit(session::formValuesFor(*action, run), 0);
+            const figures::Edit edit =
+                form->submit(session::formValuesFor(*action, run, &*form), 0);
             EXPECT_TRUE(!edit.isEmpty() && acceptedAction(edit.actions[0], run) == action);
-            ++forms;
         }
         session::replayCommands(line, run, std::chrono::minutes(1));
     }

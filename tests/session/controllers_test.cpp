@@ -8,6 +8,8 @@
 
 #include "lesson/reader.h"
 #include "session/lesson/lesson_controller.h"
+#include "session/lesson/page_list.h"
+#include "session/library/shelf_text.h"
 #include "session/presentation/presentation_controller.h"
 #include "session/study/study_controller.h"
 
@@ -136,6 +138,32 @@ TEST_F(Controllers, ARevealedAnswerLeavesTheLessonUnfinishedUntilItIsAnswered) {
     page.pressPrimary();
     EXPECT_EQ(lessons.view().part, Part::report);
     EXPECT_TRUE(shelf.progressOf(*shown).done);
+}
+
+TEST_F(Controllers, JumpingOverAQuestionKeepsItOpenWithItsDraft) {
+    openLesson();
+    page.pick(1);
+    lessons.openPage(1);
+    EXPECT_LT(shareDone(*shown, lessons.progress()), 0.5);
+    page.pressPrimary();
+    EXPECT_EQ(lessons.view().part, Part::unfinished);
+    EXPECT_FALSE(shelf.progressOf(*shown).hasWork());
+    lessons.openPage(0);
+    ASSERT_EQ(page.screen(), Screen::question);
+    EXPECT_EQ(page.task().rankOf(1), 1);
+}
+
+TEST_F(Controllers, OnlyAnAssignedLessonLocksThePagesAfterAnOpenQuestion) {
+    openLesson();
+    const auto pages = [this](bool isAssigned) {
+        return listPages(*shown, lessons.progress(), isAssigned);
+    };
+    EXPECT_FALSE(pages(false)[1].isLocked);
+    EXPECT_FALSE(pages(true)[0].isLocked);
+    EXPECT_TRUE(pages(true)[1].isLocked);
+    answer(1);
+    EXPECT_FALSE(pages(true)[1].isLocked);
+    EXPECT_EQ(pages(true)[0].status, "1 goal left");
 }
 
 TEST_F(Controllers, ContinueAtTheEndOfAnOutcomeDoesNotSkipTheExplanation) {

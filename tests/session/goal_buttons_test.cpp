@@ -7,6 +7,7 @@
 #include <chrono>
 #include <cstdlib>
 #include <filesystem>
+#include <regex>
 #include <set>
 
 #include "lesson/reader.h"
@@ -59,6 +60,7 @@ protected:
             if (tool.kind == ToolKind::dial || isWaiting(tool)) continue;
             reset();
             const std::string label = toolLabel(tool, run());
+            if (tool.kind == ToolKind::action) checkQuestions(page_.useTool(tool).value());
             if (alwaysWins(tool)) report("“" + label + "” wins without a choice");
         }
         checkDiagramResets();
@@ -122,6 +124,31 @@ private:
         }
         if (stepsLeft() > 0) simulation_.run.advance(end, stepsLeft());
         return isReached();
+    }
+
+    // A button must not ask what has only one answer, or what the goal has already said.
+    void checkQuestions(const TargetPicker& picker) {
+        int possible = 0;
+        for (const TargetPicker::Choice& choice : picker.choices) {
+            if (choice.refusal.empty() && ++possible == 1) checkQuestions(choice.next());
+        }
+        if (possible == 1) report("“" + picker.question + "” has only one answer");
+        if (!picker.offer) return;
+        const auto form = responseTo(*picker.offer, run(), diagram_.formGuide()).form;
+        if (!form) return;
+        const lesson::Goal& goal = *page_.screens()->goal();
+        const std::string moves = goal.solution.text + goal.distractors.text;
+        for (const figures::FormField& field : form->fields) {
+            using Kind = figures::FormField::Kind;
+            const bool isForced = field.kind == Kind::choice && field.choices.size() == 1;
+            const bool isUnused = field.label.find("for retries") != std::string::npos &&
+                                  moves.find("client=") == std::string::npos;
+            const bool isStated =
+                field.kind == Kind::number &&
+                std::regex_search(lesson::plainText(goal.text),
+                                  std::regex("[0-9] (more )?" + field.label, std::regex::icase));
+            if (isForced || isUnused || isStated) report("it asks for “" + field.label + "”");
+        }
     }
 
     // True if every possible target wins, with any form left as it opens.

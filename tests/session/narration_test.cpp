@@ -37,6 +37,14 @@ TEST_F(NarrationTest, LessonsOmitAnAsideWithItsValues) {
     EXPECT_EQ(session::narrateInLesson(run.timeline(), {}).what, "Event 1 occurs locally at S1.");
 }
 
+TEST_F(NarrationTest, ACalloutReplacesTheReason) {
+    ASSERT_EQ(run.act("timeout S3"), "");
+    lesson::View view;
+    EXPECT_NE(session::narrateInLesson(run.timeline(), view).why, "");
+    view.emphasis.callouts.emplace_back();
+    EXPECT_EQ(session::narrateInLesson(run.timeline(), view).why, "");
+}
+
 TEST_F(NarrationTest, AVoteSaysMoreThanTheTermAdoptedForIt) {
     ASSERT_EQ(run.act("timeout S3"), "");
     ASSERT_EQ(run.act("deliver request-vote S3->S1"), "");

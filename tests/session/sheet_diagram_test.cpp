@@ -10,6 +10,7 @@
 #include "lesson/reader.h"
 #include "practice/round.h"
 #include "session/lesson/page_controller.h"
+#include "session/task/sheet_text.h"
 #include "slides/lesson_view.h"
 #include "support/paths.h"
 #include "svg/writer.h"
@@ -119,18 +120,18 @@ protected:
                 const double minText = size == laptop ? 9.5 : 8;
                 EXPECT_THAT(legibilityProblems(figure, minText), IsEmpty())
                     << name << stage << " at width " << size.width;
-                const drawing::Mark* callout = findMark(figure, "explanation");
                 for (const std::size_t item : blanks) {
                     const drawing::Mark* blank = findMark(figure, figures::blankId(item).key());
                     ASSERT_NE(blank, nullptr) << name;
                     if (size == phone && findMark(figure, "sheet-panel")) {
                         EXPECT_GE(boundsOf(*blank).height, 32) << name << stage;
                     }
-                    EXPECT_FALSE(callout && overlap(boundsOf(*callout), boundsOf(*blank))) << name;
                 }
             }
         }
     }
+
+    AnswerText checkText() { return describeCheck(*work().sheet, page.task().lastCheck().value()); }
 
     const Catalog catalog = allTopics();
     const figures::FigureCatalog allFigures = figures::allFigures();
@@ -163,7 +164,8 @@ TEST_F(SheetDiagram, AMistakeKeepsTheValuesAndCountsAsTheFirstAttempt) {
     EXPECT_EQ(simulation.run.timeline().step(), 0U);
     EXPECT_THAT(work().values, ElementsAre("7", "7", "leader"));
     EXPECT_THAT(nameOf("blank/1"), HasSubstr("Follows"));
-    EXPECT_EQ(nameOf("explanation"), "Add 1.");
+    EXPECT_THAT(lesson::plainText(checkText().rows.at(0).detail), HasSubstr("Add 1."));
+    EXPECT_THAT(exporting::svgDocument(draw(), {}), ::testing::Not(HasSubstr("Add 1.")));
 
     type({"1", "1"});
     EXPECT_EQ(diagram.form(), nullptr) << "the correct blank is skipped";
@@ -214,7 +216,7 @@ TEST_F(SheetDiagram, ACheckedSheetIsRestoredFromTheSavedAttempt) {
     page.pressPrimary();
     page.open(*this, std::make_shared<ShelfLesson>(*page.lesson()), 0);
     EXPECT_THAT(work().values, ElementsAre("7", "", "leader"));
-    EXPECT_EQ(nameOf("explanation"), "Add 1.");
+    EXPECT_THAT(lesson::plainText(checkText().rows.at(0).detail), HasSubstr("Add 1."));
     page.pressPrimary();
     EXPECT_EQ(progress().attemptsAt(page.taskKey()).count, 1U);
     page.pressSecondary();
@@ -242,6 +244,19 @@ TEST_F(SheetDiagram, ClickingAnAnchorMarksIt) {
         diagram.click(diagram.hover(findMark(figure, server)->place, 5).item);
     EXPECT_THAT(work().values, ElementsAre("yes", ""));
     EXPECT_EQ(diagram.form(), nullptr);
+}
+
+TEST_F(SheetDiagram, ACheckCountsTheWrongMarksWithoutPointingThemOut) {
+    ask(markFields);
+    EXPECT_EQ(page.footer().secondary, "");
+    page.pick(TaskState::noItems);
+    const drawing::Figure before = draw();
+    page.pressPrimary();
+    EXPECT_TRUE(draw() == before);
+    EXPECT_EQ(checkText().verdict, "Not quite. 1 box needs to change.");
+    EXPECT_TRUE(checkText().rows.empty());
+    page.pressSecondary();
+    EXPECT_THAT(nameOf("blank/0"), HasSubstr("Your answer: not marked"));
 }
 
 TEST_F(SheetDiagram, AnOpenSheetLooksTheSameWhateverItsAnswersAre) {

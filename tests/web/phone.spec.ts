@@ -115,6 +115,33 @@ test.describe('at 390x780', () => {
         expect(more.y).toBeGreaterThanOrEqual((await pointOf(pane, 0, 1)).y - 1);
     });
 
+    test('More below stays clear of a question and its links', async ({ page }) => {
+        await page.setViewportSize({ width: 360, height: 480 });
+        await openTask(page, 'raft/election?page=2');
+        const more = await pointOf(button(page, 'More below'), 0, 0);
+        expect(more.y).toBeGreaterThanOrEqual(
+            (await pointOf(page.locator('.lesson-footer'), 0, 0)).y,
+        );
+    });
+
+    test('the lessons of a course start on the first screen', async ({ page }) => {
+        await page.goto('#/course/raft');
+        await expect(page.getByRole('heading', { name: 'Lessons', exact: true })).toBeInViewport();
+    });
+
+    test('a jump to another page and back keeps the chosen answer', async ({ page }) => {
+        await openTask(page, 'raft/election?page=2');
+        await page.locator('label.choice').last().tap();
+        const student = new Student(page, 'touch');
+        for (const number of [5, 2]) {
+            await student.activate(button(page, /go to page$/));
+            await student.activate(button(page, new RegExp(`^${number}\\. `)));
+            await expect(page.locator('.page-count')).toContainText(`${number} of`);
+        }
+        await student.continueToTask();
+        await expect(page.getByRole('radio').last()).toBeChecked();
+    });
+
     test('a tap on a node chooses it from the open list', async ({ page }) => {
         await openTask(page, 'paxos/later-adopts?page=4');
         await button(page, 'Start a higher ballot').tap();

@@ -103,11 +103,7 @@ async function expectProgressOf050(page: Page) {
     await expect(page.locator('.page-count')).toContainText('3 of');
     await new Student(page, 'mouse').continueToTask();
     await expect(item(page, 'blank/3')).toContainText('15001');
-    await expect(page.locator('.check .choice')).toHaveText([
-        /3 correct/,
-        /1 mistake/,
-        /1 follows/,
-    ]);
+    await expect(page.locator('.check .choice')).toHaveText([/1 mistake/, /1 follows/]);
     await expectSameExport(page, '0.5.0');
 }
 

@@ -58,11 +58,7 @@ test('the card counts a mistake once, and leads to its blank', async ({ page }) 
     await page.mouse.click(x, y);
     await enter(1000, 3000, 7000, 14000, 30000);
     await button(page, 'Check answer').click();
-    await expect(page.locator('.check .choice')).toHaveText([
-        /3 correct/,
-        /1 mistake/,
-        /1 follows/,
-    ]);
+    await expect(page.locator('.check .choice')).toHaveText([/1 mistake/, /1 follows/]);
     await expectAccessible(page);
     await button(page, 'Edit').first().click();
     await enter(15000, 31000);

@@ -21,7 +21,8 @@ test('blanks are typed in place, checked and corrected', async ({ page }) => {
     await page.keyboard.type('1000\n3000\n7000\n15001\n31001\n');
     await expect(button(page, 'Check answer')).toBeFocused();
     await page.keyboard.press('Enter');
-    await expect(item(page, 'explanation')).toBeVisible();
+    await expect(page.locator('.check')).toContainText('Double the delay');
+    await expect(diagram(page)).not.toContainText('Double the delay');
     await expect(item(page, 'verdict/4')).toContainText('follows');
     await expectAccessible(page);
 
@@ -61,11 +62,12 @@ test('marking nothing has to be chosen, and a double click presses one button', 
     await openQuestion(page, '#/lesson/observe/torn?page=1');
     const primary = page.locator('.lesson-footer .primary');
     await expect(primary).toHaveAttribute('aria-disabled', 'true');
-    await button(page, 'None of them').click();
+    await page.getByText('None of them').click();
     await expect(primary).toHaveAttribute('aria-disabled', 'false');
     await expect(primary).toHaveText('Check answer');
     await primary.click();
     await expect(primary).toHaveText('Check again');
+    await expect(diagram(page)).not.toContainText('missed');
     // "Watch it run" takes this button's place, and must not get the second click.
     await button(page, 'Show answers').dblclick();
     await expect(page.getByRole('region', { name: 'Feedback' })).toBeVisible();

@@ -315,12 +315,13 @@ TEST_F(Attempts, MarkingNothingMustBeChosen) {
     openLesson(markPage);
     clickOn(page().footer().primary());
     EXPECT_EQ(attempts().count, 0U);
-    clickOn(page().footer().secondary(), /*isDouble=*/true);
+    auto* none = page().askCard()->findChild<window::LessonChoice*>();
+    clickOn(none, /*isDouble=*/true);
     EXPECT_EQ(attempts().count, 0U);
     clickMark(diagram(), u"blank/0"_s);
     clickMark(diagram(), u"blank/0"_s);
     EXPECT_FALSE(page().footer().primary()->isEnabled());
-    clickOn(page().footer().secondary());
+    clickOn(none);
     typeText("\n");
     EXPECT_TRUE(attempts().isRightFirstTry());
 }

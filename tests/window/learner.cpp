@@ -115,7 +115,7 @@ void Learner::fillSheet(const std::string& answer) {
         settle();
         EXPECT_EQ(task.work()->values[at], values[at]) << sheet->items[at].label;
     }
-    if (task.offersNone()) press(page().footer().secondary());
+    if (task.offersNone()) press(page().askCard()->findChild<window::LessonChoice*>());
 }
 
 void Learner::give(const lesson::Ask& ask, const lesson::Answer& answer) {
@@ -201,13 +201,18 @@ void Learner::chooseWhom(const Action& action) {
         for (const auto& message : session::labelMessages(session().timeline().world()))
             if (message.id == action.n) choose(message.label);
     } else {
-        choose(setup.label(action.a));
+        // The bar skips the first question if only one node can act.
+        const window::TaskBar& bar = workspace().taskBar();
+        const QPushButton* actor = bar.button(QString::fromStdString(setup.label(action.a)));
+        if (actor ? actor->isEnabled() : bar.button(u"More"_s) != nullptr)
+            choose(setup.label(action.a));
         if (workspace().taskBar().isAsking()) choose(setup.label(action.b));
     }
 }
 
 void Learner::fillIn(const Action& action) {
-    const figures::FormValues values = session::formValuesFor(action, session().timeline());
+    const figures::FormValues values =
+        session::formValuesFor(action, session().timeline(), &session().diagram().form()->form);
     const auto editors = form()->findChildren<QWidget*>(u"field"_s);
     ASSERT_EQ(static_cast<std::size_t>(editors.size()), values.size());
     for (std::size_t i = 0; i < values.size(); ++i) {

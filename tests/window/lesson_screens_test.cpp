@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every screen of every built-in lesson is fully visible in a window of 1366 by 768 pixels.
+#include <QMenu>
 #include <QScrollBar>
 
 #include "figures/view.h"
@@ -106,7 +107,8 @@ protected:
                 if (option.value != item.answer) wrong = option.value;
             page().controller().setValue(at, std::exchange(isFirst, false) ? wrong : item.answer);
         }
-        if (page().controller().task().offersNone()) page().footer().secondary()->click();
+        if (page().controller().task().offersNone())
+            page().controller().pick(session::TaskState::noItems);
         pressPrimary(page());
         page().endWatching();
         if (page().screen() != LessonScreenKind::question) return;
@@ -138,9 +140,10 @@ protected:
     void checkQuestion(const lesson::PagePlayer::Question& question) {
         EXPECT_FALSE(page().askCard()->hasAnswer());
         EXPECT_FALSE(page().footer().primary()->isEnabled());
-        // Marking nothing is a possible answer, which has its own button.
-        EXPECT_EQ(page().footer().secondary()->isVisible(),
-                  question.ask->kind == lesson::AskKind::mark);
+        EXPECT_FALSE(page().footer().secondary()->isVisible());
+        if (question.ask->kind == lesson::AskKind::mark) {
+            EXPECT_TRUE(page().askCard()->findChild<window::LessonChoice*>()) << "None of them";
+        }
         expectFullyVisible("question");
         for (QPushButton* link : page().askCard()->findChildren<QPushButton*>()) {
             if (link->text() != u"Hint"_s) continue;
@@ -223,6 +226,20 @@ TEST_F(SmallWindow, PointsToControlsBelowTheFold) {
         EXPECT_FALSE(more->isVisible()) << height;
     }
     EXPECT_GT(clicks, 0);
+}
+
+TEST_F(SmallWindow, TheMenuJumpsToAPage) {
+    window::LessonPanel& lessons = window->lessonPanel();
+    ASSERT_EQ(lessons.openLesson(u"raft/election"_s), QString());
+    window->enterWorkspace();
+    for (const QPushButton* button : lessons.findChildren<QPushButton*>()) {
+        if (button->text() != u"Go to page"_s) continue;
+        button->menu()->popup({});
+        button->menu()->close();
+        button->menu()->actions().at(3)->trigger();
+        break;
+    }
+    EXPECT_EQ(lessons.pageNumber(), 3U);
 }
 
 std::vector<std::string> courseTopics() {

@@ -11,6 +11,7 @@
 #include "script/action_text.h"
 #include "session/sandbox/sandbox_visibility.h"
 #include "session/task/goal_controls.h"
+#include "session/task/goal_decisions.h"
 
 namespace lockstep::session {
 namespace {
@@ -113,18 +114,35 @@ public:
 
     figures::Response build() {
         recallEarlierValues();
-        const std::optional<InputValues> defaults = chooseDefaults();
+        const GivenValues given = takeGivenValues();
+        std::optional<InputValues> defaults = chooseDefaults();
         if (!defaults) return {figures::rejected(whyImpossible())};
+        for (std::size_t i = 0; i < given.size(); ++i)
+            (*defaults)[i] = given[i].value_or((*defaults)[i]);
         const Setup& setup = timeline_.setup();
         figures::Form form{actionLabel(topic_, action_.verb)};
         if (first_ > 0) form.title.insert(0, setup.label(action_.a) + ": ");
         form.submitLabel = "OK";
+        std::vector<std::size_t> asked;
         for (std::size_t i = 0; i < inputs_.size(); ++i) {
             removeRefusedChoices(i, *defaults);
-            form.fields.push_back(fieldForInput(inputs_[i], (*defaults)[i], setup));
+            figures::FormField field = fieldForInput(inputs_[i], (*defaults)[i], setup);
+            const bool isChoice = inputs_[i].kind == Input::Kind::choice;
+            const bool isForced = guide_.goal && isChoice && field.choices.size() == 1;
+            if (!given[i] && !isForced) {
+                asked.push_back(i);
+                form.fields.push_back(std::move(field));
+            } else if (!(*defaults)[i].empty()) {
+                form.details.emplace_back(inputs_[i].label, setup.label((*defaults)[i]));
+            }
         }
-        form.submit = [start = start_, inputs = inputs_, names = timeline_.world().sharedSetup()](
-                          const figures::FormValues& values, std::size_t) {
+        if (asked.empty()) return {editForInputs(start_, inputs_, *defaults, setup)};
+        form.submit = [start = start_, inputs = inputs_, asked, preset = *defaults,
+                       names = timeline_.world().sharedSetup()](const figures::FormValues& entered,
+                                                                std::size_t) {
+            InputValues values = preset;
+            for (std::size_t i = 0; i < asked.size(); ++i)
+                values[asked[i]] = entered[i];
             return editForInputs(start, inputs, values, *names);
         };
         return figures::showForm(std::move(form));
@@ -207,6 +225,20 @@ private:
             if (const auto action = parse(line); action && recall(*action, isGoal)) return;
     }
 
+    // If the world refuses the goal's values right now, the form asks for everything.
+    GivenValues takeGivenValues() {
+        if (!guide_.goal || !isTopicVerb(action_.verb)) return GivenValues(inputs_.size());
+        GivenValues given = valuesGivenBy(*guide_.goal, topic_.verbs[topicVerbIndex(action_.verb)],
+                                          inputs_, first_);
+        std::vector<Input> narrowed = inputs_;
+        for (std::size_t i = 0; i < given.size(); ++i)
+            if (const auto& value = given[i]) narrowed[i].values = {*value};
+        if (!search(narrowed, [](const InputValues&, const std::string&) { return true; }))
+            return GivenValues(inputs_.size());
+        inputs_ = std::move(narrowed);
+        return given;
+    }
+
     // Turns on any toggle that the goal would fail without, or else leaves the text to the student.
     InputValues withoutFailing(InputValues values) const {
         const auto failsGoal = [&] {
@@ -286,7 +318,8 @@ figures::Response responseTo(const Offer& offer, const Timeline& timeline, const
     return figures::showForm(std::move(form));
 }
 
-figures::FormValues formValuesFor(const Action& action, const Timeline& timeline) {
+figures::FormValues formValuesFor(const Action& action, const Timeline& timeline,
+                                  const figures::Form* form) {
     const TopicInfo& topic = timeline.topic().info();
     if (action.verb == Verb::partition) {
         const auto after = timeline.world().clone();
@@ -296,12 +329,16 @@ figures::FormValues formValuesFor(const Action& action, const Timeline& timeline
     const std::size_t first = firstFormArgument(action, topic);
     const auto inputs = Inputs::of(timeline.world(), topic, action, first);
     InputValues values = readInputs(inputs, toText(action, topic, timeline.setup()), first);
+    figures::FormValues entered;
     for (std::size_t i = 0; i < inputs.size(); ++i) {
         if (values[i].empty() && !inputs[i].isOptional && !inputs[i].values.empty())
             values[i] = inputs[i].values.front();
-        values[i] = fieldForInput(inputs[i], values[i], timeline.setup()).value;
+        const figures::FormField field = fieldForInput(inputs[i], values[i], timeline.setup());
+        const auto isSame = [&](const auto& shown) { return shown.label == field.label; };
+        if (!form || std::any_of(form->fields.begin(), form->fields.end(), isSame))
+            entered.push_back(field.value);
     }
-    return values;
+    return entered;
 }
 
 }  // namespace lockstep::session

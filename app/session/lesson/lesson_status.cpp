@@ -51,7 +51,9 @@ Feedback feedbackOn(const lesson::Ask& ask, const lesson::AnswerKey& key,
         text = *remark->text;
         feedback.misconception = remark->misconception;
     }
-    if (!ask.explain.empty()) {
+    const std::string general = lesson::plainText(ask.explain);
+    if (general.find(lesson::plainText(text)) != std::string::npos) text.clear();
+    if (text.empty() || lesson::plainText(text).find(general) == std::string::npos) {
         // A blank line sets the general explanation apart from the feedback on the choice.
         if (!text.empty()) {
             lesson::Node lineBreak;

@@ -12,6 +12,7 @@
 #include "lesson/stopwatch.h"
 #include "session/run/timed_replay.h"
 #include "session/task/goal_controls.h"
+#include "session/task/goal_decisions.h"
 #include "session/task/question_hints.h"
 #include "session/trial/answer_comparison.h"
 
@@ -219,8 +220,7 @@ std::optional<ComparisonRun> PageController::pressSecondary() {
     if (screen() == Screen::goal) showHint();
     if (footer().secondary.empty()) return std::nullopt;
     if (task_->work() && !task_->hasConsequence()) {
-        if (screen() != Screen::question) toggleSheet();
-        if (screen() == Screen::question) task_->offersNone() ? pick(TaskState::noItems) : reveal();
+        screen() == Screen::question ? reveal() : toggleSheet();
         return std::nullopt;
     }
     if (screen() != Screen::feedback) return std::nullopt;
@@ -381,7 +381,7 @@ std::optional<TargetPicker> PageController::useTool(const lesson::Tool& tool) {
     const Timeline& timeline = simulation_.run.timeline();
     if (tool.kind == Kind::action) {
         simulation_.playback.pause();
-        return pickerFor(tool, timeline);
+        return withoutForcedChoices(pickerFor(tool, timeline));
     }
     const bool takesTime = tool.kind == Kind::pass || tool.kind == Kind::settle;
     if (tool.kind == Kind::settle && !anythingInFlight(timeline.world())) {

@@ -11,7 +11,6 @@ void addTaskButtons(Footer& footer, const PageScreens& screens, const TaskState&
     const Screen screen = screens.screen();
     if (screen == Screen::question) {
         footer = {"Check answer", task.hasAnswer()};
-        if (task.offersNone()) footer.secondary = "None of them";
         if (task.lastCheck()) footer = {"Check again", task.hasAnswer(), "Show answers"};
         if (task.isNodeDecision())
             footer.primary = task.work()->sheet->node.reply.peer.empty() ? "Submit" : "Send reply";

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "session/library/shelf_text.h"
 
+#include <set>
+
 #include "base/message.h"
 #include "base/text.h"
 
@@ -69,7 +71,13 @@ std::string needsOf(const ShelfLesson& lesson, const LessonShelf& shelf) {
 double shareDone(const ShelfLesson& lesson, const lesson::Progress& progress) {
     if (progress.done) return 1;
     if (!progress.started()) return 0;
-    return static_cast<double>(progress.furthest + 1) /
+    std::set<std::size_t> jumpedOver;
+    for (const lesson::AskedMark& asked : lesson.outline.asked) {
+        if (!asked.isGoal && asked.place.first < progress.furthest &&
+            progress.attemptsAt(asked.place).isEmpty())
+            jumpedOver.insert(asked.place.first);
+    }
+    return static_cast<double>(progress.furthest + 1 - jumpedOver.size()) /
            static_cast<double>(lesson.lesson.pages.size() + 1);
 }
 

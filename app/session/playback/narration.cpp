@@ -105,9 +105,10 @@ Narration narrateInLesson(const Timeline& timeline, const lesson::View& view) {
                     hasMistakes ? "Your mistakes are noted below their boxes." : ""};
         }
         if (sheet.layout == exercises::Sheet::Layout::node)
-            return {sheet.node.caption, "Decide from what this node knows."};
-        if (sheet.isMarking) return {"Select an item to mark it.", "Select it again to clear it."};
-        return {"Select a blank to fill it in.", "Tab or Enter moves to the next blank."};
+            return {"Decide from what this node knows.", {}};
+        // The question's card says how to answer.
+        if (sheet.isMarking) return {"To clear a mark, select it again.", {}};
+        return {"Tab or Enter moves to the next blank.", {}};
     }
     if (view.findings) {
         if (view.hidesResults) return {"The results appear after your prediction.", {}};
@@ -117,7 +118,10 @@ Narration narrateInLesson(const Timeline& timeline, const lesson::View& view) {
     if (view.isAsking) return {"Paused for a question.", {}};
     if (timeline.step() == 0 && timeline.currentBreaks().empty())
         return {"This is the initial state.", {}};
-    return unlessHidden(narrate(timeline, Citations::omit), view);
+    Narration narration = narrate(timeline, Citations::omit);
+    // The lesson's callout explains this moment.
+    if (!view.emphasis.callouts.empty() && !narration.breaksPromise) narration.why.clear();
+    return unlessHidden(std::move(narration), view);
 }
 
 Narration unlessHidden(Narration narration, const lesson::View& view) {

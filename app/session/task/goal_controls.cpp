@@ -85,6 +85,7 @@ std::string actionLabel(const TopicInfo& topic, Verb verb) {
 FormGuide guideForGoal(const lesson::Lesson& lesson, lesson::PieceKey key, const Timeline& run) {
     const auto& goal = std::get<lesson::Goal>(lesson.pages[key.first].pieces[key.second]);
     FormGuide guide;
+    guide.goal = &goal;
     for (std::size_t number = 0; number <= key.first; ++number) {
         const std::vector<lesson::Piece>& pieces = lesson.pages[number].pieces;
         for (std::size_t at = 0; at < (number == key.first ? key.second : pieces.size()); ++at) {

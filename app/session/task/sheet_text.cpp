@@ -60,6 +60,35 @@ std::string asSentenceEnd(const exercises::Item& item) {
     return item.phrase.empty() ? "your answer for “" + item.label + ".”" : item.phrase + '.';
 }
 
+void addMistakeExplanation(PageScreens::Text& text, const exercises::Explanation& why) {
+    addCardLine(text, why.title.empty() ? "" : why.title + '.', why.text);
+    if (why.lines.empty()) return;
+    text.emplace_back().kind = lesson::NodeKind::paragraph;
+    PageScreens::Text& nodes = text.back().children;
+    for (const exercises::Explanation::Line& line : why.lines) {
+        if (!nodes.empty()) nodes.emplace_back().kind = lesson::NodeKind::lineBreak;
+        lesson::Node& node = nodes.emplace_back();
+        if (line.isCause) node.kind = lesson::NodeKind::strong;
+        (line.isCause ? node.children.emplace_back() : node).text = line.label + ": " + line.value;
+    }
+}
+
+// Says how many boxes are wrong, but nothing that tells them apart from the others.
+AnswerText describeMarks(const exercises::Sheet& sheet, const exercises::Check& check) {
+    using exercises::Verdict;
+    const std::size_t wrong = check.count(Verdict::mistake) + check.count(Verdict::follows);
+    AnswerText result{{},
+                      text::message(wrong == 1 ? "Not quite. {count} box needs to change."
+                                               : "Not quite. {count} boxes need to change.",
+                                    {{"count", wrong}}),
+                      {}};
+    const std::string& rule = sheet.items[*check.firstMistake].reason;
+    const auto sharesRule = [&](const auto& item) { return item.isGiven || item.reason == rule; };
+    if (std::all_of(sheet.items.begin(), sheet.items.end(), sharesRule))
+        addCardLine(result.explanation, {}, rule);
+    return result;
+}
+
 // After a mistake, only the wrong decisions are explained.
 AnswerRow gradeDecisions(const DecisionGroup& group, const exercises::Sheet& sheet,
                          const exercises::Values& values, const exercises::Check& check) {
@@ -87,6 +116,11 @@ AnswerRow gradeDecisions(const DecisionGroup& group, const exercises::Sheet& she
                                   {{"choice", chosenLabel(item, values[at])},
                                    {"answer", answer},
                                    {"reason", reason}}));
+        if (at != check.firstMistake) continue;
+        exercises::Explanation why = check.explanation;
+        if (const std::size_t found = why.text.find(item.reason); found != std::string::npos)
+            why.text.erase(found, item.reason.size());
+        addMistakeExplanation(row.detail, why);
     }
     return row;
 }
@@ -125,7 +159,6 @@ std::string describeInput(const lesson::Ask& ask, const TaskState& task) {
     const exercises::Work& work = *task.work();
     const auto [filled, empty] = task.countBlanks();
     if (filled == 0 && !task.hasAnswer()) return instructionFor(ask.kind);
-    if (filled == 0) return "Your answer is “None of them.”";
     return text::message(
         work.sheet->isMarking ? "{filled} of {all} selected." : "{filled} of {all} filled in.",
         {{"filled", filled}, {"all", filled + empty}});
@@ -133,18 +166,17 @@ std::string describeInput(const lesson::Ask& ask, const TaskState& task) {
 
 AnswerText describeCheck(const exercises::Sheet& sheet, const exercises::Check& check) {
     using exercises::Verdict;
+    if (sheet.isMarking) return describeMarks(sheet, check);
     const bool isClose = check.count(Verdict::mistake) == 1 && check.count(Verdict::correct) > 0;
     AnswerText result{tallyRows(sheet, check),
                       text::message(isClose ? "Almost. Take another look at {item}"
                                             : "Not quite. First, check {item}",
                                     {{"item", asSentenceEnd(sheet.items[*check.firstMistake])}}),
                       {}};
-    const exercises::Explanation& why = check.explanation;
-    addCardLine(result.explanation, why.title.empty() ? "" : why.title + '.', why.text);
-    for (const exercises::Explanation::Line& line : why.lines)
-        result.calculation.push_back(line.label + ": " + line.value);
-    if (check.count(Verdict::follows) > 0)
-        addCardLine(result.explanation, {}, "Fix it, then update the answers that depend on it.");
+    // The diagram has a check mark on each correct value.
+    std::erase_if(result.rows,
+                  [](const AnswerRow& row) { return row.status == AnswerRow::Status::right; });
+    addMistakeExplanation(result.rows.front().detail, check.explanation);
     return result;
 }
 
@@ -160,8 +192,13 @@ void addSheetResult(const exercises::Sheet& sheet, const exercises::Values& valu
         row.item.reset();
         if (row.status != AnswerRow::Status::wrong) continue;
         const exercises::Item& item = sheet.items[*check.firstMistake];
-        if (!item.reason.empty())
-            addCardLine(row.detail, "Look at " + asSentenceEnd(item), item.reason);
+        exercises::Explanation why = check.explanation;
+        const std::string general = lesson::plainText(result.explanation);
+        if (general.find(why.text) != std::string::npos) why.text.clear();
+        const bool isSaid =
+            !why.lines.empty() || (why.text + general).find(item.reason) != std::string::npos;
+        addCardLine(row.detail, "Look at " + asSentenceEnd(item), isSaid ? "" : item.reason);
+        addMistakeExplanation(row.detail, why);
     }
 }
 

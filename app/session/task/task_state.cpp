@@ -60,8 +60,11 @@ void TaskState::setValue(std::size_t item, const std::string& value) {
 bool TaskState::checkSheet() {
     answer_.typed = exercises::encode(*work_->sheet, work_->values);
     lastCheck_ = exercises::check(*work_->sheet, work_->values);
-    work_ = std::make_shared<const exercises::Work>(
-        exercises::Work{work_->sheet, work_->values, lastCheck_});
+    // A box has only two states, so a verdict on it would be its answer.
+    if (!work_->sheet->isMarking) {
+        work_ = std::make_shared<const exercises::Work>(
+            exercises::Work{work_->sheet, work_->values, lastCheck_});
+    }
     return lastCheck_->isCorrect();
 }
 

@@ -138,8 +138,8 @@ AnswerText describeAnswer(const lesson::PagePlayer::Question& question, const Se
 }
 
 std::string conditionsMet(const GoalStatus& status) {
-    if (status.rows.size() == 1)
-        return status.metCount() == 1 ? "Condition met" : "Condition not met";
+    // A single row already says whether it is met.
+    if (status.rows.size() == 1) return "Condition";
     return text::message(
         "{met} of {conditions} met",
         {{"met", status.metCount()}, {"conditions", text::count(status.rows.size(), "condition")}});

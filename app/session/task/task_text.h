@@ -39,8 +39,6 @@ struct AnswerText {
     std::vector<AnswerRow> rows;
     std::string verdict;
     PageScreens::Text explanation;
-    // The calculation in the diagram's callout, for small screens and screen readers.
-    std::vector<std::string> calculation = {};
 };
 // Requires a question that has its key. `order` is the order in which its choices were shown.
 AnswerText describeAnswer(const lesson::PagePlayer::Question& question, const Setup& setup,

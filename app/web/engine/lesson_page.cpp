@@ -39,6 +39,7 @@ LessonPage::LessonPage(Context& shared)
 
 void LessonPage::addTaskCommands() {
     commands.on<request::Pick>([this](const auto& request) { page_.pick(request.index); });
+    commands.on<request::PickNone>([this] { page_.pick(session::TaskState::noItems); });
     commands.on<request::Type>([this](const auto& request) { page_.type(request.text); });
     commands.on<request::SetValue>(
         [this](const auto& request) { page_.setValue(request.item, request.value); });

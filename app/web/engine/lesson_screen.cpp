@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "lesson/link_ids.h"
+#include "session/lesson/page_list.h"
 #include "session/library/forfeit.h"
 #include "session/task/task_text.h"
 #include "web/engine/coursework.h"
@@ -38,6 +39,19 @@ LessonScreen::LessonScreen(Context& shared, std::shared_ptr<const session::Shelf
     commands.on<request::ShowReport>([this] { controller_.showReport(); });
     commands.on<request::RedoMistakes>([this] { controller_.redoMistakes(); });
     commands.on<request::LastPage>([this] { controller_.openLastScreen(); });
+    const auto pageList = [this] {
+        std::vector<msg::PageEntry> list;
+        const bool isAssigned = context.shelf.isAssigned(shelfLesson_->lesson.meta.id);
+        for (const auto& entry :
+             session::listPages(*shelfLesson_, controller_.progress(), isAssigned))
+            list.push_back(
+                {.label = entry.label, .status = entry.status, .isLocked = entry.isLocked});
+        return list;
+    };
+    queries.on<request::PageList>(pageList);
+    commands.on<request::GoToPage>([this, pageList](const auto& request) {
+        if (!pageList().at(request.index).isLocked) controller_.openPage(request.index);
+    });
     queries.on<request::Bookmark>([this] {
         const session::Bookmark place = page().bookmark();
         return msg::LessonBookmark{.section = place.section,

@@ -57,7 +57,6 @@ msg::AnswerText answerMessage(const session::AnswerText& answer, lesson::AnswerS
     return {.rows = std::move(rows),
             .state = state,
             .verdict = answer.verdict,
-            .calculation = answer.calculation,
             .explanation = richText(answer.explanation)};
 }
 
@@ -75,6 +74,10 @@ msg::Question questionCard(const session::PageScreens& screens, const session::T
         .hasNextHint = task.hint() && session::nextQuestionHint(screens, task.hint()),
         .hint = task.hint() ? richText(*task.hint()) : std::vector<msg::TextNode>(),
         .isLocked = screens.isAnswered()};
+    if (task.work() && task.work()->sheet->isMarking) {
+        const bool isEmpty = task.countBlanks().filled == 0;
+        card.none = msg::NoneChoice{.isChosen = isEmpty && task.hasAnswer(), .isEnabled = isEmpty};
+    }
     if (task.isNodeDecision()) {
         card.groups = decisionsOf(*task.work());
     } else if (task.lastCheck() && !task.lastCheck()->isCorrect()) {

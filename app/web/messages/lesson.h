@@ -48,6 +48,12 @@ struct CourseLink {
     bool hasSummary = false;
 };
 
+struct PageEntry {
+    std::string label;
+    std::string status;
+    bool isLocked;
+};
+
 struct LessonView {
     static constexpr std::string_view kind = "lesson";
     std::string id;
@@ -83,6 +89,8 @@ struct OpenTask : Command, msg::Task {};
 struct ShowReport : Command {};
 struct RedoMistakes : Command {};
 struct LastPage : Command {};
+struct PageList : Query<std::vector<msg::PageEntry>> {};
+struct GoToPage : Command, msg::Index {};
 struct Bookmark : Query<msg::LessonBookmark> {};
 struct ReportFile : Query<std::string> {
     std::string name;

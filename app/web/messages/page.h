@@ -31,7 +31,6 @@ struct AnswerText {
     std::vector<AnswerRow> rows;
     AnswerState state;
     std::string verdict;
-    std::vector<std::string> calculation;
     std::vector<TextNode> explanation;
 };
 
@@ -53,6 +52,11 @@ struct DecisionGroup {
     std::vector<Decision> decisions;
 };
 
+struct NoneChoice {
+    bool isChosen;
+    bool isEnabled;
+};
+
 struct Question {
     QuestionKind kind;
     std::vector<TextNode> text;
@@ -67,6 +71,7 @@ struct Question {
     std::optional<std::vector<DecisionGroup>> groups = {};  // a node's state change and reply
     std::optional<AnswerText> check = {};  // the last check in the diagram, if it found a mistake
     std::optional<Forfeit> forfeit = {};   // absent if showing the answer costs no points
+    std::optional<NoneChoice> none = {};   // for marking in the diagram
 };
 
 struct Feedback : AnswerText {
@@ -147,6 +152,7 @@ struct Page {
 namespace lockstep::web::request {
 
 struct Pick : Command, msg::Index {};
+struct PickNone : Command {};
 struct Type : Command, msg::Text {};
 struct SetValue : Command {
     std::size_t item;

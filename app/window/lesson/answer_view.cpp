@@ -34,8 +34,6 @@ AnswerView::AnswerView(const session::AnswerText& answer, lesson::AnswerState st
     column->insertWidget(hasDetails ? 0 : -1, verdict_);
     if (hasDetails) column->addSpacing(look_.pixels(8));
     addText(answer.explanation);
-    for (const std::string& line : answer.calculation)
-        summary_ += u'\n' + QString::fromStdString(line);
     verdict_->setAccessibleDescription(summary_.mid(verdict_->text().size()));
 }
 

@@ -45,6 +45,8 @@ LessonAskCard::LessonAskCard(session::PageController& page, const Look& look,
     if (page.task().isNodeDecision()) {
         setRole(question, "body");
         addDecisions(*page.task().work()->sheet);
+    } else if (page.task().work() && page.task().work()->sheet->isMarking) {
+        addNoneChoice();
     } else if (ask_.kind == AskKind::number) {
         addNumberField();
     } else if (ask_.kind == AskKind::click) {
@@ -65,6 +67,7 @@ void LessonAskCard::setDensity(Density density) {
             option->setCompact(density != Density::full);
     for (QLabel* heading : headings_)
         heading->setContentsMargins(0, look_.pixels(compact ? 2 : 8), 0, 0);
+    if (none_) none_->setCompact(density != Density::full);
     if (check_) check_->setCompact(compact);
     if (number_) number_->setMaximumWidth(look_.pixels(160));
 }
@@ -89,6 +92,18 @@ void LessonAskCard::addChoices() {
         });
     }
 }  // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): the card owns the group.
+
+void LessonAskCard::addNoneChoice() {
+    none_ = new LessonChoice(look_, tr("None of them"), LessonChoice::Mark::radio, this);
+    // Enter submits a choice that is in a group, and only a nonexclusive one can be cleared.
+    auto* group = new QButtonGroup(this);
+    group->setExclusive(false);
+    group->addButton(none_);
+    // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): the card owns the group.
+    column_->addWidget(none_);
+    connect(none_, &QAbstractButton::clicked, this,
+            [this] { page_.pick(session::TaskState::noItems); });
+}
 
 void LessonAskCard::addTargets(const Setup& setup) {
     auto* row = new QWidget(this);
@@ -222,6 +237,11 @@ void LessonAskCard::refresh() {
         for (std::size_t at = 0; at < options_[item].size(); ++at)
             if (work->sheet->items[item].options[at].value == work->values[item])
                 options_[item][at]->setChecked(true);
+    }
+    if (none_) {
+        const bool hasMarks = page_.task().countBlanks().filled > 0;
+        none_->setEnabled(!hasMarks);
+        none_->setChecked(!hasMarks && page_.task().hasAnswer());
     }
     instruction_->setText(QString::fromStdString(session::describeInput(ask_, page_.task())));
     instruction_->setVisible(!instruction_->text().isEmpty());

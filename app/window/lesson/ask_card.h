@@ -37,6 +37,7 @@ Q_SIGNALS:
 
 private:
     void addChoices();
+    void addNoneChoice();
     void addTargets(const Setup& setup);
     void addNumberField();
     void addDecisions(const exercises::Sheet& sheet);
@@ -58,6 +59,7 @@ private:
     std::vector<QLabel*> headings_;
     std::vector<LessonChoice*> choices_;  // in the order of the file
     std::vector<QPushButton*> targetButtons_;
+    LessonChoice* none_ = nullptr;
     QLineEdit* number_ = nullptr;
     QWidget* links_ = nullptr;
     QPushButton* reveal_ = nullptr;

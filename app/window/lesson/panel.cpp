@@ -5,10 +5,12 @@
 #include <QFileInfo>
 #include <QHBoxLayout>
 #include <QKeyEvent>
+#include <QMenu>
 #include <QScrollBar>
 #include <QVBoxLayout>
 #include <utility>
 
+#include "session/lesson/page_list.h"
 #include "window/hand_in/hand_in_dialog.h"
 #include "window/lesson/page.h"
 #include "window/lesson/page_progress.h"
@@ -17,6 +19,7 @@
 #include "window/lesson/unfinished.h"
 #include "window/settings.h"
 #include "window/widgets/announce.h"
+#include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -26,6 +29,21 @@ using namespace Qt::StringLiterals;
 namespace {
 
 QString usualProgressFolder() { return Settings::dataFolder() + u"/progress"_s; }
+
+void fillPageMenu(QMenu& menu, LessonPanel& panel, const lesson::Progress& progress) {
+    menu.clear();
+    const ShelfLesson& shown = *panel.lesson();
+    const auto pages = session::listPages(shown, progress, panel.shelf().isAssigned(shown));
+    for (std::size_t page = 0; page < pages.size(); ++page) {
+        QAction* action = menu.addAction(withoutKey(QString::fromStdString(pages[page].label)) +
+                                         u'\t' + QString::fromStdString(pages[page].status));
+        action->setCheckable(page == panel.pageNumber());
+        action->setChecked(page == panel.pageNumber());
+        action->setEnabled(!pages[page].isLocked);
+        QObject::connect(action, &QAction::triggered, &panel,
+                         [&panel, page] { panel.openPage(page); });
+    }
+}
 
 }  // namespace
 
@@ -121,6 +139,11 @@ QWidget* LessonPanel::buildHead() {
     count_ = new QLabel(head_);
     setRole(count_, "small");
     addToBox(row, {{bar_, 1}, count_});
+    auto* pages = new QMenu(head_);
+    addLink(*row, tr("Go to page"))->setMenu(pages);
+    connect(pages, &QMenu::aboutToShow, this, [this, pages] {
+        if (lesson()) fillPageMenu(*pages, *this, controller_.progress());
+    });
     connect(addLink(*row, tr("All lessons")), &QPushButton::clicked, this,
             &LessonPanel::showLessons);
     return head_;

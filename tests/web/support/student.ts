@@ -98,7 +98,7 @@ export class Student {
             for (const option of decisions) await this.activate(option);
         } else if (
             (await page.locator('[data-i^="blank/"]').count()) &&
-            !(await page.locator('form.task input').count())
+            !(await page.locator('form.task input:not([name=none])').count())
         ) {
             await this.answerInDiagram();
         } else if (await field.count()) {

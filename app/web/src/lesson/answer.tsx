@@ -69,13 +69,6 @@ export function AnswerResult({ answer }: { answer: AnswerText }) {
                 ])}
             </ul>
             <RichText nodes={answer.explanation} />
-            {answer.calculation.length > 0 && (
-                <ul class="plain muted small">
-                    {answer.calculation.map((line, index) => (
-                        <li key={index}>{line}</li>
-                    ))}
-                </ul>
-            )}
         </>
     );
 }

@@ -124,6 +124,20 @@ export function QuestionCard({ question }: { question: Question }) {
                         <span>{text}</span>
                     </label>
                 ))}
+                {question.none && (
+                    <label class="choice">
+                        <input
+                            type="radio"
+                            name="none"
+                            checked={question.none.isChosen}
+                            disabled={!question.none.isEnabled}
+                            onChange={() => {
+                                send({ call: 'pickNone' });
+                            }}
+                        />
+                        <span>None of them</span>
+                    </label>
+                )}
             </fieldset>
             <div ref={result} role="status" class="task check">
                 {check && <AnswerResult answer={check} />}

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { Icon } from '../components/icon';
+import { Menu, type Entry } from '../components/menu';
 import { Header } from '../components/shell';
 import { entryLink, replaceEntry } from '../history';
 import type { LessonView, Page } from '../protocol';
@@ -33,11 +35,33 @@ function useBookmark(view: LessonView, link: string) {
     }, [store, view, link]);
 }
 
-export function Progress({ number, count, page }: { number: number; count: number; page: Page }) {
+interface ProgressProps {
+    number: number;
+    count: number;
+    page: Page;
+    /** Makes the count a button. */
+    onOpenList?: () => void;
+}
+
+export function Progress({ number, count, page, onOpenList }: ProgressProps) {
+    const text = `${number} of ${count}`;
     return (
         <span class="page-count">
             <progress value={number - 1 + (page.share ?? 1)} max={count} aria-label="Progress" />
-            {number} of {count}
+            {onOpenList ? (
+                <button
+                    type="button"
+                    class="quiet"
+                    aria-haspopup="dialog"
+                    aria-label={`${text}, go to page`}
+                    onClick={onOpenList}
+                >
+                    {text}
+                    <Icon name="down" />
+                </button>
+            ) : (
+                text
+            )}
         </span>
     );
 }
@@ -49,14 +73,45 @@ export function LessonScreen({ view }: { view: LessonView }) {
         showInAddressBar(link);
     }, [link]);
     useBookmark(view, link);
+    const store = useStore();
+    const [pages, setPages] = useState<Entry[]>();
+    const openList = () => {
+        setPages(
+            store.query('pageList', {}).map(({ label, status, isLocked }, index) => ({
+                label,
+                detail: status,
+                isDisabled: isLocked,
+                isCurrent: index + 1 === view.number,
+                run: () => {
+                    store.send({ call: 'goToPage', index });
+                },
+            })),
+        );
+    };
     const parent = course
         ? { link: links.course(course.topic), label: course.name }
         : { link: links.learn, label: 'Learn' };
     return (
         <div class={page ? 'screen' : ''}>
             <Header parent={parent} title={view.title} handIn={{ lesson: view.id }}>
-                {page && <Progress number={view.number} count={view.pages} page={page} />}
+                {page && (
+                    <Progress
+                        number={view.number}
+                        count={view.pages}
+                        page={page}
+                        onOpenList={openList}
+                    />
+                )}
             </Header>
+            {pages && (
+                <Menu
+                    title="Go to page"
+                    entries={pages}
+                    onClose={() => {
+                        setPages(undefined);
+                    }}
+                />
+            )}
             {page && <LessonPage page={page} />}
             {view.unfinished && <UnfinishedPage unfinished={view.unfinished} />}
             {view.report && <ReportPage view={view} report={view.report} />}

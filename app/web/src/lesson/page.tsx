@@ -188,7 +188,6 @@ export function LessonPage({ page: wholePage, skill, note }: PageProps) {
     const primary = useRef<HTMLButtonElement>(null);
     const isComparing = comparison !== undefined;
     const wasComparing = useRef(false);
-    const hadSecondary = useRef(false);
     useLayoutEffect(() => {
         if (wasComparing.current && !isComparing) primary.current?.focus();
         wasComparing.current = isComparing;
@@ -199,13 +198,8 @@ export function LessonPage({ page: wholePage, skill, note }: PageProps) {
         setFolded(false);
     }, [page.visit, page.isWatching]);
     useEffect(revealInPlatformFrame, [page.visit]);
-    // "None of them" disappears once it is chosen, and would take the focus with it.
-    useLayoutEffect(() => {
-        if (page.question && page.isPrimaryEnabled && hadSecondary.current && !page.secondary) {
-            if (document.activeElement === document.body) primary.current?.focus();
-        }
-        hadSecondary.current = page.secondary !== '';
-    });
+    // A bar would take the row of "I’m not sure", and this footer has room to spare.
+    const hasFooterRoom = page.question !== undefined && !page.secondary && !page.canSkip;
     const isInteractive = page.goal !== undefined || page.hasLeft;
     if (page.setUp) return <SetUpPage setUp={page.setUp} />;
     return (
@@ -219,7 +213,7 @@ export function LessonPage({ page: wholePage, skill, note }: PageProps) {
                 data-watching={page.isWatching || undefined}
             >
                 <Reading key={page.visit} page={page} skill={skill} note={note} />
-                {hasMore && <MoreBelow />}
+                {hasMore && !hasFooterRoom && <MoreBelow />}
                 <div class="lesson-footer">
                     {page.canGoBack && (
                         <button
@@ -237,6 +231,7 @@ export function LessonPage({ page: wholePage, skill, note }: PageProps) {
                     <span class="grow muted small" aria-live="polite">
                         {page.isWatching && 'Watch the diagram.'}
                     </span>
+                    {hasMore && hasFooterRoom && <MoreBelow />}
                     {page.canSkip && (
                         <button
                             type="button"
