@@ -15,6 +15,7 @@ namespace {
 
 // After this many draws, a problem that is merely acceptable will do.
 constexpr int drawsForBest = 5;
+constexpr int drawsToTellRulesApart = 10;
 // A source that repeats itself this often has nothing else to offer.
 constexpr int maxRepeats = 10;
 constexpr int maxSelectionDraws = 30;
@@ -25,7 +26,8 @@ struct Shortcomings {
     bool repeatsAnswer = false;
     bool isConstant = false;
     bool missesRule = false;
-    bool confusesRules = false;
+    bool confusesRules = false;   // two of the skill's rules give one answer
+    bool confusesSkills = false;  // so does a rule of another skill
     int rulesThatSolveIt = 0;
     bool resemblesRecent = false;
 
@@ -50,13 +52,13 @@ void judgeRules(const Problem& problem, const Source& source,
     const auto target = problem.wrongAnswers.find(needs.wrongRule);
     found.missesRule = !needs.wrongRule.empty() && target == none;
     for (const auto& rule : source.wrongRules) {
-        if (skillOfRule(rule->id) != needs.skill) continue;
+        const bool isOwn = skillOfRule(rule->id) == needs.skill;
         const auto other = problem.wrongAnswers.find(rule->id);
         if (other == none) {
-            if (rule->isTestedBy(source.id)) ++found.rulesThatSolveIt;
+            if (isOwn && rule->isTestedBy(source.id)) ++found.rulesThatSolveIt;
         } else if (target != none && other != target &&
                    other->second == target->second) {
-            found.confusesRules = true;
+            (isOwn ? found.confusesRules : found.confusesSkills) = true;
         }
     }
 }
@@ -125,8 +127,10 @@ std::optional<SelectedProblem> selectProblem(const Source& source,
                                    found.isAcceptable()};
             fewest = found;
         }
+        const int enough =
+            fewest.confusesRules ? drawsToTellRulesApart : drawsForBest;
         if (fewest == Shortcomings{} ||
-            (draw >= drawsForBest && fewest.isAcceptable()))
+            (draw >= enough && fewest.isAcceptable()))
             break;
     }
     return best;

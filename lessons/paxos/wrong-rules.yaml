@@ -650,7 +650,6 @@ rules:
         when: top > 0
         answer: position(unique(without(rounds, 0)), without(each(i, quorum, rounds[i]), 0)[1]) + 1
       - for: quorum-values
-        when: rounds[1] != rounds[2]  # Otherwise, the answer is usually that of most-common.
         let:
           reports: >-
             each(r, 1..4, without(each(c, where(i, sheet.items, i.row = r and i.given), split(c.answer, " ")[1]),
@@ -1952,7 +1951,7 @@ rules:
         P2 proposes `a` again, and A3 now holds it too. A no-op would have overwritten a command that some replica may
         already have executed.
 
-  - id: paxos/replicate-log/lowest-ballot
+  - id: paxos/select-value/lowest-ballot
     habit: adopted the report with the lowest ballot
     correction: >-
       The report with the highest ballot wins. If an older value had been chosen, that ballot would carry it too.

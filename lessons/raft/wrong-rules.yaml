@@ -1041,6 +1041,38 @@ rules:
         S2 stores the leader's entry at index 3 and reports success. Once index 2 is committed, the two servers apply
         different commands there.
 
+  - id: raft/append-entries/copies-commit
+    habit: copied leaderCommit without checking it
+    correction: >-
+      A follower raises its commit index only when it accepts a request, and only as far as the last entry that the
+      request covers. It never lowers the index to match a request.
+    lesson: raft/replication
+    answers:
+      - for: [raft/server/mismatch, raft/server/delayed-append, raft/server/limit-commit]
+        items:
+          commit: input.leaderCommit
+    refutation:
+      scenario: |
+        topic raft
+        servers 3
+        given S1 role=leader term=3 log=1,1,3 commit=3 next.S2=2
+        given S2 term=3 log=1,1,2 commit=1
+        given S3 term=3 log=1,1,3 commit=3
+      setup: |
+        heartbeat S1
+      panels: [logs]
+      before: S1's request to S2 carries only entry 2, and its leaderCommit is 3. S2 follows your rule.
+      title: S2 commits the wrong entry
+      run: |
+        decide S2 message=1 commit=3 reply=true
+        expect S2.terms = "1 1 2"
+        expect S2.commit = 3
+        expect broken contains state-machine-safety
+      highlight: [cell/S1/3, cell/S2/3]
+      after: >-
+        S2 commits its own entry 3, which differs from the leader's. The request showed only that the logs match up to
+        index 2.
+
   - id: raft/append-entries/never-overwrites
     habit: refused to overwrite a follower's conflicting entry
     correction: >-
@@ -1247,8 +1279,6 @@ rules:
     lesson: raft/leader-crash
     answers:
       - for: up-to-date-log
-        # Otherwise, the answer shows only that length was ignored.
-        when: lastTerms[c] < max(lastTerms)
         answer: 1..4
       - for: possible-leaders
         each: running contains item.row
@@ -2251,56 +2281,6 @@ rules:
         S2 acknowledges entry 2, but the entry stays uncommitted. S1 already counts four members, so it needs three
         replicas.
 
-  - id: raft/membership/new-only
-    habit: counted a majority of the new configuration only
-    correction: >-
-      A joint configuration needs a majority of the old servers and, counted separately, a majority of the new ones.
-    lesson: raft/membership
-    answers:
-      - for: joint-quorum
-        answer: forNew
-    refutation:
-      scenario: |
-        topic raft
-        servers 3
-        membership joint
-        catch-up off
-        batch 5
-        given S1 role=leader log=1:noop commit=1
-        given S2 log=1:noop commit=1
-        given S3 log=1:noop commit=1
-      setup: |
-        cut S1-S2
-        cut S1-S3
-        add S4 with=S5
-        deliver append S1->S4
-        deliver append-reply S4->S1
-        deliver append S1->S5
-        deliver append-reply S5->S1
-        expect S4.terms = "1 1"
-        expect S1.commit = 1
-      panels: [logs]
-      before: >-
-        Entry 2 adds S4 and S5. Three of the five new members store it, but S2 and S3 are cut off from S1. S1 follows
-        your rule.
-      title: Two majorities commit different entries
-      run: |
-        decide S1 commit=2
-        timeout S2
-        deliver request-vote S2->S3
-        deliver vote S3->S2
-        deliver append S2->S3
-        deliver append-reply S3->S2
-        request S2 x=9
-        deliver append S2->S3
-        deliver append-reply S3->S2
-        expect S2.commit = 2
-        expect broken contains state-machine-safety
-      highlight: [cell/S1/2, cell/S2/2]
-      after: >-
-        S1 commits entry 2. S2 and S3 are still a majority of the old configuration, so they elect S2 and commit a
-        different entry at the same index.
-
   - id: raft/membership/learner-counts
     habit: included a non-voting member in the cluster size
     correction: A non-voting member receives the log, but it does not change the size of a majority.
@@ -2364,14 +2344,13 @@ rules:
         counts S1 as a member.
 
   - id: raft/membership/pooled-majority
-    habit: counted one majority of the old and new servers combined
+    # Counting only the new servers gives the same wrong answers.
+    habit: counted one majority where two are needed
     correction: >-
       A joint configuration needs two separate majorities: one of the old servers and one of the new servers.
     lesson: raft/membership
     answers:
       - for: joint-quorum
-        # Otherwise, the answer is the same as that of new-only.
-        when: overall != forNew
         answer: overall
     refutation:
       scenario: |

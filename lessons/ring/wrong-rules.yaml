@@ -1530,7 +1530,6 @@ rules:
           found: each(d, gaps, position(d, min(d)))
         each: concat("n", ids[found[item.number]])
       - also: chord-changed-fingers
-        when: (p - cw[7] + 64) mod 64 < 6  # Otherwise, the answer is that of only-predecessor.
         each: size(where(d, 1..6, (n - others[item.number] - d + 128) mod 64 < (n - p + 64) mod 64)) > 0
     refutation:
       scenario: |

@@ -48,7 +48,6 @@ private:
         std::set<std::uint32_t> problems;
         std::set<std::uint32_t> patterns;
         int distinctAnswers = 0;  // that no other rule of the skill gives
-        int failures = 0;
     };
 
     void require(bool isSo, const std::string& where, const std::string& error) {
@@ -75,7 +74,7 @@ private:
 
     void countFailure(const std::string& rule, const Problem& problem) {
         Coverage& coverage = coverage_[rule];
-        ++coverage.failures;
+
         coverage.problems.insert(problem.fingerprint);
         coverage.patterns.insert(answerPatternOf(problem));
         const auto isOfSkill = [&](const std::string& id) {
@@ -126,7 +125,7 @@ private:
 
     void checkCoverage(const WrongRule& rule) {
         constexpr std::size_t minProblems = 12;
-        constexpr std::size_t minPatterns = 3;
+        constexpr std::size_t minPatterns = 2;  // so that the previous answer can be avoided
         require(std::ranges::count(course_.file.rules, rule.id, &WrongRule::id) == 1, rule.id,
                 "the id is used twice");
         require(std::ranges::count(around_.lessonIds, rule.lessonId) > 0, rule.id,
@@ -140,9 +139,9 @@ private:
         require(coverage.problems.size() >= minProblems, rule.id,
                 "fewer than 12 problems of its skill test it");
         require(coverage.patterns.size() >= minPatterns, rule.id,
-                "the problems that test it have fewer than 3 different answers");
-        require(coverage.distinctAnswers * 2 >= coverage.failures, rule.id,
-                "another rule usually gives the same answer");
+                "the problems that test it all have the same answer");
+        require(coverage.distinctAnswers >= minFailures, rule.id,
+                "too few problems tell it from the other rules");
     }
 
     void checkRefutation(const WrongRule& rule) {

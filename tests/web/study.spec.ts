@@ -74,6 +74,15 @@ test('a timed exam ends by itself, in both of its tabs', async ({ page, context 
     await expect(page.getByText('Time is up.')).toBeVisible();
 });
 
+test('a skill that is left out stays out of exams', async ({ page }) => {
+    await page.goto('#/new-exam/raft');
+    await page.getByText('Choose skills (12 of 12)').click();
+    await page.getByLabel('Apply the election restriction').uncheck();
+    await expectAccessible(page);
+    await page.reload();
+    await expect(page.getByText(/^11 problems/)).toBeVisible();
+});
+
 test('two tabs add to one exam, and count its answers once', async ({ page, context }) => {
     await page.goto('#/new-exam/ring');
     await press(page, 'Start exam');
@@ -84,7 +93,7 @@ test('two tabs add to one exam, and count its answers once', async ({ page, cont
     await press(other, 'Finish or pause');
     await press(page, 'Finish or pause', 'Finish and see results');
     for (const tab of [page, other])
-        await expect(tab.getByRole('heading', { level: 1 })).toContainText('of 2 points');
+        await expect(tab.getByRole('heading', { level: 1 })).toContainText('of 12 points');
     expect(await savedAnswers(other)).toHaveLength(2);
 });
 

@@ -299,7 +299,7 @@ std::string describeEvidence(const SkillProgress& skill) {
                                                   : "{correct} of {answered} correct",
         {{"correct", mastery.recentCorrect}, {"answered", mastery.recentAnswered}});
     if (mastery.hasOpenMistake && mastery.recentCorrect * 2 > mastery.recentAnswered)
-        return detail + " · a mistake to retry";
+        return detail + " · a mistake to make up";
     if (mastery.state != SkillState::learning) return detail;
     if (!skill.hasGenerator()) return detail + " · no new problems available";
     if (!skill.needsPractice()) return detail + " · more in a later lesson";
