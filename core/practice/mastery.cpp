@@ -64,6 +64,11 @@ public:
     }
 
     void add(const Evidence& answer) {
+        if (answer.origin == Evidence::Origin::otherSkill) {
+            addFindings(result_.rules, answer.findings, false, position_ + 1);
+            isMastered_ = isMastered_ && !holdsWrongRule();
+            return;
+        }
         const bool isNew = seen_.insert(answer.fingerprint).second &&
                            !repeatsFixedQuestion(answer);
         if (position_++ == 0) lastDay_ = spacedDay_ = answer.day;
@@ -93,7 +98,7 @@ public:
     }
 
     Mastery finish(lesson::Day today) {
-        if (position_ == 0) return result_;
+        if (position_ == 0 && !holdsWrongRule()) return result_;
         result_.probability = knowledgeOn(today);
         result_.hasOpenMistake = hasMiss();
         result_.state = stateOn(today);
@@ -202,6 +207,10 @@ private:
             otherMisses_.insert(answer.source);
     }
 
+    bool holdsWrongRule() const {
+        return std::ranges::any_of(result_.rules, &RuleRecord::isHeld);
+    }
+
     bool hasMiss() const {
         return !otherMisses_.empty() ||
                std::any_of(result_.sources.begin(), result_.sources.end(),
@@ -223,9 +232,7 @@ private:
 
     bool needsWork() const {
         if (isMastered_) return false;
-        if (std::ranges::any_of(result_.rules, &RuleRecord::isHeld) ||
-            result_.repeatsMistake())
-            return true;
+        if (holdsWrongRule() || result_.repeatsMistake()) return true;
         if (result_.hasGoodRecord()) return false;
         const std::size_t mistakes =
             result_.recentAnswered - result_.recentCorrect;

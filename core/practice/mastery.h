@@ -17,7 +17,13 @@ namespace lockstep::practice {
 
 // A first attempt at one problem.
 struct Evidence {
-    enum class Origin : char { lesson = 'l', practice = 'p', exam = 'e' };
+    enum class Origin : char {
+        lesson = 'l',
+        practice = 'p',
+        exam = 'e',
+        // Another skill's problem, which counts only toward the wrong rules.
+        otherSkill = 'o',
+    };
 
     lesson::Day day = 0;
     Origin origin = Origin::practice;

@@ -618,7 +618,7 @@ rules:
         deliver append S1->S2
         deliver append-reply S2->S1
         expect S1.commit = 2
-      panels: [logs]
+      panels: [logs, cluster]
       before: >-
         S1 leads term 4 and follows your rule. It has committed entry 2, from term 2, because two of the three servers
         store it.
@@ -776,7 +776,7 @@ rules:
         given S1 role=leader log=1,1 commit=1
         given S2 log=1 commit=1
         given S3 log=1 commit=1
-      panels: [logs]
+      panels: [logs, cluster]
       before: Only the leader, S1, stores entry 2. It follows your rule and commits the entry without waiting.
       title: A committed write is lost
       run: |
@@ -822,7 +822,7 @@ rules:
         given S3 log=1 commit=1
         given S4 log=1 commit=1
         given S5 log=1 commit=1
-      panels: [logs]
+      panels: [logs, cluster]
       before: Only S2 has acknowledged entry 2. The leader, S1, follows your rule.
       title: The next leader lacks a committed write
       run: |
@@ -1131,19 +1131,20 @@ rules:
         topic raft
         servers 3
         flaw longest-log-wins
-        given S1 term=2 log=1,2 commit=2 role=down
-        given S2 term=2 log=1,2
-        given S3 term=2 log=1,1,1
-      panels: [logs]
+        given S1 role=leader term=2 log=1,2 commit=2
+        given S2 term=2 log=1,2 commit=1
+        given S3 term=2 log=1,1,1 commit=1
+      panels: [logs, cluster]
       before: >-
-        These servers follow your rule. S1 committed entry 2 in term 2, told the client that its write had succeeded,
-        and crashed. S3 has the longest log, but it lacks that entry.
+        These servers follow your rule. S1 has committed entry 2 and confirmed the write to its client, and is about to
+        crash. S3 has the longest log, but its entry 2 is from an earlier term.
       title: A committed write is lost
       run: |
+        crash S1
         timeout S3
-        settle
+        run until S2.terms = "1 1 1"
         expect leaders = S3
-        expect S2.terms = "1 1 1"
+        expect broken contains leader-completeness
       highlight: [cell/S2/2]
       after: >-
         S2 votes for the longer log, so S3 becomes the leader and overwrites entry 2. In real Raft, S2 denies its vote,
@@ -1175,7 +1176,7 @@ rules:
         given S1 log=1,1 commit=2 role=down
         given S2 log=1,1
         given S3 log=1
-      panels: [logs]
+      panels: [logs, cluster]
       before: >-
         S1 committed entry 2 and crashed. S3 lacks that entry, but its log also ends in term 1, so by your rule it gets
         S2's vote.
@@ -1300,7 +1301,7 @@ rules:
         given S1 term=2 log=1,2,2 commit=3 role=down
         given S2 term=2 log=1,2,2
         given S3 term=2 log=1
-      panels: [logs]
+      panels: [logs, cluster]
       before: >-
         S1 committed entries 2 and 3 and crashed. S3 has neither entry and is about to time out. S2 follows your rule.
       title: Two committed writes are lost
@@ -1917,7 +1918,7 @@ rules:
         given S1 role=leader log=1,1 commit=2 match.S2=2
         given S2 log=1,1 commit=2
         given S3 log=1 commit=1
-      panels: [logs]
+      panels: [logs, cluster]
       before: >-
         Entry 2 is committed and stored on S1 and S2. Both are about to lose power, and S2 will follow your rule when it
         restarts.
@@ -2062,7 +2063,7 @@ rules:
       setup: |
         partition S1 | S2 S3
         request S1 x=2
-      panels: [logs]
+      panels: [logs, cluster]
       before: The isolated leader, S1, has appended `x=2`. By your rule, clients can already read that value.
       title: The write disappears
       run: |
@@ -2372,7 +2373,7 @@ rules:
         deliver append-reply S5->S1
         expect S4.terms = "1 1"
         expect S1.commit = 1
-      panels: [logs]
+      panels: [logs, cluster]
       before: >-
         Entry 2 is a joint configuration for replacing S2 and S3 with S4 and S5. Three of the five servers store it, and
         S1 follows your rule.

@@ -106,16 +106,14 @@ protected:
     }
 };
 
-TEST_P(SkillsOfARelease, EachAnswerCountsOnceAndEachMistakeComesBack) {
+TEST_P(SkillsOfARelease, EachAnswerCountsOnceAndEachMistakeStaysOpen) {
     expectEachAnswerOnce();
     std::vector<std::string> mastered;
     for (const session::SkillProgress& skill : skills()) {
         const practice::Mastery& mastery = skill.mastery;
         EXPECT_EQ(mastery.answered, skill.history.size()) << skill.skill.id;
         EXPECT_EQ(skill.isWeak(), !mastery.hasGoodRecord()) << skill.skill.id;
-        EXPECT_EQ(mastery.hasOpenMistake && skill.needsPractice(),
-                  mastery.correct < mastery.answered)
-            << skill.skill.id;
+        EXPECT_EQ(mastery.hasOpenMistake, mastery.correct < mastery.answered) << skill.skill.id;
         if (mastery.state == SkillState::mastered) mastered.push_back(skill.skill.id);
     }
     EXPECT_EQ(mastered, GetParam().mastered);

@@ -275,7 +275,8 @@ TEST_F(PageScreensTest, ArgumentsDefaultToThoseOfTheStory) {
     goToGoal();
     const TopicInfo& topic = run_->topic().info();
     std::vector<std::string> suggestions;
-    const FormGuide guide = guideForGoal(lesson_, {0, *screens_->task()}, *run_);
+    FormGuide guide = guideForGoal(lesson_, {0, *screens_->task()}, *run_);
+    guide.goal = nullptr;  // this goal does not depend on the data, so it would not ask for any
     for (const Offer& offer : offersAtServer(run_->world(), topic, {0})) {
         const auto form = responseTo(offer, *run_, guide).form;
         if (!form) continue;

@@ -99,12 +99,16 @@ TEST_F(Rounds, AMissedRuleReturnsSoonAndCrowdsOutNoOther) {
     play(acceptor);
     std::vector<std::string> rules;
     while (rules.size() < 2 * study.role()->rules.size()) {
+        // A new set starts with the latest mistake.
+        if (study.view().number > 1) {
+            EXPECT_NE(study.entry().source, rules.back());
+        }
         rules.push_back(study.entry().source);
         decide(false);
         goOn();
     }
     EXPECT_THAT(std::vector(rules.begin() + 2, rules.begin() + 6), ::testing::Contains(rules[0]));
-    EXPECT_EQ(std::adjacent_find(rules.begin(), rules.end()), rules.end());
+
     EXPECT_EQ(std::set(rules.begin(), rules.end()).size(), study.role()->rules.size());
 }
 

@@ -141,6 +141,19 @@ TEST(EveryCourse, NoProblemIsSolvedByAConstantOrThePreviousAnswer) {
     }
 }
 
+TEST(ExamAnswers, CountTowardTheSkillThatWasAsked) {
+    Student student(1, heldFiles());
+    student.study.startExam({{"paxos"}}, 1);
+    student.answerAll([&] {
+        for (const auto& [rule, answer] : student.study.problem()->wrongAnswers)
+            if (practice::skillOfRule(rule) != student.study.entry().skill)
+                return student.followRule(rule);
+        return student.mistake();
+    });
+    for (const SkillProgress& skill : student.book.skillsOf("paxos"))
+        EXPECT_EQ(skill.mastery.answered, 1U) << skill.skill.id;
+}
+
 class LongerLogStudent : public ::testing::Test, protected Student {
 protected:
     LongerLogStudent() : Student(7) {

@@ -171,7 +171,7 @@ test('the next problem appears with a year of history', async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.addInitScript(saveYearOfAnswers, mainCourses.flatMap(questionsOf));
     await page.goto('#/course/raft');
-    await expect(page.locator('.skills')).toContainText(/of \d{3} correct/);
+    await expect(page.locator('.skills')).toContainText(/of the last 8 correct/);
     const student = new Student(page, 'mouse');
     const times: number[] = [];
     for (const course of ['', ...mainCourses]) {

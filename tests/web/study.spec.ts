@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Skills, practice and practice exams.
 import type { Page } from '@playwright/test';
-import { button, expect, expectAccessible, reducedMotion, test } from './support/fixtures';
+import { button, expect, expectAccessible, phone, reducedMotion, test } from './support/fixtures';
 import { press } from './support/pack';
 import { fixSeed } from './support/roles';
 import { Student } from './support/student';
@@ -247,4 +247,39 @@ test('a course that is not assigned has Hand in only in the menu', async ({ page
     await expect(button(page, 'Hand in…')).toHaveCount(0);
     await press(page, 'Menu', 'Hand in…');
     await expect(page.getByLabel('Full name')).toBeFocused();
+});
+
+test.describe('on a phone', () => {
+    test.use(phone);
+
+    test('a lesson shows the panel that it points at', async ({ page }) => {
+        await page.goto('#/lesson/raft/leader-crash');
+        await new Student(page, 'mouse').continueToTask();
+        await expect(button(page, 'Logs')).toHaveAttribute('aria-pressed', 'true');
+    });
+
+    test('a recurring mistake is named, run and practiced', async ({ page }) => {
+        await page.addInitScript(() => {
+            const day = Math.floor(Date.now() / 86_400_000) - 1;
+            const lines = [1, 2, 3].map(
+                (n) =>
+                    `${day} p up-to-date-log ${n} 0 0 a/${n} ${day} ${n},!raft/compare-logs/longer-log\n`,
+            );
+            localStorage.setItem(
+                'lockstep/progress/skill.raft.compare-logs.txt',
+                `${Date.now()}\n${lines.join('')}`,
+            );
+        });
+        await page.goto('#/course/raft');
+        await link(page, 'Fix this mistake').click();
+        await expect(
+            page.getByRole('heading', { name: 'Three times, you chose the longer log' }),
+        ).toBeVisible();
+        await press(page, 'Run it');
+        await expect(
+            page.getByRole('heading', { name: 'A committed write is lost' }),
+        ).toBeVisible();
+        await press(page, 'Practice this');
+        await expect(page.getByText(/^Solve 3 in a row/)).toBeVisible();
+    });
 });

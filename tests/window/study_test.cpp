@@ -61,10 +61,19 @@ protected:
         std::uint32_t fingerprint = 0;
         for (session::SkillProgress& skill : screen().book().skillsOf("raft")) {
             std::vector<practice::Evidence> answers;
+            practice::Findings findings;
+            for (const auto& rule : skill.wrongRules)
+                findings.tested.push_back(rule->id);
             for (const practice::Source& source : skill.sources) {
                 for (int count = 0; count < 5; ++count)
-                    answers.push_back({today, practice::Evidence::Origin::practice, source.id,
-                                       ++fingerprint, 0, true});
+                    answers.push_back({today,
+                                       practice::Evidence::Origin::practice,
+                                       source.id,
+                                       ++fingerprint,
+                                       0,
+                                       true,
+                                       {},
+                                       findings});
             }
             screen().book().record(skill, answers);
         }

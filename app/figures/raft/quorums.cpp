@@ -186,7 +186,9 @@ private:
             const std::string count =
                 fmt::format("{} of {}", (decision.members & voters).size(), voters.size());
             // The tally is beside its owner, so it needs no name.
-            Phrase text = revealing(votesFact, count + ' ' + which, which);
+            Phrase text =
+                revealing(votesFact, count + ' ' + which,
+                          isJoint ? fmt::format("? of {} {}", voters.size(), which) : which);
             if (*verdict != '\0' && !isJoint) {
                 text = revealing(votesFact, count + verdict, noun);
             } else if (isCopies && !isJoint) {
@@ -195,9 +197,8 @@ private:
             quorum.counts.push_back({nodesOf(voters), world_.quorum(voters), text});
             // Without its entry, a count of acknowledgments would look like lost votes.
             if (isJoint || isCopies)
-                quorum.counts.back().brief = isJoint
-                                                 ? revealing(votesFact, count + ' ' + which, which)
-                                                 : "#" + index + revealing(votesFact, ": " + count);
+                quorum.counts.back().brief =
+                    isJoint ? text : "#" + index + revealing(votesFact, ": " + count);
             quorum.brief += revealing(votesFact, quorum.brief.empty() ? count : ", " + count);
             quorum.description += revealing(votesFact, ", " + count + (isJoint ? ' ' + which : ""));
         };

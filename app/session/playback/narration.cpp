@@ -108,7 +108,7 @@ Narration narrateInLesson(const Timeline& timeline, const lesson::View& view) {
             return {"Decide from what this node knows.", {}};
         // The question's card says how to answer.
         if (sheet.isMarking) return {"To clear a mark, select it again.", {}};
-        return {"Tab or Enter moves to the next blank.", {}};
+        return {"To change an answer, select its blank again.", {}};
     }
     if (view.findings) {
         if (view.hidesResults) return {"The results appear after your prediction.", {}};

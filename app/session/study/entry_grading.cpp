@@ -5,7 +5,6 @@
 
 #include "exercises/checking.h"
 #include "practice/wrong_answer.h"
-#include "session/study/held_rules.h"
 #include "session/study/study_summary.h"
 
 namespace lockstep::session {
@@ -24,6 +23,9 @@ void gradeEntry(SetEntry& entry, const practice::Problem& problem, const std::st
     entry.verdict = answer.empty() ? "" : describeMistake(problem, answer);
     entry.blamed = problem.sourceToBlame(answer);
     entry.findings.matched = matchWrongRules(problem, answer);
+    // The skill's own wrong rule explains a mistake better than its position in the sheet does.
+    for (const std::string& rule : entry.findings.matched)
+        if (practice::skillOfRule(rule) == entry.skill) entry.blamed.clear();
 }
 
 void submitEntry(SetEntry& entry, const std::vector<SkillProgress>& skills, lesson::Day today) {
@@ -33,16 +35,6 @@ void submitEntry(SetEntry& entry, const std::vector<SkillProgress>& skills, less
         if (!entry.blamed.empty() && findSource(skills, {skill.skill.id, entry.blamed}))
             entry.blamedSkill = skill.skill.id;
     }
-    // A wrong rule explains a mistake better than its position in the sheet does.
-    std::string explaining;
-    for (const std::string& rule : entry.findings.matched) {
-        if (findWrongRule(skills, rule) && explaining != entry.skill)
-            explaining = practice::skillOfRule(rule);
-    }
-    if (explaining.empty() || explaining == entry.blamedSkill) return;
-    const bool isOwn = explaining == entry.skill;
-    entry.blamedSkill = isOwn ? "" : explaining;
-    entry.blamed = isOwn ? "" : entry.source;
 }
 
 }  // namespace lockstep::session

@@ -127,6 +127,14 @@ double diagnosisPenalty(const SkillProgress& skill, std::size_t source,
 
 }  // namespace
 
+std::set<std::string> SetEntry::otherSkills() const {
+    std::set<std::string> skills;
+    for (const std::string& rule : findings.matched)
+        skills.insert(practice::skillOfRule(rule));
+    if (skills.contains(countedSkill())) skills.clear();
+    return skills;
+}
+
 bool ProblemSet::hasWork() const {
     return std::any_of(entries.begin(), entries.end(),
                        [](const SetEntry& entry) { return entry.hasWork(); });
@@ -238,6 +246,7 @@ std::vector<SetEntry> rankSources(const std::vector<SkillProgress>& skills,
     const auto isFromLesson = [](const practice::Evidence& answer) {
         return answer.origin == practice::Evidence::Origin::lesson;
     };
+    int newSkills = 0;
     const bool followsLessons =
         scope.target.empty() &&
         std::any_of(skills.begin(), skills.end(), [&](const SkillProgress& skill) {
@@ -245,6 +254,9 @@ std::vector<SetEntry> rankSources(const std::vector<SkillProgress>& skills,
         });
     std::multimap<double, SetEntry> scored;
     for (const SkillProgress& skill : skills) {
+        // Without lessons to follow, a mix takes up new skills in the order of the course.
+        constexpr double laterSkillPenalty = 2;
+        const double delay = skill.history.empty() && !role ? laterSkillPenalty * newSkills++ : 0;
         const std::vector<std::size_t> inScope = sourcesInScope(skill, scope, role);
         std::vector<std::size_t> fair = inScope;
         std::erase_if(fair, [&](std::size_t at) { return followsLessons && !skill.isReady(at); });
@@ -258,7 +270,7 @@ std::vector<SetEntry> rankSources(const std::vector<SkillProgress>& skills,
                 urgencyOf(skill, at) - repetitionPenalty(entry, asked) + 2 * randomFraction(random);
             score -= diagnosisPenalty(skill, at, fair);
             // A mix stays within the lessons that the student has taken, if there are any.
-            if (!skill.isReady(at)) score -= followsLessons ? 1000 : 5;
+            if (!skill.isReady(at)) score -= followsLessons ? 1000 : 5 + delay;
             if (role) score += roleBonus(skill, at, asked);
             scored.emplace(score, entry);
         }

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -42,6 +43,9 @@ struct SetEntry {
     bool isExcused() const { return isLost() || (isClosed && !isSubmitted); }
     bool hasWork() const { return isSubmitted || !draft.empty(); }
     bool tests(const std::string& id) const { return skill == id || blamedSkill == id; }
+    const std::string& countedSkill() const { return blamedSkill.empty() ? skill : blamedSkill; }
+    // The skills whose wrong rules explain the answer, unless a rule of countedSkill() does.
+    std::set<std::string> otherSkills() const;
     bool isSameProblem(const SetEntry& other) const {
         return seed == other.seed && fingerprint == other.fingerprint && source == other.source;
     }

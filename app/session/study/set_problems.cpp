@@ -11,6 +11,18 @@
 
 namespace lockstep::session {
 
+namespace {
+
+// A requirement that was added since may reject the variant that a saved seed stands for.
+practice::Source withoutLastRequirement(practice::Source source) {
+    auto earlier = std::make_shared<practice::Definition>(*source.question.definition);
+    if (!earlier->requirements.empty()) earlier->requirements.pop_back();
+    source.question.definition = std::move(earlier);
+    return source;
+}
+
+}  // namespace
+
 void SetProblems::reset(const Random& random) {
     random_ = random;
     unavailable_.clear();
@@ -52,6 +64,8 @@ std::optional<practice::Problem> SetProblems::problemAt(std::size_t index) {
 std::optional<practice::Problem> SetProblems::regenerate(const SetEntry& entry) const {
     const practice::Source* source = findSource(skills_, entry);
     auto problem = source ? practice::makeProblem(*source, entry.seed, catalog_) : std::nullopt;
+    if (problem && problem->fingerprint != entry.fingerprint && source->question.definition)
+        problem = practice::makeProblem(withoutLastRequirement(*source), entry.seed, catalog_);
     if (!problem || problem->fingerprint != entry.fingerprint ||
         creditPercentOf(*problem, entry.answer) != entry.creditPercent)
         return std::nullopt;

@@ -306,8 +306,10 @@ void recordAnswers(const LessonShelf& shelf, const std::vector<ProblemSet>& sets
     for (auto set = sets.rbegin(); set != sets.rend(); ++set) {
         for (const SetEntry& entry : set->entries) {
             if (!entry.isSubmitted || entry.day == 0) continue;
-            const std::string& skill = entry.blamedSkill.empty() ? entry.skill : entry.blamedSkill;
-            bySkill[skill].push_back(evidenceOf(*set, entry));
+            bySkill[entry.countedSkill()].push_back(evidenceOf(*set, entry));
+            for (const std::string& skill : entry.otherSkills())
+                bySkill[skill].emplace_back(evidenceOf(*set, entry)).origin =
+                    practice::Evidence::Origin::otherSkill;
         }
     }
     for (const auto& [skill, answers] : bySkill)

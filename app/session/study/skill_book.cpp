@@ -79,7 +79,7 @@ bool SkillProgress::isDemonstrated() const {
     if (mastery.state == SkillState::mastered || mastery.state == SkillState::due) return true;
     return mastery.probability >= minProbability && mastery.hasGoodRecord() &&
            !mastery.hasOpenMistake &&
-           std::ranges::all_of(mastery.rules, &practice::RuleRecord::isRuledOut);
+           std::ranges::none_of(mastery.rules, &practice::RuleRecord::isSuspected);
 }
 
 const practice::RuleRecord* SkillProgress::ruleToTest(const practice::Source& source) const {

@@ -55,7 +55,7 @@ std::optional<LogLine> parseLogLine(std::string_view line) {
     answer.day = parsed.rank = static_cast<lesson::Day>(takeNumber(maxDay));
     if (parsed.isAnswer) {
         const std::string_view origin = takeLogField(line);
-        if (origin != "l" && origin != "p" && origin != "e") return std::nullopt;
+        if (origin != "l" && origin != "p" && origin != "e" && origin != "o") return std::nullopt;
         answer.origin = static_cast<Evidence::Origin>(origin.front());
         answer.source = takeLogField(line);
         answer.fingerprint = takeNumber(UINT32_MAX);

@@ -301,7 +301,9 @@ void StudyController::countAnswers() {
     if (std::exchange(counted_, set_.countSubmitted()) == set_.countSubmitted()) return;
     recordAnswers(book_.shelf(), {set_}, book_.today());
     for (SkillProgress& skill : skills_) {
-        const auto tests = [&](const SetEntry& one) { return one.tests(skill.skill.id); };
+        const auto tests = [&](const SetEntry& one) {
+            return one.tests(skill.skill.id) || one.otherSkills().contains(skill.skill.id);
+        };
         if (std::any_of(set_.entries.begin(), set_.entries.end(), tests)) book_.reload(skill);
     }
 }
@@ -315,6 +317,7 @@ SetEntry StudyController::withWorkOnPage() const {
     if (entry.question.empty()) entry.question = lesson::plainText(problem()->ask().text);
     if (set_.isExam) {
         gradeEntry(entry, *problem(), task.work() || task.hasAnswer() ? entry.draft : "");
+        entry.blamed.clear();  // an exam reports on exactly the skills that it set out to test
         const bool hasBlanks =
             !entry.draft.empty() && task.work() && !task.work()->sheet->isMarking;
         entry.emptyBlanks = hasBlanks ? task.countBlanks().empty : 0;

@@ -143,12 +143,18 @@ private:
         return std::ranges::any_of(leftOut_, isTaught) && std::ranges::none_of(skills_, isTaught);
     }
 
-    // A skill can span several lessons, so the evidence must include a problem from this one.
+    // A skill can span several lessons, so the evidence must include a problem from this one, and
+    // rule out the mistakes that it corrects.
     bool isDemonstrated(const ShelfLesson& listed) const {
         bool hasOwnProblem = false;
         bool hasSolvedOne = false;
         for (const SkillProgress& skill : skills_) {
             if (teaches(listed, skill) && !skill.isDemonstrated()) return false;
+            const bool isConfirmed = skill.mastery.answersNeeded == 0;
+            for (std::size_t at = 0; at < skill.wrongRules.size() && !isConfirmed; ++at)
+                if (skill.wrongRules[at]->lessonId == listed.lesson.meta.id &&
+                    !skill.mastery.rules[at].isRuledOut())
+                    return false;
             for (std::size_t at = 0; at < skill.sources.size(); ++at) {
                 if (skill.sources[at].lessonId != listed.lesson.meta.id) continue;
                 hasOwnProblem = true;

@@ -90,10 +90,8 @@ std::string describeExamResults(SkillBook& book, const std::vector<SkillProgress
         static_cast<std::size_t>(std::ranges::count(skills, false, &SkillProgress::isLeftOut));
     std::vector<std::string> lines;
     if (tested.size() < all)
-        lines.push_back(
-            text::message("This exam tested only {tested} of {all} skills, so the score alone does "
-                          "not show that you are ready.",
-                          {{"tested", tested.size()}, {"all", all}}));
+        lines.push_back(text::message("This exam tested only {tested} of {all} skills.",
+                                      {{"tested", tested.size()}, {"all", all}}));
     for (const std::string& key : exam.courses) {
         ProblemSet part = exam;
         std::erase_if(part.entries, [&](const SetEntry& entry) {
@@ -114,7 +112,9 @@ std::string describeExamResults(SkillBook& book, const std::vector<SkillProgress
 ProblemRow problemRowOf(const SkillBook& book, const std::vector<SkillProgress>& skills,
                         const ProblemSet& set, std::size_t index) {
     const SetEntry& entry = set.entries[index];
-    const SkillProgress* skill = findSkill(skills, entry);
+    const SetEntry counted{entry.countedSkill(),
+                           entry.blamedSkill.empty() ? entry.source : entry.blamed};
+    const SkillProgress* skill = findSkill(skills, counted);
     const std::string title =
         skill ? book.titleAmong(set.courses, *skill) : skillTextOf(skills, entry);
     ProblemRow row{
@@ -125,7 +125,12 @@ ProblemRow problemRowOf(const SkillBook& book, const std::vector<SkillProgress>&
     if (set.isExam && entry.creditPercent > 0)
         row.detail +=
             text::message(" Partial credit: {percent}%.", {{"percent", entry.creditPercent}});
-    const practice::Source* source = findSource(skills, entry);
+    const std::vector<std::string>& matched = entry.findings.matched;
+    if (const auto* rule = matched.size() == 1 ? findWrongRule(skills, matched.front()) : nullptr)
+        row.detail +=
+            text::message("{stop} Perhaps you {habit}.",
+                          {{"stop", row.detail.ends_with('.') ? "" : "."}, {"habit", rule->habit}});
+    const practice::Source* source = findSource(skills, counted);
     if (const ShelfLesson* teaching =
             skill && source ? book.findListed(source->lessonId) : nullptr) {
         const lesson::Meta& meta = teaching->lesson.meta;
@@ -140,8 +145,7 @@ std::vector<SkillRow> skillRowsOf(const SkillBook& book, const std::vector<Skill
     std::multimap<double, SkillRow> byStrength;
     for (const SkillProgress& skill : skills) {
         const auto tests = [&](const SetEntry& entry) {
-            return entry.tests(skill.skill.id) ||
-                   (!entry.blamed.empty() && findSource(skills, {skill.skill.id, entry.blamed}));
+            return entry.countedSkill() == skill.skill.id;
         };
         if (std::none_of(set.entries.begin(), set.entries.end(), tests)) continue;
         SkillRow row = describeSkill(book, skill);
@@ -184,8 +188,8 @@ SetRow repairStepFor(const SkillBook& book, const SkillProgress& skill, const Pr
     return step;
 }
 
-// Recurring mistakes come first. After an exam, the skills with the most mistakes follow, whether
-// or not it caught them.
+// Recurring mistakes come first, and then the skills with the most mistakes. An exam also names the
+// weak skills that it did not catch.
 std::vector<SetRow> nextStepsAfter(const SkillBook& book, const std::vector<SkillProgress>& skills,
                                    const ProblemSet& set) {
     constexpr std::size_t maxSteps = 3;
@@ -196,7 +200,13 @@ std::vector<SetRow> nextStepsAfter(const SkillBook& book, const std::vector<Skil
         const std::vector<HeldRule> rules = heldRulesOf(skill);
         for (const HeldRule& held : rules)
             steps.push_back({held.finding, held.rule->correction, held.action});
-        if (set.isExam && rules.empty() && (skill.isWeak() || skill.mastery.hasOpenMistake))
+        const bool isMissedHere = skill.mastery.hasOpenMistake &&
+                                  std::ranges::any_of(set.entries, [&](const SetEntry& entry) {
+                                      return entry.isSubmitted && entry.creditPercent < 100 &&
+                                             entry.countedSkill() == skill.skill.id;
+                                  });
+        if (rules.empty() &&
+            ((set.isExam && skill.isWeak()) || (isMissedHere && set.target.empty())))
             byMistakes.emplace(skill.mastery.recentAnswered - skill.mastery.recentCorrect,
                                repairStepFor(book, skill, set));
     }
@@ -322,9 +332,14 @@ std::string describeMissingProblems(const ProblemSet& set,
 std::string describeMistake(const practice::Problem& problem, const std::string& answer) {
     if (const auto& sheet = problem.key.sheet) {
         const exercises::Check result = exercises::check(*sheet, exercises::decode(*sheet, answer));
+        const std::size_t following =
+            sheet->isMarking ? 0 : result.count(exercises::Verdict::follows);
         return text::message(
-            "{correct} of {parts} correct.",
-            {{"correct", result.count(exercises::Verdict::correct)},
+            following == 0 ? "{correct} of {parts} correct."
+                           : "{correct} of {parts} correct, and {following} wrong only because of "
+                             "an earlier mistake.",
+            {{"following", following},
+             {"correct", result.count(exercises::Verdict::correct)},
              {"parts",
               text::count(sheet->items.size() - result.count(exercises::Verdict::given), "part")}});
     }

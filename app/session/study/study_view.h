@@ -19,7 +19,7 @@ inline constexpr const char* rolesIntroduction =
     "what a mistake would cause.";
 inline constexpr const char* examIntroduction =
     "Every problem is new, and you get no feedback until the end. If you already know some of the "
-    "material, two problems per skill can show which lessons to skip.";
+    "material, an exam and a little practice will show which lessons you can skip.";
 inline constexpr const char* syllabusExplanation =
     "Uncheck a skill that is not on your syllabus. Exams and mixed practice will leave it out.";
 inline constexpr const char* skippableNote = "You can skip this";

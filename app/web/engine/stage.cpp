@@ -101,6 +101,8 @@ Stage::Stage(Context& context, std::size_t slot)
         playback.setStepTimer(topicFigures().timeStep, topicFigures().followsClock);
         highlights_.clear();
         pointedItem_ = {};
+        emphasis_ = {};
+        emphasizedPanel_.clear();
         if (flow.isOpen() || pacedTopic_ != &topic()) preferredPanel_.clear();
         if (std::exchange(pacedTopic_, &topic()) == &topic()) return;
         playback.setTopicSpeed(topicFigures().pace);
@@ -235,6 +237,26 @@ std::vector<std::string> Stage::panelNames(const figures::Diagram& drawn) const 
     return wanted.empty() ? standard : wanted;
 }
 
+// A phone may fit only one of a lesson's panels, which should be the one that the lesson points at.
+// That panel stays until the lesson points elsewhere.
+std::string Stage::panelForEmphasis(figures::View view) const {
+    if (!flow.isOpen() || slideArea_ || view.work || view.panels.size() < 2) return {};
+    std::string item = view.highlights.empty() ? "" : view.highlights.front();
+    if (!view.callouts.empty()) item = view.callouts.front().item;
+    const std::tuple emphasis(item, timeline().step(), view.size.width);
+    if (item.empty() || std::exchange(emphasis_, emphasis) == emphasis) return emphasizedPanel_;
+    const auto drawsItem = [&] {
+        return figures::findItem(figures::buildFigure(topicFigures(), timeline().moment(), view),
+                                 item) != nullptr;
+    };
+    if (drawsItem()) return emphasizedPanel_ = "";
+    for (const std::string& name : std::exchange(view.panels, {})) {
+        view.panels = {name};
+        if (drawsItem()) return emphasizedPanel_ = name;
+    }
+    return emphasizedPanel_;
+}
+
 figures::View Stage::figureView(drawing::Size pixels) const {
     // Text has the desktop's size where there is room, and its smallest size on a phone.
     const double desktopScale = std::max(figures::screenScale, context_.palette.textScale());
@@ -265,10 +287,11 @@ figures::View Stage::figureView(drawing::Size pixels) const {
     slides::applyLessonView(view, flow.view(), topic());
     if (view.panels.empty() && !setUp.isOpen() && !liveFigures_) view.panels = sandbox.panels();
     view.highlights.insert(view.highlights.end(), highlights_.begin(), highlights_.end());
-    if (preferredPanel_.empty()) return view;
+    const std::string first = preferredPanel_.empty() ? panelForEmphasis(view) : preferredPanel_;
+    if (first.empty()) return view;
     const figures::Diagram drawn = diagramFor(topicFigures(), timeline().moment(), view);
     std::vector<std::string> names = panelNames(drawn);
-    const auto preferred = std::find(names.begin(), names.end(), preferredPanel_);
+    const auto preferred = std::find(names.begin(), names.end(), first);
     if (preferred == names.end()) return view;
     std::rotate(names.begin(), preferred, preferred + 1);
     // A scenario's panel can be another view of a standard one, so the two sets are never mixed.
@@ -280,8 +303,7 @@ figures::View Stage::figureView(drawing::Size pixels) const {
         return panel.kind == figures::PanelKind::extra && isOwn(panel.name);
     };
     if (std::any_of(drawn.panels.begin(), drawn.panels.end(), isOwnView))
-        std::erase_if(names,
-                      [&](const auto& name) { return isOwn(name) != isOwn(preferredPanel_); });
+        std::erase_if(names, [&](const auto& name) { return isOwn(name) != isOwn(first); });
     view.panels = std::move(names);
     return view;
 }

@@ -4,6 +4,7 @@
 
 #include <memory>
 #include <optional>
+#include <tuple>
 #include <utility>
 
 #include "figures/view.h"
@@ -71,6 +72,7 @@ private:
     const figures::TopicFigures& drawnFigures() const;
     // A space-time diagram highlights what happened before the event that the user points at.
     void pointAt(const std::string& item);
+    std::string panelForEmphasis(figures::View view) const;
     std::vector<std::string> panelNames(const figures::Diagram& drawn) const;
     std::vector<msg::Panel> panelsMessage(const figures::Diagram& drawn,
                                           const figures::View& view) const;
@@ -90,6 +92,9 @@ private:
     const TopicInfo* pacedTopic_ = nullptr;
     mutable session::LessonFlow::PlayedPage measuredPage_;
     mutable figures::ReservedSpace reserved_;
+    // The item, step and width for which panelForEmphasis() found `emphasizedPanel_`.
+    mutable std::tuple<std::string, Step, double> emphasis_;
+    mutable std::string emphasizedPanel_;
     bool hasHoverRing_ = false;
     bool isStale_ = true;
     bool hasNewView_ = false;

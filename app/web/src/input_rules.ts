@@ -20,6 +20,9 @@ function guardDoubleClicks() {
     const onClick = (event: MouseEvent) => {
         // A label passes its click on to its input.
         if (event.detail === 0 || event.target instanceof HTMLInputElement) return;
+        // The next blank's options appear in the same place, so that quick taps fill in a column.
+        if (closest(event.target, '.blank .chips') && first?.control?.closest('.blank .chips'))
+            return;
         const control = closest(event.target, CONTROLS);
         const label = control?.textContent;
         if (event.detail % 2 === 1) {

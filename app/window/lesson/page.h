@@ -28,7 +28,7 @@ public:
 
     session::PageController& controller() { return controller_; }
     // Animates the steps before a page's first question and goal buttons, unless motion is reduced.
-    void showScenes() { showsScenes_ = true; }
+    void showScenes(bool shows = true) { showsScenes_ = shows; }
     // The shelf whose score these answers count toward. Null in review, practice and previews.
     void setGradedShelf(const LessonShelf* shelf) { gradedShelf_ = shelf; }
     // The controls that goals show. The page takes ownership.

@@ -43,6 +43,12 @@ StudyPage::StudyPage(const session::LessonShelf& shelf, const Catalog& catalog,
     addToBox(rowIn(this), {{side_, 2}, {scene_, 3}, {results_, 1}});
     new Trials(session_, figures, look_, *page_, this);
     connect(page_, &LessonPage::changed, this, &StudyPage::showStatus);
+    // A problem starts at its question, but the run that refutes a wrong rule is there to be
+    // watched.
+    page_->controller().changed.subscribe([this](session::PageController::Change change) {
+        if (change == session::PageController::Change::page)
+            page_->showScenes(!controller_.problem());
+    });
     controller_.advanced.subscribe([this] { showScreen(); });
     connect(&clock_, &QTimer::timeout, this, [this] {
         if (!isVisible() || !controller_.isTimed()) return clock_.stop();
@@ -71,6 +77,7 @@ void StudyPage::buildScene(const figures::FigureCatalog& figures) {
     session_.diagram().allowsActions = false;
     auto* stage = new StageView(session_, look_, figures, &forms_, scene_);
     auto* narration = new NarrationBar(session_, look_, 1, scene_);
+    narration->setPlain(true);
     addToBox(columnIn(scene_), {bar, {stage, 1}, narration});
     stage->setClickTaker([this](const QString& markId) { return page_->takeClick(markId); });
     connect(&session_, &Session::moved, narration, &NarrationBar::readAloud);
@@ -100,7 +107,7 @@ void StudyPage::showScreen() {
     if (controller_.isTimed() && !clock_.isActive()) clock_.start(1000);
     QLayout& holder = *results_->widget()->layout();
     clearLayout(holder);
-    if (view.showsPage) return page_->focusTitle();
+    if (view.showsPage) return controller_.problem() ? page_->focusTitle() : page_->focusFirst();
 
     const session::StudySummary summary = controller_.summary();
     QWidget* content = makeStudyResults(

@@ -44,7 +44,8 @@ Explanation explainSelection(const World& world, const Selection& selection,
     for (const Vote& vote : selection.reports) {
         const bool isPicked = valueText(world, vote.value) == picked;
         matches += isPicked ? 1 : 0;
-        result.lines.push_back({"Reported", voteText(world, vote), isPicked});
+        result.lines.push_back({isPicked ? "You picked" : "Reported",
+                                voteText(world, vote), isPicked});
     }
     if (matches == 0) return result;
     result.title =
