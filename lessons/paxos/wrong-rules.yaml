@@ -1,5 +1,5 @@
 # See core/practice/README.md.
-added-sources: [counting-promises, chosen-and-known]
+added-sources: [conflicting-reports, counting-promises, chosen-and-known]
 rules:
   - id: paxos/two-phases/wait-for-all
     habit: waited for more acceptors than a majority
@@ -449,6 +449,8 @@ rules:
     correction: If any promise reports a value, the proposer must adopt the one with the highest ballot.
     lesson: paxos/later-adopts
     answers:
+      - for: conflicting-reports
+        answer: 4
       - for: value-selection
         answer: 1
       - for: quorum-values
@@ -499,6 +501,8 @@ rules:
     correction: Reports are not votes. The report with the highest ballot wins, even if it is outnumbered.
     lesson: paxos/later-adopts
     answers:
+      - for: conflicting-reports
+        answer: 2
       - for: quorum-values
         let:
           reports: >-
@@ -552,6 +556,8 @@ rules:
       that value for the whole ballot.
     lesson: paxos/later-adopts
     answers:
+      - also: conflicting-reports
+        answer: rounds[4]
       - for: value-selection
         when: top > 0
         answer: position(unique(without(rounds, 0)), reverse(without(each(i, quorum, rounds[i]), 0))[1]) + 1
@@ -646,6 +652,8 @@ rules:
       highest ballot.
     lesson: paxos/later-adopts
     answers:
+      - also: conflicting-reports
+        answer: rounds[1]
       - also: value-selection
         when: top > 0
         answer: position(unique(without(rounds, 0)), without(each(i, quorum, rounds[i]), 0)[1]) + 1
@@ -1957,6 +1965,8 @@ rules:
       The report with the highest ballot wins. If an older value had been chosen, that ballot would carry it too.
     lesson: paxos/later-adopts
     answers:
+      - for: conflicting-reports
+        answer: 1
       - for: value-selection
         when: top > 0
         answer: position(unique(without(rounds, 0)), min(without(each(i, quorum, rounds[i]), 0))) + 1
