@@ -86,7 +86,7 @@ std::string writeRefutation(const lesson::YamlNode& node, const WrongRule& rule,
     std::string file = text::message(
         "---\nid: practice/wrong-rule\ntitle: Practice\ntopic: {topic}\n---\n\n"
         "## You {habit}\n\n{scenario}{view}{correction}\n\n{before}\n\n{setup}"
-        "## {title}\n\n{run}{finalView}{after}\n",
+        "## {title}\n\n{runView}{run}{after}\n",
         {{"topic", words.size() > 1 ? words[1] : ""},
          {"habit", rule.habit},
          {"scenario", fenced("lockstep", scenario)},
@@ -95,9 +95,9 @@ std::string writeRefutation(const lesson::YamlNode& node, const WrongRule& rule,
          {"before", fields.text("before")},
          {"setup", fenced("do", fields.textIfAny("setup"))},
          {"title", fields.text("title")},
-         {"run", fenced("view", panels) + fenced("do", fields.text("run"))},
-         {"finalView",
-          fields.has("highlight") ? fenced("view", panels + highlight) : ""},
+         {"run", fenced("do", fields.text("run"))},
+         {"runView", fenced("view", fields.has("highlight") ? panels + highlight
+                                                            : panels)},
          {"after", fields.text("after")}});
     fields.finish();
     return file;

@@ -496,6 +496,113 @@ rules:
         A2 reports x, but P2 sends y anyway, and y is chosen too. Acceptors check only the ballot, so protecting a
         chosen value is up to the proposer.
 
+  - id: paxos/select-value/single-report
+    habit: discarded a value that only one acceptor reported
+    correction: One report is enough. The value may have been chosen with the help of acceptors that did not reply.
+    lesson: paxos/later-adopts
+    answers:
+      - for: filling-gaps
+        answer: max(reported) - size(where(s, two, three contains s))
+      - for: recovered-log
+        each: if((old contains item.row) != (new contains item.row), "no-op", item.answer)
+      - for: quorum-values
+        let:
+          reports: >-
+            each(r, 1..4, without(each(c, where(i, sheet.items, i.row = r and i.given), split(c.answer, " ")[1]),
+            ["none"]))
+          repeated: each(row, reports, where(v, row, size(row) - size(without(row, v)) > 1))
+        each: flatten(repeated[item.row], "w")[1]
+      - also: value-selection
+        let:
+          heard: without(each(i, quorum, rounds[i]), 0)
+        answer: >-
+          position(unique(without(rounds, 0)), flatten(where(r, heard, size(heard) - size(without(heard, r)) > 1),
+          0)[1]) + 1
+      - also: [paxos/proposer/adopt, paxos/proposer/highest]
+        items:
+          next: concat("Accept ", state.own_value)
+    refutation:
+      scenario: |
+        topic paxos
+        learners 0
+        latency 10 ms
+        flaw ignores-promises
+        given A1 accepted=1.P1=x
+        given A2 accepted=1.P1=x
+      panels: [cluster]
+      before: A1 and A2 have chosen x. P2 wants y, and will hear about x from only one acceptor. It follows your rule.
+      title: Two values are chosen
+      run: |
+        propose P2 y
+        drop prepare P2->A1
+        deliver prepare P2->A2
+        deliver prepare P2->A3
+        deliver promise A2->P2
+        deliver promise A3->P2
+        drop accept P2->A1
+        deliver accept P2->A2
+        deliver accept P2->A3
+        expect chosen = "x y"
+        expect broken contains agreement
+      highlight: [chosen/first]
+      after: >-
+        P2 dismisses A2's report and sends y, which is chosen too. Two quorums may share only one acceptor, so a single
+        report can be the only trace of a chosen value.
+
+  - id: paxos/select-value/lowest-ballot
+    habit: adopted the report with the lowest ballot
+    correction: >-
+      The report with the highest ballot wins. If an older value had been chosen, that ballot would carry it too.
+    lesson: paxos/later-adopts
+    answers:
+      - for: conflicting-reports
+        answer: 1
+      - for: value-selection
+        when: top > 0
+        answer: position(unique(without(rounds, 0)), min(without(each(i, quorum, rounds[i]), 0))) + 1
+      - for: quorum-values
+        let:
+          reports: >-
+            each(r, 1..4, without(each(c, where(i, sheet.items, i.row = r and i.given), split(c.answer, " ")[1]),
+            ["none"]))
+        each: flatten(where(v, values, reports[item.row] contains v), "w")[1]
+      - also: paxos/proposer/highest
+        let:
+          lower: if(correct.report = input.accepted, state.highest_report, input.accepted)
+        items:
+          next: concat("Accept ", split(lower, " ")[1])
+      - for: recovered-log
+        each: if(old contains item.row, commands[position(old, item.row)], item.answer)
+    refutation:
+      scenario: |
+        topic paxos
+        learners 0
+        latency 10 ms
+        given A1 accepted=1.P1=x
+        given A2 accepted=1.P2=y
+        given A3 accepted=1.P2=y
+      panels: [cluster]
+      before: >-
+        A2 and A3 have chosen y, while A1 still holds x from a failed ballot. P1 will retry and follow your rule
+        instead.
+      title: The older value is chosen too
+      run: |
+        propose P1 x
+        drop prepare P1->A3
+        deliver prepare P1->A2
+        deliver promise A2->P1
+        deliver prepare P1->A1
+        decide P1 5 counted=A1+A2 report=1.P1=x value=x next=accept
+        drop accept P1->A3
+        deliver accept P1->A1
+        deliver accept P1->A2
+        expect chosen = "y x"
+        expect broken contains agreement
+      highlight: [chosen/first]
+      after: >-
+        P1 hears both values and prefers x, which was proposed first but never reached a majority. Now two values are
+        chosen.
+
   - id: paxos/select-value/most-common
     habit: adopted the value that was reported most often
     correction: Reports are not votes. The report with the highest ballot wins, even if it is outnumbered.
@@ -1902,116 +2009,6 @@ rules:
       after: >-
         Slot 1 gets a no-op, and `w` goes into slot 3. Using the gap would not violate agreement, but `w` would execute
         before the older command `b`.
-
-  - id: paxos/replicate-log/single-report
-    habit: discarded a value that only one acceptor reported
-    correction: One report is enough. The value may have been chosen with the help of acceptors that did not reply.
-    lesson: paxos/multi
-    answers:
-      - for: filling-gaps
-        answer: max(reported) - size(where(s, two, three contains s))
-      - for: recovered-log
-        each: if((old contains item.row) != (new contains item.row), "no-op", item.answer)
-      - for: quorum-values
-        let:
-          reports: >-
-            each(r, 1..4, without(each(c, where(i, sheet.items, i.row = r and i.given), split(c.answer, " ")[1]),
-            ["none"]))
-          repeated: each(row, reports, where(v, row, size(row) - size(without(row, v)) > 1))
-        each: flatten(repeated[item.row], "w")[1]
-      - for: value-selection
-        let:
-          heard: without(each(i, quorum, rounds[i]), 0)
-        answer: >-
-          position(unique(without(rounds, 0)), flatten(where(r, heard, size(heard) - size(without(heard, r)) > 1),
-          0)[1]) + 1
-      - for: paxos/proposer/adopt
-        items:
-          next: concat("Accept ", state.own_value)
-    refutation:
-      scenario: |
-        topic paxos
-        learners 0
-        latency 10 ms
-        multi on
-        given A1 accepted.1=1.P1=a
-        given A2 accepted.1=1.P1=a
-      setup: |
-        crash A1
-      panels: [slots]
-      before: >-
-        A1 and A2 chose `a` in slot 1, and then A1 crashed. The new leader, P2, will hear about `a` only from A2, so by
-        your rule it can discard the command.
-      title: One report preserves a chosen command
-      run: |
-        prepare P2
-        drop prepare P2->A1
-        deliver prepare P2->A2
-        deliver prepare P2->A3
-        deliver promise A2->P2
-        deliver promise A3->P2
-        drop accept P2->A1
-        deliver accept P2->A2
-        deliver accept P2->A3
-        expect chosen.1 = a and A3.accepted.1 = 1.P2=a
-      highlight: [cell/observer/1]
-      after: >-
-        P2 proposes `a` again, and A3 now holds it too. A no-op would have overwritten a command that some replica may
-        already have executed.
-
-  - id: paxos/select-value/lowest-ballot
-    habit: adopted the report with the lowest ballot
-    correction: >-
-      The report with the highest ballot wins. If an older value had been chosen, that ballot would carry it too.
-    lesson: paxos/later-adopts
-    answers:
-      - for: conflicting-reports
-        answer: 1
-      - for: value-selection
-        when: top > 0
-        answer: position(unique(without(rounds, 0)), min(without(each(i, quorum, rounds[i]), 0))) + 1
-      - for: quorum-values
-        let:
-          reports: >-
-            each(r, 1..4, without(each(c, where(i, sheet.items, i.row = r and i.given), split(c.answer, " ")[1]),
-            ["none"]))
-        each: flatten(where(v, values, reports[item.row] contains v), "w")[1]
-      - also: paxos/proposer/highest
-        let:
-          lower: if(correct.report = input.accepted, state.highest_report, input.accepted)
-        items:
-          next: concat("Accept ", split(lower, " ")[1])
-      - for: recovered-log
-        each: if(old contains item.row, commands[position(old, item.row)], item.answer)
-    refutation:
-      scenario: |
-        topic paxos
-        learners 0
-        latency 10 ms
-        given A1 accepted=1.P1=x
-        given A2 accepted=1.P2=y
-        given A3 accepted=1.P2=y
-      panels: [cluster]
-      before: >-
-        A2 and A3 have chosen y, while A1 still holds x from a failed ballot. P1 will retry and follow your rule
-        instead.
-      title: The older value is chosen too
-      run: |
-        propose P1 x
-        drop prepare P1->A3
-        deliver prepare P1->A2
-        deliver promise A2->P1
-        deliver prepare P1->A1
-        decide P1 5 counted=A1+A2 report=1.P1=x value=x next=accept
-        drop accept P1->A3
-        deliver accept P1->A1
-        deliver accept P1->A2
-        expect chosen = "y x"
-        expect broken contains agreement
-      highlight: [chosen/first]
-      after: >-
-        P1 hears both values and prefers x, which was proposed first but never reached a majority. Now two values are
-        chosen.
 
   - id: paxos/replicate-log/no-phase-one
     habit: left out a new leader's phase 1

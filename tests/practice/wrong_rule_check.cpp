@@ -59,10 +59,10 @@ private:
     }
 
     void checkSkill(const std::string& skill, const std::vector<Source>& sources) {
-        constexpr int maxRules = 6;  // more could not be told apart in eight problems
+        // WrongRuleStudents fails if there are too many to tell apart in eight problems.
         const auto count = std::ranges::count_if(
             course_.file.rules, [&](const auto& rule) { return skillOfRule(rule->id) == skill; });
-        require(count >= 2 && count <= maxRules, skill, "a skill needs two to six wrong rules");
+        require(count >= 2, skill, "a skill needs at least two wrong rules");
         report_ << skill << '\n';
         std::set<std::uint32_t> roundPatterns;
         for (const Source& source : sources) {

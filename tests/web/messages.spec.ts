@@ -34,7 +34,7 @@ test('renaming a field in C++ fails the type check', () => {
 for (const [name, member] of [
     ['two fields in one declaration', 'first, second'],
     ['a second field after a default value', 'first = "", second'],
-    ['a member function', 'describe() const'],
+    ['a member function that is not const', 'describe()'],
     ['an array', 'lines[2]'],
 ] as const)
     test(`the generator rejects ${name}`, () => {

@@ -140,7 +140,10 @@ test('rounds and their consequences appear', async ({ page }) => {
             await makeMistake(page, new Student(page, 'mouse'));
             consequences.push(await timeClick(consequenceButton(page), '.comparison'));
             await button(page, 'Continue').click();
-            rounds.push(await timeClick(button(page, /^(Continue|Finish)$/), '.decision, .skills'));
+            // A recurring mistake ends the rounds.
+            const next = button(page, /^(Continue|Finish|See the pattern)$/);
+            if ((await next.innerText()) === 'See the pattern') break;
+            rounds.push(await timeClick(next, '.decision, .skills'));
             await keepPracticing(page);
         }
     }

@@ -424,7 +424,7 @@ std::string describeServer(const protocol::World& world, protocol::ServerIndex s
     const double all = std::max(1.0, static_cast<double>(placement.keys->size()));
     const double share = placement.loads[server] / all;
     std::string text = world.setup->label(world.setup->symbols.text(member.name));
-    text += " holds " + counted(placement.loads[server], "key") + " (" + text::percent(share) + ')';
+    text += " owns " + counted(placement.loads[server], "key") + " (" + text::percent(share) + ')';
     if (member.weight != 1) text += ". Its weight is " + text::grouped(member.weight);
     if (!placement.capacities.empty())
         text += ". Its capacity is " + text::grouped(placement.capacities[server]);

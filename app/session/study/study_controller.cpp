@@ -114,6 +114,7 @@ void StudyController::showRefutation(std::size_t page) {
 }
 
 std::string StudyController::nextLabel() const {
+    if (isRefuting()) return "Skip to the end";
     if (refutation_) return refutationPage_ == 0 ? "Run it" : "Practice this";
     return diagnosis() ? "See the pattern" : "";
 }
@@ -196,6 +197,7 @@ std::uint64_t StudyController::choiceSeed() const {
 }
 
 void StudyController::nextPage() {
+    if (isRefuting()) return page_.skipAnimation();
     if (refutation_) return showRefutation(refutationPage_ + 1);
     load();
     if (set_.isFinished) return showSummary();

@@ -73,6 +73,7 @@ private:
     void startPractice(const StudyAction& action, std::uint64_t seed);
     void askNext();
     void showRefutation(std::size_t page);
+    bool isRefuting() const { return refutation_ && refutationPage_ > 0 && page_.isWatching(); }
     // The held rule that the answer on the page has just followed, unless this set is about it.
     std::optional<HeldRule> diagnosis() const;
     bool needsPractice() const;

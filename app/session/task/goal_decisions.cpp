@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
+#include <functional>
 #include <utility>
 
 #include "lesson/link.h"
@@ -116,8 +117,11 @@ TargetPicker withoutForcedChoices(TargetPicker picker) {
     for (TargetPicker::Choice& choice : choices)
         choice.next = [next = std::move(choice.next)] { return withoutForcedChoices(next()); };
     const auto isPossible = [](const TargetPicker::Choice& one) { return one.refusal.empty(); };
-    if (std::count_if(choices.begin(), choices.end(), isPossible) != 1) return picker;
-    const TargetPicker::Choice& only = *std::find_if(choices.begin(), choices.end(), isPossible);
+    // If nothing is possible, the refusals say why.
+    if (std::none_of(choices.begin(), choices.end(), isPossible)) return picker;
+    std::erase_if(choices, std::not_fn(isPossible));
+    if (choices.size() > 1) return picker;
+    const TargetPicker::Choice& only = choices.front();
     TargetPicker next = only.next();
     if (!next.isDone()) next.question.insert(0, only.label + ": ");
     return next;

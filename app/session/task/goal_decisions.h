@@ -20,7 +20,7 @@ using GivenValues = std::vector<std::optional<std::string>>;
 GivenValues valuesGivenBy(const lesson::Goal& goal, const VerbSpec& verb,
                           const std::vector<Input>& inputs, std::size_t first);
 
-// Answers each question that has only one possible answer.
+// Leaves out the refused choices, and answers each question that has only one possible answer.
 TargetPicker withoutForcedChoices(TargetPicker picker);
 
 }  // namespace lockstep::session

@@ -44,7 +44,7 @@ Explanation explainSelection(const World& world, const Selection& selection,
     for (const Vote& vote : selection.reports) {
         const bool isPicked = valueText(world, vote.value) == picked;
         matches += isPicked ? 1 : 0;
-        result.lines.push_back({isPicked ? "You picked" : "Reported",
+        result.lines.push_back({isPicked ? "Reported (your pick)" : "Reported",
                                 voteText(world, vote), isPicked});
     }
     if (matches == 0) return result;
