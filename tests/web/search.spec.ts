@@ -12,7 +12,7 @@ for (const [query, link, shown] of [
     ],
     ['find a key scenario', 'sandbox/ring/find-a-key', 'button:has-text("Find a key")'],
     ['structure of a Raft log', 'figure/raft/log-structure', '.figure-builder'],
-    ['introduction to paxos', 'present/paxos/lecture', '.position'],
+    ['introduction to paxos', 'present/paxos/lecture', 'button:has-text("Title slide")'],
 ] as const)
     test(`a search result opens ${link}`, async ({ page }) => {
         await page.goto('#/search/');

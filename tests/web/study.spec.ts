@@ -41,7 +41,7 @@ test('an exam survives a reload, and explains its mistakes only at the end', asy
     await expect(page.locator('#question')).toHaveText(question, { useInnerText: true });
     await press(page, 'Back', 'Next', 'Skip', 'Finish or pause');
     await expect(page.getByText(/You have not finished problems 1, 2, 3/)).toBeVisible();
-    await expect(page.getByText('2 parts still to answer.')).toBeVisible();
+    await expect(page.getByText('1 part still to answer.')).toBeVisible();
     await button(page, 'Go to this problem').last().click();
     await expect(page.locator('header')).toContainText('3 of');
     await press(page, 'Finish or pause');
