@@ -272,13 +272,13 @@ TEST_F(SavedSets, PracticeResumesOnItsFeedbackAndCountsTheAnswerOnce) {
 }
 
 TEST_F(SavedSets, ASheetThatIsBeingCorrectedResumesAndKeepsItsFirstScore) {
-    first.study.start({Kind::practice, "clocks"}, 1);
+    first.study.start({Kind::practice, "clocks", "clocks/lamport-timestamps"}, 1);
     ASSERT_NO_FATAL_FAILURE(skipTo(first, lesson::AskKind::fill));
     first.enter(first.mistake());
     first.page.submit();
     first.enter(first.solution());
     Student& later = launch();
-    later.study.start({Kind::practice, "clocks"}, 2);
+    later.study.start({Kind::practice, "clocks", "clocks/lamport-timestamps"}, 2);
     later.page.skipAnimation();
     ASSERT_EQ(later.page.screen(), PageController::Screen::question);
     EXPECT_EQ(later.page.task().work()->values, first.page.task().work()->values);
