@@ -10,6 +10,8 @@ set(simulations ignored_settings.cpp paxos.cpp raft.cpp search.cpp
   search_warnings.cpp simulation_commands.cpp
   simulation_files.cpp simulation_queries.cpp sweep.cpp topics.cpp)
 add_library(lockstep_api STATIC ${algorithms} ${simulations})
+# The linker may give a program our copy of Result's inline accessors.
+lockstep_enable_exceptions(lockstep_api)
 set_target_properties(lockstep_api PROPERTIES UNITY_BUILD_MODE GROUP)
 set_source_files_properties(${algorithms} PROPERTIES UNITY_GROUP algorithms)
 set_source_files_properties(${simulations} PROPERTIES UNITY_GROUP simulations)
