@@ -145,11 +145,14 @@ test.describe('at 390x780', () => {
     test('a tap on a node chooses it from the open list', async ({ page }) => {
         await openTask(page, 'paxos/later-adopts?page=4');
         await button(page, 'Start a higher ballot').tap();
+        // An acceptor cannot start a ballot, so the list stays open.
         for (const name of ['A1', 'P1']) {
             await expect(page.getByRole('dialog')).toContainText('Choose a node');
             const { x, y } = await pointOf(server(page, name));
             await page.touchscreen.tap(x, y);
+            await page.evaluate(() => new Promise(requestAnimationFrame));
         }
+        await expect(page.getByRole('dialog')).toBeHidden();
         await expect(page.locator('.narration')).toContainText('P1');
     });
 

@@ -29,21 +29,22 @@ export function toScreen(
     return new DOMRect(left + x * scale, top + y * scale, width * scale, height * scale);
 }
 
-/**
- * The name and the drawn labels of the node under the pointer. Asking the engine with `press` would
- * close the open form.
- */
-export function nodeNamesAt(picture: SVGSVGElement, { x, y }: MouseEvent): (string | null)[] {
-    const prefix = 'server/';
-    const node = [...picture.querySelectorAll<SVGElement>(`[data-i^="${prefix}"]`)]
-        .reverse()
-        .find((mark) => {
-            const { left, right, top, bottom } = mark.getBoundingClientRect();
-            return x >= left && x <= right && y >= top && y <= bottom;
-        });
-    if (!node?.dataset.i) return [];
-    const labels = [...node.querySelectorAll('text')].map((text) => text.textContent);
-    return [node.dataset.i.slice(prefix.length), ...labels];
+const NODE_PREFIX = 'server/';
+
+/** The diagram's nodes, from front to back. */
+export const nodesIn = (picture: SVGSVGElement) =>
+    [...picture.querySelectorAll<SVGElement>(`[data-i^="${NODE_PREFIX}"]`)].reverse();
+
+/** A node's name in scripts, and then the texts on it, which include its label. */
+export const namesOfNode = (node: SVGElement) => [
+    node.dataset.i?.slice(NODE_PREFIX.length),
+    ...[...node.querySelectorAll('text')].map((text) => text.textContent),
+];
+
+/** Asking the engine with `press` would close the open form. */
+export function isPointerOn(mark: SVGElement, { x, y }: MouseEvent): boolean {
+    const { left, right, top, bottom } = mark.getBoundingClientRect();
+    return x >= left && x <= right && y >= top && y <= bottom;
 }
 
 export class DiagramPointer {

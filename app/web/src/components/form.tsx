@@ -5,7 +5,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { useOverlay } from '../history';
 import type { Command, Form, FormField } from '../protocol';
 import { type Store, uprightPhone, useStore } from '../store';
-import { nodeNamesAt, pointerAt, toScreen } from './diagram_pointer';
+import { isPointerOn, namesOfNode, nodesIn, pointerAt, toScreen } from './diagram_pointer';
 import { Dialog, MenuEntry } from './dialog';
 import { ChoiceButtons, Field, StepButton, TextInput } from './form_field';
 import { IconButton } from './icon';
@@ -74,16 +74,24 @@ function editTextAt(store: Store, event: MouseEvent): boolean {
     return isText;
 }
 
-/** While a menu lists nodes, a click on a node in the diagram chooses its entry. */
+/**
+ * While a menu lists nodes, a click on a node in the diagram chooses its entry. The menu stays open
+ * if that node cannot be chosen.
+ */
 function chooseNodeAt(store: Store, form: Form, event: MouseEvent): boolean {
     const picture = store.diagrams.get(0)?.picture;
     if (!picture || form.anchor) return false;
-    for (const name of nodeNamesAt(picture, event)) {
-        const index = form.buttons.findIndex(({ label }) => label === name);
-        if (form.buttons[index]?.isEnabled) store.send({ call: 'pressButton', index });
-        if (index >= 0) return true;
-    }
-    return false;
+    const entryOf = (node: SVGElement) =>
+        namesOfNode(node)
+            .map((name) => form.buttons.findIndex(({ label }) => label === name))
+            .find((index) => index >= 0);
+    const nodes = nodesIn(picture);
+    const pressed = nodes.find((node) => isPointerOn(node, event));
+    if (!pressed) return false;
+    const index = entryOf(pressed);
+    if (index !== undefined && form.buttons[index]?.isEnabled)
+        store.send({ call: 'pressButton', index });
+    return nodes.some((node) => entryOf(node) !== undefined);
 }
 
 function InPlace({ form, field, anchor }: { form: Form; field: FormField; anchor: DOMRect }) {
