@@ -8,12 +8,15 @@
 #include "base/text.h"
 #include "kernel/network_dials.h"
 #include "kernel/short_text.h"
+#include "kernel/suggestion.h"
 #include "kernel/user_invariant.h"
 #include "maelstrom/checks.h"
 #include "maelstrom/events.h"
 #include "maelstrom/output_log.h"
 #include "maelstrom/world.h"
 #include "script/action_text.h"
+#include "script/expression.h"
+#include "script/text.h"
 
 namespace lockstep::nodes {
 namespace {
@@ -123,6 +126,33 @@ void checkRepeatability(const Timeline& timeline, const PlayOptions& options, Ve
     }
 }
 
+// A state fact can have any value, so `role = Leader` would otherwise just be false.
+void warnOfSimilarValues(const UserInvariant& invariant, const script::Expression& condition,
+                         const script::Expression::Node& node, const Timeline& timeline,
+                         Verdict& verdict) {
+    using Kind = script::Expression::Kind;
+    for (const std::size_t part : node.parts)
+        warnOfSimilarValues(invariant, condition, condition.node(part), timeline, verdict);
+    if (node.kind != Kind::count && node.kind != Kind::comparison) return;
+    const Glob& glob = condition.uses()[node.use].glob;
+    const std::string& wanted = (node.kind == Kind::count ? node.innerValue : node.value).text;
+    // Numbers and ids such as n1 and n2 resemble each other without being typos.
+    if (glob.exactPart(1) != "state" || wanted.find_first_of("0123456789") != std::string::npos)
+        return;
+    std::vector<std::string> logged;
+    for (const auto& [name, value] : script::readFacts(timeline, glob))
+        logged.push_back(value);
+    const auto similar = nearest(wanted, logged);
+    if (!similar || std::ranges::count(logged, wanted) > 0) return;
+    verdict.warnings.push_back(
+        text::message("{name} compares {fact} with {value}, but the nodes log {logged}; check the "
+                      "spelling",
+                      {{"name", invariant.name()},
+                       {"fact", glob.pattern()},
+                       {"value", shown(wanted)},
+                       {"logged", shown(*similar)}}));
+}
+
 // Any name is a valid state fact, so a misspelled one would otherwise pass unnoticed.
 void warnOfEmptyChecks(const Timeline& timeline, Verdict& verdict) {
     const UserInvariants& invariants = timeline.setup().scenario.invariants;
@@ -130,6 +160,9 @@ void warnOfEmptyChecks(const Timeline& timeline, Verdict& verdict) {
         verdict.warnings.emplace_back(
             "the workload none has no invariants; add your own with --invariant CONDITION");
     for (const auto& invariant : invariants) {
+        std::vector<Fault> ignored;
+        if (const auto condition = script::readExpression(invariant->condition(), 0, ignored))
+            warnOfSimilarValues(*invariant, *condition, condition->root(), timeline, verdict);
         for (const Glob& glob : invariant->factsRead()) {
             if (glob.exactPart(1) != "state") continue;
             bool isLogged = false;

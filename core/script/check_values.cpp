@@ -88,6 +88,8 @@ public:
         }
     }
 
+    const std::vector<Fault>& doubts() const { return doubts_; }
+
 private:
     bool isOfStamps(const Expression::Node& node) const {
         if (node.use >= expression_.uses_.size()) return false;
@@ -101,7 +103,9 @@ private:
     // The value has to suit one of the facts that are meant.
     void check(std::size_t use, Operator op, Operand& value) {
         if (value.text == "none") return;
-        const Glob& glob = expression_.uses_[use].glob;
+        // Settling a value can add to the uses.
+        const Glob glob = expression_.uses_[use].glob;
+        noteDoubt(glob, op, value);
         std::optional<std::string> why;
         for (const FactSpec& fact : facts_) {
             if (!fact.isMeantBy(glob)) continue;
@@ -112,6 +116,27 @@ private:
         if (why) {
             faults_.push_back({value.place, glob.pattern() + ' ' + *why});
         }
+    }
+
+    // `*.role` also matches facts such as `message.NUMBER`, which can have any
+    // value. But the writer means the facts whose name ends in `role`.
+    void noteDoubt(const Glob& glob, Operator op, Operand value) {
+        if (value.use || glob.parts() < 2 || !glob.exactPart(0).empty()) return;
+        const std::string ending =
+            '.' + std::string(glob.exactPart(glob.parts() - 1));
+        if (!value.quoted && isOtherFact(value.source)) return;
+        std::string why;
+        for (const FactSpec& fact : facts_) {
+            if (!fact.isMeantBy(glob) ||
+                !std::string_view(fact.name).ends_with(ending))
+                continue;
+            // A server of any name may join later.
+            if (fact.kind == FactKind::server || fact.words == "SERVER") return;
+            why = settle(fact, op, value);
+            if (why.empty()) return;
+        }
+        if (!why.empty())
+            doubts_.push_back({value.place, glob.pattern() + ' ' + why});
     }
 
     // Empty if the fact can have the value, which then has its final form.
@@ -287,6 +312,7 @@ private:
     std::vector<Fault>& faults_;
     const std::vector<std::string>& newcomers_;
     std::vector<FactSpec> facts_;
+    std::vector<Fault> doubts_;
 };
 
 void checkExpression(Expression& expression, const Timeline& timeline,
@@ -296,6 +322,20 @@ void checkExpression(Expression& expression, const Timeline& timeline,
     checkFacts(expression.uses(), timeline, faults, newcomers);
     if (faults.size() != before) return;
     ValueChecker(expression, timeline, faults, newcomers).check();
+}
+
+std::vector<Fault> findDoubtfulValues(const Expression& expression,
+                                      const Timeline& timeline) {
+    const auto startsWithStar = [](const FactUse& use) {
+        return use.glob.exactPart(0).empty();
+    };
+    if (std::ranges::none_of(expression.uses(), startsWithStar)) return {};
+    Expression copy = expression;
+    std::vector<Fault> ignored;
+    const std::vector<std::string> noNewcomers;
+    ValueChecker checker(copy, timeline, ignored, noNewcomers);
+    checker.check();
+    return checker.doubts();
 }
 
 }  // namespace lockstep::script

@@ -96,6 +96,7 @@ TEST_F(NodesCommand, AUserInvariantFindsTwoLeadersInTheExampleElection) {
     EXPECT_EQ(elect("--script bug.lockstep").status, 3);
     EXPECT_EQ(elect("--invariant 'n7.status = down'").status, 2);
     EXPECT_THAT(elect("--invariant 'n0.state.rol != leader'").errors, HasSubstr("spelling"));
+    EXPECT_THAT(elect("--invariant 'n0.state.role != Follower'").errors, HasSubstr("spelling"));
     EXPECT_THAT(elect("").errors, HasSubstr("--invariant"));
 }
 

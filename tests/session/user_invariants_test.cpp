@@ -78,11 +78,23 @@ TEST_F(OwnInvariants, AViolationIsReportedWhenTheConditionBecomesFalse) {
 
 TEST_F(OwnInvariants, MistakesAreReportedWithTheirLine) {
     for (const char* rest : {"", "a", "S1.term < 3", "none step < 3", "election-safety step < 3",
-                             "a S9.term < 3", "a S1.role = boss", "a (step < 3", "a leader"}) {
+                             "a S9.term < 3", "a S1.role = boss", "a (step < 3", "a leader",
+                             "a count(*.role = Leader) <= 1", "a count(*.term = one) = 0"}) {
         std::vector<Fault> errors;
         ASSERT_FALSE(script::readScript(raft + "invariant " + rest, catalog, errors)) << rest;
         EXPECT_EQ(errors.front().place.line, 3) << rest;
     }
+}
+
+TEST_F(OwnInvariants, AMisspelledValueThatReleasesAcceptedOnlyWarns) {
+    std::vector<Fault> errors;
+    const auto script =
+        script::readScript(raft +
+                               "expect count(*.role = ledaer) = 0\nexpect count(*.role = leader) = "
+                               "0 and count(*.term = S1.term) = 3 and count(*.voted = none) = 3",
+                           catalog, errors);
+    ASSERT_TRUE(script);
+    EXPECT_THAT(script->remarks, ElementsAre(::testing::HasSubstr("did you mean leader?")));
 }
 
 TEST_F(OwnInvariants, ARunHasAtMost32) {
