@@ -286,7 +286,7 @@ experiment::Lane laneOf(const Arguments& arguments, const Timeline& run) {
 
 std::string runName(const Arguments& arguments, const Timeline& run, std::size_t index) {
     if (arguments.rest().size() == 2)
-        return script::shown(std::filesystem::path(arguments.rest()[index]).filename().string());
+        return std::filesystem::path(arguments.rest()[index]).filename().string();
     return session::laneName(laneOf(arguments, run), run.topic().info());
 }
 

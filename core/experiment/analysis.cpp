@@ -41,8 +41,7 @@ Contrast judgeContrast(const ResultTable& table, Contrast contrast) {
     const ResultCell& behind =
         table.cellFor(contrast.behind, contrast.condition);
     // An interval without width only says that the seeds agree. By the sign
-    // test,
-    // five seeds do that by chance in 6% of experiments.
+    // test, five seeds do that by chance in 6% of experiments.
     const bool isInformative =
         contrast.difference.low < contrast.difference.high ||
         table.plan.seeds > minDistinctRuns;
@@ -139,10 +138,14 @@ void addRanking(Analysis& analysis, const ResultTable& table) {
                      });
 }
 
-// The measures that were asked for come first, and then failures.
-std::vector<std::size_t> possibleCosts(const SweepPlan& plan) {
+// The measures that were asked for come first, and then failures. A better
+// median can cost a worse mean of the same measure.
+std::vector<std::size_t> possibleCosts(const ResultTable& table) {
+    const SweepPlan& plan = table.plan;
+    const bool hasOtherMean =
+        table.statistic == Statistic::median && plan.seeds > 1;
     std::vector<std::size_t> indexes;
-    for (std::size_t i = 1; i < plan.measures.size(); ++i) {
+    for (std::size_t i = hasOtherMean ? 0 : 1; i < plan.measures.size(); ++i) {
         const Measure& measure = plan.measures[i];
         // In a single run, some minor measure is always worse by chance.
         const bool isMain =
@@ -192,7 +195,7 @@ Analysis analyze(const ResultTable& table) {
 
 std::optional<Cost> findCost(const ResultTable& table, const Contrast& lead) {
     constexpr double negligibleChange = 0.05;
-    const std::vector<std::size_t> measures = possibleCosts(table.plan);
+    const std::vector<std::size_t> measures = possibleCosts(table);
     const std::size_t conditions = table.conditionCount();
     const auto isClear = [&](const std::vector<double>& a,
                              const std::vector<double>& b) {
@@ -207,6 +210,7 @@ std::optional<Cost> findCost(const ResultTable& table, const Contrast& lead) {
         const Measure& measure = table.plan.measures[index];
         for (std::size_t i = 0; i < conditions; ++i) {
             const std::size_t condition = (lead.condition + i) % conditions;
+            if (index == 0 && condition != lead.condition) continue;
             const ResultCell& cell = table.cellFor(lead.ahead, condition);
             const ResultCell& rival = table.cellFor(lead.behind, condition);
             if (measure.role == Measure::Role::latency &&

@@ -53,7 +53,7 @@ struct Analysis {
 // without one wins.
 Analysis analyze(const ResultTable& table);
 
-// Another measure in which the contender that is ahead is clearly worse.
+// A measure whose mean is clearly worse for the contender that is ahead.
 struct Cost {
     std::size_t measure = 0;
     std::size_t condition = 0;

@@ -87,7 +87,9 @@ Backlog BacklogTracker::backlog(const Timeline& end) const {
     constexpr Step shortRun = 20'000;
     constexpr double minRequests = 4;
     constexpr double minDeviations = 1.75;
-    if (samples_.size() < minSamples) return {};
+    const bool isStuck =
+        open_ && !end.world().next() && openIn(end.world()) > 0;
+    if (samples_.size() < minSamples) return {.isStuck = isStuck};
     const auto quarter = [this](std::ptrdiff_t index) {
         const std::ptrdiff_t size = std::ssize(samples_);
         return centerOf({samples_.begin() + size * index / 4,
@@ -95,6 +97,7 @@ Backlog BacklogTracker::backlog(const Timeline& end) const {
                         Statistic::mean);
     };
     Backlog result{quarter(0), quarter(1), quarter(2), quarter(3)};
+    result.isStuck = isStuck;
     // The rise must also exceed that of a random walk with the same steps.
     const double rise = samples_.back() - samples_.front();
     const double drift = rise / static_cast<double>(samples_.size() - 1);

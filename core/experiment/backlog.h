@@ -16,6 +16,7 @@ struct Backlog {
     double third = 0;
     double fourth = 0;
     bool isGrowing = false;  // judged from this run alone
+    bool isStuck = false;    // requests are open, but no step will follow
 
     bool operator==(const Backlog&) const = default;
 };

@@ -27,6 +27,7 @@ public:
         checkActions();
         checkFactors();
         checkLanes();
+        checkLengths();
         checkEndings();
         checkSeeds();
         checkInvariants();
@@ -121,6 +122,21 @@ private:
                      "the setting “{setting}” is overridden by an action "
                      "during the run",
                      {{"setting", setting}});
+            checkExceptions(setting);
+        }
+    }
+
+    // The setting still applies to the others, so this is only a caution.
+    void checkExceptions(const std::string& setting) {
+        for (const RunResult* run : table_.runs) {
+            for (const std::string& line : run->notes.exceptions) {
+                if (!line.starts_with(setting + ' ')) continue;
+                warn(Kind::caution,
+                     "the line “{line}” applies whatever the value of "
+                     "“{setting}”",
+                     {{"line", line}, {"setting", setting}});
+                return;
+            }
         }
     }
 
@@ -177,6 +193,35 @@ private:
                  "these results",
                  {{"first", table_.labels.series[twin->second]},
                   {"second", table_.labels.series[lane]}});
+            return;
+        }
+    }
+
+    // The length that all runs of a lane have, if they do.
+    std::optional<Duration> fixedLength(std::size_t lane) const {
+        std::set<std::int64_t> lengths;
+        for (std::size_t run = 0; run < table_.runs.size(); ++run)
+            if (run / plan_.seeds % plan_.variants.size() == lane)
+                lengths.insert(table_.runs[run]->notes.microseconds);
+        if (lengths.size() > 1) return std::nullopt;
+        return Duration(*lengths.begin());
+    }
+
+    // Lanes with their own scripts can run for different times.
+    void checkLengths() {
+        const auto first = fixedLength(0);
+        if (plan_.seeds == 1 || !first) return;
+        for (std::size_t lane = 1; lane < plan_.variants.size(); ++lane) {
+            const auto length = fixedLength(lane);
+            if (!length || *length == *first ||
+                plan_.variants[lane].workload == plan_.variants[0].workload)
+                continue;
+            const Measure& measure = table_.measure();
+            const bool isIndependent = measure.span == Measure::Span::latest ||
+                                       measure.kind == Measure::Kind::timeUntil;
+            warn(isIndependent ? Kind::caution : Kind::mislabeled,
+                 "the runs have different lengths: {first} and {second}",
+                 {{"first", toText(*first)}, {"second", toText(*length)}});
             return;
         }
     }
@@ -278,6 +323,11 @@ private:
                  "the queue is still growing for {cells}; try longer runs with "
                  "a warm-up",
                  {{"cells", growing}});
+        const std::string stuck =
+            describeCells([](const ResultCell& cell) { return cell.isStuck; });
+        if (!stuck.empty())
+            warn(Kind::caution, "some requests can never finish for {cells}",
+                 {{"cells", stuck}});
         const std::string partial = describeCells([](const ResultCell& cell) {
             return cell.unanswered - (cell.isGrowing ? cell.openShare : 0) >
                    ResultCell::toleratedShare;

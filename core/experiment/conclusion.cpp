@@ -142,7 +142,9 @@ private:
                                  : contrast.difference;
         if (gap.low == gap.high)
             return table_.format(gap.estimate) +
-                   " (the seeds vary too little to give an interval)";
+                   (table_.statistic == Statistic::mean
+                        ? " (the same for every seed)"
+                        : " (the same in every resample)");
         if (measure_.unit != Measure::Unit::share) return withInterval(gap);
         const auto points = [](double share) {
             return formatValue(100 * share, Measure::Unit::number);
@@ -194,6 +196,9 @@ private:
         return text::message(
             table_.plan.seeds == 1
                 ? ", but trails on {measure} ({to} against {from})"
+            : cost->measure == 0
+                ? " in the median run, but {moves} it from {from} to {to} on "
+                  "average"
                 : ", but {moves} {measure} from {from} to {to} on "
                   "average{where}",
             {{"moves", cost->to > cost->from ? "raises" : "lowers"},
@@ -282,21 +287,21 @@ private:
 
     std::string flatteryOf(const Contrast& lead) {
         const ResultCell& cell = table_.cellFor(lead.ahead, lead.condition);
-        return noWinner +
-               text::message(
-                   cell.isGrowing
-                       ? "{name} looks better on {measure}{where} ({own} "
-                         "against {other}), but its queue is still growing"
-                       : "{name} looks better on {measure}{where} ({own} "
-                         "against {other}), but leaves {share} of requests "
-                         "{state}",
-                   {{"name", quoted(lead.ahead)},
-                    {"measure", measure_.label},
-                    {"where", under(lead.condition)},
-                    {"own", resultOf(lead.ahead, lead.condition)},
-                    {"other", resultOf(lead.behind, lead.condition)},
-                    {"share", text::percent(cell.unanswered)},
-                    {"state", table_.unansweredLabel()}});
+        const std::string reason = text::message(
+            cell.isStuck     ? "some of its requests can never finish"
+            : cell.isGrowing ? "its queue is still growing"
+                             : "leaves {share} of requests {state}",
+            {{"share", formatValue(cell.unanswered, Measure::Unit::share)},
+             {"state", table_.unansweredLabel()}});
+        return noWinner + text::message(
+                              "{name} looks better on {measure}{where} ({own} "
+                              "against {other}), but {reason}",
+                              {{"name", quoted(lead.ahead)},
+                               {"measure", measure_.label},
+                               {"where", under(lead.condition)},
+                               {"own", resultOf(lead.ahead, lead.condition)},
+                               {"other", resultOf(lead.behind, lead.condition)},
+                               {"reason", reason}});
     }
 
     void describeNoLead() {
@@ -354,14 +359,16 @@ private:
         std::vector<std::string> parts;
         for (std::size_t series = 0; series < met.size(); ++series) {
             if (met[series].empty()) continue;
-            parts.push_back((met.size() > 1 ? " by " + name(series) : "") +
+            parts.push_back((met.size() > 1 ? " for " + quoted(series) : "") +
                             atValues(met[series]));
         }
         addDetail(parts.empty()
                       ? "No result clearly meets the target of {target}."
-                      : "The target of {target} is clearly met{parts}.",
-                  {{"target", table_.format(target)},
-                   {"parts", text::join(parts, ";")}});
+                      : "The {statistic} clearly meets the target of "
+                        "{target}{parts}.",
+                  {{"statistic", statisticName()},
+                   {"target", table_.format(target)},
+                   {"parts", text::join(parts, ", and")}});
     }
 
     std::string describeOrder(const std::vector<std::size_t>& order,

@@ -7,6 +7,7 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "kernel/override_text.h"
 #include "kernel/random.h"
 #include "script/action_text.h"
 #include "script/header_warnings.h"
@@ -129,6 +130,7 @@ public:
         if (timeline_.time() <= variant_.warmUp && variant_.warmUp > Duration{})
             fail("it ended during the warm-up");
         run_.notes.timing = static_cast<std::uint32_t>(timing_.value());
+        run_.notes.microseconds = timeline_.time().count();
         if (steps_ <= limits_.maxSteps)
             run_.notes.backlog = backlog_.backlog(timeline_);
         return std::move(run_);
@@ -317,6 +319,11 @@ void noteSuspectSettings(RunNotes& notes, const script::Script& script,
                 actions.begin(), actions.end(),
                 [&](const auto& action) { return overrides(action.line); }))
             notes.overridden.push_back(change.setting);
+        for (const Setting& own : script.scenario.dials) {
+            if (own.name == change.setting && own.value != change.value &&
+                !overrideTarget(own.value).empty())
+                notes.exceptions.push_back(own.name + ' ' + own.value);
+        }
     }
 }
 

@@ -33,11 +33,15 @@ struct RunNotes {
     std::string suspectInput = {};  // valid, but probably a mistake
     std::uint32_t timing = 0;       // a hash of the times of all steps
     Backlog backlog = {};
+    // The header lines that exempt a server or link from a changed setting.
+    std::vector<std::string> exceptions = {};
+    std::int64_t microseconds = 0;  // the run's length
 
     bool operator==(const RunNotes&) const = default;
 };
 
-// Sets `overridden` and `suspectInput`, which are known before the run.
+// Sets `overridden`, `exceptions` and `suspectInput`, which are known before
+// the run.
 void noteSuspectSettings(RunNotes& notes, const script::Script& script,
                          const Variant& variant);
 

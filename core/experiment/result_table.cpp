@@ -28,8 +28,8 @@ void countUnanswered(ResultCell& cell, CellRuns runs,
     };
     const double requests = total(Measure::Role::requests);
     if (requests == 0) return;
-    cell.open = total(Measure::Role::open);
-    cell.openShare = cell.open / requests;
+    cell.requests = requests;
+    cell.openShare = total(Measure::Role::open) / requests;
     cell.withoutLatency =
         cell.openShare + total(Measure::Role::lost) / requests;
     if (gainsFromOpenRequests(measures.front()))
@@ -46,6 +46,7 @@ void markGrowth(ResultCell& cell, CellRuns runs) {
     for (const RunResult* run : runs) {
         backlogs.push_back(run->notes.backlog);
         if (backlogs.back().isGrowing) ++growing;
+        cell.isStuck |= backlogs.back().isStuck;
     }
     cell.growsInEveryRun =
         2 * growing >= runs.size() || growsOnAverage(backlogs);
@@ -88,16 +89,38 @@ ResultCell summarizeCell(const ResultTable& table, std::size_t firstRun) {
     return cell;
 }
 
-// By Little's law, a faster system has fewer requests open. If it has far more,
-// they are stuck. A few such requests can change a mean, but not a median.
+// Whether a share of the cell's requests exceeds the other's by more than
+// chance would explain, if both are rare.
+bool clearlyExceeds(const ResultCell& cell, double share,
+                    const ResultCell& other, double otherShare) {
+    constexpr double standardErrors = 2;
+    if (cell.requests == 0 || other.requests == 0) return false;
+    return share - otherShare >
+           standardErrors *
+               std::sqrt(share / cell.requests + otherShare / other.requests);
+}
+
+// By Little's law, a faster system has proportionally fewer requests open. If
+// it has far more than that, they are stuck. A few such requests can change a
+// mean, but not a median.
 bool hidesStuckRequests(const ResultCell& cell, const ResultCell& other,
                         const Measure& measure) {
-    constexpr double standardErrors = 2;
     const double tail = 1 - measure.percentile().value_or(1);
-    return measure.role == Measure::Role::latency &&
-           cell.openShare > std::max(tail / 2, 2 * other.openShare) &&
-           cell.open - other.open >
-               standardErrors * std::sqrt(cell.open + other.open);
+    const double expected = other.openShare * cell.center / other.center;
+    return cell.openShare > std::max(tail / 2, 2 * expected) &&
+           clearlyExceeds(cell, cell.openShare, other, other.openShare);
+}
+
+// The requests that time out are the slowest, so a mean falls without them.
+bool owesMeanToFailures(const ResultCell& cell, const ResultCell& other,
+                        const Measure& measure) {
+    // How many times the mean a failed request might have taken.
+    constexpr double slowness = 10;
+    const double lost = cell.withoutLatency - cell.openShare;
+    const double otherLost = other.withoutLatency - other.openShare;
+    return !measure.percentile() &&
+           slowness * (lost - otherLost) > 1 - cell.center / other.center &&
+           clearlyExceeds(cell, lost, other, otherLost);
 }
 
 std::size_t runsPerValue(const SweepPlan& plan) {
@@ -115,8 +138,11 @@ bool isFlattered(const ResultCell& cell, const ResultCell& other,
                                       1 - measure.percentile().value_or(0));
     const bool dependsOnLength = measure.role == Measure::Role::latency ||
                                  measure.role == Measure::Role::lost;
-    return (cell.isGrowing && dependsOnLength) ||
-           hidesStuckRequests(cell, other, measure) ||
+    const bool isFaster =
+        measure.role == Measure::Role::latency && cell.center < other.center;
+    return ((cell.isGrowing || cell.isStuck) && dependsOnLength) ||
+           (isFaster && (hidesStuckRequests(cell, other, measure) ||
+                         owesMeanToFailures(cell, other, measure))) ||
            (cell.unanswered > tolerated &&
             cell.unanswered > other.unanswered + negligibleShare);
 }
@@ -198,6 +224,7 @@ std::string flagsOf(const ResultTable& table, std::size_t run) {
     if (!notes.unreached.empty()) flags.emplace_back("action never reached");
     if (cell.growsInEveryRun || (cell.isGrowing && notes.backlog.isGrowing))
         flags.emplace_back("queue still growing");
+    if (notes.backlog.isStuck) flags.emplace_back("requests stuck");
     return text::join(flags, "; ");
 }
 

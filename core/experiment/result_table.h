@@ -26,16 +26,17 @@ struct ResultCell {
     // it.
     double unanswered = 0;
     double withoutLatency = 0;  // the share that are open or lost
-    double open = 0;            // requests at the end, in all its runs together
+    double requests = 0;        // in all its runs together
     double openShare = 0;
     bool isGrowing = false;  // its queue, when its runs end
     bool growsInEveryRun = false;
+    bool isStuck = false;  // in some run; see Backlog
 
     // A few requests are always in progress, even in a healthy system.
     static constexpr double toleratedShare = 0.05;
     bool leavesOutRequests() const { return unanswered > toleratedShare; }
     bool isIncomplete() const {
-        return unfinished > 0 || isGrowing || leavesOutRequests();
+        return unfinished > 0 || isGrowing || isStuck || leavesOutRequests();
     }
 };
 

@@ -135,6 +135,45 @@ TEST(Verdicts, RareRetriesAndFailuresAreNotHidden) {
     EXPECT_THAT(rare.headline, HasSubstr("but the means do"));
 }
 
+TEST(Verdicts, AFrozenSystemDoesNotWinOnLatency) {
+    const std::string frozen =
+        "script: |\n topic balance\n servers 4\n workers 4\n loop closed\n clients 10\n think 20 "
+        "ms\n service 10 ms\n service-distribution exponential\n max-fails 0\n next-server on\n "
+        "run 3 s\n hang S1\nlanes: [{set: timeout=none}, {set: timeout=500 ms}]\nvary: "
+        "seed\nduration: 10 s\nmeasure: ";
+    for (const char* measure : {"overall.mean", "overall.p99"}) {
+        const Judged judged = judgeFile(frozen + measure);
+        EXPECT_EQ(judged.winner, "") << measure;
+        EXPECT_THAT(judged.headline, HasSubstr("can never finish"));
+        EXPECT_THAT(judged.csv, HasSubstr("requests stuck"));
+    }
+}
+
+TEST(Verdicts, DroppingTheSlowestRequestsDoesNotWinOnTheMean) {
+    const Judged judged = judgeFile(
+        "script: |\n topic balance\n workers 20\n arrivals 100\n service 20 ms\n "
+        "service-distribution exponential\n max-fails 0\nduration: 5 s\nlanes: [{set: timeout=90 "
+        "ms}, {set: timeout=none}]\nvary: seed\nseeds: 30\nmeasure: overall.mean");
+    EXPECT_EQ(judged.winner, "");
+    EXPECT_THAT(judged.headline, HasSubstr("of requests open or failed"));
+}
+
+TEST(Verdicts, RunningLongerDoesNotWin) {
+    const Judged judged = judgeFile(
+        "script: |\n topic balance\n arrivals 20\n service 10 ms\n run 2 s\nlanes:\n- name: A\n- "
+        "name: B\n  script: |\n   topic balance\n   arrivals 20\n   service 10 ms\n   run 4 "
+        "s\nmeasure: finished\nvary: seed");
+    EXPECT_EQ(judged.winner, "");
+    EXPECT_THAT(judged.headline, HasSubstr("different lengths: 2 s and 4 s"));
+}
+
+TEST(Verdicts, AServersOwnValueOfTheVariedSettingIsNamed) {
+    const Judged judged = judgeFile(
+        "script: |\n topic raft\n election-timeout S2 200..300 ms\nduration: 1 s\nlanes: [{set: "
+        "election-timeout=150..300 ms}, {set: election-timeout=10..20 s}]\nvary: seed");
+    EXPECT_THAT(judged.detail, HasSubstr("“election-timeout S2 200..300 ms” applies whatever"));
+}
+
 TEST(Verdicts, OneLuckyPlacementDoesNotWin) {
     for (const std::string servers : {"5", "f1 f2 f3 f4 f5"}) {
         const Judged judged =
