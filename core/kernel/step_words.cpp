@@ -45,6 +45,9 @@ constexpr const char* nothing = "The simulation advances by one step.";
 }  // namespace
 
 std::string messageKindInProse(std::string kind) {
+    if (kind == "call message") return "call";
+    // Written as two words, Raft's name for this message is hard to parse.
+    if (kind == "request-vote message") return "RequestVote message";
     if (!kind.starts_with("pre-"))
         std::replace(kind.begin(), kind.end(), '-', ' ');
     return kind;
@@ -71,9 +74,10 @@ std::string quietStep(const Action& action, const AnyWorld& before) {
         const std::string receiver = name(message.toRole, message.to);
 
         words = text::message(
-            "{receiver} receives the {kind} message from {sender}.",
+            "{receiver} receives the {kind} from {sender}.",
             {{"receiver", receiver == "client" ? "The client" : receiver},
-             {"kind", messageKindInProse(message.kind)},
+             {"kind",
+              messageKindInProse(std::string(message.kind) + " message")},
              {"sender", nodeInProse(name(message.fromRole, message.from))}});
     });
     return words;

@@ -508,6 +508,16 @@ situations:
     label: Panic mode
     headline: The load balancer is in panic mode.
     why: Too few servers are healthy, so it also uses the unhealthy ones.
+  - id: dropping
+    after: balance.dropped
+    per: server
+    while: queue.{server} > 0 or (dial.queue = 0 and active.{server} > 0)
+    times: 2
+    since: dial.turned
+    tone: trouble
+    label: Requests dropped
+    headline: Server {server} has had to drop requests.
+    why: They arrived when its queue was full.
   - id: long-queue
     after: balance.queued
     per: server
@@ -570,7 +580,7 @@ situations:
     why: A backup gets a request only when no primary server can take it.
   - id: no-servers
     after: balance.rejected
-    while: count(health.* = up) = 0 and panic = off
+    while: count(health.* = up) = 0 and panic = off and balancer = up
     tone: trouble
     label: No servers
     headline: No server is in rotation.
@@ -592,6 +602,16 @@ situations:
       - Server excluded
     headline: New requests now avoid server {server}.
     why: The load balancer has seen it fail, and has taken it out of rotation.
+  - id: failing
+    after: [balance.failed, balance.timed_out]
+    if: state.{server} != crashed
+    while: balancer = up
+    times: 3
+    since: [balance.finished, dial.turned]
+    tone: trouble
+    label: Requests fail
+    headline: Several requests in a row have failed.
+    why: Each one reached a server, but ended in an error or a timeout.
   - id: lopsided
     after: balance.picked
     follows: sticky
@@ -634,7 +654,7 @@ situations:
   - id: in-turn
     after: balance.picked
     if: dial.policy = round-robin and dial.service != none and count(queue.* >= 5) = 0 and count(state.* = crashed) = 0
-    while: dial.policy = round-robin
+    while: dial.policy = round-robin and count(health.* = up) > 1 and count(backup.* = no) > 1
     since: [balance.rejected, balance.crashed]
     times: 3
     label: Taking turns
@@ -652,7 +672,7 @@ situations:
   - id: weighted
     after: balance.picked
     if: (dial.policy = weighted-round-robin or dial.policy = smooth-weighted-round-robin) and dial.service != none and count(queue.* >= 5) = 0 and count(state.* = crashed) = 0
-    while: (dial.policy = weighted-round-robin or dial.policy = smooth-weighted-round-robin) and flaws = none
+    while: (dial.policy = weighted-round-robin or dial.policy = smooth-weighted-round-robin) and flaws = none and count(health.* = up) > 1
     since: [balance.rejected, balance.crashed]
     times: 3
     label: Weighted turns
@@ -688,7 +708,7 @@ situations:
   - id: two-choices
     after: balance.picked
     if: dial.policy = two-choices and dial.service != none and count(queue.* >= 5) = 0 and count(state.* = crashed) = 0
-    while: dial.policy = two-choices and dial.choices > 1
+    while: dial.policy = two-choices and dial.choices > 1 and count(health.* = up) > 1
     since: [balance.rejected, balance.crashed]
     times: 3
     label: Random samples

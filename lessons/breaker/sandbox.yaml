@@ -482,7 +482,7 @@ situations:
     why: The probe results suggest that the dependency has recovered.
   - id: isolated
     after: breaker.call_refused
-    while: dial.scope = host and count(state.* = open) = 1 and count(state.* = closed) >= 1 and flaws = none
+    while: dial.scope = host and count(state.* = open) = 1 and count(state.* != closed) = 1 and count(state.* = closed) >= 1 and flaws = none
     label: One host cut off
     headline: One breaker is open, and calls still pass through the rest.
     why: Each host has its own breaker, so one bad host does not block the others.
@@ -498,7 +498,7 @@ situations:
     since: [breaker.call_succeeded, breaker.call_failed, breaker.call_timed_out, breaker.call_slow, breaker.bad_request, dial.turned]
     tone: trouble
     label: No free thread
-    headline: Unfinished calls hold every thread.
+    headline: Unfinished calls hold every thread in the pool.
     why: New calls fail until one of them finishes or times out.
   - id: threads-return
     after: [breaker.call_passed, breaker.probe_passed]

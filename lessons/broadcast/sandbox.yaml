@@ -436,7 +436,7 @@ situations:
     why: A node is holding back a message, and what it is waiting for is not on its way.
   - id: same-order
     after: broadcast.delivered
-    if: same(*.deliveries) and {node}.deliveries >= 2 and count(*.queue != none) = 0 and total = yes
+    if: same(*.delivered) and {node}.deliveries >= 2 and count(*.queue != none) = 0 and total = yes
     tone: recovery
     label: Same order
     headline: All nodes have delivered the same messages in the same order.

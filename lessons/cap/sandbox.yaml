@@ -385,13 +385,14 @@ situations:
     headline: The store is available to {client} again.
     why: Enough replicas responded before the timeout.
   - id: diverged
-    after: cap.stored
-    if: dial.mode = local and partition != none and count(*.kv.x != none) >= 2 and not same(*.kv.x)
+    after: cap.answered
+    per: key
+    if: dial.mode = local and partition != none and count(*.kv.{key} != none) >= 2 and not same(*.kv.{key})
     times: 1
     since: network.partitioned
     tone: trouble
     label: Replicas diverge
-    headline: The replicas now disagree about x.
+    headline: The replicas now disagree about {key}.
     why: Each server accepts writes on its own, and no updates cross the partition.
   - id: overlap
     after: cap.written_back
@@ -401,13 +402,13 @@ situations:
     why: Any two majorities share a server. {client} writes the value back, so that later reads find it too.
   - id: partial-write
     after: cap.answered
-    if: "{client}.answer = ok and lost = 0 and dial.mode = quorum and dial.replicas = all and dial.write-quorum = majority and flaws = none and not same(*.kv.{key})"
+    if: "{client}.answer = ok and lost = 0 and dial.mode = quorum and dial.replicas = all and dial.write-quorum = majority and dial.handoff = off and flaws = none and not same(*.kv.{key})"
     label: Write succeeds
     headline: "{client}'s write of {key}={value} succeeds before the replicas agree."
     why: A majority has acknowledged it, so {client} does not wait for the rest.
   - id: newest-wins
     after: cap.answered
-    if: "{client}.answer = {value} and stale = 0 and dial.read-quorum = majority and dial.conflict = last-write and dial.mode = quorum and dial.replicas = all and dial.write-quorum = majority and flaws = none and not same(*.kv.{key})"
+    if: "{client}.answer = {value} and stale = 0 and dial.read-quorum = majority and dial.conflict = last-write and dial.mode = quorum and dial.replicas = all and dial.write-quorum = majority and dial.handoff = off and flaws = none and not same(*.kv.{key})"
     label: Newest wins
     headline: "{client} reads {key}={value}, the newest value in its quorum."
     why: Any two majorities share a server, so the read cannot miss a completed write.

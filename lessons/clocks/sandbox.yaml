@@ -164,14 +164,20 @@ rules:
       - text: "vector[self] = vector[self] + 1"
         when: dial.order != causal
   - title: Send a message
+    reason: A message carries the sender's logical time, so that the receiver can order it after its causes.
     code: clocks/stamps#lamport
     lines:
       - text: "count the send as a local event"
-      - text: "on a broadcast: vector[self] += 1"
-        when: dial.order = causal
+        when: dial.order != causal
       - text: "attach the timestamps to the message"
+        when: dial.order != causal
         events: [clocks.sent, clocks.broadcast]
         values: "lamport = {lamport}"
+      - text: "on a broadcast: vector[self] += 1"
+        when: dial.order = causal
+      - text: "attach the vector to the message"
+        when: dial.order = causal
+        events: [clocks.sent, clocks.broadcast]
   - title: Receive a message
     reason: Taking the maximum lets the receiver's clock reflect everything that the sender knew.
     code: clocks/stamps#vector
@@ -180,8 +186,14 @@ rules:
         events: [clocks.received]
         values: "msg = {sent}, lamport = {lamport}"
         flaws: [no-maximum, wall-clock-order]
+        when: dial.order != causal or flaws contains no-maximum or flaws contains wall-clock-order
       - text: "vector[i] = max(vector[i], msg[i])"
         flaws: [no-merge]
+        when: dial.order != causal
+      - text: "on a broadcast: take each entry's max"
+        events: [clocks.received]
+        flaws: [no-merge]
+        when: dial.order = causal
       - text: "vector[self] = vector[self] + 1"
         when: dial.order != causal
   - title: Hybrid clock, at every event
@@ -245,7 +257,6 @@ situations:
     why: "{process} has already received a message that depends on it."
   - id: causal-send
     after: clocks.broadcast
-    times: 1
     if: dial.order = causal and flaws = none
     label: "{sender} broadcasts"
     headline: "{sender} broadcasts a message with a vector timestamp."

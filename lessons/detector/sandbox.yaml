@@ -375,7 +375,7 @@ situations:
     if: "{server}.process != down"
     tone: trouble
     label: False alarm
-    headline: "This is a false alarm: {server} has not crashed."
+    headline: "This is a false alarm: {server} is alive."
     why: "{watcher} observes only silence, which can mean a crash, a pause, or a network problem."
   - id: detected
     after: detector.suspected_by_timeout
@@ -388,14 +388,14 @@ situations:
     if: "{other}.process != down"
     tone: trouble
     label: Wrongly declared dead
-    headline: "{other} has been declared dead, but it has not crashed."
+    headline: "{other} has been declared dead, but it is alive."
     why: No refutation reached {server} in time.
   - id: suspicion
     after: detector.suspected
     per: target
     while: count(*.sees.{target} = suspect) > 0 and count(*.sees.{target} = dead) = 0 and flaws = none
     label: "{target} suspected"
-    headline: "{target} is suspected, but has not been declared dead yet."
+    headline: "{target} is suspected, but no member considers it dead yet."
     why: The suspicion spreads on pings and acks, which gives a live member time to refute it.
   - id: expired-unaware
     after: detector.lease_expired

@@ -344,7 +344,7 @@ situations:
     if: receives.{message} > 1
     tone: recovery
     label: Processed at last
-    headline: "{consumer} processes message {message} after a redelivery."
+    headline: "{consumer} finishes message {message}, which was delivered <receives.{message}> times."
     why: The queue keeps each message until a consumer acknowledges it.
   - id: first-ack
     after: queue.acknowledged

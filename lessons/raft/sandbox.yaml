@@ -410,6 +410,13 @@ situations:
     label: Two leaders
     headline: "There are two leaders: <leaders>."
     why: The one in the older term can no longer get a majority to accept new entries.
+  - id: no-majority
+    after: [raft.heartbeat_sent, raft.request_accepted]
+    while: leaders = {server} and majority-leader = none and flaws = none
+    tone: trouble
+    label: No majority
+    headline: "{server} still leads, but it cannot commit new entries."
+    why: Committing takes a majority, and it can reach too few servers in its term.
   - id: lost-write
     after: raft.entries_deleted
     if: flaws = none
@@ -449,7 +456,7 @@ situations:
     since: raft.leader_elected
     tone: trouble
     label: Elections keep failing
-    headline: One election after another ends without a leader.
+    headline: Elections keep starting, but no candidate has won.
     why: A candidate needs enough votes before the next timeout.
   - id: tie-broken
     after: raft.leader_elected
@@ -476,7 +483,7 @@ situations:
     why: Followers learn the commit index from the leader's next message.
   - id: steady
     after: raft.heartbeat_sent
-    while: leaders = {server} and same(*.term) and same(*.commit) and same(*.terms) and cuts = none and partition = none
+    while: leaders = {server} and same(*.term) and same(*.commit) and same(*.terms) and cuts = none and partition = none and count(*.role = follower) > 0
     times: 2
     label: Stable leader
     headline: "{server} keeps its leadership by sending heartbeats."

@@ -381,7 +381,7 @@ situations:
   - id: even
     after: [ring.keys_moved, ring.rebalanced]
     follows: uneven
-    if: spread < 1.3 and deviation < 0.16 and count(keys.* > 0) > 1
+    if: same(weight.*) and spread < 1.3 and deviation < 0.16 and count(keys.* > 0) > 1
     tone: recovery
     label: Even shares
     headline: The servers now own similar shares of the keys.

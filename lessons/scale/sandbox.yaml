@@ -245,16 +245,16 @@ situations:
     while: waiting >= 4 and dial.arrivals != none and predicted.wait = none
     tone: trouble
     label: Overload
-    headline: Jobs arrive faster than the workers can finish them.
-    why: Above capacity, the backlog has no chance to drain.
+    headline: The workers cannot keep up with the arrivals.
+    why: They have no spare capacity to clear the backlog.
   - id: long-queue
     after: scale.waits
     if: waiting >= 8 and dial.clients = none
     while: waiting >= 1 and predicted.wait != none
     tone: trouble
     label: Backlog builds
-    headline: A backlog has built up, although the load is below capacity.
-    why: Capacity is an average. For a while, jobs arrived faster than they finished.
+    headline: The load is below capacity, but there is a backlog.
+    why: For a while, jobs arrived faster than they finished. Catching up takes time.
   - id: drained
     after: scale.finished
     follows: [long-queue, overload]

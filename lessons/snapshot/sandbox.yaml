@@ -285,6 +285,7 @@ situations:
   - id: busy
     after: snapshot.transfer_sent
     while: dial.transfer-every != never and snapshot != running and snapshot != stuck
+    since: server.crashed
     label: Money moves
     headline: Money keeps moving between the processes.
     why: Adding up the balances alone would miss any money in transit.

@@ -92,9 +92,33 @@ TEST(ReportedWords, AmdahlsLawHasNoRuleAboutMessages) {
 }
 
 TEST(ReportedWords, OnlyBroadcastsIncrementTheVectorInCausalDelivery) {
+    EXPECT_THAT(screensOf(scenario("clocks", "causal-delivery"), 15),
+                AllOf(somewhere("on a broadcast: vector[self] += 1"),
+                      nowhere("entry at every event"), nowhere("|Send a message|A process adds"),
+                      nowhere("lamport = 3"), nowhere("Lamport timestamp")));
+}
+
+TEST(ReportedWords, NoResultChangesADisabledOrForcedBreaker) {
+    for (const std::string action : {"disable", "open"})
+        EXPECT_THAT(lastScreenOf("topic breaker\n" + action + '\n', {"graph", "states"}),
+                    AllOf(HasSubstr("|manual reset|"), Not(HasSubstr("in a row|")),
+                          Not(HasSubstr("|probe "))));
+}
+
+TEST(ReportedWords, AThrottleIsNotABreaker) {
+    EXPECT_THAT(screensOf("topic breaker\nthrottle 2\nsucceed\nfail\n", 6),
+                AllOf(somewhere("approaches the throttle"), nowhere("approaches the breaker")));
+}
+
+TEST(ReportedWords, ASlowProbeReopensTheBreaker) {
+    EXPECT_THAT(lastScreenOf("topic breaker\ntrip count-window 2\nslow\nslow\nhalf-open\nslow\n"),
+                HasSubstr("reopens because its probe took too long"));
+}
+
+TEST(ReportedWords, LookupsDoNotReplaceTheRemainders) {
     EXPECT_THAT(
-        screensOf(scenario("clocks", "causal-delivery"), 15),
-        AllOf(somewhere("on a broadcast: vector[self] += 1"), nowhere("entry at every event")));
+        lastScreenOf("topic ring\nservers a b c\nscheme mod\nkeys 12\nlookup k1\nlookup k2\n"),
+        AllOf(HasSubstr("|r = 0|"), HasSubstr("|r = 1|"), HasSubstr("|r = 2|")));
 }
 
 TEST(ReportedWords, TheExampleNodeRunsTheRuleOfItsWorkload) {

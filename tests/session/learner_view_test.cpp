@@ -129,7 +129,7 @@ TEST_F(LearnerView, ScriptSyntaxBecomesASentence) {
     EXPECT_EQ(narrated("topic raft\nservers 3\npartition S3 | S1"),
               "The network is partitioned into {S3}, {S1} and {S2}.");
     EXPECT_EQ(narrated("topic raft\ntimeout S1\ndrop request-vote S1->S2"),
-              "The request vote message from S1 to S2 is dropped.");
+              "The RequestVote message from S1 to S2 is dropped.");
 }
 
 TEST_F(LearnerView, TheHistogramCountsEveryRequestAndHidesAnswers) {

@@ -67,7 +67,10 @@ core::Throttle::Counts throttleCounts(const core::World& world, std::size_t guar
     return world.guards[guard].throttle.counts(world.cluster.now, world.around.lately);
 }
 
-// Forced open is drawn where open is, and disabled where closed is.
+// Only an operator can put a breaker into one of these states, or take it out.
+bool isManual(State state) { return state == State::forcedOpen || state == State::disabled; }
+
+// Forced open counts as open, and disabled as closed.
 std::size_t placeOf(State state) {
     return state == State::halfOpen ? 2 : isOpenLike(state) ? 1 : 0;
 }
@@ -76,7 +79,7 @@ std::size_t placeOf(State state) {
 void markTransition(StateMachine& machine, const Scene& scene, const Entry& entry) {
     const std::size_t from = placeOf(entry.before.state);
     const std::size_t to = placeOf(entry.stateAfter);
-    if (from == to) return;
+    if (from == to || isManual(entry.stateAfter)) return;
     auto way = std::find_if(machine.transitions.begin(), machine.transitions.end(),
                             [&](const auto& one) { return one.from == from && one.to == to; });
     if (way == machine.transitions.end()) {
@@ -104,20 +107,17 @@ StateMachine machineOf(const Scene& scene) {
                          .labelsReveal = "dial.trip"};
     const std::string details[] = {"calls pass", "calls rejected",
                                    text::count(rules.probes, "probe")};
-    const Shown& first = scene.breakers.front();
     for (const State place : {State::closed, State::open, State::halfOpen}) {
-        const auto count =
-            std::count_if(scene.breakers.begin(), scene.breakers.end(),
-                          [&](auto& one) { return placeOf(one.reading.state) == placeOf(place); });
+        const auto count = std::count_if(scene.breakers.begin(), scene.breakers.end(),
+                                         [&](auto& one) { return one.reading.state == place; });
         const bool isActive = count > 0 && showsRun && !scene.view.needs.blanks;
         Phrase detail = scene.view.needs.still ? details[placeOf(place)] : "";
         if (scene.many()) detail = revealing("state.BREAKER", text::count(count, "breaker"), "?");
-        machine.states.push_back(
-            {{"state", core::stateText(place)},
-             core::stateText(isActive && !scene.many() ? first.reading.state : place),
-             detail,
-             inkOf(place),
-             isActive});
+        machine.states.push_back({{"state", core::stateText(place)},
+                                  core::stateText(place),
+                                  detail,
+                                  inkOf(place),
+                                  isActive});
     }
     const auto connect = [&](std::size_t from, std::size_t to, std::string label) {
         const ItemId id{"way", machine.states[from].id.name(), machine.states[to].id.name()};
@@ -133,10 +133,6 @@ StateMachine machineOf(const Scene& scene) {
             probes == 1            ? "probe succeeds"
             : scene.countsInARow() ? std::to_string(probes) + " probes succeed"
                                    : "enough probes succeed");
-    for (auto& way : machine.transitions)
-        if (!scene.many() && scene.breakers.front().reading.state == State::forcedOpen &&
-            way.from == 1 && way.to == 2)
-            way.label = "not while forced";
     std::optional<std::size_t> change;
     for (const Shown& shown : scene.breakers)
         change = std::max(change, shown.change);
@@ -144,9 +140,29 @@ StateMachine machineOf(const Scene& scene) {
     return machine;
 }
 
+// None of the usual transitions applies in a manual state, so it has a machine of its own.
+StateMachine manualMachineOf(StateMachine machine, State state, const Scene& scene) {
+    const char* detail = state == State::disabled ? "calls pass" : "calls rejected";
+    machine.states.resize(1);
+    machine.states.push_back({{"state", state == State::disabled ? "disabled" : "open"},
+                              core::stateText(state),
+                              scene.view.needs.still ? detail : "",
+                              inkOf(state),
+                              true});
+    machine.transitions = {{{"way", "by-hand"}, 0, 1, "manually"},
+                           {{"way", "reset"}, 1, 0, "manual reset"}};
+    return machine;
+}
+
 // Without the call graph, each breaker's item is the state that it is in.
 Panel statesPanel(const Scene& scene) {
-    Panel panel = stateMachinePanel("states", machineOf(scene), scene.view, PanelKind::optional);
+    const StateMachine machine = machineOf(scene);
+    Panel panel = stateMachinePanel("states", machine, scene.view, PanelKind::optional);
+    const State first = scene.breakers.front().reading.state;
+    // It keeps the usual machine's space, so that the other panels stay where they are.
+    if (isManual(first) && !scene.many() && !scene.view.needs.blanks)
+        panel.draw =
+            stateMachinePanel("states", manualMachineOf(machine, first, scene), scene.view).draw;
     if (scene.view.needs.still) return panel;
     panel.draw = [scene, draw = std::move(panel.draw)](Figure& figure, const Rect& area) {
         draw(figure, area);
@@ -155,8 +171,9 @@ Panel statesPanel(const Scene& scene) {
         for (std::size_t i = 0; i < scene.breakers.size(); ++i) {
             const ItemId state{"state",
                                core::stateText(places[placeOf(scene.breakers[i].reading.state)])};
+            const Mark* disabled = findMark(figure, "state/disabled");
             addAlias(figure, {"breaker", core::nameOf(scene.world, i)},
-                     boundsOf(*findMark(figure, state.key())), "state");
+                     boundsOf(disabled ? *disabled : *findMark(figure, state.key())), "state");
         }
     };
     return panel;

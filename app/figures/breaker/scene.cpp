@@ -121,8 +121,12 @@ StepTiming timeStep(const Events& events, const AnyWorld& after) {
                       entry.begins(), entry.call == 0 ? ItemId() : tokenId(entry.call)};
     timing.cues = cuesOf(events, log, first, plan);
     timing.fastCue = timing.fast;
-    timing.arrival = entry.begins() ? "Call {number} approaches the breaker."
-                                    : "The result of call {number} returns to the breaker.";
+    if (after.as<core::World>().around.throttle)
+        timing.arrival = entry.begins() ? "Call {number} approaches the throttle."
+                                        : "The result of call {number} returns to the throttle.";
+    else
+        timing.arrival = entry.begins() ? "Call {number} approaches the breaker."
+                                        : "The result of call {number} returns to the breaker.";
     return timing;
 }
 

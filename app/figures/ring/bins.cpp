@@ -394,9 +394,8 @@ private:
             addMuted(mark, "replicas", replicas, below).reveals = replicasFact;
         const std::string& note = notes_.texts[index];
         if (note.empty()) return;
-        const bool countsLookups = scene_.world.lookups > 1 && !scene_.isChange;
         addMuted(mark, "note", note, middleOf(notes_, note, Weight::regular)).reveals =
-            countsLookups ? "lookups.SERVER" : "";
+            notesCountLookups(scene_) ? "lookups.SERVER" : "";
     }
 
     void addButton(const Rect& rect) {

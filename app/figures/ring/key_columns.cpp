@@ -21,6 +21,7 @@ constexpr double maxColumnGap = 22;
 constexpr double chipHeight = 20;
 constexpr double countPitch = 28;
 constexpr std::array countNames{"had", "out", "in", "has"};
+constexpr double allCountsWidth = countPitch * countNames.size();
 
 // A key that a later step adds may have the widest name.
 double chipWidth(const Scene& scene, protocol::KeyIndex key) {
@@ -39,6 +40,10 @@ double rowPitch(const ServerRows& rows) {
 
 bool hasNoteLines(const ServerRows& rows) { return rowPitch(rows) >= minRowPitch + noteHeight; }
 
+double noteWidth(const ServerRows& rows) {
+    return textWidth(rows.slots > 10 ? "r = 00" : "r = 0", size::small, Weight::medium) + 6;
+}
+
 // What is left beside the names and the keys.
 double spareWidth(const Scene& scene, const Rect& area) {
     double spare = area.width - nameWidth(scene);
@@ -54,16 +59,17 @@ public:
           scene_(scene),
           summary_(*scene.summary),
           rows_(rows),
-          firstCount_(spareWidth(scene, rows.area) >= countPitch * countNames.size()
-                          ? 0
-                          : countNames.size() - 1),
-          height_(std::min(rowPitch(rows) - (hasNoteLines(rows) ? noteHeight : 4), 36.0)) {
+          hasNotesBelow_(hasNoteLines(rows) &&
+                         spareWidth(scene, rows.area) < noteWidth(rows) + allCountsWidth),
+          height_(std::min(rowPitch(rows) - (hasNotesBelow_ ? noteHeight + 2 : 4), 36.0)) {
+        const double notes = hasNotesBelow_ ? 0 : noteWidth(rows);
+        const double spare = spareWidth(scene, rows.area);
+        if (spare - notes < allCountsWidth) firstCount_ = countNames.size() - 1;
         const double counts = countPitch * static_cast<double>(countNames.size() - firstCount_);
         const double keys = std::max(1.0, scene.sizes.keys);
-        const double spare = spareWidth(scene, rows.area);
-        gap_ = std::min(maxColumnGap, (spare - counts) / keys);
+        gap_ = std::min(maxColumnGap, (spare - notes - counts) / keys);
         const double width = rows.area.width - spare + gap_ * keys;
-        left_ = rows.area.center().x - (width + counts) / 2;
+        left_ = rows.area.center().x - (width + counts - notes) / 2;
         right_ = left_ + width;
     }
 
@@ -86,6 +92,12 @@ public:
     }
 
 private:
+    // A note below the keys is inside its row, so that it cannot seem to belong to the next one.
+    Rect outlineOf(std::size_t bin) const {
+        Rect outline = bandOf(bin);
+        if (hasNotesBelow_) outline.height += noteHeight - 1;
+        return outline;
+    }
     double yOf(std::size_t bin) const {
         return rows_.area.y + headerHeight + rows_.shareOf(bin) * rowPitch(rows_) * rows_.slots;
     }
@@ -117,11 +129,11 @@ private:
         const Ink ink = scene_.ink(bin.server);
         const Rect band = bandOf(index);
         addMark(figure_, {"bin", name}, Role::decoration, Layer::backdrop)
-            .add("bin", Box{band, 8},
+            .add("bin", Box{outlineOf(index), 8},
                  bin.hasLeft() ? stroked(Ink::muted, 1.2, Dash::dashed)
                                : filled({Ink::ground, ink.soft(), 0.6}));
         Mark& box = addMark(figure_, {"box", name}, Role::note, Layer::backdrop, {}, label + '.');
-        box.add("body", Box{band, 8}, {});
+        box.add("body", Box{outlineOf(index), 8}, {});
         if (!bin.hasLeft()) box.of = {"server", name};
         Mark& counts = addMark(figure_, {"counts", name}, Role::decoration, Layer::table);
         counts.of = bin.hasLeft() ? ItemId() : ItemId("server", name);
@@ -141,18 +153,14 @@ private:
         addNote(bin, band);
     }
 
-    // Such as the remainder that the server is responsible for.
+    // The remainder that the server is responsible for.
     void addNote(const Summary::Bin& bin, const Rect& band) {
         const std::string note = noteTexts(scene_, bin).back();
-        const bool fitsBeside = left_ - rows_.area.x >= textWidth(note, size::small) + 6;
-        if (note.empty() || (!fitsBeside && !hasNoteLines(rows_))) return;
-        const double below = (height_ + noteHeight) / 2;
-        Mark& mark =
-            addMark(figure_, {"row-note", scene_.name(bin.server)}, Role::decoration,
-                    {left_ + (fitsBeside ? -4 : 2), band.center().y + (fitsBeside ? 0 : below)});
-        const bool countsLookups = scene_.world.lookups > 1 && !scene_.isChange;
-        addMuted(mark, "note", note, {}, fitsBeside ? Anchor::end : Anchor::start).reveals =
-            countsLookups ? "lookups.SERVER" : "";
+        if (note.empty()) return;
+        const Point at = hasNotesBelow_ ? Point{left_ + 5, band.bottom() + 4}
+                                        : Point{left_ - 4, band.center().y};
+        Mark& mark = addMark(figure_, {"row-note", scene_.name(bin.server)}, Role::decoration, at);
+        addMuted(mark, "note", note, {}, hasNotesBelow_ ? Anchor::start : Anchor::end);
     }
 
     void addKey(protocol::KeyIndex key, double x, double pitch) {
@@ -239,7 +247,7 @@ private:
         Mark& mark =
             addMark(figure_, "lookup", Role::decoration, Layer::table, {}, describeLookup(scene_));
         for (const protocol::Stop& holder : scene_.holders())
-            mark.add("row", Box{bandOf(summary_.binOf(scene_.symbol(holder.server))), 8},
+            mark.add("row", Box{outlineOf(summary_.binOf(scene_.symbol(holder.server))), 8},
                      stroked(Ink::text, 1.8));
     }
 
@@ -247,9 +255,10 @@ private:
     const Scene& scene_;
     const Summary& summary_;
     const ServerRows& rows_;
-    std::size_t firstCount_;  // of countNames; a narrow grid has only the last
-    double height_;           // of a row's band
-    double gap_ = 0;          // between the columns
+    bool hasNotesBelow_;
+    std::size_t firstCount_ = 0;  // of countNames; a narrow grid has only the last
+    double height_;               // of a row's band
+    double gap_ = 0;              // between the columns
     double left_ = 0;
     double right_ = 0;  // of the bands
 };
@@ -265,7 +274,8 @@ bool fitsKeyColumns(const Scene& scene, const ServerRows& rows) {
     return scene.world.dials.scheme == protocol::Scheme::mod && !scene.view.needs.still &&
            !scene.isSetUp && scene.sizes.keys <= maxNamedKeys && scene.size() <= maxBins &&
            scene.world.dials.replicas == 1 && rowPitch(rows) >= minRowPitch &&
-           spareWidth(scene, rows.area) >= countPitch &&
+           spareWidth(scene, rows.area) >=
+               countPitch + (hasNoteLines(rows) ? 0 : noteWidth(rows)) &&
            std::all_of(summary.replicas.begin(), summary.replicas.end(), isOwner) &&
            std::all_of(summary.moves.begin(), summary.moves.end(), hasRow);
 }

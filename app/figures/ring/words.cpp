@@ -393,16 +393,22 @@ std::vector<std::string> countTexts(const Summary::Bin& bin, std::size_t keys, b
     return {counted(keys, "key"), each(keys)};
 }
 
+bool notesCountLookups(const Scene& scene) {
+    const Scheme scheme = scene.world.dials.scheme;
+    return scene.world.lookups > 1 && !scene.isChange && scheme != Scheme::mod &&
+           scheme != Scheme::jump;
+}
+
 std::vector<std::string> noteTexts(const Scene& scene, const Summary::Bin& bin) {
     if (bin.index == protocol::noServer || scene.view.needs.blanks) return {"", ""};
     const protocol::Member& member = scene.world.members[bin.index];
     const std::string index = std::to_string(bin.index);
     const std::string weight = std::to_string(member.weight);
     const Scheme scheme = scene.world.dials.scheme;
-    if (scene.world.lookups > 1 && member.lookups > 0 && !scene.isChange && scheme != Scheme::jump)
+    if (scheme == Scheme::mod) return {"remainder " + index, "r = " + index};
+    if (notesCountLookups(scene) && member.lookups > 0)
         return {counted(member.lookups, "lookup"), counted(member.lookups, "read")};
     if (member.weight != 1) return {"weight " + weight, "×" + weight};
-    if (scheme == Scheme::mod) return {"remainder " + index, "r = " + index};
     if (scheme == Scheme::jump) return {"bucket " + index, '#' + index};
     if (scheme != Scheme::bounded) return {"", ""};
     const std::uint64_t capacity = scene.placement().capacities[bin.index];

@@ -139,28 +139,52 @@ std::uint32_t percent(std::int64_t partsPerMillion) {
     return static_cast<std::uint32_t>(partsPerMillion / 10'000);
 }
 
+Sentence failureRateSentence(bool wasProbing, const Tally& tally) {
+    if (wasProbing)
+        return tally.calls == 1
+                   ? "{breaker} reopens because its probe failed. A rate of "
+                     "{failures} in {calls} meets its failure threshold of "
+                     "{threshold}%."
+                   : "{breaker} reopens because {failures} of {calls} probes "
+                     "failed. Its failure threshold is {threshold}%.";
+    return tally.calls == 1
+               ? "{breaker} opens because the only call that it counted "
+                 "failed. A rate of {failures} in {calls} meets its "
+                 "failure threshold of {threshold}%."
+               : "{breaker} opens because {failures} of {calls} calls "
+                 "failed. Its failure threshold is {threshold}%.";
+}
+
+Sentence slowRateSentence(bool wasProbing, const Tally& tally) {
+    if (wasProbing)
+        return tally.calls == 1
+                   ? "{breaker} reopens because its probe took too long. A "
+                     "rate of {slow} in {calls} meets its slow call threshold "
+                     "of {threshold}%."
+                   : "{breaker} reopens because {slow} of {calls} probes took "
+                     "too long. Its slow call threshold is {threshold}%.";
+    return tally.calls == 1
+               ? "{breaker} opens because the only call that it counted took "
+                 "too long. A rate of {slow} in {calls} meets its slow call "
+                 "threshold of {threshold}%."
+               : "{breaker} opens because {slow} of {calls} calls took too "
+                 "long. Its slow call threshold is {threshold}%.";
+}
+
 // The tally is a copy: opening forgets the probes it may be of.
 bool opensByRate(Breaker& breaker, Tally tally, const Circumstances& by) {
     const bool failing = tooManyFail(tally, by.rules);
     const bool slow = tooManySlow(tally, by.rules);
     if (!failing && !slow) return false;
+    const bool wasProbing = breaker.state == State::halfOpen;
     open(breaker, by);
     if (failing) {
-        by.say(events.opened,
-               tally.calls == 1
-                   ? "{breaker} opens because the only call that it counted "
-                     "failed. A rate of {failures} in {calls} meets its "
-                     "failure threshold of {threshold}%."
-                   : "{breaker} opens because {failures} of {calls} calls "
-                     "failed. Its failure threshold is {threshold}%.",
-               by.who, by.guard, tally.failures, tally.calls,
+        by.say(events.opened, failureRateSentence(wasProbing, tally), by.who,
+               by.guard, tally.failures, tally.calls,
                percent(by.rules.failureRate));
     } else {
-        by.say(events.opened,
-               "{breaker} opens with a slow call rate of {slow} in {calls}. "
-               "Its slow call threshold is {threshold}%.",
-               by.who, by.guard, tally.slow, tally.calls,
-               percent(by.rules.slowRate));
+        by.say(events.opened, slowRateSentence(wasProbing, tally), by.who,
+               by.guard, tally.slow, tally.calls, percent(by.rules.slowRate));
     }
     return true;
 }

@@ -34,20 +34,25 @@ void sayReceived(const World& world, EventId event, const Letter& letter,
     const ServerId sender = letter.sent.process;
     const Stamps& own = world.at(event.process).stamps;
     const std::uint64_t sent = letter.stamps.lamport;
-    if (own.lamport == correct) {
+    if (own.lamport == correct && world.isCausal()) {
         out.say(events.received,
-                "{process} receives a message from {sender}. This is its event "
-                "{number} [Lamport timestamp {lamport}; the message carried "
-                "{sent}].",
+                "{process} delivers a message from {sender}. This is event "
+                "{number} at {process}.",
+                event.process, sender, event.number, own.lamport, sent);
+    } else if (own.lamport == correct) {
+        out.say(events.received,
+                "{process} receives a message from {sender}. This is event "
+                "{number} at {process} [Lamport timestamp {lamport}; the "
+                "message carried {sent}].",
                 event.process, sender, event.number, own.lamport, sent);
     } else if (world.flaws.has(Flaw::wallClockOrder)) {
-        out.say(
-            events.received,
-            {Flaw::wallClockOrder,
-             "{process} receives a message from {sender}. This is its event "
-             "{number}, with physical timestamp {lamport} (the message carried "
-             "{sent}). A Lamport clock would take the maximum and add 1."},
-            event.process, sender, event.number, own.lamport, sent);
+        out.say(events.received,
+                {Flaw::wallClockOrder,
+                 "{process} receives a message from {sender}. This is event "
+                 "{number} at {process}, with physical timestamp {lamport} "
+                 "(the message carried "
+                 "{sent}). A Lamport clock would take the maximum and add 1."},
+                event.process, sender, event.number, own.lamport, sent);
     } else {
         out.say(events.received,
                 {Flaw::noMaximum,
@@ -208,19 +213,21 @@ void broadcast(World& world, ServerId from, const Playing& playing) {
     for (const ServerId other : world.cluster.servers()) {
         if (other != from) out.send(other, Letter{event, true, stamps});
     }
-    out.say(events.broadcast,
-            stamps.lamport != correct
-                ? Sentence(Flaw::wallClockOrder,
-                           "{sender} broadcasts a message to the other "
-                           "processes. This is its event {number}, and every "
-                           "copy carries physical timestamp {lamport}. A "
-                           "Lamport clock would add 1 to its counter instead.")
-            : isAboutOtherClocks(world)
-                ? Sentence("{sender} broadcasts a message to the other "
-                           "processes. This is its event {number}.")
-                : "{sender} broadcasts a message to the other processes. This "
-                  "is its event {number} [Lamport timestamp {lamport}].",
-            from, event.number, stamps.lamport);
+    out.say(
+        events.broadcast,
+        stamps.lamport != correct
+            ? Sentence(
+                  Flaw::wallClockOrder,
+                  "{sender} broadcasts a message to the other "
+                  "processes. This is event {number} at {sender}, and every "
+                  "copy carries physical timestamp {lamport}. A "
+                  "Lamport clock would add 1 to its counter instead.")
+        : isAboutOtherClocks(world)
+            ? Sentence("{sender} broadcasts a message to the other "
+                       "processes. This is event {number} at {sender}.")
+            : "{sender} broadcasts a message to the other processes. This "
+              "is event {number} at {sender} [Lamport timestamp {lamport}].",
+        from, event.number, stamps.lamport);
 }
 
 void receive(World& world, const Packet<Letter>& packet,

@@ -113,10 +113,11 @@ void addLogged(World& world, ServerId id, const Counts& vector, Symbol text,
                 added.number);
         return;
     }
-    out.say(events.logged,
-            "{process} logs: {text}. This is its event {number} [Lamport "
-            "timestamp {lamport}].",
-            id, text, added.number, world.at(id).stamps.lamport);
+    out.say(
+        events.logged,
+        "{process} logs: {text}. This is event {number} at {process} [Lamport "
+        "timestamp {lamport}].",
+        id, text, added.number, world.at(id).stamps.lamport);
 }
 
 }  // namespace lockstep::clocks

@@ -46,6 +46,12 @@ Sentence whatJoinedMoved(const Change& change) {
                "other servers too. The new server's fair share is about "
                "{expected}, and mod-N hashing would move {mod}.";
     }
+    if (change.moved.size() <= 1) {
+        // rule: ring/change#add-server
+        return "The change moves {moved} of {keys} keys. That leaves {taken} "
+               "on {server}, whose fair share is about {expected}. Mod-N "
+               "hashing would move {mod}.";
+    }
     if (movedAll(change, &Change::Key::to)) {
         // rule: ring/change#add-server
         return "The change moves {moved} of {keys} keys to a new owner, and "
@@ -66,6 +72,12 @@ Sentence whatLeftMoved(const Change& change) {
                "depends on all the weights, so keys move between the other "
                "servers too. The removed server's fair share was about "
                "{expected}, and mod-N hashing would move {mod}.";
+    }
+    if (change.moved.size() <= 1) {
+        // rule: ring/change#remove-server
+        return "The change moves {moved} of {keys} keys. It takes {left} from "
+               "{server}, whose fair share was about {expected}. Mod-N "
+               "hashing would move {mod}.";
     }
     if (movedAll(change, &Change::Key::from)) {
         // rule: ring/change#remove-server
