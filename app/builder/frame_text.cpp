@@ -6,6 +6,7 @@
 
 #include "drawing/bounds.h"
 #include "drawing/text_width.h"
+#include "figures/kit/legend_row.h"
 #include "figures/kit/marks.h"
 #include "lesson/math_spans.h"
 #include "slides/rich_text.h"
@@ -19,8 +20,6 @@ using drawing::Weight;
 constexpr double frameTextSize = drawing::size::small;
 constexpr double frameLineHeight = 14.5;
 constexpr double frameTextGap = 6;
-constexpr double legendIconWidth = 22;
-constexpr double legendLineHeight = 17;
 
 std::vector<lesson::Node> captionNodes(std::string_view caption) {
     lesson::Node paragraph;
@@ -40,33 +39,10 @@ std::vector<lesson::Node> captionNodes(std::string_view caption) {
     return {paragraph};
 }
 
-struct PlacedLegendLine {
-    const figures::LegendItem* item;
-    std::string text;
-    drawing::Point place;  // the left end of its center line
-};
-
-// A sentence wraps if it is too long for one line.
-std::vector<PlacedLegendLine> layOutLegend(const std::vector<figures::LegendItem>& legend,
-                                           const Wording& wording, double width) {
-    constexpr double itemGap = 14;
-    std::vector<PlacedLegendLine> lines;
-    drawing::Point next{0, frameTextGap + legendLineHeight / 2};
-    for (const figures::LegendItem& item : legend) {
-        const std::string shown = reworded(item.text, wording);
-        if (shown.empty()) continue;
-        const double indent = item.icon ? legendIconWidth : 0;
-        for (const std::string& line :
-             item.icon
-                 ? std::vector{shown}
-                 : drawing::wrapped(shown, width, frameTextSize, Weight::regular, shown.size())) {
-            const double needed = indent + drawing::textWidth(line, frameTextSize);
-            if (next.x > 0 && next.x + needed > width) next = {0, next.y + legendLineHeight};
-            lines.push_back({&item, line, next});
-            next.x += needed + itemGap;
-        }
-    }
-    return lines;
+std::vector<figures::LegendRowLine> layOutLegend(const std::vector<figures::LegendItem>& legend,
+                                                 const Wording& wording, double width) {
+    return figures::layOutLegendRow(
+        legend, width, [&](const std::string& text) { return reworded(text, wording); });
 }
 
 }  // namespace
@@ -149,23 +125,15 @@ void mergeLegend(std::vector<figures::LegendItem>& legend,
 
 double legendHeight(const std::vector<figures::LegendItem>& legend, const Wording& wording,
                     double width) {
-    const std::vector<PlacedLegendLine> lines = layOutLegend(legend, wording, width);
-    return lines.empty() ? 0 : lines.back().place.y + legendLineHeight / 2;
+    return figures::legendRowHeight(layOutLegend(legend, wording, width));
 }
 
 void addLegend(Composition& page, const std::vector<figures::LegendItem>& legend,
                const Wording& wording, drawing::Point corner, double width) {
-    constexpr double iconCenter = 9;
     std::size_t number = 0;
-    for (const auto& [item, line, place] : layOutLegend(legend, wording, width)) {
-        drawing::Mark& mark = figures::addMark(
-            page.figure, {"legend", ++number}, drawing::Role::note, drawing::Layer::labels,
-            corner + place + drawing::Point{iconCenter, 0}, line);
-        if (item->icon) item->icon(mark);
-        figures::addMuted(mark, "meaning", line,
-                          {(item->icon ? legendIconWidth : 0) - iconCenter, 0},
-                          drawing::Anchor::start);
-        page.notes.push_back({item->text, reworded(item->text, wording), boundsOf(mark)});
+    for (const figures::LegendRowLine& line : layOutLegend(legend, wording, width)) {
+        const drawing::Mark& mark = figures::addLegendRowLine(page.figure, ++number, line, corner);
+        page.notes.push_back({line.item->text, reworded(line.item->text, wording), boundsOf(mark)});
     }
 }
 

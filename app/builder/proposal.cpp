@@ -27,12 +27,31 @@ bool startsCleanly(const Timeline& run, const Frame& frame) {
     });
 }
 
+// An election whose leader fails before doing anything only sets the scene for the contest that
+// follows, so that story starts with the fault. Any other story starts with the run.
+Step firstStepOfStory(const Timeline& run, Frame frame) {
+    const std::vector<Step> contest = contestedSteps(run, frame);
+    if (contest.empty()) return 0;
+    for (const lockstep::Mark& mark : run.marks()) {
+        if (mark.step >= contest.front()) break;
+        const Glyph glyph = mark.kind->glyph;
+        if (glyph == Glyph::clock || glyph == Glyph::star) continue;
+        if (mark.step <= 1 ||
+            (run.actionAt(mark.step).verb != lockstep::Verb::crash && glyph != Glyph::cut))
+            break;
+        frame.firstStep = mark.step;
+        return startsCleanly(run, frame) ? mark.step : 0;
+    }
+    return 0;
+}
+
 // Explains fewer milestones, and then starts later, until the diagram fits. A story starts with a
 // timeout, a request or a fault, and in the middle of an exchange only if nothing else fits.
 void proposeSequence(Document& document, const figures::TopicFigures& topic) {
     constexpr std::size_t minCauses = 4;
     const Timeline& run = *document.run;
     Frame& frame = document.frames.front();
+    frame.firstStep = firstStepOfStory(run, frame);
     const std::vector<Step> steps = explainedSteps(run, frame);
     while (frame.maxCauses > minCauses && !isLegibleFigure(document, topic))
         frame.maxCauses -= minCauses;

@@ -2,10 +2,14 @@
 #include "figures/space_time.h"
 
 #include <algorithm>
+#include <cmath>
 
+#include "drawing/bounds.h"
 #include "drawing/spoilers.h"
+#include "drawing/transform.h"
 #include "figures/clocks/frame.h"
 #include "figures/kit/hiding.h"
+#include "figures/kit/legend_row.h"
 #include "figures/kit/sequence_layout.h"
 #include "figures/kit/sequence_panel.h"
 #include "figures/kit/sequence_story.h"
@@ -21,10 +25,7 @@ constexpr double narrationLineHeight = 14;
 constexpr std::size_t narrationLines = 3;
 
 Size diagramSize(const SpaceTimeOptions& options) {
-    const double footer = options.overflow == Overflow::scroll
-                              ? narrationLines * narrationLineHeight
-                          : options.edits ? narrationLineHeight
-                                          : 0;
+    const double footer = narrationLines * narrationLineHeight;
     return {options.size.width - 2 * margin, options.size.height - 2 * margin - footer};
 }
 
@@ -45,9 +46,7 @@ void applyFilters(Sequence& sequence, const SpaceTimeOptions& options) {
 }
 
 Sequence sequenceOf(const Moment& moment, const SpaceTimeOptions& options) {
-    constexpr double minExportScale = 0.65;
-    const Step count =
-        options.overflow == Overflow::widen ? moment.step : eventsToList(options.size.width);
+    const Step count = eventsToList(options.size.width);
     const Step first =
         options.first > 0 ? options.first : moment.step - std::min(moment.step, count) + 1;
     SequenceStyle style = spaceTimeStyle(moment.after->setup().scenario.topic);
@@ -55,9 +54,6 @@ Sequence sequenceOf(const Moment& moment, const SpaceTimeOptions& options) {
     Sequence sequence =
         readSequence(moment, first, std::min(moment.step, first + count - 1), style);
     sequence.showsFirst = options.first > 0;
-    if (options.overflow == Overflow::shrink && first == 1)
-        sequence.minScale = moment.step <= textbookEvents ? 0 : minExportScale;
-    if (options.overflow == Overflow::widen) sequence.minScale = 0;
     if (options.focus) {
         sequence.focusOn(*options.focus);
     } else if (!options.causes.empty()) {
@@ -74,7 +70,6 @@ Sequence sequenceOf(const Moment& moment, const SpaceTimeOptions& options) {
     for (const SequenceMessage& message : sequence.messages)
         sequence.cutViolations += sequence.violatesCut(message) ? 1 : 0;
     applyFilters(sequence, options);
-    editSequence(sequence, options.edits.get());
     return sequence;
 }
 
@@ -93,27 +88,140 @@ void addNarration(Figure& figure, Step step, const Rect& diagram) {
     }
 }
 
+// An export: the still rendering of the figure builder and its legend, on a page of a given size.
+class SpaceTimePage {
+public:
+    SpaceTimePage(const Moment& moment, const SpaceTimeOptions& options)
+        : moment_(moment),
+          options_(options),
+          page_(options.size),
+          style_(storyStyle(moment.after->setup().scenario.topic)) {}
+
+    Figure draw() && {
+        const Panel panel = options_.overflow == Overflow::widen ? widenedPanel() : fittingPanel();
+        const double scale = scaleFor(panel);
+        const Rect area = areaFor(panel, scale);
+        Figure figure;
+        figure.time = moment_.time.count();
+        panel.draw(figure, area);
+        if (options_.edits) applyEdits(figure, *options_.edits);
+        hideFacts(figure, {});  // removes the placeholders for hidden values
+        addFooter(figure, panel, area);
+        figure = scaled(std::move(figure), scale);
+        figure.size = page_;
+        figure.title = "Space-time diagram up to step " + std::to_string(moment_.step) + '.';
+        return figure;
+    }
+
+private:
+    Panel panelOf(Sequence sequence) const {
+        ViewState view{.needs = needsOf(ShownIn::frame)};
+        view.edits = options_.edits;
+        return sequencePanel("space-time", std::move(sequence), view);
+    }
+
+    Sequence storyFrom(Step first) const {
+        return readStory(moment_, first, style_, options_.edits.get());
+    }
+
+    // Has every step of the range, even the idle ones.
+    Panel widenedPanel() {
+        const Step first = std::max<Step>(options_.first, 1);
+        Sequence steps = readSequence(moment_, first, moment_.step, style_);
+        if (steps.lanes.empty()) steps = storyFrom(first);
+        steps.earlierEvents = first - 1;
+        Panel panel = panelOf(std::move(steps));
+        for (const Placement& placement : panel.placements)
+            page_.width = std::max(page_.width, std::ceil(placement.preferred.width + 2 * margin));
+        return panel;
+    }
+
+    // Has the whole story, or else as much of its end as stays legible.
+    Panel fittingPanel() const {
+        constexpr double minWholeScale = 0.75;
+        constexpr double minPartScale = 0.85;
+        Sequence story = storyFrom(options_.first);
+        Panel whole = panelOf(story);
+        if (moment_.step <= textbookEvents || scaleFor(whole) >= minWholeScale) return whole;
+        std::erase_if(story.events, [](const SequenceEvent& event) {
+            return event.id != ItemId("event", event.id.number().value_or(0));
+        });
+        if (story.events.empty()) return whole;
+        const auto lastEvents = [&](std::size_t count) {
+            const std::size_t skipped = story.events.size() - count;
+            Sequence end =
+                storyFrom(static_cast<Step>(story.events[skipped].id.number().value_or(0)));
+            end.earlierEvents += story.earlierEvents + skipped;
+            return panelOf(std::move(end));
+        };
+        // Many lanes make the picture small however few events it has.
+        const double minScale = minPartScale * std::min(1.0, scaleFor(lastEvents(1)));
+        std::size_t fitting = 1;
+        for (std::size_t tooMany = story.events.size() + 1; fitting + 1 < tooMany;) {
+            const std::size_t count = (fitting + tooMany) / 2;
+            (scaleFor(lastEvents(count)) >= minScale ? fitting : tooMany) = count;
+        }
+        return lastEvents(wholeExchanges(story, fitting));
+    }
+
+    Rect areaFor(const Panel& panel, double scale) const {
+        const double width = page_.width / scale - 2 * margin;
+        const double footer = legendRowHeight(layOutLegendRow(panel.frame.legend, width)) +
+                              (options_.edits ? narrationLineHeight : 0);
+        return {margin, margin, width, page_.height / scale - 2 * margin - footer};
+    }
+
+    // The text grows only if the arrows keep their preferred room.
+    double scaleFor(const Panel& panel) const {
+        constexpr double maxScale = 1.25;
+        constexpr double shrinkFactor = 0.97;
+        constexpr int maxShrinks = 160;
+        double scale = maxScale;
+        const auto fits = [&](const Placement& placement) {
+            const Rect area = areaFor(panel, scale);
+            const Size needed = scale > 1 ? placement.preferred : placement.minimum;
+            return needed.width <= area.width && needed.height <= area.height;
+        };
+        for (int shrinks = 0; shrinks < maxShrinks; ++shrinks) {
+            if (std::any_of(panel.placements.begin(), panel.placements.end(), fits)) break;
+            scale = std::max(scale * shrinkFactor, scale > 1 ? 1.0 : 0.0);
+        }
+        return scale;
+    }
+
+    // A diagram with few lanes does not fill its area, and the footer stays close to it.
+    void addFooter(Figure& figure, const Panel& panel, const Rect& area) const {
+        double top = 0;
+        for (const Mark& mark : figure.marks)
+            top = std::max(top, boundsOf(mark).bottom() + margin);
+        top = std::min(top, area.bottom());
+        const std::vector<LegendRowLine> lines = layOutLegendRow(panel.frame.legend, area.width);
+        for (std::size_t i = 0; i < lines.size(); ++i)
+            addLegendRowLine(figure, i + 1, lines[i], {area.x, top});
+        if (!options_.edits) return;
+        omissionsPanel(*options_.edits)
+            .draw(figure, {area.x, top + legendRowHeight(lines), area.width, narrationLineHeight});
+    }
+
+    const Moment& moment_;
+    const SpaceTimeOptions& options_;
+    Size page_;
+    SequenceStyle style_;
+};
+
 }  // namespace
 
 Figure spaceTime(const Moment& moment, const SpaceTimeOptions& options) {
-    const Sequence sequence = sequenceOf(moment, options);
-    Size size = diagramSize(options);
-    if (options.overflow == Overflow::widen)
-        size.width = std::max(size.width, sequenceWidth(sequence, size));
+    if (options.overflow != Overflow::scroll) return SpaceTimePage(moment, options).draw();
+    const Size size = diagramSize(options);
     const Rect area{margin, margin, size.width, size.height};
     Figure figure;
-    figure.size = {area.right() + margin, options.size.height};
+    figure.size = options.size;
     figure.time = moment.time.count();
-    const Step last = drawSequence(figure, sequence, area).last;
-    if (options.edits) {
-        applyEdits(figure, *options.edits);
-        omissionsPanel(*options.edits)
-            .draw(figure, {area.x, area.bottom(), area.width, narrationLineHeight});
-    }
+    const Step last = drawSequence(figure, sequenceOf(moment, options), area).last;
     hideFacts(figure, {});  // removes the placeholders for hidden values
     figure.title = "Space-time diagram up to step " + std::to_string(last) + '.';
-    if (options.overflow == Overflow::scroll)
-        addNarration(figure, options.focus.value_or(last), area);
+    addNarration(figure, options.focus.value_or(last), area);
     return figure;
 }
 

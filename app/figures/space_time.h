@@ -17,7 +17,9 @@ namespace lockstep::figures {
 using StepCut = std::vector<Step>;
 
 struct SpaceTimeOptions {
-    // What happens if the steps do not fit. Any that are left out are counted.
+    // What happens if the steps do not fit. Any that are left out are counted. The last two
+    // are for exports, which are still pictures with a legend and use only `size`, `first` and
+    // `edits`.
     enum class Overflow : std::uint8_t { scroll, shrink, widen };
 
     drawing::Size size{640, 480};
@@ -25,11 +27,11 @@ struct SpaceTimeOptions {
     Step first = 0;                  // with 0, the diagram ends at the current step
     std::optional<Step> focus = {};  // the event whose causes and effects are highlighted
     std::set<std::string> hiddenServers = {};
-    std::set<std::string> hiddenKinds = {};  // of message: "append"
-    StepCut cut = {};                        // may be empty
-    bool isNarrated = true;                  // false while the narration could answer a question
-    std::vector<Step> causes = {};           // highlighted, unless there is a focus
-    std::shared_ptr<const Edits> edits = {};
+    std::set<std::string> hiddenKinds = {};   // of message: "append"
+    StepCut cut = {};                         // may be empty
+    bool isNarrated = true;                   // false while the narration could answer a question
+    std::vector<Step> causes = {};            // highlighted, unless there is a focus
+    std::shared_ptr<const Edits> edits = {};  // only for exports
 };
 
 // Marks are "event/41" for a step, "message/12" for an arrow, and "packet/12" for its head while

@@ -74,12 +74,37 @@ TEST_F(NewFigure, TheKeyEventsKeepASplitVoteFromItsStart) {
     editor->showPanel("space-time", true);
     expectLegible("split-vote");
     ASSERT_TRUE(editor->document().showsOnlyCauses);
-    EXPECT_EQ(editor->document().frames.front().firstStep, 0U);
+    // The election of term 1 only sets the scene.
+    const Step first = editor->document().frames.front().firstStep;
+    ASSERT_GT(first, 0U);
+    EXPECT_EQ(editor->document().run->actionAt(first).verb, lockstep::Verb::crash);
     std::string events;
     for (const drawing::Mark& mark : editor->composition().figure.marks)
         events += mark.description.text + '\n';
     for (const char* candidate : {"S1", "S4"})
         EXPECT_THAT(events, ::testing::HasSubstr(std::string("from ") + candidate + " to S2"));
+}
+
+TEST_F(NewFigure, AStoryKeepsWhatHappenedBeforeItsContest) {
+    start(
+        "topic raft\nservers 5\nseed 8\ntimeout S5\nsettle\nrequest S5 x=1\nsettle\ncrash S5\n"
+        "timeout S1\ntimeout S4\nrun 400 ms\n");
+    editor->showPanel("space-time", true);
+    const Document& document = editor->document();
+    const Step first = document.frames.front().firstStep;
+    EXPECT_TRUE(first == 0 || document.run->actionAt(first).verb != lockstep::Verb::crash);
+}
+
+TEST_F(NewFigure, ALineHasNoTintFromAVoteThatIsLeftOut) {
+    std::vector<Fault> errors;
+    Document document = readDocument(
+                            "---\nframes:\n  - at: end\n---\ntopic raft\nservers 5\nseed 8\n"
+                            "timeout S5\nsettle\ncrash S5\ntimeout S1\ntimeout S4\nrun 400 ms\n",
+                            topics, errors)
+                            .value();
+    document.panels = {"space-time"};
+    document.showsOnlyCauses = true;
+    editor.emplace(document, *drawn.find("raft"));
     // S4 voted for S5 in an event that is left out, so its line begins without a tint.
     const drawing::Figure& figure = editor->composition().figure;
     const auto leftOf = [&](const std::string& id) {

@@ -29,6 +29,42 @@ TEST(NodeGraph, NodesReturnToTheirPlacesAfterHealing) {
         EXPECT_EQ(healed.mark(id).place, start.mark(id).place) << id;
 }
 
+TEST(NodeGraph, ServersDoNotPassThroughEachOtherWhenAPartitionForms) {
+    constexpr int samples = 20;
+    constexpr double minDistance = 50;
+    const ScriptedPicture whole("topic raft");
+    for (const std::string groups : {"S1 S2 | S3 S4 S5", "S1 S5 | S2 S3 S4", "S1 S2 S3 | S4 S5"}) {
+        const ScriptedPicture split("topic raft\npartition " + groups);
+        for (int sample = 0; sample <= samples; ++sample) {
+            const auto placeOf = [&](int server) {
+                const std::string id = "server/S" + std::to_string(server);
+                return between(whole.mark(id).place, split.mark(id).place, 1.0 * sample / samples);
+            };
+            for (int a = 1; a <= 5; ++a)
+                for (int b = 1; b < a; ++b)
+                    EXPECT_GT(distance(placeOf(a), placeOf(b)), minDistance) << groups;
+        }
+    }
+}
+
+TEST(NodeGraph, TextInANarrowGroupAvoidsItsTitleAndTheZigzag) {
+    const ScriptedPicture picture(
+        "topic raft\nseed 1\ntimeout S1\nsettle\npartition S1 S2 | S3 S4 S5\nrequest S1 x=3\n"
+        "run until count(S*.role = leader) = 2\nrun 20 ms\nrequest S5 x=4",
+        {.size = {460, 510}, .caption = false, .panels = {"cluster"}});
+    const drawing::Mark& side = picture.mark("side/A");
+    ASSERT_EQ(side.parts.back().key, "title");
+    EXPECT_LT(boundsOf(side.parts.back()).bottom(), boundsOf(picture.mark("status/S1")).y);
+    int labels = 0;
+    for (const drawing::Mark& mark : picture.figure.marks) {
+        if (mark.of.kind() != "packet" || mark.layer != drawing::Layer::labels) continue;
+        ++labels;
+        EXPECT_FALSE(overlap(boundsOf(mark.parts.back()),
+                             moved(boundsOf(picture.mark("partition/1")), mark.place * -1)));
+    }
+    EXPECT_GE(labels, 3);
+}
+
 TEST(NodeGraph, HighlightingALinkAcrossAPartitionHighlightsThePartition) {
     const ScriptedPicture picture("topic raft\npartition S1 | S2 S3 S4 S5");
     EXPECT_EQ(figures::findItem(picture.figure, "S1-S2"), &picture.mark("partition/1"));

@@ -193,7 +193,8 @@ TEST(RaftFigure, DrawsCutsOneWayAndBothAndTheSidesOfAPartition) {
     run.play({"partition S1 S3 | S2 S4 S5"});
     figure = run.figure(window);
     EXPECT_EQ(words(mark(figure, "side/A"), "title"), "2 of 5 servers");
-    EXPECT_LT(mark(figure, "server/S3").place.x, mark(figure, "server/S2").place.x);
+    EXPECT_TRUE(contains(boundsOf(mark(figure, "side/A")), mark(figure, "server/S3").place));
+    EXPECT_TRUE(contains(boundsOf(mark(figure, "side/B")), mark(figure, "server/S2").place));
 }
 
 TEST(RaftFigure, TheSidesOfAPartitionCountOnlyVoters) {

@@ -11,6 +11,7 @@
 #include "diagrams/sandbox_walk.h"
 #include "drawing/legibility.h"
 #include "figures/kit/marks.h"
+#include "figures/kit/sequence.h"
 #include "figures/space_time.h"
 #include "figures/view.h"
 
@@ -125,6 +126,25 @@ void checkFrames(const Timeline& run, bool isBlank) {
     expectFitsItsMinimum(all.find(topic)->diagram(moment, view).panels.front());
 }
 
+// An export may leave out idle steps, unless it is of a range.
+void checkExports(const Timeline& run, Size size) {
+    const CausalOrder order = orderOfSteps(run);
+    using Overflow = SpaceTimeOptions::Overflow;
+    for (const Overflow overflow : {Overflow::shrink, Overflow::widen}) {
+        const Figure figure = spaceTime(run.moment(), {size, overflow});
+        EXPECT_THAT(legibilityProblems(figure, 0), ::testing::IsEmpty());
+        EXPECT_TRUE(run.step() > textbookEvents || countedAs(figure, "earlier") == 0);
+        for (const ItemId& event : order.events)
+            EXPECT_TRUE(overflow == Overflow::shrink || findMark(figure, event.key()))
+                << event.key();
+        for (const auto& [cause, effect] : order.pairs) {
+            const Mark* first = findMark(figure, cause.key());
+            const Mark* second = findMark(figure, effect.key());
+            EXPECT_TRUE(!first || !second || first->place.x < second->place.x) << effect.key();
+        }
+    }
+}
+
 void checkDiagrams(const Timeline& run, Size size) {
     const auto check = [&](const char* name, const Figure& figure, const CausalOrder& order) {
         SCOPED_TRACE(name);
@@ -134,7 +154,9 @@ void checkDiagrams(const Timeline& run, Size size) {
     };
     const CausalOrder steps = orderOfSteps(run);
     using Overflow = SpaceTimeOptions::Overflow;
-    check("exported", spaceTime(run.moment(), {size, Overflow::shrink}), steps);
+    const Figure live = spaceTime(run.moment(), {size});
+    expectTruePicture(live, steps);
+    expectAllMessages(live, run.world());
     expectTruePicture(spaceTime(run.moment(), {size, Overflow::scroll, run.step() / 2}), steps);
     const std::string& topic = run.topic().info().id;
     if (topic == "paxos") check("ballots", panelsOf(run, size, {"ballots"}), steps);
@@ -154,6 +176,7 @@ TEST_P(RandomSequences, AreCausalCompleteAndLegible) {
             SCOPED_TRACE(
                 fmt::format("seed {}, {}x{}:\n{}", seed, size.width, size.height, walk.script()));
             checkDiagrams(walk.timeline(), size);
+            if (round % 4 == 3) checkExports(walk.timeline(), size);
             if (round % 4 == 0) checkFrames(walk.timeline(), seed % 3 == 0);
             for (std::size_t i = 0; i <= round; ++i)
                 walk.advance();

@@ -304,6 +304,49 @@ TEST(SpaceTime, ALineIsDottedFromACrashToTheRestart) {
     EXPECT_DOUBLE_EQ(line.place.x + ends[1].to.x, findMark(figure, "event/3")->place.x);
 }
 
+constexpr const char* splitVote =
+    "topic raft\nservers 5\nseed 2\ntimeout S5\nsettle\ncrash S5\ntimeout S1\ntimeout S2\n"
+    "run until leaders != none";
+
+TEST(SpaceTime, AnExportFillsItsWidthAndHasALegend) {
+    for (const char* script : {"topic raft\nservers 7\nrun until leaders != none", splitVote,
+                               "topic raft\ntimeout S1\nsettle\npartition S1 S2\nrequest S1 "
+                               "x=1\nrun 1 s\nheal\nrun 1 s"}) {
+        const testing::Lab lab(script);
+        for (const Size size : {Size{960, 640}, Size{1300, 600}}) {
+            const Figure figure =
+                spaceTime(lab.timeline().moment(), {size, SpaceTimeOptions::Overflow::shrink});
+            double right = 0;
+            for (const Mark& mark : figure.marks) {
+                if (mark.id.kind() == "event" || mark.id.kind() == "message")
+                    right = std::max(right, boundsOf(mark).right());
+            }
+            EXPECT_GT(right, 0.9 * size.width) << script;
+            EXPECT_LE(right, size.width) << script;
+            EXPECT_TRUE(findMark(figure, "legend/1")) << script;
+        }
+    }
+}
+
+TEST(SpaceTime, ANarrowViewStartsWhereNoMessageIsInFlight) {
+    const testing::Lab lab(splitVote);
+    const Figure figure = spaceTime(lab.timeline().moment(), {{440, 470}});
+    const auto isShown = [&](Step step) {
+        return findMark(figure, ItemId("event", step).key()) != nullptr;
+    };
+    ASSERT_FALSE(isShown(1));
+    const Sequence all = readSequence(lab.timeline().moment(), 1, lab.timeline().step(), {});
+    for (const SequenceMessage& message : all.messages)
+        EXPECT_TRUE(!isShown(message.endedAt) || isShown(message.sentAt)) << message.id.key();
+}
+
+TEST(SpaceTime, ABroadcastFromBeyondTheEdgeIsNamedWhereItArrives) {
+    const testing::Lab lab("topic raft\nservers 3\ncrash S2\ntimeout S1\ndeliver 1\ndeliver 2");
+    const Figure figure = spaceTime(lab.timeline().moment(), {.first = 3});
+    EXPECT_FALSE(findMark(figure, "message/1/label"));
+    EXPECT_TRUE(findMark(figure, "message/2/label"));
+}
+
 TEST(SpaceTime, AStartWithoutStepsHasItsServers) {
     RaftRun run(3);
     const auto figure = spaceTime(run.timeline().moment(), {});

@@ -168,8 +168,9 @@ public:
             }
         }
         clear_.anchorRadius = messageRadius + 1;
-        addLabels(figure_, std::move(traffic_.labels), clear_,
-                  {traffic_.until, maxMessageLabels, messageRadius});
+        const LabelRules rules{traffic_.until, maxMessageLabels, messageRadius};
+        keepLabelsOffPartition(rules);
+        addLabels(figure_, std::move(traffic_.labels), clear_, rules);
     }
 
 private:
@@ -189,6 +190,24 @@ private:
                                  around(wish.anchors.front() + spot, wish.size));
             });
         }
+    }
+
+    // Labels avoid the zigzag, and the badges that it would push them onto, unless one of them
+    // would then have no place.
+    void keepLabelsOffPartition(const LabelRules& rules) {
+        constexpr double badgeReach = 6;
+        if (graph_.groups.empty() || traffic_.messages.size() > maxMessageLabels) return;
+        KeepClear strict = clear_;
+        for (const Mark& mark : figure_.marks)
+            if (mark.id.kind() == "partition") strict.rects.push_back(boundsOf(mark));
+        for (auto& disc : strict.discs)
+            disc.radius += badgeReach;
+        Figure trial;
+        addLabels(trial, traffic_.labels, strict, rules);
+        const auto hasText = [](const Label& label) { return !label.wish.spots.empty(); };
+        if (std::ssize(trial.marks) ==
+            std::count_if(traffic_.labels.begin(), traffic_.labels.end(), hasText))
+            clear_ = std::move(strict);
     }
 
     void omitExcess() {

@@ -3,6 +3,7 @@
 
 #include "drawing/transform.h"
 #include "figures/kit/graph.h"
+#include "figures/kit/legend_row.h"
 
 namespace lockstep::figures {
 namespace {
@@ -12,6 +13,8 @@ constexpr double headingHeight = 34;
 constexpr double legendRow = 50;
 constexpr double iconGap = 8;
 constexpr double mostScale = 1.6;
+constexpr double legendRowIconWidth = 22;
+constexpr double legendRowLineHeight = 17;
 
 void addEntry(Figure& figure, const ItemId& id, const LegendEntry& entry, Point at) {
     const Point middle = at + Point{iconWidth / 2, legendRow / 2};
@@ -60,6 +63,45 @@ Figure inColumns(const std::vector<LegendSection>& sections, std::size_t columns
 }
 
 }  // namespace
+
+// A sentence wraps if it is too long for one line.
+std::vector<LegendRowLine> layOutLegendRow(
+    const std::vector<LegendItem>& legend, double width,
+    const std::function<std::string(const std::string&)>& reword) {
+    constexpr double topGap = 6;
+    constexpr double itemGap = 14;
+    std::vector<LegendRowLine> lines;
+    Point next{0, topGap + legendRowLineHeight / 2};
+    for (const LegendItem& item : legend) {
+        const std::string shown = reword ? reword(item.text) : item.text;
+        if (shown.empty()) continue;
+        const double indent = item.icon ? legendRowIconWidth : 0;
+        for (const std::string& line :
+             item.icon ? std::vector{shown}
+                       : wrapped(shown, width, size::small, Weight::regular, shown.size())) {
+            const double needed = indent + textWidth(line, size::small);
+            if (next.x > 0 && next.x + needed > width) next = {0, next.y + legendRowLineHeight};
+            lines.push_back({&item, line, next});
+            next.x += needed + itemGap;
+        }
+    }
+    return lines;
+}
+
+double legendRowHeight(const std::vector<LegendRowLine>& lines) {
+    return lines.empty() ? 0 : lines.back().place.y + legendRowLineHeight / 2;
+}
+
+Mark& addLegendRowLine(Figure& figure, std::size_t number, const LegendRowLine& line,
+                       Point corner) {
+    constexpr double iconCenter = 9;
+    Mark& mark = addMark(figure, {"legend", number}, Role::note, Layer::labels,
+                         corner + line.place + Point{iconCenter, 0}, line.text);
+    if (line.item->icon) line.item->icon(mark);
+    addMuted(mark, "meaning", line.text,
+             {(line.item->icon ? legendRowIconWidth : 0) - iconCenter, 0}, Anchor::start);
+    return mark;
+}
 
 Figure legendOf(const std::string& topic, const std::vector<LegendSection>& sections, Size room,
                 const LegendLook& look) {

@@ -165,7 +165,7 @@ private:
             std::vector spots{top, top - Point{shift, 0}, top + Point{shift, 0}};
             // Messages pass the middle on their way up to the partition.
             if (graph_.areGroupsStacked) std::swap(spots.front(), spots.back());
-            if (graph_.areGroupsStacked && &group == &graph_.groups.back()) {
+            if (graph_.areGroupsStacked && group.box.bottom() > graph_.area.bottom() - 1) {
                 const Point bottom{top.x, group.box.bottom() - 10};
                 spots.insert(spots.begin(), {bottom - Point{shift, 0}, bottom + Point{shift, 0}});
             }
@@ -177,7 +177,10 @@ private:
     }
 
     std::pair<Point, Point> dividerEnds(std::size_t index) const {
-        const Rect& box = graph_.groups[index].box;
+        // Two groups may have changed sides.
+        const Rect& own = graph_.groups[index].box;
+        const Rect& previous = graph_.groups[index - 1].box;
+        const Rect& box = own.x + own.y < previous.x + previous.y ? previous : own;
         const bool isLevel = graph_.areGroupsStacked;
         const Point from =
             box.corner() - (isLevel ? Point{0, 1} : Point{1, 0}) * (partitionGap / 2);

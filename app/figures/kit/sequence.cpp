@@ -133,8 +133,9 @@ void SequenceLayout::claimMerged(Figure& figure, const Mark& mark, const Label& 
 }
 
 std::size_t wholeExchanges(const Sequence& sequence, std::size_t fitting) {
+    constexpr std::size_t maxReduction = 4;  // at least a quarter of the events stay
     if (sequence.columns > 0) return fitting;
-    for (std::size_t count = fitting; 2 * count > fitting; --count) {
+    for (std::size_t count = fitting; maxReduction * count > fitting; --count) {
         const EventNumber first = sequence.events[sequence.events.size() - count].number;
         if (sequence.focus > 0 && first > sequence.focus) break;
         const auto crosses = [first](const SequenceMessage& one) {

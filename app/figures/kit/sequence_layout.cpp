@@ -105,6 +105,15 @@ private:
         return {layout_.fitted(std::move(lines)), &message, isAtSender};
     }
 
+    // Whether another copy of a lost message reaches its receiver.
+    bool hasDeliveredCopy(const SequenceMessage& lost) const {
+        return std::any_of(layout_.arrows.begin(), layout_.arrows.end(), [&](const auto& arrow) {
+            const SequenceMessage& copy = *arrow.message;
+            return arrow.to && copy.status == SequenceMessage::Status::delivered &&
+                   copy.from == lost.from && copy.sentAt == lost.sentAt && shareLabel(copy, lost);
+        });
+    }
+
     // A broadcast has one label at its sender. Other messages are labeled where they end, and
     // identical ones that arrive in a row share a label.
     void labelMessages() {
@@ -143,11 +152,12 @@ private:
             const bool isPassing = !layout_.showsStart && !node.event &&
                                    !layout_.arrows[node.incoming[0]].from &&
                                    message.status == SequenceMessage::Status::inFlight;
-            // A broadcast from beyond the edge is named once.
+            // A broadcast from beyond the edge is named once, and where it arrives if possible.
             const bool isRepeat =
                 !sequence_.still && !layout_.showsStart && !message.isReply &&
                 !layout_.arrows[node.incoming[0]].from &&
-                !named.emplace(message.from, message.name.text + message.contents.text).second;
+                ((node.isLoss && hasDeliveredCopy(message)) ||
+                 !named.emplace(message.from, message.name.text + message.contents.text).second);
             if (!message.name.empty() && !isPassing && !isRepeat) group.push_back(&node);
             // The label then says how many messages it took to change the state.
             if (sequence_.still && (node.isBox || (node.event && !node.event->caption.empty())))
@@ -354,6 +364,8 @@ private:
 };
 
 constexpr double normalEventSpacing = 28;
+constexpr double roomyEventSpacing = 64;
+constexpr double minColumnWidth = 10;
 
 // The scale at which the lanes' names and cards stay apart.
 double scaleForLanes(const Sequence& sequence, Size size) {
@@ -386,6 +398,20 @@ SequenceLayout spreadEvents(const Sequence& sequence, const SequenceLayout& lane
     return fitting;
 }
 
+// Gives the events of a tight layout more room, if they still fit.
+SequenceLayout loosenEvents(const Sequence& sequence, std::span<const SequenceEvent> events,
+                            const SequenceLayout& lanes, SequenceLayout tight) {
+    constexpr double narrowing = 0.88;
+    const bool hasColumns = sequence.columns > 0;
+    double spacing = hasColumns ? lanes.columnWidth(sequence.columns) : roomyEventSpacing;
+    while (spacing > (hasColumns ? minColumnWidth : minEventSpacing)) {
+        SequenceLayout roomy = EventPlacer(sequence, lanes, spacing).place(events);
+        if (roomy.overflow <= 0) return roomy;
+        spacing *= narrowing;
+    }
+    return tight;
+}
+
 }  // namespace
 
 SequenceLayout layOutSequence(const Sequence& sequence, Size size) {
@@ -397,19 +423,13 @@ SequenceLayout layOutSequence(const Sequence& sequence, Size size) {
         return EventPlacer(sequence, lanes, lanes.columnWidth(sequence.columns)).place(all);
     }
     const bool hasColumns = sequence.columns > 0;
-    const double tightest = hasColumns ? 10 : minEventSpacing;
+    const double tightest = hasColumns ? minColumnWidth : minEventSpacing;
     SequenceLayout best = shrinkToFit(sequence, all, size, tightest, sequence.minScale);
     if (best.overflow <= 0) {
         const SequenceLayout lanes = layOutLanes(sequence, size, best.scale);
-        double spacing = hasColumns ? lanes.columnWidth(sequence.columns) : 64;
         // A still picture will get no more events, so they spread over its whole width.
         if (sequence.still && !hasColumns) return spreadEvents(sequence, lanes, std::move(best));
-        while (spacing > tightest) {
-            SequenceLayout roomy = EventPlacer(sequence, lanes, spacing).place(all);
-            if (roomy.overflow <= 0) return roomy;
-            spacing *= 0.88;
-        }
-        return best;
+        return loosenEvents(sequence, all, lanes, std::move(best));
     }
     const auto showing = [&](std::size_t count, double minScale) {
         return shrinkToFit(sequence, sequence.showsFirst ? all.first(count) : all.last(count), size,
@@ -420,16 +440,15 @@ SequenceLayout layOutSequence(const Sequence& sequence, Size size) {
         const std::size_t count = (fitting + tooMany) / 2;
         (showing(count, 1).overflow <= 0 ? fitting : tooMany) = count;
     }
-    return showing(sequence.showsFirst ? fitting : wholeExchanges(sequence, fitting), 0);
+    const std::size_t count = sequence.showsFirst ? fitting : wholeExchanges(sequence, fitting);
+    best = showing(count, 0);
+    if (count == fitting) return best;
+    const SequenceLayout lanes = layOutLanes(sequence, size, best.scale);
+    return loosenEvents(sequence, all.last(count), lanes, std::move(best));
 }
 
 SequenceLayout layOutAllEvents(const Sequence& sequence, Size size, double spacing) {
     return EventPlacer(sequence, layOutLanes(sequence, size, 1), spacing).place(sequence.events);
-}
-
-double sequenceWidth(const Sequence& sequence, Size size) {
-    const auto layout = shrinkToFit(sequence, sequence.events, size, normalEventSpacing, 1);
-    return std::ceil(size.width + layout.overflow * layout.scale);
 }
 
 }  // namespace lockstep::figures

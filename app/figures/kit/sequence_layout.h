@@ -88,8 +88,6 @@ SequenceLayout layOutSequence(const Sequence& sequence, Size size);
 // Places all listed events, however far they overflow. `spacing` is the width of a column, or else
 // of the steepest arrow.
 SequenceLayout layOutAllEvents(const Sequence& sequence, Size size, double spacing);
-// The width at which all listed events fit without shrinking.
-double sequenceWidth(const Sequence& sequence, Size size);
 
 // Draws the direction of time, the counts of what is left out, and the cut.
 void addSequenceHeader(Figure& figure, const Sequence& sequence, const SequenceLayout& layout);

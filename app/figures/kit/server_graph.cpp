@@ -6,6 +6,7 @@
 #include "figures/kit/hiding.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace lockstep::figures {
 namespace {
@@ -43,6 +44,53 @@ void makeRingRegular(NodeGraph& graph) {
         graph.nodes[i].center = corners[i];
 }
 
+// Puts each of two groups on the side where its members are in the whole ring.
+void chooseSides(NodeGraph& graph, const std::vector<Point>& homes) {
+    if (graph.groups.size() != 2) return;
+    const Point axis = graph.areGroupsStacked ? Point{0, 1} : Point{1, 0};
+    const auto along = [&](Point point) { return point.x * axis.x + point.y * axis.y; };
+    const auto meanOf = [&](const NodeGraph::Group& group) {
+        double sum = 0;
+        for (const std::size_t member : group.members)
+            sum += along(homes[member]);
+        return sum / static_cast<double>(group.members.size());
+    };
+    NodeGraph::Group& first = graph.groups.front();
+    NodeGraph::Group& second = graph.groups.back();
+    if (meanOf(first) < meanOf(second) + 1) return;
+    const auto shift = [&](NodeGraph::Group& group, Point offset) {
+        group.box = moved(group.box, offset);
+        for (const std::size_t member : group.members)
+            graph.nodes[member].center = graph.nodes[member].center + offset;
+    };
+    shift(first, axis * (along({second.box.width, second.box.height}) + partitionGap));
+    shift(second, axis * -(along({first.box.width, first.box.height}) + partitionGap));
+}
+
+// Keeps servers from passing through each other when a partition forms or heals. The members of a
+// group swap places for as long as that shortens their squared distances from the whole ring.
+void shortenTravel(NodeGraph& graph) {
+    constexpr std::size_t maxSwapped = 16;
+    constexpr double minGain = 1;  // a tie must not depend on rounding
+    if (graph.groups.empty() || graph.nodes.size() > maxSwapped) return;
+    const double side = std::min(graph.area.width, graph.area.height);
+    const std::vector<Point> homes =
+        ringPlaces(graph.nodes.size(), around(graph.area.center(), {side, side}));
+    chooseSides(graph, homes);
+    for (bool hasSwapped = true; std::exchange(hasSwapped, false);) {
+        for (std::size_t a = 0; a < homes.size(); ++a) {
+            for (std::size_t b = 0; b < a; ++b) {
+                const Point before = homes[a] - homes[b];
+                const Point after = graph.nodes[a].center - graph.nodes[b].center;
+                if (graph.isSeparated(a, b) || before.x * after.x + before.y * after.y > -minGain)
+                    continue;
+                std::swap(graph.nodes[a].center, graph.nodes[b].center);
+                hasSwapped = true;
+            }
+        }
+    }
+}
+
 class LiveServerGraph {
 public:
     LiveServerGraph(const ServerGraph& servers, const Setup& setup, const Rect& area,
@@ -59,7 +107,12 @@ public:
                       (isWide && placeServers(isPartitioned() ? area : ring, roomyServerRadius));
         }
         sideRoom_ = 0;
-        if (!isRoomy && !placeServers(area, minServerRadius)) layOut(graph_);
+        if (!isRoomy && !placeServers(area, minServerRadius)) {
+            layOut(graph_);
+        } else if (isPartitioned()) {
+            addHeadroom();
+        }
+        shortenTravel(graph_);
         graph_.nodes.resize(servers.servers.size());
         if (graph_.scale >= 1) graph_.area = area;
     }
@@ -113,6 +166,20 @@ private:
         // Neighbors leave room for a message between them, and large servers also for its label.
         graph_.spacing = radius_ > roomyServerRadius ? 2.6 * radius_ : 44;
         return tryLayOut(graph_);
+    }
+
+    // If a partition has height to spare, a caption above a server stays below its group's title.
+    void addHeadroom() {
+        for (const double headroom : {3 * captionLine, 2 * captionLine}) {
+            NodeGraph roomy = graph_;
+            for (NodeGraph::Node& node : roomy.nodes) {
+                node.extent.y -= headroom;
+                node.extent.height += headroom;
+            }
+            if (!tryLayOut(roomy)) continue;
+            graph_ = std::move(roomy);
+            return;
+        }
     }
 
     // Makes the servers as large as the area allows. Returns false if they are crowded even so.
