@@ -32,6 +32,7 @@
 #include "lesson/reader.h"
 #include "publish/summary_pdf.h"
 #include "script/text.h"
+#include "session/playback/story.h"
 #include "slides/diagram_check.h"
 
 namespace lockstep::cli {
@@ -168,7 +169,11 @@ std::optional<SceneList> openOneSlide(const NamedMoment& moment, const Catalog& 
                                       int& status) {
     const auto timeline = openMoment(moment, catalog, status);
     if (!timeline) return std::nullopt;
-    return SceneList{{}, {slides::slideOf(timeline, viewOfPage(moment.file, moment.page))}};
+    // A picture of a step that was asked for tells that step. A lesson has no situations.
+    const bool namesStep = moment.at && timeline->time() == timeline->timeAt(timeline->step());
+    const auto story =
+        namesStep || isLesson(moment.file) ? nullptr : std::make_shared<session::Story>(*timeline);
+    return SceneList{{}, {slides::slideOf(timeline, viewOfPage(moment.file, moment.page), story)}};
 }
 
 // A lesson's page that never shows its diagram exports as text.

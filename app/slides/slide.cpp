@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "kernel/step_trace.h"
 #include "lesson/grader.h"
 #include "lesson/images.h"
 #include "lesson/math_spans.h"
@@ -75,6 +76,18 @@ lesson::Node bulletsOf(const std::vector<lesson::Node>& paragraphs) {
     return list;
 }
 
+// The situation in force, unless the step is an action or a milestone that does not begin it.
+session::SituationPointer situationToTell(const Timeline& run, session::Story& story) {
+    session::SituationPointer situation = story.at(run.step());
+    if (!situation || situation->step == run.step()) return situation;
+    const auto isNews = [&](const Event& event) {
+        return event.sentence.flaw ||
+               (event.kind->weight == Weight::milestone && !story.isRoutine(*event.kind));
+    };
+    if (std::ranges::any_of(run.events(), isNews)) return nullptr;
+    return StepTrace(run, run.step()).at(run.step()).isByClock ? situation : nullptr;
+}
+
 }  // namespace
 
 Slide slideOf(const Stop& stop) {
@@ -103,7 +116,7 @@ Slide slideOf(const std::shared_ptr<Timeline>& run, const lesson::View& view,
               std::shared_ptr<session::Story> story) {
     const session::Narration narration =
         session::withSituation(session::narrate(*run, Citations::omit),
-                               story ? story->beginningAt(run->step()) : nullptr, run->world());
+                               story ? situationToTell(*run, *story) : nullptr, run->world());
     Slide slide;
     slide.story = std::move(story);
     slide.run = run;
@@ -111,6 +124,7 @@ Slide slideOf(const std::shared_ptr<Timeline>& run, const lesson::View& view,
     slide.view = view;
     const bool isHidden = session::isHidden(narration.event, view);
     slide.title = isHidden ? session::hiddenEventText : narration.what;
+    if (narration.situation) slide.caption = slide.title;
     addPlain(slide.blocks, Block::Kind::lead, slide.title);
     // At the start, the narration only explains the window's controls.
     if (!view.isAsking && !isHidden && run->step() > 0) {
@@ -213,8 +227,15 @@ std::vector<Step> stepsOf(Timeline& run, Each each, const lesson::RunPosition& f
     lesson::moveTo(run, to);
     std::vector<Step> steps{from.step};
     if (each == Each::milestone) {
+        session::Story story(run);
+        // A routine event would only interrupt the situation that is being told.
+        const auto interrupts = [&](const Mark& mark) {
+            return story.isRoutine(*mark.kind) && story.at(mark.step) &&
+                   story.milestonesIn(mark.step, mark.step).empty();
+        };
         for (const Mark& mark : run.marks())
-            if (mark.step > steps.back() && mark.step < to.step) steps.push_back(mark.step);
+            if (mark.step > steps.back() && mark.step < to.step && !interrupts(mark))
+                steps.push_back(mark.step);
     } else {
         for (Step step = from.step + 1; step < to.step; ++step)
             steps.push_back(step);
@@ -236,7 +257,12 @@ std::vector<Slide> slidesOf(const std::shared_ptr<Timeline>& run, const std::vec
                            isLast ? to : lesson::RunPosition{to.branch, step, run->timeAt(step)});
         while (run->step() < step && run->forward()) {
         }
-        slides.push_back(slideOf(run, {}, story));
+        // Slides of consecutive steps tell each step, not the situation that lasts through them.
+        const bool isStepping = std::ranges::binary_search(steps, step + 1) ||
+                                (!slides.empty() && slides.back().at.step + 1 == step);
+        const bool tellsEvent = isStepping && !story->beginningAt(step);
+        slides.push_back(slideOf(run, {}, tellsEvent ? nullptr : story));
+        slides.back().story = story;
     }
     return slides;
 }

@@ -46,17 +46,33 @@ public:
         const Step last = to_.at.step;
         const bool isSlow = pace_.kind == session::Pace::Kind::guided;
         animate(last, isSlow);
-        if (!clock_.isMoving()) return std::move(way_);
         session::Beat beat{last};
         beat.headline = last;
-        beat.motion = clock_.slowSecondsLeft();
-        lines_.reach(beat, *to_.run);
-        Passage passage{to_.at, to_.at.time, clock_.secondsLeft()};
-        add(std::move(passage));
+        if (clock_.isMoving()) {
+            beat.motion = clock_.slowSecondsLeft();
+            lines_.reach(beat, *to_.run);
+            add({to_.at, to_.at.time, clock_.secondsLeft()});
+        } else if (isSlow && hasEarlierDecision()) {
+            lines_.show(beat, *to_.run);
+            isFirstHold_ = true;
+            Passage hold{to_.at, to_.at.time, session::milestoneSeconds, true};
+            hold.instant.isBeforeSending = true;
+            add(std::move(hold));
+        }
         return std::move(way_);
     }
 
 private:
+    // The next slide tells only its step's main event, so a decision before that needs a hold.
+    bool hasEarlierDecision() const {
+        const Timeline& run = *to_.run;
+        if (!to_.isNarration || run.step() == from_.at.step ||
+            to_.at.time != run.timeAt(run.step()))
+            return false;
+        const std::vector<const Event*> decisions = session::decisionsOf(run.events(), run.world());
+        return decisions.size() > 1 && decisions.front() != mainEvent(run.events());
+    }
+
     // Moves the run to the step, and starts its motion unless it has been on screen before.
     void animate(Step step, bool isSlow) {
         Timeline& run = *to_.run;
@@ -75,6 +91,8 @@ private:
         progress.isBeforeSending = passage.instant.isBeforeSending;
         progress.isFirstHold = isFirstHold_;
         if (pace_.followsClock) progress.time = passage.at.time;
+        if (const auto told = isFirstHold_ ? lines_.toldEvent(*to_.run, progress) : std::nullopt)
+            passage.instant.firstDecision = to_.run->events()[*told].kind;
         session::Narration& caption = passage.caption;
         caption = lines_.narrate(*to_.run, to_.view, Citations::omit, true, progress);
         passage.keepsTitle = caption.step == from_.at.step && !caption.what.empty();

@@ -88,6 +88,52 @@ TEST_F(Sandbox, EveryTopicOpensWithALargeDiagramItsActionsAndAFewSettings) {
     }
 }
 
+TEST_F(Sandbox, AScenarioHasTheSameControlsWhicheverScenarioCameBefore) {
+    const auto controls = [&] {
+        settle();
+        std::map<int, std::string> settings;  // by their position
+        for (const QWidget* part : workspace().settings().findChildren<QWidget*>())
+            if (part->isVisible() && !part->accessibleName().isEmpty())
+                settings[part->mapTo(&workspace().settings(), QPoint()).y()] =
+                    part->accessibleName().toStdString();
+        std::vector<std::string> labels;
+        labels.reserve(settings.size());
+        for (const auto& [top, name] : settings)
+            labels.push_back(name);
+        for (const session::SandboxView::Button& shown : session().sandbox().view().buttons) {
+            const QPushButton* button = workspace().actionBar().button(shown.action.verb);
+            if (!shown.action.isMain) continue;
+            EXPECT_TRUE(button && button->text().toStdString() == shown.label) << shown.label;
+            if (button && button->isVisible()) labels.push_back(shown.label);
+        }
+        return labels;
+    };
+    for (const std::string topic : {"balance", "breaker", "raft"}) {
+        const lesson::Sandbox& content = lesson::builtInSandbox(topic);
+        start(topic);
+        for (std::size_t i = 1; i < content.scenarios.size(); ++i) {
+            SCOPED_TRACE(content.scenarios[i].id);
+            ASSERT_EQ(session().sandbox().openScenario(i), "");
+            const std::vector<std::string> switched = controls();
+            // Another topic makes every panel start afresh.
+            const auto run = session().run().sharedTimeline();
+            enter("clocks");
+            session().sandbox().resume(run, {});
+            EXPECT_EQ(switched, controls());
+        }
+    }
+}
+
+TEST_F(Sandbox, AnotherScenarioOpensOnItsOwnPanels) {
+    start("raft");
+    window::StageView& stage = workspace().stage();
+    const auto isDefault = [](const auto& panel) { return panel.isShown == panel.isDefault; };
+    panelsMenu()->actions().at(1)->trigger();
+    ASSERT_FALSE(std::ranges::all_of(stage.panels(), isDefault));
+    ASSERT_EQ(session().sandbox().openScenario(1), "");
+    EXPECT_TRUE(std::ranges::all_of(stage.panels(), isDefault));
+}
+
 TEST_F(Sandbox, TheDiagramKeepsItsShareInLargerWindows) {
     startSample();
     for (const QSize size : {QSize(1440, 768), QSize(1920, 1080), QSize(2560, 1440)}) {

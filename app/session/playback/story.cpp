@@ -237,9 +237,10 @@ SituationPointer Story::tryToBegin(const Spec& spec, const Event& event) {
     }
     situation.isRepeated = ++state_.tellings[&spec] > maxTellings;
     auto begun = std::make_shared<const Situation>(std::move(situation));
-    // Growth stalls and resumes often, so its repeats must not displace what is being read.
-    const bool waits =
-        begun->isRepeated && !spec.growingFact.name.empty() && !state_.lasting.empty();
+    // Growth stalls and resumes often, and a brief situation can come with every request. Their
+    // repeats must not displace what is being read.
+    const bool recurs = !begun->lasts() || !spec.growingFact.name.empty();
+    const bool waits = begun->isRepeated && recurs && !state_.lasting.empty();
     if (begun->lasts())
         state_.lasting.insert(waits ? state_.lasting.begin() : state_.lasting.end(), begun);
     if (state_.lasting.size() > maxLastingSituations) state_.lasting.erase(state_.lasting.begin());

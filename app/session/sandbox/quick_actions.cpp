@@ -43,6 +43,18 @@ std::size_t usesSoFar(Verb verb, const Timeline& timeline) {
     return count;
 }
 
+// Of several servers that have never been the target, this is the first.
+Offer leastRecentlyUsed(std::vector<Offer> offers, const Timeline& timeline) {
+    for (Step step = timeline.step(); step > 0 && offers.size() > 1; --step) {
+        const Action used = timeline.actionAt(step);
+        const auto found = std::find_if(offers.begin(), offers.end(), [&](const Offer& offer) {
+            return offer.action.verb == used.verb && offer.action.a == used.a;
+        });
+        if (found != offers.end()) offers.erase(found);
+    }
+    return offers.front();
+}
+
 // The script line for the next use, and the label of each alternative if there are several.
 std::vector<figures::FormField::Choice> defaultLines(const Offer& offer,
                                                      const ActionDefaults& defaults,
@@ -85,7 +97,7 @@ void rankTargets(std::vector<Offer>& offers, const ActionDefaults& defaults,
     if (offers.empty()) return;
     const Action any = offers.front().action;
     const auto takeTurns = [&] {
-        if (defaults.rotates) offers = {offers[usesSoFar(any.verb, timeline) % offers.size()]};
+        if (defaults.rotates) offers = {leastRecentlyUsed(offers, timeline)};
     };
     if (defaults.preferred.name.empty()) return takeTurns();
     const std::vector<ServerId> preferred = preferredServers(defaults, timeline);

@@ -3,6 +3,8 @@
 
 #include <QEvent>
 #include <QHBoxLayout>
+#include <algorithm>
+#include <utility>
 
 #include "nodes/program.h"
 #include "session/playback/narration.h"
@@ -115,8 +117,15 @@ void ActionBar::fit() {
     }
 }
 
+// Each scenario has its own actions. The buttons stay if those are the same, to keep the focus.
 void ActionBar::rebuild() {
-    if (builtFor_ == &session_.topic()) return fit();
+    const std::vector<session::SandboxAction> previous = std::exchange(
+        actions_, session::listActions(session_.sandbox().content(), session_.topic()));
+    const auto isSame = [](const auto& a, const auto& b) {
+        return a.verb == b.verb && a.isMain == b.isMain;
+    };
+    if (builtFor_ == &session_.topic() && std::ranges::equal(previous, actions_, isSame))
+        return fit();
     builtFor_ = &session_.topic();
     for (QPushButton* button : buttons_) {
         button->hide();
@@ -124,7 +133,6 @@ void ActionBar::rebuild() {
     }
     buttons_.clear();
     applicable_.clear();
-    actions_ = session::listActions(session_.sandbox().content(), session_.topic());
     for (std::size_t i = 0; i < actions_.size() && actions_[i].isMain; ++i) {
         auto* button = new QPushButton(withoutKey(QString::fromStdString(actions_[i].label)), this);
         button->setToolTip(QString::fromStdString(actions_[i].tooltip));

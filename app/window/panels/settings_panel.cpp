@@ -4,6 +4,7 @@
 #include <QEvent>
 #include <QRandomGenerator>
 #include <algorithm>
+#include <utility>
 
 #include "window/panels/preset_row.h"
 #include "window/widgets/dial_editor.h"
@@ -104,28 +105,46 @@ bool SettingsPanel::eventFilter(QObject* watched, QEvent* event) {
     return SessionPanel::eventFilter(watched, event);
 }
 
-// Editors outlive a restart of the same topic, because one of them may have caused it.
+// Each scenario arranges the rows in its own way. Editors outlive a restart of the same topic,
+// because one of them may have caused it.
 void SettingsPanel::rebuild() {
     isNewRun_ = false;
-    list_ = session::listSettings(session_.sandbox().content(), session_.timeline());
-    if (builtFor_ == &session_.topic()) return;
-    builtFor_ = &session_.topic();
-    qDeleteAll(editors_);
+    const session::SettingList old = std::exchange(
+        list_, session::listSettings(session_.sandbox().content(), session_.timeline()));
+    const auto isSame = [](const auto& a, const auto& b) {
+        return a.dial == b.dial && a.group == b.group;
+    };
+    std::vector<DialEditor*> byDial(list_.rows.size());
+    if (std::exchange(builtFor_, &session_.topic()) != &session_.topic()) {
+        qDeleteAll(editors_);
+        qDeleteAll(presets_);
+    } else if (old.serverCount == list_.serverCount &&
+               std::ranges::equal(old.rows, list_.rows, isSame)) {
+        return;
+    } else {
+        for (std::size_t i = 0; i < editors_.size(); ++i) {
+            byDial[old.rows[i].dial] = editors_[i];
+            if (!presets_[i]) continue;
+            presets_[i]->hide();
+            presets_[i]->deleteLater();
+        }
+    }
     editors_.clear();
-    qDeleteAll(presets_);
     presets_.clear();
     const auto rowsFor = [this](SettingGroup group) {
         return group == SettingGroup::main ? mainRows_ : advancedRows_;
     };
-    for (QVBoxLayout* rows : {mainRows_, advancedRows_}) {
-        rows->removeWidget(serversRow_);
-        rows->removeWidget(seedRow_);
-    }
+    for (QVBoxLayout* rows : {mainRows_, advancedRows_})
+        while (rows->count() > 0)
+            delete rows->takeAt(0);
     rowsFor(list_.serverCount)->addWidget(serversRow_);
     for (const session::SettingRow& row : list_.rows) {
-        auto* editor = new DialEditor(look_, session_.sandbox(), *builtFor_, row.dial, row.text,
-                                      DialEditor::Layout::row, content_);
-        connect(editor, &DialEditor::faulty, this, &SettingsPanel::showError);
+        DialEditor* editor = byDial[row.dial];
+        if (!editor) {
+            editor = new DialEditor(look_, session_.sandbox(), *builtFor_, row.dial, row.text,
+                                    DialEditor::Layout::row, content_);
+            connect(editor, &DialEditor::faulty, this, &SettingsPanel::showError);
+        }
         rowsFor(row.group)->addWidget(editor);
         editors_.push_back(editor);
         presets_.push_back(makePresets(row, editor));
