@@ -255,7 +255,7 @@ std::string imbalanceText(double ratio);
 // The two lines below a bin's name, each in a long and a short wording.
 std::vector<std::string> countTexts(const Summary::Bin& bin, std::size_t keys, bool isFinal);
 std::vector<std::string> noteTexts(const Scene& scene, const Summary::Bin& bin);
-// A remainder or a bucket number explains a lookup, so a count of lookups never replaces it.
+// A remainder, bucket, weight or capacity explains a lookup, so a count never replaces it.
 bool notesCountLookups(const Scene& scene);
 // From 0 to 999.
 std::string rendezvousScoreText(const Scene& scene, protocol::ServerIndex server);

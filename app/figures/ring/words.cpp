@@ -395,8 +395,10 @@ std::vector<std::string> countTexts(const Summary::Bin& bin, std::size_t keys, b
 
 bool notesCountLookups(const Scene& scene) {
     const Scheme scheme = scene.world.dials.scheme;
+    const auto isWeighted = [](const protocol::Member& member) { return member.weight != 1; };
     return scene.world.lookups > 1 && !scene.isChange && scheme != Scheme::mod &&
-           scheme != Scheme::jump;
+           scheme != Scheme::jump && scheme != Scheme::bounded &&
+           std::none_of(scene.world.members.begin(), scene.world.members.end(), isWeighted);
 }
 
 std::vector<std::string> noteTexts(const Scene& scene, const Summary::Bin& bin) {
