@@ -6,11 +6,14 @@
 #include "lesson/link_ids.h"
 #include "lesson/run.h"
 #include "session/playback/story.h"
+#include "slides/way.h"
+#include "support/paths.h"
 
 namespace lockstep::frames {
 namespace {
 
 using ::testing::Contains;
+using ::testing::HasSubstr;
 using ::testing::IsEmpty;
 using ::testing::Not;
 
@@ -74,7 +77,7 @@ TEST(Situations, AQueueAtItsLimitDoesNotKeepGrowing) {
     const auto run = storyRun(std::string(overloadedPool) + "queue 7\nrun 20 s\n");
     const auto situation = session::Story(*run).at(run->step());
     ASSERT_TRUE(situation);
-    EXPECT_EQ(situation->headline(run->world()), "Server db has a backlog.");
+    EXPECT_EQ(situation->headline(run->world()), "Server db has had to drop requests.");
 }
 
 TEST(Situations, EveryBalancingAlgorithmHasASteadyState) {
@@ -110,7 +113,67 @@ TEST(Situations, APanickingBalancerDoesNotAvoidAnUnhealthyServer) {
 TEST(Situations, AMinorityOfTheKeysIsNotCalledMost) {
     const std::string script = "topic ring\nservers a b\nscheme mod\nkeys 5\nremove a\n";
     EXPECT_THAT(situationsIn(script), IsEmpty());
-    EXPECT_THAT(session::narrate(*storyRun(script)).why, Not(::testing::HasSubstr("most")));
+    EXPECT_THAT(session::narrate(*storyRun(script)).why, Not(HasSubstr("most")));
+}
+
+// The headline of every step that has a situation.
+std::vector<std::string> headlinesIn(const std::string& script) {
+    const auto run = storyRun(script);
+    session::Story story(*run);
+    std::vector<std::string> headlines;
+    for (run->seek(0); run->forward();)
+        if (const auto situation = story.at(run->step()))
+            headlines.push_back(situation->headline(run->world()));
+    return headlines;
+}
+
+TEST(Situations, AFalseAlarmDoesNotDenyAnEarlierCrash) {
+    const auto headlines = headlinesIn(
+        "topic detector\nservers 3\nlatency 250..400 ms\nrun 2500 ms\ncrash S2\nrun 2500 ms\n"
+        "restart S2\nrun until S2.by-timeout = suspected\n");
+    EXPECT_THAT(headlines, Contains("This is a false alarm: S2 is alive."));
+    EXPECT_THAT(headlines, Not(Contains(HasSubstr("has not crashed"))));
+}
+
+TEST(Situations, TheFirstConsumerCanFinishARedeliveredMessage) {
+    EXPECT_THAT(headlinesIn("topic queue\nstyle queue\nservice 2 s\nvisibility 1 s\npublish\n"
+                            "run 2 s\n"),
+                Contains("W1 finishes message 1, which was delivered 2 times."));
+}
+
+TEST(Situations, ABacklogThatAnOverloadLeftDidNotBuildUpBelowCapacity) {
+    const auto headlines = headlinesIn(
+        "topic scale\nworkers 3\narrivals 40\nqueues separate\nrun 3 s\narrivals 5\nrun 5 s\n");
+    EXPECT_THAT(headlines, Contains(HasSubstr("below capacity")));
+    EXPECT_THAT(headlines, Not(Contains(HasSubstr("built up"))));
+}
+
+TEST(Situations, ABalancerReportsDropsAndErrors) {
+    const std::string pool = "topic balance\nservers a b c\nmax-fails 0\n";
+    EXPECT_THAT(headlinesIn(pool + "arrivals 20\nservice 500 ms\nqueue 2\nrun 4 s\n").back(),
+                HasSubstr("drop requests"));
+    EXPECT_EQ(headlinesIn(pool + "arrivals 3\nservice 100 ms\nerrors 100 %\nrun 5 s\n").back(),
+              "Several requests in a row have failed.");
+}
+
+TEST(Situations, OneServerDoesNotTakeTurns) {
+    EXPECT_THAT(situationsIn("topic balance\nservers a\narrivals 2\nservice 100 ms\nrun 4 s\n"),
+                Not(Contains("in-turn")));
+}
+
+TEST(Situations, ALeaderWithoutAMajorityCannotCommit) {
+    const std::string twoDown =
+        "topic raft\nservers 5\nseed 23\nrun until leaders != none\nrun 60 ms\ncrash S1\ncrash "
+        "S2\n";
+    const std::string write = "request S3 x=1\nrun 400 ms\n";
+    EXPECT_THAT(situationsIn(twoDown + write), Not(Contains("no-majority")));
+    EXPECT_THAT(headlinesIn(twoDown + "crash S4\n" + write).back(), HasSubstr("cannot commit"));
+}
+
+TEST(Situations, ReplicasCanDivergeOnAnyKey) {
+    EXPECT_THAT(headlinesIn("topic cap\nmode local\npartition S1 | S2 S3\nwrite C1 y=1\n"
+                            "run 10 ms\nwrite C2 y=2\nrun 100 ms\n"),
+                Contains("The replicas now disagree about y."));
 }
 
 TEST(Situations, FollowTheRunToAnotherBranch) {
@@ -123,6 +186,67 @@ TEST(Situations, FollowTheRunToAnotherBranch) {
     session::Story fresh(*run);
     EXPECT_EQ(situationsOf(story, *run), situationsOf(fresh, *run));
     EXPECT_NE(situationsOf(story, *run), original);
+}
+
+std::vector<slides::Slide> milestoneSlides(const std::shared_ptr<Timeline>& run) {
+    const lesson::RunPosition end = lesson::positionOf(*run);
+    return slides::slidesOf(run, stepsOf(*run, slides::Each::milestone, {}, end), end);
+}
+
+// The headlines of a run's video, in order.
+std::vector<std::string> subtitlesOf(const std::string& script) {
+    const auto run = storyRun(script);
+    const std::vector<slides::Slide> all = milestoneSlides(run);
+    const figures::TopicFigures& topic = diagramsOf(*run);
+    const session::Pace pace{
+        .speed = topic.pace, .timeStep = topic.timeStep, .story = all[0].story};
+    std::vector<std::string> lines;
+    for (std::size_t next = 1; next < all.size(); ++next) {
+        for (const slides::Passage& passage : wayBetween(all[next - 1], all[next], pace, 5))
+            lines.push_back(passage.caption.what);
+        lines.push_back(all[next].title);
+    }
+    std::erase(lines, "");
+    lines.erase(std::unique(lines.begin(), lines.end()), lines.end());
+    return lines;
+}
+
+std::string healedPartition() {
+    return testing::readFile(testing::sourceFolder() / "tests/frames/runs/raft-heal.lockstep");
+}
+
+TEST(Situations, AreToldWhereNextMilestoneStopsEvenAfterTwoDecisions) {
+    const auto run = storyRun(healedPartition());
+    const Step truncation = run->find("raft.entries_deleted", 1);
+    run->seek(truncation - 1);
+    Viewer viewer(run, [](const Frame&) {});
+    session::Playback& playback = viewer.simulation().playback;
+    playback.skipToMilestone(false);
+    ASSERT_EQ(run->step(), truncation);
+    ASSERT_EQ(session::decisionsOf(run->events(), run->world()).size(), 2U);
+    EXPECT_TRUE(playback.narration({}, false).situation);
+}
+
+TEST(Situations, AVideoShowsTheLeaderStepDownBeforeItsLogChanges) {
+    EXPECT_THAT(subtitlesOf(healedPartition()), Contains("S3 sees term 2 and steps down."));
+}
+
+TEST(Situations, AVideoDoesNotInterruptThemForEveryRequest) {
+    for (const std::string fault : {"", "slow stock x10\n"}) {
+        const std::string start = "topic observe\narrivals 3\n" + fault;
+        EXPECT_LE(subtitlesOf(start + "run 20 s\n").size(),
+                  subtitlesOf(start + "run 6 s\n").size() + 4)
+            << fault;
+    }
+}
+
+TEST(Situations, CaptionAStillOfARoutineStepButNotEachStepOfADeck) {
+    const auto run = storyRun("topic balance\nservers a b c\narrivals 40\nservice 300 ms\nrun 8 s");
+    const lesson::RunPosition end = lesson::positionOf(*run);
+    const std::string situation = session::Story(*run).at(end.step)->headline(run->world());
+    EXPECT_EQ(milestoneSlides(run).back().caption, situation);
+    for (const slides::Slide& slide : slides::slidesOf(run, {end.step - 1, end.step}, end))
+        EXPECT_NE(slide.title, situation);
 }
 
 class OpenScenario : public ::testing::Test {
@@ -189,6 +313,20 @@ TEST_F(OpenScenario, PartitionsWritesOnBothSidesAndHealsInFiveClicks) {
     EXPECT_NE(fact("S1.log"), "none");
     clicks += click("Heal the network");
     EXPECT_LE(clicks, 5);
+}
+
+TEST_F(OpenScenario, ACommandGoesToTheLeaderThatWasUsedLeastRecently) {
+    open("raft", "first-election");
+    runFor(std::chrono::milliseconds(300));
+    click("Partition the network");
+    click("Send a command");
+    runFor(std::chrono::seconds(1));
+    click("Send a command");
+    runFor(std::chrono::milliseconds(100));
+    EXPECT_EQ(fact("S3.terms"), "1");
+    EXPECT_EQ(fact("S1.terms"), "2");
+    click("Send a command");
+    EXPECT_EQ(fact("S3.terms"), "1 1");
 }
 
 TEST(ClientMoves, ShowEachClientOnceOnEachSide) {
