@@ -289,6 +289,16 @@ situations:
     label: Bottleneck found
     headline: Request {request} was slow, and its trace points to <blame.{request}>.
     why: That service has the most time on the critical path.
+  - id: slow-requests
+    after: observe.answered
+    if: took.{request} > 500
+    while: dial.arrivals != none
+    times: 3
+    since: [dial.turned, server.slowed]
+    tone: trouble
+    label: Slow requests
+    headline: Several requests have taken more than 500 ms.
+    why: The critical path of each trace shows which service caused the delay.
   - id: fast-again
     after: observe.answered
     follows: slow-request
@@ -330,6 +340,7 @@ situations:
     why: The critical path is the work that the response had to wait for.
   - id: steady
     after: observe.answered
+    if: took.{request} <= 500
     while: dial.arrivals != none and page = quiet
     times: 5
     since: [observe.refused, observe.failed, observe.gave_up, server.crashed, server.slowed]
