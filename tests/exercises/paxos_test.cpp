@@ -61,6 +61,11 @@ TEST(PaxosExercises, EachQuorumHasItsOwnValue) {
     ASSERT_TRUE(asked.sheet) << asked.error;
     EXPECT_THAT(answersOf(*asked.sheet), ElementsAre("y", "Ann", "y"));
     expectOneMistake(*asked.sheet, {"Ann", "Ann", "y"}, 0, "Compare the ballots");
+    std::vector<std::string> labels;
+    for (const auto& [label, value, isPicked] :
+         asked.sheet->explain(2, Values(asked.sheet->items.size(), "Ann")).lines)
+        labels.push_back(label);
+    EXPECT_THAT(labels, ElementsAre("A1 reports (your pick)", "A2 reports"));
 }
 
 TEST(PaxosExercises, ChosenSlotsNeedOneBallot) {

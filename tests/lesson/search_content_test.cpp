@@ -92,6 +92,12 @@ TEST_F(SearchContent, ForumQuestionsFindTheirLessons) {
 TEST_F(SearchContent, QuestionsWrittenAfterTuningFindTheirLessons) {
     EXPECT_GE(countAnswered("search_questions_fresh.txt"), 20);
 }
+
+TEST_F(SearchContent, AQuestionAboutFaultToleranceFindsTheMajorityRule) {
+    std::vector<SearchHit> hits = index_.find("how many servers can fail").hits;
+    hits.resize(3);
+    EXPECT_EQ(std::ranges::count(hits, "raft/election", &SearchHit::id), 1);
+}
 #endif
 
 TEST_F(SearchContent, EverythingIsFoundByItsTitleAndKind) {

@@ -231,6 +231,21 @@ TEST(PaxosFigure, EachQuorumFillsItsColumnAndTheOverlapIsFilledTwice) {
     EXPECT_EQ(written(figure, "proposal/P2", "replaced"), "y");
 }
 
+TEST(PaxosFigure, TwoChosenValuesLeaveRoomForAHighlight) {
+    Lab lab(
+        {.flaws = {"ignores-promises"}, .givens = {"A1 accepted=1.P1=x", "A2 accepted=1.P1=x"}});
+    lab.plays("propose P2 y\nsettle");
+    for (const drawing::Size size : {drawing::Size{900, 600}, drawing::Size{360, 300}}) {
+        const auto figure = pictureOf(lab, size, {"cluster"});
+        const auto boundsOfTitle = [&](const char* id) {
+            const drawing::Mark* mark = drawing::findMark(figure, id);
+            return mark ? moved(boundsOf(mark->parts.front()), mark->place) : drawing::Rect{};
+        };
+        EXPECT_GE(boundsOfTitle("chosen/second").y, boundsOfTitle("chosen/first").bottom() + 5);
+        EXPECT_LE(boundsOfTitle("chosen/second").bottom(), size.height);
+    }
+}
+
 TEST(PaxosFigure, AProposerKeepsItsInkWhenItRetries) {
     Lab lab;
     const auto inkAfter = [&](const char* script) {

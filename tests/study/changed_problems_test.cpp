@@ -153,7 +153,7 @@ TEST_F(ChangedProblems, TheExamOfRelease060Resumes) {
     finishExam(other);
     ASSERT_TRUE(importProgress(first.shelf, exportProgress(other.shelf)).succeeded);
     EXPECT_THAT(listExams(first.book).finished, SizeIs(1));
-    EXPECT_EQ(first.study.summary().title, "16% · 2 of 12 points");
+    EXPECT_EQ(first.study.summary().title, "16% · 1.97 of 12 points");
     EXPECT_EQ(countAnswers(first), 3U);
 }
 
@@ -190,7 +190,7 @@ TEST_F(ChangedProblems, AnOldExamKeepsTheCreditForProblemsThatHaveChanged) {
     Student& later = launch();
     later.study.start({Kind::openExam}, 1);
     const StudySummary results = later.study.summary();
-    EXPECT_EQ(results.title, "16% · 2 of 12 points");
+    EXPECT_EQ(results.title, "16% · 1.97 of 12 points");
     EXPECT_THAT(results.detail, HasSubstr(note));
     EXPECT_THAT(results.mistakes.at(1).detail, HasSubstr("3 of 10 parts"));
     EXPECT_EQ(results.mistakes.at(1).openLabel, "");
@@ -202,7 +202,7 @@ TEST_F(ChangedProblems, WhatRelease060HasCountedIsNotCountedAgain) {
     write("skill.raft.compare-logs.txt", counted + counted);
     write("exam.txt", withChange(released("exam.txt"), "open", "finished"));
     first.study.start({Kind::openExam}, 1);
-    EXPECT_EQ(first.study.summary().title, "16% · 2 of 12 points");
+    EXPECT_EQ(first.study.summary().title, "16% · 1.96 of 12 points");
     EXPECT_EQ(countAnswers(first), 1U);
 
     write("exam.txt", released("exam.txt"));

@@ -49,7 +49,7 @@ TEST_F(DamagedStudyFiles, ATruncatedExamOfRelease060KeepsItsAnswersAndSaysWhatIs
     EXPECT_THAT(later.study.summary().detail, HasSubstr("some problems are missing"));
     EXPECT_THAT(later.study.summary().detail, Not(HasSubstr("every problem")));
     finishExam(later);
-    EXPECT_EQ(later.study.summary().title, "89% · 2.7 of 3 points");
+    EXPECT_EQ(later.study.summary().title, "89% · 2.66 of 3 points");
 }
 
 TEST_F(DamagedStudyFiles, AnOldExamThatIsCutAnywhereKeepsEveryCompleteAnswer) {

@@ -3,12 +3,17 @@
 // logic, and is not evidence about real learners.
 #include <gmock/gmock.h>
 
+#include <cmath>
 #include <cstdlib>
+#include <regex>
+#include <set>
 
 #include "lesson/start_content.h"
 #include "practice/selection.h"
+#include "practice/wrong_answer.h"
 #include "session/library/progress_archive.h"
 #include "session/study/skill_log.h"
+#include "session/study/study_summary.h"
 #include "study/student.h"
 
 namespace lockstep::session {
@@ -65,6 +70,12 @@ void expectDiagnosis(SkillStudent& student, const practice::WrongRule& rule) {
         student.answer([&] { return student.solution(); });
     }
     EXPECT_TRUE(heldRulesOf(student.skill).empty());
+    EXPECT_THAT(student.study.view().note, HasSubstr("You have cleared"));
+    student.page.advance();
+    const std::string results = student.study.summary().detail;
+    EXPECT_THAT(results, HasSubstr("You have cleared"));
+    EXPECT_EQ(results.find("still needs work, because") != std::string::npos,
+              student.skill.isWeak());
 }
 
 TEST_P(WrongRuleStudents, AreToldWithinEightProblemsAndCanClearTheRule) {
@@ -152,6 +163,70 @@ TEST(ExamAnswers, CountTowardTheSkillThatWasAsked) {
     });
     for (const SkillProgress& skill : student.book.skillsOf("paxos"))
         EXPECT_EQ(skill.mastery.answered, 1U) << skill.skill.id;
+}
+
+TEST(Results, NameTheRuleThatExplainsTheMostAnswers) {
+    const std::string skill = "paxos/select-value";
+    const std::string lowest = skill + "/lowest-ballot";
+    const std::string common = skill + "/most-common";
+    Student student(1);
+    ProblemSet set{.courses = {"paxos"}, .isFinished = true};
+    const auto firstCardAfter = [&](const std::vector<std::string>& matched) {
+        set.entries.push_back({.skill = skill,
+                               .source = "quorum-values",
+                               .answer = "x",
+                               .isSubmitted = true,
+                               .findings = {0, {lowest, common}, matched}});
+        return summarize(student.book, student.book.skillsOf("paxos"), set, "paxos", {})
+            .mistakes.at(0)
+            .detail;
+    };
+    EXPECT_THAT(firstCardAfter({lowest, common}), ::testing::Not(HasSubstr("Perhaps")));
+    EXPECT_THAT(firstCardAfter({common}), HasSubstr("reported most often"));
+}
+
+TEST(Results, CountingReportsExplainsARoundInWhichTheHighestIsOutnumbered) {
+    Student student(1);
+    const std::vector<SkillProgress> skills = student.book.skillsOf("paxos");
+    const practice::Source& source =
+        *findSource(skills, {"paxos/select-value", "paxos/proposer/highest"});
+    std::set<bool> cases;
+    for (std::uint64_t seed = 1; seed <= 12; ++seed) {
+        practice::Problem round = practice::makeProblem(source, seed, student.catalog).value();
+        EXPECT_TRUE(addWrongAnswers(round, source, student.catalog).empty());
+        const bool isOutnumbered = round.text.find("acceptors 5") != std::string::npos;
+        EXPECT_EQ(round.wrongAnswers.contains("paxos/select-value/most-common"), isOutnumbered);
+        cases.insert(isOutnumbered);
+    }
+    EXPECT_EQ(cases.size(), 2U);
+}
+
+TEST(Results, AnExamsPercentageAgreesWithItsPoints) {
+    ProblemSet exam{.isExam = true};
+    exam.entries.assign(12,
+                        {.skill = "a/b", .source = "c", .creditPercent = 100, .isSubmitted = true});
+    EXPECT_EQ(describeResult(exam), "100% · 12 of 12 points");
+    exam.entries[0].creditPercent = 97;
+    EXPECT_EQ(describeResult(exam), "99% · 11.97 of 12 points");
+}
+
+TEST(Results, PartialCreditFollowsFromTheCountsBesideIt) {
+    Student student(1, heldFiles());
+    student.study.startExam({{"paxos"}, ExamLength::thorough}, 1);
+    student.answerAll([&] { return student.mistake(); });
+    const std::regex parts(R"((\d+) of (\d+) parts correct\.)");
+    const std::regex marks(R"((\d+) correct marks?\D*(\d+)\D*(\d*)\D*)");
+    std::set<bool> kinds;
+    for (const SetEntry& entry : student.study.set().entries) {
+        std::smatch found;
+        const bool isMarking = std::regex_match(entry.verdict, found, marks);
+        if (!isMarking && !std::regex_match(entry.verdict, found, parts)) continue;
+        const auto number = [&](std::size_t at) { return std::stod('0' + found.str(at)); };
+        const double all = isMarking ? number(1) + number(2) + number(3) : number(2);
+        EXPECT_EQ(entry.creditPercent, std::lround(100 * number(1) / all)) << entry.verdict;
+        kinds.insert(isMarking);
+    }
+    EXPECT_EQ(kinds.size(), 2U);
 }
 
 class LongerLogStudent : public ::testing::Test, protected Student {

@@ -182,6 +182,16 @@ TEST_F(Learning, WhatIsTypedIsFoundInLessonsCoursesAndWords) {
     EXPECT_TRUE(window->isInWorkspace());
 }
 
+TEST_F(Learning, SearchResultsHaveTheirFullHeightInTheFirstFrame) {
+    search(u"electoin"_s);
+    page().search()->setText(u"leader"_s);
+    ASSERT_FALSE(page().results().found().empty());
+    for (const auto* found : page().results().found()) {
+        EXPECT_TRUE(found->isVisible());
+        EXPECT_GE(found->height(), found->heightForWidth(found->width()));
+    }
+}
+
 TEST_F(Learning, EveryKindOfSearchResultOpens) {
     const auto openResult = [&](const QString& query, const QString& id) {
         window->showLessons();

@@ -133,6 +133,7 @@ private:
 
     // One quorum has its members below its title. Several have only their titles.
     void addQuorumNames(std::size_t column) {
+        constexpr double highlightRoom = 6;  // for a ring around one of two names
         std::vector<const TierGraph::Fill*> fills;
         for (const TierGraph::Fill& fill : graph_.fills)
             if (fill.column == column) fills.push_back(&fill);
@@ -151,7 +152,7 @@ private:
             mark.label("title", fill->title, {centerOf(column, fill->title, Weight::bold), 0},
                        size::small, Weight::bold, fill->ink)
                 .reveals = fill->membersFact;
-            y += tierLineHeight;
+            y += tierLineHeight + highlightRoom;
             const double width = textWidth(fill->members, size::small, Weight::medium);
             if (fills.size() > 1 || width > layout_.cell(0, column).width + 60) continue;
             mark.label("members", fill->members,

@@ -2,6 +2,7 @@
 #include "session/study/entry_grading.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include "exercises/checking.h"
 #include "practice/wrong_answer.h"
@@ -15,6 +16,11 @@ std::string draftOnPage(const TaskState& task) {
     const bool isBlank = std::all_of(values.begin(), values.end(),
                                      [](const std::string& value) { return value.empty(); });
     return isBlank && !task.hasAnswer() ? "" : exercises::encode(*task.work()->sheet, values);
+}
+
+int roundCredit(double share) {
+    return std::clamp(static_cast<int>(std::lround(100 * share)), share > 0 ? 1 : 0,
+                      share < 1 ? 99 : 100);
 }
 
 void gradeEntry(SetEntry& entry, const practice::Problem& problem, const std::string& answer) {

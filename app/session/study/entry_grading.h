@@ -12,6 +12,8 @@ namespace lockstep::session {
 
 // Includes an answer that is not complete enough to submit.
 std::string draftOnPage(const TaskState& task);
+// The nearest percentage, except that only full credit is 100 and only no credit is 0.
+int roundCredit(double share);
 void gradeEntry(SetEntry& entry, const practice::Problem& problem, const std::string& answer);
 void submitEntry(SetEntry& entry, const std::vector<SkillProgress>& skills, lesson::Day today);
 

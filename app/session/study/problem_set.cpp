@@ -7,6 +7,7 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "session/study/entry_grading.h"
 
 namespace lockstep::session {
 
@@ -165,7 +166,7 @@ void ProblemSet::moveTo(std::size_t index) {
 }
 
 int creditPercentOf(const practice::Problem& problem, const std::string& answer) {
-    return static_cast<int>(100 * problem.creditFor(answer));
+    return roundCredit(problem.creditFor(answer));
 }
 
 std::vector<SetEntry> rankExamSources(const SkillProgress& skill, const std::string& taken,

@@ -66,8 +66,10 @@ std::optional<practice::Problem> SetProblems::regenerate(const SetEntry& entry) 
     auto problem = source ? practice::makeProblem(*source, entry.seed, catalog_) : std::nullopt;
     if (problem && problem->fingerprint != entry.fingerprint && source->question.definition)
         problem = practice::makeProblem(withoutLastRequirement(*source), entry.seed, catalog_);
-    if (!problem || problem->fingerprint != entry.fingerprint ||
-        creditPercentOf(*problem, entry.answer) != entry.creditPercent)
+    if (!problem || problem->fingerprint != entry.fingerprint) return std::nullopt;
+    // Release 0.6.0 rounded the credit down.
+    if (entry.creditPercent != creditPercentOf(*problem, entry.answer) &&
+        entry.creditPercent != static_cast<int>(100 * problem->creditFor(entry.answer)))
         return std::nullopt;
     if (!entry.findings.tested.empty()) addWrongAnswers(*problem, *source, catalog_);
     store(entry, *problem);

@@ -19,6 +19,22 @@ constexpr std::size_t mixedSetLength = 8;
 constexpr std::size_t skillSetLength = 5;
 constexpr int examSaveSeconds = 5;
 
+// Whether the entry is the skill's latest answer, and has cleared a wrong rule.
+bool hasJustCleared(const SkillProgress& skill, const SetEntry& entry) {
+    if (!entry.isSubmitted || skill.history.empty() ||
+        skill.history.back().fingerprint != entry.fingerprint)
+        return false;
+    std::vector<practice::RuleRecord> rules;
+    rules.reserve(skill.wrongRules.size());
+    for (const auto& rule : skill.wrongRules)
+        rules.push_back({rule->id});
+    const practice::Mastery before =
+        practice::estimateMastery({skill.history.begin(), skill.history.end() - 1}, {},
+                                  skill.history.back().day, std::move(rules));
+    return std::ranges::count_if(before.rules, &practice::RuleRecord::isHeld) >
+           std::ranges::count_if(skill.mastery.rules, &practice::RuleRecord::isHeld);
+}
+
 }  // namespace
 
 StudyController::StudyController(PageController& page, SkillBook& book)
@@ -415,6 +431,8 @@ StudyView StudyController::view() const {
         shown.note = found->action.reason;
     } else if (const auto held = findHeldRule(skills_, set_.target)) {
         shown.note = describeClearing(*held);
+    } else if (skill && hasJustCleared(*skill, entry_)) {
+        shown.note = "You have cleared your recurring mistake.";
     }
     return shown;
 }

@@ -290,6 +290,14 @@ private:
     std::vector<SkillProgress> leftOut_;
 };
 
+std::string describeRetries(const SkillProgress& skill) {
+    const auto missed = std::ranges::count_if(
+        skill.mastery.sources, [](const practice::SourceRecord& one) { return one.misses > 0; });
+    if (missed == 0) return "practice what you missed";
+    return "retry " +
+           text::count(missed, skill.hasGenerator() ? "missed problem type" : "missed question");
+}
+
 std::string describeEvidence(const SkillProgress& skill) {
     const practice::Mastery& mastery = skill.mastery;
     if (mastery.state == SkillState::notStarted) return {};
@@ -305,7 +313,7 @@ std::string describeEvidence(const SkillProgress& skill) {
                                                   : "{correct} of {answered} correct",
         {{"correct", mastery.recentCorrect}, {"answered", mastery.recentAnswered}});
     if (mastery.hasOpenMistake && mastery.recentCorrect * 2 > mastery.recentAnswered)
-        return detail + " · a mistake to make up";
+        return detail + " · " + describeRetries(skill);
     if (mastery.state != SkillState::learning) return detail;
     if (!skill.hasGenerator()) return detail + " · no new problems available";
     if (!skill.needsPractice()) return detail + " · more in a later lesson";

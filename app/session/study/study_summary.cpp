@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "exercises/checking.h"
 #include "lesson/results.h"
+#include "session/study/entry_grading.h"
 #include "session/study/held_rules.h"
 #include "session/study/study_plan.h"
 
@@ -59,12 +60,13 @@ StudySummary confirmFinish(const ProblemSet& exam, const std::string& course,
 }
 
 std::string describeExamScore(const ProblemSet& exam) {
-    double percent = 0;
+    int hundredths = 0;
     for (const SetEntry& entry : exam.entries)
-        percent += entry.creditPercent;
-    return fmt::format("{}% · {:g} of {}",
-                       std::lround(percent / static_cast<double>(exam.entries.size())),
-                       std::round(percent / 10) / 10, text::count(exam.entries.size(), "point"));
+        hundredths += entry.creditPercent;
+    const double points = hundredths / 100.0;
+    const double share = points / static_cast<double>(exam.entries.size());
+    return fmt::format("{}% · {:g} of {}", roundCredit(share), points,
+                       text::count(exam.entries.size(), "point"));
 }
 
 std::string describeSkippable(const SkillBook& book, const CourseStudy& study) {
@@ -109,6 +111,21 @@ std::string describeExamResults(SkillBook& book, const std::vector<SkillProgress
     return text::join(lines, "\n");
 }
 
+// Of the rules that explain an answer, the one that the student holds, or else the one that
+// explains the most answers in the set. Null if there is a tie.
+const practice::WrongRule* likeliestRule(const std::vector<SkillProgress>& skills,
+                                         const ProblemSet& set, const SetEntry& entry) {
+    std::multimap<std::pair<bool, std::ptrdiff_t>, std::string, std::greater<>> byEvidence;
+    for (const std::string& id : entry.findings.matched) {
+        const auto matches = std::ranges::count_if(set.entries, [&](const SetEntry& other) {
+            return std::ranges::count(other.findings.matched, id) > 0;
+        });
+        byEvidence.emplace(std::pair(findHeldRule(skills, id).has_value(), matches), id);
+    }
+    if (byEvidence.empty() || byEvidence.count(byEvidence.begin()->first) > 1) return nullptr;
+    return findWrongRule(skills, byEvidence.begin()->second);
+}
+
 ProblemRow problemRowOf(const SkillBook& book, const std::vector<SkillProgress>& skills,
                         const ProblemSet& set, std::size_t index) {
     const SetEntry& entry = set.entries[index];
@@ -125,8 +142,7 @@ ProblemRow problemRowOf(const SkillBook& book, const std::vector<SkillProgress>&
     if (set.isExam && entry.creditPercent > 0)
         row.detail +=
             text::message(" Partial credit: {percent}%.", {{"percent", entry.creditPercent}});
-    const std::vector<std::string>& matched = entry.findings.matched;
-    if (const auto* rule = matched.size() == 1 ? findWrongRule(skills, matched.front()) : nullptr)
+    if (const auto* rule = likeliestRule(skills, set, entry))
         row.detail +=
             text::message("{stop} Perhaps you {habit}.",
                           {{"stop", row.detail.ends_with('.') ? "" : "."}, {"habit", rule->habit}});
@@ -228,6 +244,42 @@ std::vector<StudyAction> actionsAfter(const ProblemSet& set,
     return actions;
 }
 
+// Clearing a mistake does not master its skill, whose state is on the same screen.
+std::string describeRemainingWork(const std::vector<SkillProgress>& skills,
+                                  const practice::WrongRule& cleared) {
+    const SkillProgress* skill = findSkill(skills, {practice::skillOfRule(cleared.id), {}});
+    if (!skill || skill->mastery.answersNeeded == 0) return {};
+    std::string reason = "your earlier mistakes still count";
+    if (skill->mastery.hasOpenMistake) reason = "you also missed another type of problem";
+    if (!heldRulesOf(*skill).empty()) reason = "you have another recurring mistake";
+    return text::message(
+        skill->isWeak() ? "\nThe skill still needs work, because {reason}. Mastering it takes "
+                          "about {answers}."
+                        : "\nMastering the skill takes about {answers}.",
+        {{"reason", reason},
+         {"answers", text::count(skill->mastery.answersNeeded, "more correct answer")}});
+}
+
+// Leaves out the items that were correctly left unmarked, as partial credit does.
+std::string describeMarkCounts(const exercises::Sheet& sheet, const exercises::Check& result) {
+    std::size_t correct = 0;
+    std::size_t wrong = 0;
+    std::size_t missing = 0;
+    for (std::size_t at = 0; at < sheet.items.size(); ++at) {
+        if (result.verdicts[at] == exercises::Verdict::given) continue;
+        const bool needsMark = sheet.items[at].answer != "no";
+        if (result.verdicts[at] != exercises::Verdict::correct) {
+            ++(needsMark ? missing : wrong);
+        } else if (needsMark) {
+            ++correct;
+        }
+    }
+    std::vector<std::string> counts{text::count(correct, "correct mark")};
+    if (wrong > 0) counts.push_back(text::count(wrong, "wrong mark"));
+    if (missing > 0) counts.push_back(text::count(missing, "missing mark"));
+    return text::list(counts, "and") + '.';
+}
+
 StudySummary describeResults(SkillBook& book, const std::vector<SkillProgress>& skills,
                              const ProblemSet& set, const std::string& course,
                              const std::set<std::size_t>& unavailable) {
@@ -252,7 +304,8 @@ StudySummary describeResults(SkillBook& book, const std::vector<SkillProgress>& 
             summary.detail += describeExamResults(book, skills, set);
         } else if (const auto* rule = findWrongRule(skills, set.target);
                    rule && set.endsWhenMastered && !findHeldRule(skills, set.target)) {
-            summary.detail = "You have cleared your recurring mistake. " + rule->correction;
+            summary.detail = "You have cleared your recurring mistake. " + rule->correction +
+                             describeRemainingWork(skills, *rule);
         } else if (set.courses.size() == 1) {
             summary.detail = study.tally + ". " + study.readiness;
         }
@@ -332,12 +385,12 @@ std::string describeMissingProblems(const ProblemSet& set,
 std::string describeMistake(const practice::Problem& problem, const std::string& answer) {
     if (const auto& sheet = problem.key.sheet) {
         const exercises::Check result = exercises::check(*sheet, exercises::decode(*sheet, answer));
-        const std::size_t following =
-            sheet->isMarking ? 0 : result.count(exercises::Verdict::follows);
+        if (sheet->isMarking) return describeMarkCounts(*sheet, result);
+        const std::size_t following = result.count(exercises::Verdict::follows);
         return text::message(
             following == 0 ? "{correct} of {parts} correct."
                            : "{correct} of {parts} correct, and {following} wrong only because of "
-                             "an earlier mistake.",
+                             "an earlier mistake (half credit).",
             {{"following", following},
              {"correct", result.count(exercises::Verdict::correct)},
              {"parts",

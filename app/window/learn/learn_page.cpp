@@ -107,6 +107,10 @@ void LearnPage::open(QWidget* view) {
     if (view == course_ || view == summary_) path << QString::fromStdString(openCourse_->name());
     if (view == summary_) path << tr("Summary");
     showView(view, path);
+    // Otherwise, the first frame squeezes the new contents into the height of the old ones.
+    QEvent request(QEvent::LayoutRequest);
+    QCoreApplication::sendEvent(currentArea(), &request);
+    view->layout()->activate();
 }
 
 void LearnPage::showCourses() {

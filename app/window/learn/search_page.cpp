@@ -118,6 +118,11 @@ void SearchPage::find(const QString& typed) {
             makeLabel(note.arg(session::maxSearchResults).arg(results.hits.size()), "muted", this));
     }
     column_->addStretch(1);
+    // Qt would show the results later, and lay out the column again for each of them.
+    column_->setEnabled(false);
+    for (int at = 0; at < column_->count(); ++at)
+        if (QWidget* result = column_->itemAt(at)->widget()) result->show();
+    column_->setEnabled(true);
 }
 
 QWidget* SearchPage::makeDefinition(const lesson::Term& term) {

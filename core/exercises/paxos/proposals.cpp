@@ -11,7 +11,7 @@ constexpr Slot maxRows = 10;
 
 // What a proposer has been told about one slot.
 struct Selection {
-    std::vector<Vote> reports;
+    std::vector<std::pair<ServerId, Vote>> reports;
     bool isLearned = false;
     bool isGap = false;
 };
@@ -41,11 +41,13 @@ Explanation explainSelection(const World& world, const Selection& selection,
                        "The proposer cannot rule that out, so it must use one "
                        "of the values in these promises."};
     int matches = 0;
-    for (const Vote& vote : selection.reports) {
+    for (const auto& [acceptor, vote] : selection.reports) {
         const bool isPicked = valueText(world, vote.value) == picked;
         matches += isPicked ? 1 : 0;
-        result.lines.push_back({isPicked ? "Reported (your pick)" : "Reported",
-                                voteText(world, vote), isPicked});
+        result.lines.push_back(
+            {acceptorName(world, acceptor) +
+                 (isPicked ? " reports (your pick)" : " reports"),
+             voteText(world, vote), isPicked});
     }
     if (matches == 0) return result;
     result.title =
@@ -223,7 +225,8 @@ Selection addReports(Sheet& sheet, const std::vector<Arrival>& promises,
         const Vote vote = reportIn(*promise.message<Promise>(), slot);
         addGiven(sheet, column++, voteText(world, vote));
         addOption(options, valueText(world, vote.value));
-        if (!vote.none()) selection.reports.push_back(vote);
+        if (!vote.none())
+            selection.reports.emplace_back(promise.packet()->from, vote);
     }
     return selection;
 }
@@ -263,7 +266,7 @@ std::optional<Sheet> buildValues(const Request& request, std::string& error) {
             const Vote& vote = acceptor.accepted[1];
             addGiven(sheet, acceptor.number, voteText(world, vote));
             if (vote.none()) continue;
-            selection.reports.push_back(vote);
+            selection.reports.emplace_back(server, vote);
             addOption(options, valueText(world, vote.value));
         }
         addCell(sheet, world.acceptors.size(), joinAcceptors(world, quorum),
