@@ -115,7 +115,7 @@ public:
 
 private:
     Panel panelOf(Sequence sequence) const {
-        ViewState view{.needs = needsOf(ShownIn::frame)};
+        ViewState view{.needs = {.still = true}};
         view.edits = options_.edits;
         return sequencePanel("space-time", std::move(sequence), view);
     }

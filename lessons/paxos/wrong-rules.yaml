@@ -617,13 +617,6 @@ rules:
             ["none"]))
           repeated: each(row, reports, where(v, row, size(row) - size(without(row, v)) > 1))
         each: flatten(repeated[item.row], item.answer)[1]
-      - also: value-selection
-        when: top > 0
-        let:
-          heard: without(each(i, quorum, rounds[i]), 0)
-        answer: >-
-          position(unique(without(rounds, 0)), flatten(where(r, heard, size(heard) - size(without(heard, r)) > 1),
-          top)[1]) + 1
       # If this round has already counted two promises, both of them reported the older value.
       - also: paxos/proposer/highest
         when: size(split(state.promises, ",")) = 2

@@ -294,7 +294,7 @@ std::string describeRetries(const SkillProgress& skill) {
     const auto missed = std::ranges::count_if(
         skill.mastery.sources, [](const practice::SourceRecord& one) { return one.misses > 0; });
     if (missed == 0) return "practice what you missed";
-    return "retry " +
+    return "redo " +
            text::count(missed, skill.hasGenerator() ? "missed problem type" : "missed question");
 }
 

@@ -13,6 +13,7 @@ add_library(lockstep_breaker STATIC
   throttle.cpp
   topic.cpp
   verbs.cpp
+  window.cpp
   world.cpp)
 target_link_libraries(lockstep_breaker
   PUBLIC lockstep_requests
