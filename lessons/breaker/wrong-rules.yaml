@@ -59,8 +59,8 @@ rules:
         succeed
       panels: [graph, calls]
       before: >-
-        This breaker has a threshold of three, and two calls have failed so far. By your rule, the next failure opens
-        it.
+        This breaker has a threshold of three. Calls 1 and 3 fail, and a success follows each of them. By your rule, the
+        next failure opens it.
       title: Scattered failures do not add up
       run: |
         fail

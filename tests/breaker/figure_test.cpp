@@ -144,6 +144,16 @@ TEST(BreakerFigure, ADependencyIsNotHealthyRightAfterAFailure) {
     EXPECT_THAT(label(), ::testing::HasSubstr("healthy"));
 }
 
+TEST(BreakerFigure, ADependencyRecoversOnlyFromItsOwnErrors) {
+    const auto labelAfter = [](const std::string& commands) {
+        Lab lab("topic breaker\ntrip consecutive 3\narrivals 10\nservice 10 ms\n" + commands);
+        return wordsOf(mark(figureOf(lab), "server/dependency"));
+    };
+    EXPECT_THAT(labelAfter("fail\n"), ::testing::HasSubstr("failing"));
+    EXPECT_THAT(labelAfter("errors 100%\nrun 2 s\nerrors 0%\n"),
+                ::testing::HasSubstr("recovering"));
+}
+
 TEST(BreakerFigure, ADependencyIsGreenOnlyWhereCallsSucceed) {
     Lab lab("topic breaker\ntrip consecutive 3\nwait 1 s\n");
     const auto host = [&] { return mark(figureOf(lab), "server/dependency"); };

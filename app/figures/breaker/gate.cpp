@@ -261,8 +261,13 @@ private:
     // The newest `count` results, oldest first.
     std::vector<std::size_t> resultsIn(const Shown& shown, std::size_t count) const {
         std::vector<std::size_t> results;
-        for (std::size_t i = shown.end; i-- > scene_.log.first() && results.size() < count;)
-            if (scene_.log[i].guard == guard_ && scene_.log[i].isCounted) results.push_back(i);
+        // A student's wrong decision can leave a success between the failures that are counted.
+        const bool isRow = scene_.countsInARow() && !shown.isProbing;
+        for (std::size_t i = shown.end; i-- > scene_.log.first() && results.size() < count;) {
+            const Entry& entry = scene_.log[i];
+            if (entry.guard == guard_ && entry.isCounted && (entry.countsAsFailure || !isRow))
+                results.push_back(i);
+        }
         std::reverse(results.begin(), results.end());
         // Hundreds of results a second would flicker, but sorted ones form a steady bar.
         if (scene_.stride() > 2 && scene_.view.animation.isFullSpeed)

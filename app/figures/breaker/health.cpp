@@ -90,7 +90,7 @@ std::pair<const char*, NodeLook> healthOf(const Scene& scene, ServerId host) {
         return {"at limit", {Ink::candidate}};
     int failures = 0;
     bool hasRecentSuccess = false;
-    bool hasOnlyErrors = true;
+    bool hasOnlyRandomErrors = true;
     for (std::size_t i = scene.log.end(); i-- > scene.log.first() && failures < 3;) {
         const Entry& entry = scene.log[i];
         if (entry.host != host) continue;
@@ -98,11 +98,15 @@ std::pair<const char*, NodeLook> healthOf(const Scene& scene, ServerId host) {
         if (!entry.ends() || entry.call == 0 || scene.isPending(i)) continue;
         hasRecentSuccess = outcomeOf(entry.kind).ink != Ink::no;
         if (hasRecentSuccess) break;
-        hasOnlyErrors = hasOnlyErrors && entry.kind == Kind::failed;
+        const bool isScripted = i > scene.log.first() && scene.log[i - 1].call == entry.call &&
+                                scene.log[i - 1].response == Kind::failed;
+        hasOnlyRandomErrors = hasOnlyRandomErrors && entry.kind == Kind::failed && !isScripted;
         ++failures;
     }
     const bool isFailing = failures > 0 && !hasRecentSuccess;
-    if (isFailing && hasOnlyErrors && settings.arrivals && settings.service && settings.errors == 0)
+    // The error rate that caused these failures has since been set to zero.
+    if (isFailing && hasOnlyRandomErrors && settings.arrivals && settings.service &&
+        settings.errors == 0)
         return {"recovering", {.ink = Ink::candidate, .dash = Dash::dotted, .width = 3}};
     if (isFailing || settings.errors == 1'000'000) return {"failing", {Ink::no}};
     if (settings.service && settings.service->low > world.rules.slowCall)
