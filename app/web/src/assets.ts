@@ -18,8 +18,24 @@ export function once<Result>(load: () => Promise<Result>): () => Promise<Result>
         }));
 }
 
+/**
+ * Reads the service worker's cache without waking the worker. In Chromium, a request that reaches it
+ * while it hands over to a newer one can leave the newer one waiting.
+ */
+async function savedCopy(path: string): Promise<Response | undefined> {
+    try {
+        return navigator.serviceWorker.controller ? await caches.match(path) : undefined;
+    } catch {
+        // Insecure pages and sandboxed frames have no service worker.
+        return undefined;
+    }
+}
+
 async function download(path: string): Promise<Response> {
-    const response = await fetch(path, { cache: path.endsWith('.bin') ? 'default' : 'no-cache' });
+    const hasHash = path.endsWith('.bin');
+    const response =
+        (hasHash ? await savedCopy(path) : undefined) ??
+        (await fetch(path, { cache: hasHash ? 'default' : 'no-cache' }));
     if (!response.ok)
         throw new Error(`${path} could not be loaded (error ${response.status}).`, {
             cause: response.status,

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { RichText } from '../components/rich_text';
 import { Header } from '../components/shell';
 import type { SearchResults } from '../protocol';
@@ -27,9 +27,12 @@ export function SearchPage({ initialText }: { initialText: string }) {
         store.query('search', { text: '', canTeach });
         setIsIndexed(true);
     }, [store, canTeach]);
-    useEffect(() => {
+    useLayoutEffect(() => {
+        const { hash } = location;
         const timer = setTimeout(() => {
-            if (!store.isOpeningLink) showInAddressBar(links.search(text));
+            // A link changes the address a moment before the app hears of it.
+            if (location.hash === hash && !store.isOpeningLink)
+                showInAddressBar(links.search(text));
         }, TYPING_PAUSE_MS);
         return () => {
             clearTimeout(timer);
