@@ -176,7 +176,7 @@ TEST_P(RandomSequences, AreCausalCompleteAndLegible) {
             SCOPED_TRACE(
                 fmt::format("seed {}, {}x{}:\n{}", seed, size.width, size.height, walk.script()));
             checkDiagrams(walk.timeline(), size);
-            if (round % 4 == 3) checkExports(walk.timeline(), size);
+            checkExports(walk.timeline(), size);
             if (round % 4 == 0) checkFrames(walk.timeline(), seed % 3 == 0);
             for (std::size_t i = 0; i <= round; ++i)
                 walk.advance();
