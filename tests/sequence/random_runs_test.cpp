@@ -60,19 +60,15 @@ std::int64_t countedAs(const Figure& figure, std::string_view kind) {
     return 0;
 }
 
-void expectTruePicture(const Figure& figure, const CausalOrder& order) {
+// Checks the events that are drawn, whichever they are.
+void expectOrderedPicture(const Figure& figure, const CausalOrder& order) {
     EXPECT_THAT(legibilityProblems(figure, 0), ::testing::IsEmpty());
     std::map<std::string, Point> places;
     for (const Mark& mark : figure.marks)
         EXPECT_TRUE(places.emplace(mark.id.key(), mark.place).second) << mark.id.key();
-    const std::int64_t first = countedAs(figure, "earlier");
-    const std::int64_t end = std::ssize(order.events) - countedAs(figure, "later");
     std::map<double, double> lastOnLane;
-    std::int64_t index = 0;
     for (const ItemId& event : order.events) {
         const auto found = places.find(event.key());
-        ASSERT_EQ(found != places.end(), index >= first && index < end) << event.key();
-        ++index;
         if (found == places.end()) continue;
         const Point place = found->second;
         EXPECT_LT(std::exchange(lastOnLane[place.y], place.x), place.x) << event.key();
@@ -81,6 +77,18 @@ void expectTruePicture(const Figure& figure, const CausalOrder& order) {
     for (const auto& [cause, effect] : order.pairs) {
         if (!places.contains(cause.key()) || !places.contains(effect.key())) continue;
         EXPECT_LT(places[cause.key()].x, places[effect.key()].x) << effect.key();
+    }
+}
+
+void expectTruePicture(const Figure& figure, const CausalOrder& order) {
+    expectOrderedPicture(figure, order);
+    const std::int64_t first = countedAs(figure, "earlier");
+    const std::int64_t end = std::ssize(order.events) - countedAs(figure, "later");
+    std::int64_t index = 0;
+    for (const ItemId& event : order.events) {
+        const bool isDrawn = findMark(figure, event.key()) != nullptr;
+        ASSERT_EQ(isDrawn, index >= first && index < end) << event.key();
+        ++index;
     }
 }
 
@@ -132,16 +140,9 @@ void checkExports(const Timeline& run, Size size) {
     using Overflow = SpaceTimeOptions::Overflow;
     for (const Overflow overflow : {Overflow::shrink, Overflow::widen}) {
         const Figure figure = spaceTime(run.moment(), {size, overflow});
-        EXPECT_THAT(legibilityProblems(figure, 0), ::testing::IsEmpty());
+        expectOrderedPicture(figure, order);
         EXPECT_TRUE(run.step() > textbookEvents || countedAs(figure, "earlier") == 0);
-        for (const ItemId& event : order.events)
-            EXPECT_TRUE(overflow == Overflow::shrink || findMark(figure, event.key()))
-                << event.key();
-        for (const auto& [cause, effect] : order.pairs) {
-            const Mark* first = findMark(figure, cause.key());
-            const Mark* second = findMark(figure, effect.key());
-            EXPECT_TRUE(!first || !second || first->place.x < second->place.x) << effect.key();
-        }
+        if (overflow == Overflow::widen) expectTruePicture(figure, order);
     }
 }
 
