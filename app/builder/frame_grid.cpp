@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/stable_sort.h"
+
 namespace lockstep::builder {
 namespace {
 
@@ -232,7 +234,7 @@ std::vector<FrameGrid> tighterGrids(const GridNeeds& needs, const GridLimits& li
     std::vector<FrameGrid> grids;
     for (const Size share : shares)
         grids.push_back(chooseGrid(withSmallerMinimums(needs, share), limits));
-    std::stable_sort(grids.begin(), grids.end(), [&](const FrameGrid& one, const FrameGrid& other) {
+    stableSort(grids, [&](const FrameGrid& one, const FrameGrid& other) {
         return std::min(one.scale, limits.minScale) > std::min(other.scale, limits.minScale);
     });
     return grids;

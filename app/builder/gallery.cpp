@@ -5,6 +5,7 @@
 #include <span>
 
 #include "base/message.h"
+#include "base/stable_sort.h"
 #include "catalog/embedded.h"
 #include "kernel/suggestion.h"
 #include "lesson/course.h"
@@ -130,7 +131,7 @@ const std::vector<GalleryEntry>& gallery() {
         std::vector<GalleryEntry> entries;
         for (const EmbeddedFile& file : embeddedGallery())
             entries.push_back(galleryEntryOf(file.path, file.bytes));
-        std::stable_sort(entries.begin(), entries.end(), [](const auto& a, const auto& b) {
+        stableSort(entries, [](const auto& a, const auto& b) {
             return galleryRankOf(a) < galleryRankOf(b);
         });
         return entries;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/stable_sort.h"
 #include "builder/compose.h"
 #include "builder/story.h"
 #include "kernel/step_trace.h"
@@ -97,8 +98,7 @@ void proposeMoments(Document& document, const figures::TopicFigures& topic) {
     ranked.resize(std::min(ranked.size(), maxProposed));
     do {
         document.frames = ranked;
-        std::sort(document.frames.begin(), document.frames.end(),
-                  [](const Frame& a, const Frame& b) { return a.at < b.at; });
+        stableSort(document.frames, [](const Frame& a, const Frame& b) { return a.at < b.at; });
         ranked.pop_back();
     } while (!ranked.empty() && !isLegibleFigure(document, topic));
 }

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/stable_sort.h"
 #include "builder/positions.h"
 
 namespace lockstep::builder {
@@ -101,7 +102,7 @@ std::vector<std::optional<drawing::Point>> TimelineLayout::markers(
         for (auto& point : points)
             if (point && point->y == lane.y) row.push_back(&point->x);
         if (row.empty()) continue;
-        std::stable_sort(row.begin(), row.end(), [](double* a, double* b) { return *a < *b; });
+        stableSort(row, [](double* a, double* b) { return *a < *b; });
         const double pitch =
             std::min(2 * markerRadius + 6, (right() - left()) / static_cast<double>(row.size()));
         for (std::size_t i = 1; i < row.size(); ++i)

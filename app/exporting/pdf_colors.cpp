@@ -7,6 +7,7 @@
 #include <map>
 #include <vector>
 
+#include "base/stable_sort.h"
 #include "exporting/pdf_file.h"
 #include "exporting/pdf_tags.h"
 
@@ -32,8 +33,7 @@ std::vector<PdfObject> objectsOf(const QByteArray& pdf, qsizetype table) {
         if (start <= 0 || start >= pdf.size()) return {};
         objects.push_back({number, start});
     }
-    std::sort(objects.begin(), objects.end(),
-              [](const PdfObject& a, const PdfObject& b) { return a.start < b.start; });
+    stableSort(objects, [](const PdfObject& a, const PdfObject& b) { return a.start < b.start; });
     return objects;
 }
 

@@ -7,6 +7,7 @@
 #include <cmath>
 #include <utility>
 
+#include "base/stable_sort.h"
 #include "drawing/bounds.h"
 #include "drawing/reveal_step.h"
 #include "exporting/pptx_geometry.h"
@@ -102,8 +103,7 @@ void growDownward(Mark& box, const std::vector<Mark>& marks) {
 // The style with the median value of a field, among those that have a value.
 BoxStyle medianStyle(std::vector<BoxStyle> styles, double BoxStyle::*field) {
     std::erase_if(styles, [&](const BoxStyle& style) { return style.*field <= 0; });
-    std::stable_sort(styles.begin(), styles.end(),
-                     [&](const BoxStyle& a, const BoxStyle& b) { return a.*field < b.*field; });
+    stableSort(styles, [&](const BoxStyle& a, const BoxStyle& b) { return a.*field < b.*field; });
     return styles.empty() ? BoxStyle() : styles[styles.size() / 2];
 }
 

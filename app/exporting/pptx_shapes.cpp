@@ -8,6 +8,7 @@
 #include <optional>
 #include <utility>
 
+#include "base/stable_sort.h"
 #include "drawing/bounds.h"
 #include "drawing/shapes.h"
 #include "drawing/text_direction.h"
@@ -53,7 +54,7 @@ struct Line {
 };
 
 std::vector<Line> linesOf(std::vector<const Part*> words) {
-    std::stable_sort(words.begin(), words.end(), [](const Part* a, const Part* b) {
+    stableSort(words, [](const Part* a, const Part* b) {
         const Point one = textIn(*a).at;
         const Point other = textIn(*b).at;
         return std::abs(one.y - other.y) > 1 ? one.y < other.y

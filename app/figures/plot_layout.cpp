@@ -5,6 +5,7 @@
 #include <cmath>
 #include <utility>
 
+#include "base/stable_sort.h"
 #include "drawing/shapes.h"
 #include "drawing/text_width.h"
 
@@ -47,7 +48,7 @@ struct EndLabel {
 
 // Stacks overlapping labels between the top and bottom, and centers each stack on its curves.
 void spreadOut(std::vector<EndLabel>& labels, double top, double bottom) {
-    std::stable_sort(labels.begin(), labels.end(), [](const EndLabel& a, const EndLabel& b) {
+    stableSort(labels, [](const EndLabel& a, const EndLabel& b) {
         return a.box.center().y < b.box.center().y;
     });
     const auto shareColumn = [&](std::size_t a, std::size_t b) {

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "base/message.h"
+#include "base/stable_sort.h"
 #include "base/text.h"
 #include "grading/suggestions.h"
 
@@ -178,7 +179,7 @@ Table submissionTable(const GradeController& controller, bool includesCertain) {
         return std::tuple(issueOf(graded, file->index), graded.placements[file->index].row,
                           std::string_view(file->student.name), file->savedAt, file->index);
     };
-    std::sort(files.begin(), files.end(), [&](auto* a, auto* b) { return rank(a) < rank(b); });
+    stableSort(files, [&](auto* a, auto* b) { return rank(a) < rank(b); });
     Table table{{"Name in the file", "Match", "Result", "Score"}, 3};
     for (const grading::GradedFile* file : files) {
         const std::size_t at = file->index;
@@ -212,7 +213,7 @@ Table candidateTable(const GradeController& controller, std::size_t file) {
         return controller.entryOf(student) && controller.studentOf(file) != student;
     };
     auto suggestions = grading::suggestStudents(graded.students, graded.files[file]);
-    std::stable_sort(suggestions.begin(), suggestions.end(), [&](const auto& a, const auto& b) {
+    stableSort(suggestions, [&](const auto& a, const auto& b) {
         return std::pair(-a.weight, isTaken(a.student)) < std::pair(-b.weight, isTaken(b.student));
     });
     for (const grading::Suggestion& suggestion : suggestions) {

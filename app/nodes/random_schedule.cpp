@@ -5,6 +5,7 @@
 #include <iterator>
 #include <utility>
 
+#include "base/stable_sort.h"
 #include "base/text.h"
 #include "kernel/random.h"
 #include "maelstrom/world.h"
@@ -148,8 +149,8 @@ Schedule SchedulePlan::schedule() const {
         std::copy_if(item.begin(), item.end(), std::back_inserter(result.commands),
                      [&](const TimedCommand& command) { return command.time <= finish; });
     }
-    std::stable_sort(result.commands.begin(), result.commands.end(),
-                     [](const TimedCommand& a, const TimedCommand& b) { return a.time < b.time; });
+    stableSort(result.commands,
+               [](const TimedCommand& a, const TimedCommand& b) { return a.time < b.time; });
     return result;
 }
 
@@ -175,8 +176,8 @@ SchedulePlan randomPlan(const Scenario& scenario, const AnyWorld& start, const T
               .needsIdleClient = true}});
     }
     FaultPlanner(start, topic, scenario.seed).addTo(plan, faults);
-    std::stable_sort(plan.items.begin(), plan.items.end(),
-                     [](const auto& a, const auto& b) { return a.front().time < b.front().time; });
+    stableSort(plan.items,
+               [](const auto& a, const auto& b) { return a.front().time < b.front().time; });
     return plan;
 }
 

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/message.h"
+#include "base/stable_sort.h"
 #include "kernel/suggestion.h"
 #include "lesson/pack.h"
 #include "lesson/reader.h"
@@ -22,8 +23,7 @@ void sortForTeaching(std::vector<LessonFile>& files) {
     const auto key = [](const LessonFile& file) {
         return lesson::naturalKey(fs::path(file.pathInPack).replace_extension().generic_string());
     };
-    std::stable_sort(files.begin(), files.end(),
-                     [&](const auto& a, const auto& b) { return key(a) < key(b); });
+    stableSort(files, [&](const auto& a, const auto& b) { return key(a) < key(b); });
     std::vector<int> orders;
     for (const LessonFile& file : files)
         orders.push_back(lesson::readLesson(file).lesson.meta.order);

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "packs/install.h"
 
-#include <algorithm>
 #include <cstddef>
 #include <system_error>
 #include <utility>
 
 #include "base/message.h"
+#include "base/stable_sort.h"
 #include "io/atomic_write.h"
 #include "kernel/unicode.h"
 #include "lesson/reader.h"
@@ -122,8 +122,7 @@ std::vector<lesson::Pack> installedPacks(const fs::path& packsFolder) {
         lesson::Pack pack = lesson::readPack(entry->path()).pack;
         if (pack.id == entry->path().filename().string()) installed.push_back(std::move(pack));
     }
-    std::sort(installed.begin(), installed.end(),
-              [](const lesson::Pack& a, const lesson::Pack& b) { return a.id < b.id; });
+    stableSort(installed, [](const lesson::Pack& a, const lesson::Pack& b) { return a.id < b.id; });
     return installed;
 }
 

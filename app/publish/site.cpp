@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "base/message.h"
+#include "base/stable_sort.h"
 #include "io/read_file.h"
 #include "publish/site_folder.h"
 #include "script/json.h"
@@ -110,7 +111,7 @@ std::optional<SiteFiles> buildSite(const fs::path& player, const SiteContent& co
         error = damagedPlayer(root, failure.message());
         return std::nullopt;
     }
-    std::sort(files.begin(), files.end(), isWrittenBefore);
+    stableSort(files, isWrittenBefore);
     return files;
 }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <sstream>
 
+#include "base/stable_sort.h"
 #include "base/text.h"
 #include "exercises/checking.h"
 #include "kernel/suggestion.h"
@@ -52,7 +53,7 @@ void addListSpellings(const Blank& blank, Spellings& spellings) {
     };
     if (!isSet) return add(words.size() > 1 ? Spellings{"[]", "()", "<>"} : Spellings());
     // Ascending order can put S10 before or after S2.
-    std::sort(words.begin(), words.end(), [](const std::string& a, const std::string& b) {
+    stableSort(words, [](const std::string& a, const std::string& b) {
         return std::pair(a.size(), a) < std::pair(b.size(), b);
     });
     add({"{}", "[]"});

@@ -10,6 +10,7 @@
 #include <variant>
 
 #include "base/message.h"
+#include "base/stable_sort.h"
 #include "base/text.h"
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
@@ -235,11 +236,10 @@ void arrangeChoices(Item& item, bool areTargets) {
     }
     if (!areNames && !areTargets) return;
     item.shufflesChoices = false;
-    std::stable_sort(item.choices.begin(), item.choices.end(),
-                     [](const Choice& a, const Choice& b) {
-                         return script::compares(lesson::plainText(a.text), script::Operator::less,
-                                                 lesson::plainText(b.text));
-                     });
+    stableSort(item.choices, [](const Choice& a, const Choice& b) {
+        return script::compares(lesson::plainText(a.text), script::Operator::less,
+                                lesson::plainText(b.text));
+    });
 }
 
 void setSheet(Item& item, const std::shared_ptr<const exercises::Sheet>& sheet) {

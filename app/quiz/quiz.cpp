@@ -5,6 +5,7 @@
 #include <numeric>
 #include <utility>
 
+#include "base/stable_sort.h"
 #include "base/text.h"
 #include "exercises/checking.h"
 #include "kernel/hash.h"
@@ -22,8 +23,8 @@ std::vector<std::size_t> answerPositions(const Entry& entry) {
         if (entry.item->choices[entry.order[position]].isCorrect) positions.push_back(position);
     }
     if (entry.item->kind == Kind::order) {
-        std::sort(positions.begin(), positions.end(),
-                  [&](std::size_t a, std::size_t b) { return entry.order[a] < entry.order[b]; });
+        stableSort(positions,
+                   [&](std::size_t a, std::size_t b) { return entry.order[a] < entry.order[b]; });
     }
     return positions;
 }

@@ -2,6 +2,7 @@
 // Rows into a run and out of it.
 #include "rows/rows.h"
 #include "base/message.h"
+#include "base/stable_sort.h"
 
 #include <algorithm>
 #include <unordered_map>
@@ -166,8 +167,7 @@ std::optional<std::vector<FileRow>> rowsOf(const Timeline& timeline,
     for (const auto& [key, value] : factsOfKeys(timeline, "value")) {
         if (!server || owners[key] == *server) rows.push_back({key, value, 0});
     }
-    std::sort(rows.begin(), rows.end(),
-              [](const FileRow& a, const FileRow& b) { return a.key < b.key; });
+    stableSort(rows, [](const FileRow& a, const FileRow& b) { return a.key < b.key; });
     return rows;
 }
 

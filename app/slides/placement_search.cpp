@@ -5,6 +5,7 @@
 #include <utility>
 #include <variant>
 
+#include "base/stable_sort.h"
 #include "drawing/legibility.h"
 #include "drawing/slide_page.h"
 #include "exercises/checking.h"
@@ -70,8 +71,8 @@ void sortBySpace(std::vector<Placement>& placements, const SlideDiagram& diagram
         return std::pair(panelScale(diagram, placement),
                          std::min(placement.diagram.width, largeWidth));
     };
-    std::stable_sort(placements.begin(), placements.end(),
-                     [&](const Placement& a, const Placement& b) { return space(a) > space(b); });
+    stableSort(placements,
+               [&](const Placement& a, const Placement& b) { return space(a) > space(b); });
 }
 
 // The number of pages once the audience has voted twice.

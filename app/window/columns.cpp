@@ -4,6 +4,7 @@
 #include <QSignalBlocker>
 #include <algorithm>
 
+#include "base/stable_sort.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -79,7 +80,7 @@ void Columns::arrange() {
     // Those that stay come first: the main one unless there is room for one alone, then the others
     // as they were asked for.
     std::vector<std::size_t> shown = wanted;
-    std::stable_sort(shown.begin(), shown.end(), [this](std::size_t a, std::size_t b) {
+    stableSort(shown, [this](std::size_t a, std::size_t b) {
         const auto isMain = [&](std::size_t at) {
             return most_ > 1 && columns_[at].rank == Rank::main;
         };

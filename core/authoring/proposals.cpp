@@ -14,6 +14,7 @@
 #include "authoring/wording.h"
 #include "authoring/yaml_editor.h"
 #include "base/message.h"
+#include "base/stable_sort.h"
 #include "kernel/step_words.h"
 
 #include "lesson/next_question.h"
@@ -186,10 +187,9 @@ private:
             lesson::contrastsOf(before_, after_, {});
         std::erase_if(changes,
                       [](const Contrast& one) { return !rankOf(one); });
-        std::stable_sort(changes.begin(), changes.end(),
-                         [](const Contrast& a, const Contrast& b) {
-                             return rankOf(a) < rankOf(b);
-                         });
+        stableSort(changes, [](const Contrast& a, const Contrast& b) {
+            return rankOf(a) < rankOf(b);
+        });
         return changes;
     }
 
@@ -276,11 +276,11 @@ private:
                  false});
         }
         // A natural order does not hint at the correct choice.
-        std::sort(choices.begin(), choices.end(),
-                  [](const Proposal::Choice& a, const Proposal::Choice& b) {
-                      return std::pair(numberIn(a.value), a.text) <
-                             std::pair(numberIn(b.value), b.text);
-                  });
+        stableSort(choices,
+                   [](const Proposal::Choice& a, const Proposal::Choice& b) {
+                       return std::pair(numberIn(a.value), a.text) <
+                              std::pair(numberIn(b.value), b.text);
+                   });
         return choices;
     }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/stable_sort.h"
 #include "lesson/front_matter.h"
 #include "lesson/markdown.h"
 #include "lesson/plain_syntax.h"
@@ -170,11 +171,10 @@ const char* Source::lineEnding() const {
 }
 
 std::string Source::with(Splices splices) const {
-    std::stable_sort(splices.begin(), splices.end(),
-                     [](const Splice& a, const Splice& b) {
-                         return std::pair(a.span.begin, a.span.end) <
-                                std::pair(b.span.begin, b.span.end);
-                     });
+    stableSort(splices, [](const Splice& a, const Splice& b) {
+        return std::pair(a.span.begin, a.span.end) <
+               std::pair(b.span.begin, b.span.end);
+    });
     const char* ending = lineEnding();
     std::string result;
     std::size_t done = 0;

@@ -8,6 +8,8 @@
 #include <set>
 #include <tuple>
 
+#include "base/stable_sort.h"
+
 namespace lockstep::experiment {
 namespace {
 
@@ -100,10 +102,9 @@ void sortWithinPlaces(Analysis& analysis, const std::vector<double>& scores) {
         return std::tuple<std::size_t, bool, double>(
             rank.place, isSuspect[rank.contender], scores[rank.contender]);
     };
-    std::stable_sort(analysis.ranking.begin(), analysis.ranking.end(),
-                     [&](const Rank& a, const Rank& b) {
-                         return finalOrder(a) < finalOrder(b);
-                     });
+    stableSort(analysis.ranking, [&](const Rank& a, const Rank& b) {
+        return finalOrder(a) < finalOrder(b);
+    });
 }
 
 void addRanking(Analysis& analysis, const ResultTable& table) {
@@ -127,9 +128,9 @@ void addRanking(Analysis& analysis, const ResultTable& table) {
         return std::tuple(rank.place, unbeatenRivals[rank.contender],
                           scores[rank.contender]);
     };
-    std::stable_sort(
-        ranking.begin(), ranking.end(),
-        [&](const Rank& a, const Rank& b) { return order(a) < order(b); });
+    stableSort(ranking, [&](const Rank& a, const Rank& b) {
+        return order(a) < order(b);
+    });
     // A new place starts only where all the earlier ones beat all the later
     // ones.
     std::vector<std::size_t> beatenByEarlier(ranking.size());

@@ -7,6 +7,7 @@
 #include <span>
 
 #include "base/message.h"
+#include "base/stable_sort.h"
 #include "base/text.h"
 #include "experiment/hashed_ring.h"
 #include "kernel/hash.h"
@@ -33,9 +34,9 @@ public:
         checkInvariants();
         checkTraffic();
         addCautions();
-        std::stable_sort(
-            warnings_.begin(), warnings_.end(),
-            [](const auto& a, const auto& b) { return a.kind < b.kind; });
+        stableSort(warnings_, [](const auto& a, const auto& b) {
+            return a.kind < b.kind;
+        });
         return warnings_;
     }
 

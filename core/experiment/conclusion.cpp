@@ -8,6 +8,7 @@
 #include <map>
 
 #include "base/message.h"
+#include "base/stable_sort.h"
 #include "base/text.h"
 
 namespace lockstep::experiment {
@@ -61,12 +62,10 @@ public:
             order.push_back(order.size());
             isRanked &= run->readings.front().number().has_value();
         }
-        std::stable_sort(
-            order.begin(), order.end(), [&](std::size_t a, std::size_t b) {
-                return isRanked &&
-                       isBetter(table_.cellFor(a, 0).center,
-                                table_.cellFor(b, 0).center, measure_);
-            });
+        stableSort(order, [&](std::size_t a, std::size_t b) {
+            return isRanked && isBetter(table_.cellFor(a, 0).center,
+                                        table_.cellFor(b, 0).center, measure_);
+        });
         return {describeOrder(order, isRanked)};
     }
 
@@ -179,11 +178,10 @@ private:
         if (2 * std::count_if(leads.begin(), leads.end(), isUnsteady) <=
             std::ssize(leads))
             std::erase_if(leads, isUnsteady);
-        std::stable_sort(leads.begin(), leads.end(),
-                         [](const auto& a, const auto& b) {
-                             return std::abs(a.difference.estimate) <
-                                    std::abs(b.difference.estimate);
-                         });
+        stableSort(leads, [](const auto& a, const auto& b) {
+            return std::abs(a.difference.estimate) <
+                   std::abs(b.difference.estimate);
+        });
         return leads[leads.size() / 2];
     }
 

@@ -8,6 +8,7 @@
 #include "base/decimal.h"
 #include "base/fixed_notation.h"
 #include "base/message.h"
+#include "base/stable_sort.h"
 #include "base/text.h"
 #include "experiment/sweep.h"
 #include "lesson/yaml.h"
@@ -135,9 +136,9 @@ private:
             item.finish();
             workload.actions.push_back(action);
         }
-        std::stable_sort(
-            workload.actions.begin(), workload.actions.end(),
-            [](const auto& a, const auto& b) { return a.time < b.time; });
+        stableSort(workload.actions, [](const auto& a, const auto& b) {
+            return a.time < b.time;
+        });
         return workload;
     }
 

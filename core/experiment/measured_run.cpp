@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/message.h"
+#include "base/stable_sort.h"
 #include "base/text.h"
 #include "kernel/override_text.h"
 #include "kernel/random.h"
@@ -49,9 +50,8 @@ void addRandomDelays(std::vector<ScheduledAction>& actions,
         if (const std::int64_t span = setting->atStart(start).low; span > 0)
             action.time += Random(seed).within({{}, Duration(span - 1)});
     }
-    std::stable_sort(
-        actions.begin(), actions.end(),
-        [](const auto& a, const auto& b) { return a.time < b.time; });
+    stableSort(actions,
+               [](const auto& a, const auto& b) { return a.time < b.time; });
 }
 
 // What is left of a command that was paused after some steps, if anything.

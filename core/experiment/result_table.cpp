@@ -5,6 +5,7 @@
 #include <cmath>
 #include <span>
 
+#include "base/stable_sort.h"
 #include "base/text.h"
 #include "table/csv.h"
 
@@ -75,9 +76,8 @@ ResultCell summarizeCell(const ResultTable& table, std::size_t firstRun) {
             seconds.push_back(*second);
     }
     if (values.empty()) return cell;
-    std::stable_sort(
-        cell.points.begin(), cell.points.end(),
-        [](const auto& a, const auto& b) { return a.value < b.value; });
+    stableSort(cell.points,
+               [](const auto& a, const auto& b) { return a.value < b.value; });
     cell.center = centerOf(values, table.statistic);
     if (!seconds.empty()) cell.against = centerOf(seconds, table.statistic);
     const auto isNearer = [&](const auto& a, const auto& b) {

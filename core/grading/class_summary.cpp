@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/message.h"
+#include "base/stable_sort.h"
 #include "base/text.h"
 #include "lesson/misconceptions.h"
 #include "lesson/results.h"
@@ -47,9 +48,9 @@ std::string answerText(const lesson::Ask& ask, const lesson::AnswerKey& key,
 }
 
 void sortByStudents(std::vector<CountedText>& items) {
-    std::stable_sort(
-        items.begin(), items.end(),
-        [](const auto& a, const auto& b) { return a.students > b.students; });
+    stableSort(items, [](const auto& a, const auto& b) {
+        return a.students > b.students;
+    });
 }
 
 MissedQuestion tallyQuestion(const GradedLesson& graded, std::size_t index,
@@ -202,9 +203,9 @@ ClassSummary summarize(const std::vector<GradedLesson>& lessons,
                 summary.questions.push_back(std::move(question));
         }
     }
-    std::stable_sort(
-        summary.questions.begin(), summary.questions.end(),
-        [](const auto& a, const auto& b) { return a.missed > b.missed; });
+    stableSort(summary.questions, [](const auto& a, const auto& b) {
+        return a.missed > b.missed;
+    });
     summary.misconceptions = rankMisconceptions(believers);
     return summary;
 }

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "grading/gradebook.h"
 
-#include <algorithm>
 #include <deque>
 #include <set>
 #include <tuple>
 #include <utility>
 
 #include "base/message.h"
+#include "base/stable_sort.h"
 #include "base/text.h"
 #include "grading/names.h"
 #include "io/file_kind.h"
@@ -190,7 +190,7 @@ GradebookEntry::GradebookEntry(GradedFile file)
 
 void GradebookEntry::add(const GradebookEntry& other) {
     files_.insert(files_.end(), other.files_.begin(), other.files_.end());
-    std::sort(files_.begin(), files_.end(), [](const auto& a, const auto& b) {
+    stableSort(files_, [](const auto& a, const auto& b) {
         return std::tie(a.savedAt, a.path) < std::tie(b.savedAt, b.path);
     });
     total_.reset();
@@ -333,8 +333,8 @@ std::vector<GradebookEntry> groupByStudent(std::vector<GradedFile> files) {
         return std::tuple(!file.uploader.isKnown(), file.student.id.empty(),
                           file.savedAt, std::string_view(file.path));
     };
-    std::sort(files.begin(), files.end(),
-              [&](const auto& a, const auto& b) { return rank(a) < rank(b); });
+    stableSort(files,
+               [&](const auto& a, const auto& b) { return rank(a) < rank(b); });
     std::deque<FileGroup> groups;
     std::map<std::string, std::vector<FileGroup*>> byKey;  // of the first file
     for (const GradedFile& file : files) {

@@ -8,6 +8,7 @@
 #include <limits>
 #include <string_view>
 
+#include "base/stable_sort.h"
 #include "base/text.h"
 
 namespace lockstep::grading {
@@ -98,7 +99,7 @@ std::vector<const RosterRows*> RosterIndex::wordsLike(
         if (found == wordsByTypo_.end()) continue;
         words.insert(words.end(), found->second.begin(), found->second.end());
     }
-    std::sort(words.begin(), words.end(), std::less<>());
+    stableSort(words, std::less<>());
     words.erase(std::unique(words.begin(), words.end()), words.end());
     return words;
 }

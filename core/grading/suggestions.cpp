@@ -5,6 +5,8 @@
 #include <functional>
 #include <utility>
 
+#include "base/stable_sort.h"
+
 namespace lockstep::grading {
 
 namespace {
@@ -70,9 +72,9 @@ std::vector<Suggestion> suggestStudents(
         }
         if (found.weight > 0) ranked.push_back(std::move(found));
     }
-    std::stable_sort(
-        ranked.begin(), ranked.end(),
-        [](const auto& a, const auto& b) { return a.weight > b.weight; });
+    stableSort(ranked, [](const auto& a, const auto& b) {
+        return a.weight > b.weight;
+    });
     return ranked;
 }
 

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "base/message.h"
+#include "base/stable_sort.h"
 #include "lesson/front_matter.h"
 #include "lesson/ids.h"
 #include "lesson/limits.h"
@@ -176,10 +177,9 @@ const std::vector<Course>& embeddedCourses() {
         std::vector<Course> courses;
         for (const LessonFile& file : embeddedCourseFiles())
             courses.push_back(readCourse(file).course);
-        std::stable_sort(courses.begin(), courses.end(),
-                         [](const Course& one, const Course& other) {
-                             return one.order < other.order;
-                         });
+        stableSort(courses, [](const Course& one, const Course& other) {
+            return one.order < other.order;
+        });
         return courses;
     }();
     return sorted;

@@ -4,15 +4,16 @@
 #include <algorithm>
 #include <tuple>
 
+#include "base/stable_sort.h"
+
 namespace lockstep::lesson {
 
 std::vector<Fault> Faults::sorted() const {
     std::vector<Fault> sorted = list_;
-    std::stable_sort(sorted.begin(), sorted.end(),
-                     [](const Fault& a, const Fault& b) {
-                         return std::tie(a.place.line, a.place.column) <
-                                std::tie(b.place.line, b.place.column);
-                     });
+    stableSort(sorted, [](const Fault& a, const Fault& b) {
+        return std::tie(a.place.line, a.place.column) <
+               std::tie(b.place.line, b.place.column);
+    });
     const auto same = [](const Fault& a, const Fault& b) {
         return a.place == b.place && a.message == b.message;
     };

@@ -6,6 +6,7 @@
 #include <sstream>
 
 #include "base/message.h"
+#include "base/stable_sort.h"
 #include "base/text.h"
 #include "exercises/units.h"
 #include "kernel/hash.h"
@@ -130,10 +131,9 @@ private:
         const auto placeIn = [&](std::size_t choice) {
             return list.find(' ' + ask_.choices[choice].value + ' ');
         };
-        std::stable_sort(order.begin(), order.end(),
-                         [&](std::size_t a, std::size_t b) {
-                             return placeIn(a) < placeIn(b);
-                         });
+        stableSort(order, [&](std::size_t a, std::size_t b) {
+            return placeIn(a) < placeIn(b);
+        });
     }
 
     const Ask& ask_;
@@ -268,7 +268,7 @@ std::vector<std::size_t> shownOrder(const Ask& ask) {
     const auto sortKey = [&](std::size_t at) {
         return Digest().add(plainText(ask.choices[at].text)).value();
     };
-    std::sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) {
+    stableSort(order, [&](std::size_t a, std::size_t b) {
         return sortKey(a) < sortKey(b);
     });
     if (std::is_sorted(order.begin(), order.end()) && order.size() > 1) {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/stable_sort.h"
 #include "kernel/hash.h"
 #include "lesson/ahead.h"
 #include "lesson/next_others.h"
@@ -38,10 +39,9 @@ void shuffle(std::vector<NextChoice>& choices, const Timeline& timeline) {
             .add(timeline.setup().scenario.seed)
             .value();
     };
-    std::sort(choices.begin(), choices.end(),
-              [&](const NextChoice& a, const NextChoice& b) {
-                  return place(a) < place(b);
-              });
+    stableSort(choices, [&](const NextChoice& a, const NextChoice& b) {
+        return place(a) < place(b);
+    });
 }
 
 // The question of these choices, if there is more than one.

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "base/message.h"
+#include "base/stable_sort.h"
 #include "catalog/embedded.h"
 #include "io/read_file.h"
 #include "kernel/unicode.h"
@@ -193,9 +194,9 @@ private:
             return std::pair(lesson.meta.order,
                              naturalKey(lesson.file.pathInPack));
         };
-        std::stable_sort(
-            own_.begin(), own_.end(),
-            [&](const auto& a, const auto& b) { return rank(a) < rank(b); });
+        stableSort(own_, [&](const auto& a, const auto& b) {
+            return rank(a) < rank(b);
+        });
         for (const PackLesson& lesson : own_)
             add(lesson.file, lesson.meta.id, {1, 1});
         faults_.require(
@@ -367,10 +368,9 @@ std::optional<Pack> builtInPack(const std::string& topic) {
         return std::tuple(meta.isLecture, meta.isLecture && meta.topic != topic,
                           meta.isLecture ? meta.minutes : meta.order);
     };
-    std::stable_sort(lessons.begin(), lessons.end(),
-                     [&](const auto& a, const auto& b) {
-                         return rank(a.meta) < rank(b.meta);
-                     });
+    stableSort(lessons, [&](const auto& a, const auto& b) {
+        return rank(a.meta) < rank(b.meta);
+    });
     for (PackLesson& lesson : lessons)
         pack.lessons.push_back(std::move(lesson.file));
     return pack;

@@ -8,6 +8,7 @@
 #include <tuple>
 #include <utility>
 
+#include "base/stable_sort.h"
 #include "base/text.h"
 #include "kernel/suggestion.h"
 #include "lesson/search_excerpt.h"
@@ -125,8 +126,8 @@ public:
                 one.score >= minScoreShare * bestScore_)
                 kept.push_back(&one);
         }
-        std::sort(kept.begin(), kept.end(),
-                  [](auto* a, auto* b) { return a->rank() < b->rank(); });
+        stableSort(kept,
+                   [](auto* a, auto* b) { return a->rank() < b->rank(); });
         return kept;
     }
 
@@ -354,8 +355,8 @@ SearchIndex::SearchIndex(std::vector<const Lesson*> lessons,
                          [&](const auto& one) { return one.topic == key; });
         return std::tuple(course, lesson->meta.order, lesson->meta.id);
     };
-    std::sort(lessons.begin(), lessons.end(),
-              [&](auto* a, auto* b) { return orderOf(a) < orderOf(b); });
+    stableSort(lessons,
+               [&](auto* a, auto* b) { return orderOf(a) < orderOf(b); });
     auto all = std::make_shared<Contents>();
     for (const Lesson* lesson : lessons)
         all->add(lessonDocument(*lesson, glossary), courses);

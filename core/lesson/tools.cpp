@@ -6,6 +6,7 @@
 #include <functional>
 #include <optional>
 
+#include "base/stable_sort.h"
 #include "kernel/words.h"
 #include "lesson/link.h"
 #include "script/action_text.h"
@@ -68,12 +69,11 @@ public:
 
     std::vector<Tool> take() {
         // Actions come first, then settings, then time.
-        std::stable_sort(tools_.begin(), tools_.end(),
-                         [this](const Tool& a, const Tool& b) {
-                             if (a.kind != b.kind) return a.kind < b.kind;
-                             return std::pair(nameOf(a), a.owner) <
-                                    std::pair(nameOf(b), b.owner);
-                         });
+        stableSort(tools_, [this](const Tool& a, const Tool& b) {
+            if (a.kind != b.kind) return a.kind < b.kind;
+            return std::pair(nameOf(a), a.owner) <
+                   std::pair(nameOf(b), b.owner);
+        });
         // Pressing the buttons from left to right must not be the solution.
         const auto isAction = [](const Tool& tool) {
             return tool.kind == Kind::action;

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include "base/stable_sort.h"
 #include "kernel/override_text.h"
 #include "kernel/parts.h"
 #include "script/action_text.h"
@@ -129,10 +130,9 @@ std::vector<std::string> factsApart(const Timeline& left, const Timeline& right,
     const auto parts = [](const std::string& name) {
         return std::count(name.begin(), name.end(), '.');
     };
-    std::stable_sort(names.begin(), names.end(),
-                     [&](const std::string& a, const std::string& b) {
-                         return parts(a) < parts(b);
-                     });
+    stableSort(names, [&](const std::string& a, const std::string& b) {
+        return parts(a) < parts(b);
+    });
     names.resize(std::min(names.size(), mostFacts));
     return names;
 }

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "script/reader.h"
 
-#include <algorithm>
-
 #include "base/message.h"
+#include "base/stable_sort.h"
 #include "io/file_kind.h"
 #include "script/check_values.h"
 #include "script/command_reader.h"
@@ -18,11 +17,10 @@ namespace lockstep::script {
 namespace {
 
 void sortByPlace(std::vector<Fault>& faults) {
-    std::stable_sort(faults.begin(), faults.end(),
-                     [](const Fault& a, const Fault& b) {
-                         return std::pair(a.place.line, a.place.column) <
-                                std::pair(b.place.line, b.place.column);
-                     });
+    stableSort(faults, [](const Fault& a, const Fault& b) {
+        return std::pair(a.place.line, a.place.column) <
+               std::pair(b.place.line, b.place.column);
+    });
 }
 
 // Faults of a scenario that has no place for them are told at the topic.

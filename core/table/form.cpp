@@ -4,6 +4,7 @@
 #include <map>
 
 #include "base/message.h"
+#include "base/stable_sort.h"
 #include "table/records.h"
 
 namespace lockstep::table {
@@ -144,7 +145,7 @@ bool findForm(std::string_view text, const std::vector<std::string>& names,
     const auto better = [](const Fit& a, const Fit& b) {
         return a.alike != b.alike ? a.alike > b.alike : !a.decimal && b.decimal;
     };
-    std::stable_sort(fits.begin(), fits.end(), better);
+    stableSort(fits, better);
     form = fits.front().form;
     if (fits.size() == 1 || better(fits[0], fits[1])) return true;
     const char other = fits[1].form.separator;

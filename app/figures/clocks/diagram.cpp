@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <set>
 
+#include "base/stable_sort.h"
 #include "clocks/cut.h"
 #include "clocks/events.h"
 #include "clocks/history.h"
@@ -63,8 +64,8 @@ public:
             for (; world_.has(event) && numberOf(event) < first + count; ++event.number)
                 addEvent(event);
         }
-        std::sort(sequence.events.begin(), sequence.events.end(),
-                  [](const auto& a, const auto& b) { return a.number < b.number; });
+        stableSort(sequence.events,
+                   [](const auto& a, const auto& b) { return a.number < b.number; });
         addPendingMessages();
         if (world_.given.value) addGivenMessages(*world_.given);
         if (!isImportedLog(moment) && moment.after->messagesSent() > 0)

@@ -2,6 +2,7 @@
 // The chart of successes per second, against the requests that the clients send.
 #include <cmath>
 
+#include "base/stable_sort.h"
 #include "design/topic.h"
 #include "figures/design/system_scene.h"
 #include "figures/kit/axis.h"
@@ -165,8 +166,7 @@ private:
         std::vector<Incident> incidents;
         findIncidents(moment_, "crashed", " crashed", incidents);
         findIncidents(moment_, "slowed", " slowed", incidents);
-        std::stable_sort(incidents.begin(), incidents.end(),
-                         [](const Incident& a, const Incident& b) { return a.from < b.from; });
+        stableSort(incidents, [](const Incident& a, const Incident& b) { return a.from < b.from; });
         if (incidents.empty()) return;
         Mark& mark =
             addMark(figure, {"chart", "goodput", "faults"}, Role::decoration, Layer::links);

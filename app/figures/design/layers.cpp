@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/stable_sort.h"
+
 namespace lockstep::figures::design {
 namespace {
 
@@ -105,8 +107,7 @@ void reduceCrossings(Layers& layers) {
             for (const std::size_t item : layer)
                 ranks[item] = barycenter(layers.items[item], isForward, ranks).value_or(last);
             if (round % 4 == 2) std::reverse(layer.begin(), layer.end());
-            std::stable_sort(layer.begin(), layer.end(),
-                             [&](std::size_t a, std::size_t b) { return ranks[a] < ranks[b]; });
+            stableSort(layer, [&](std::size_t a, std::size_t b) { return ranks[a] < ranks[b]; });
             number(layer);
         }
         if (const std::size_t crossings = countCrossings(layers, ranks); crossings < fewest) {

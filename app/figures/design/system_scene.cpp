@@ -3,6 +3,8 @@
 
 #include <cmath>
 
+#include "base/stable_sort.h"
+
 namespace lockstep::figures::design {
 namespace {
 
@@ -18,8 +20,7 @@ std::vector<RunningRequest> runningRequests(const model::World& world) {
         running.push_back(
             {{request.part, request.server}, request.number, entry.timer, request.isAbandoned});
     });
-    std::sort(running.begin(), running.end(),
-              [](const auto& a, const auto& b) { return a.timer.order < b.timer.order; });
+    stableSort(running, [](const auto& a, const auto& b) { return a.timer.order < b.timer.order; });
     return running;
 }
 

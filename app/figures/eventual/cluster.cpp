@@ -4,6 +4,7 @@
 #include <bit>
 #include <tuple>
 
+#include "base/stable_sort.h"
 #include "eventual/links.h"
 #include "eventual/text.h"
 #include "figures/eventual/scene.h"
@@ -36,7 +37,7 @@ std::vector<CardItem> chipsOf(const Step& step, ServerId id) {
                 stroked(Ink::series(writer.index), 2, dashes[writer.index % 3]);
     }
     if (isList) return chips;
-    std::stable_sort(chips.begin(), chips.end(), [](const CardItem& a, const CardItem& b) {
+    stableSort(chips, [](const CardItem& a, const CardItem& b) {
         return std::tie(a.wordings[0].text, a.isStruck, a.isLit) <
                std::tie(b.wordings[0].text, b.isStruck, b.isLit);
     });

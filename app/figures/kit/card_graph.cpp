@@ -5,6 +5,7 @@
 #include <cmath>
 #include <numbers>
 
+#include "base/stable_sort.h"
 #include "figures/kit/card_layout.h"
 #include "figures/kit/channel_traffic.h"
 #include "figures/kit/frozen_panel.h"
@@ -28,7 +29,7 @@ struct CardPort {
 void spreadPorts(std::vector<CardPort>& ports) {
     constexpr int rounds = 24;
     const double gap = ports.size() > 4 ? 10 : 20;
-    std::sort(ports.begin(), ports.end(), [](const CardPort& a, const CardPort& b) {
+    stableSort(ports, [](const CardPort& a, const CardPort& b) {
         return std::pair(a.bearing, a.angle) < std::pair(b.bearing, b.angle);
     });
     for (int round = 0; round < rounds; ++round) {

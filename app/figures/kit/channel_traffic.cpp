@@ -4,6 +4,7 @@
 #include <cmath>
 #include <map>
 
+#include "base/stable_sort.h"
 #include "figures/kit/graph_traffic.h"
 #include "figures/kit/message_spacing.h"
 #include "figures/kit/obstacles.h"
@@ -220,7 +221,7 @@ void addChannelTraffic(Figure& figure, const NodeGraph& graph, const GraphTraffi
     };
     std::size_t omitted = 0;
     for (auto& [ends, messages] : channels) {
-        if (!options.isFifo) std::stable_sort(messages.begin(), messages.end(), isAhead);
+        if (!options.isFifo) stableSort(messages, isAhead);
         const Flight beside = besideOppositeLane(graph, messages, laneOf(ends.first, ends.second),
                                                  laneOf(ends.second, ends.first));
         const Flight lane = openLane(graph, messages[0], insideArea(graph.area, messages, beside));

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cctype>
 
+#include "base/stable_sort.h"
 #include "drawing/text_width.h"
 
 namespace lockstep::figures {
@@ -86,7 +87,7 @@ std::vector<Shape> shapesOf(std::string_view name, const Spans& spans) {
         for (std::size_t end = head + 1; end <= count; ++end)
             ranked.push_back({{head, end, true}, cutTo(name, spans, {head, end, true}).size(), 0});
     }
-    std::stable_sort(ranked.begin(), ranked.end(), [](const Ranked& a, const Ranked& b) {
+    stableSort(ranked, [](const Ranked& a, const Ranked& b) {
         if (rankOf(a.shape) != rankOf(b.shape)) return rankOf(a.shape) < rankOf(b.shape);
         if (a.shape.isWithin && a.shape.head != b.shape.head) return a.shape.head < b.shape.head;
         return a.size != b.size ? a.size > b.size : a.off < b.off;

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "base/stable_sort.h"
+
 namespace lockstep::figures {
 
 std::vector<Rect> restingTextIn(const Figure& figure, const Rect& area) {
@@ -53,8 +55,7 @@ void interruptAtText(Mark& mark, const std::vector<Rect>& text) {
                 crossingOf(mark.place + from, mark.place + step.to, grown(rect, margin));
             if (gap && step.verb == drawing::Verb::line) gaps.push_back(*gap);
         }
-        std::sort(gaps.begin(), gaps.end(),
-                  [](const Crossing& a, const Crossing& b) { return a.enters < b.enters; });
+        stableSort(gaps, [](const Crossing& a, const Crossing& b) { return a.enters < b.enters; });
         double reached = 0;
         for (const Crossing& gap : gaps) {
             if (gap.enters > reached) pieces.lineTo(between(from, step.to, gap.enters));

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "base/stable_sort.h"
 #include "figures/kit/obstacles.h"
 #include "kernel/label.h"
 #include "kernel/network_events.h"
@@ -220,8 +221,7 @@ Label labelFor(const ItemId& thing, const std::string& text) {
 
 void addLabels(Figure& figure, std::vector<Label> labels, const KeepClear& clear,
                const LabelRules& rules) {
-    std::stable_sort(labels.begin(), labels.end(),
-                     [](const Label& a, const Label& b) { return a.rank < b.rank; });
+    stableSort(labels, [](const Label& a, const Label& b) { return a.rank < b.rank; });
     std::vector<LabelWish> wishes;
     std::size_t wanted = 0;
     for (const Label& label : labels) {

@@ -6,6 +6,7 @@
 #include <functional>
 #include <optional>
 
+#include "base/stable_sort.h"
 #include "figures/kit/marks.h"
 
 namespace lockstep::figures {
@@ -181,8 +182,7 @@ struct Sequence {
     void groupLanes(const auto& cluster) {
         for (const std::size_t row : rows)
             lanes[row].group = cluster.machines[row].group;
-        std::stable_sort(rows.begin(), rows.end(),
-                         [&](auto a, auto b) { return lanes[a].group < lanes[b].group; });
+        stableSort(rows, [&](auto a, auto b) { return lanes[a].group < lanes[b].group; });
         for (SequenceEvent& event : events)
             if (event.kind == SequenceEvent::Kind::global) event.lane = rows.front();
     }

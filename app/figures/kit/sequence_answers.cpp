@@ -5,6 +5,7 @@
 #include <cmath>
 #include <utility>
 
+#include "base/stable_sort.h"
 #include "figures/kit/names.h"
 
 namespace lockstep::figures {
@@ -76,8 +77,7 @@ std::vector<SequenceBlank> listBlanks(const SequenceLayout& layout, const Sequen
                           change.empty() ? "no change" : change});
         change.clear();
     }
-    std::stable_sort(blanks.begin(), blanks.end(),
-                     [](const auto& a, const auto& b) { return a.center.x < b.center.x; });
+    stableSort(blanks, [](const auto& a, const auto& b) { return a.center.x < b.center.x; });
     return blanks;
 }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include "base/stable_sort.h"
 #include "drawing/bounds.h"
 #include "figures/kit/node_graph.h"
 #include "figures/kit/obstacles.h"
@@ -127,8 +128,7 @@ std::vector<PlacedPhase> placedPhases(const SequenceLayout& layout) {
             decided != phases.end() && !decided->phase.isFinal)
             decided->phase = event->decides;
     }
-    std::stable_sort(phases.begin(), phases.end(),
-                     [](const PlacedPhase& a, const PlacedPhase& b) { return a.x < b.x; });
+    stableSort(phases, [](const PlacedPhase& a, const PlacedPhase& b) { return a.x < b.x; });
     return phases;
 }
 

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <optional>
 
+#include "base/stable_sort.h"
 #include "figures/kit/graph_traffic.h"
 #include "figures/kit/obstacles.h"
 #include "figures/kit/server_graph.h"
@@ -88,8 +89,7 @@ private:
             ranked.emplace_back(
                 way.x * outward.x + way.y * outward.y + (degrees % 90 == 0 ? 1.1 : 0), way);
         }
-        std::stable_sort(ranked.begin(), ranked.end(),
-                         [](const auto& a, const auto& b) { return a.first > b.first; });
+        stableSort(ranked, [](const auto& a, const auto& b) { return a.first > b.first; });
         std::vector<Point> ways(ranked.size());
         std::transform(ranked.begin(), ranked.end(), ways.begin(),
                        [](const auto& one) { return one.second; });

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include "base/stable_sort.h"
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
 #include "drawing/transform.h"
@@ -329,7 +330,7 @@ private:
             if (layout_.outer[trip.outer].side == side && trip.message->state != State::delivered &&
                 (bandOfSender(trip) >= firstBandBelow) == isBelow)
                 trips.push_back(&trip);
-        std::stable_sort(trips.begin(), trips.end(), [](const Trip* a, const Trip* b) {
+        stableSort(trips, [](const Trip* a, const Trip* b) {
             return a->message->rank < b->message->rank;
         });
         std::vector<Mark> marks;

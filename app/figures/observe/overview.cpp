@@ -6,6 +6,7 @@
 #include <span>
 #include <tuple>
 
+#include "base/stable_sort.h"
 #include "figures/kit/table.h"
 #include "figures/observe/scene.h"
 
@@ -38,7 +39,7 @@ std::vector<ServiceTotals> serviceTotals(const shop::World& world) {
         service.longest = std::max(service.longest, lengthSoFar(world, span));
     }
     std::erase_if(totals, [](const ServiceTotals& service) { return service.spans == 0; });
-    std::stable_sort(totals.begin(), totals.end(), [](const auto& a, const auto& b) {
+    stableSort(totals, [](const auto& a, const auto& b) {
         return std::pair(a.errors > 0, a.longest) > std::pair(b.errors > 0, b.longest);
     });
     return totals;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "base/stable_sort.h"
 #include "figures/kit/owner_ink.h"
 #include "figures/raft/scene.h"
 #include "raft/events.h"
@@ -160,8 +161,8 @@ private:
                    : reply == recent.replies.end() ? -1
                                                    : reply - recent.replies.begin();
         };
-        std::stable_sort(quorum.members.begin(), quorum.members.end(),
-                         [&](std::size_t a, std::size_t b) { return order(a) < order(b); });
+        stableSort(quorum.members,
+                   [&](std::size_t a, std::size_t b) { return order(a) < order(b); });
         quorum.reveals = isCopies ? commitFact : roleFact;
         quorum.membersFact = isCopies ? matchFact : votedFact;
         quorum.neededFact = votesFact;

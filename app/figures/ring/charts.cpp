@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/stable_sort.h"
 #include "figures/chart.h"
 #include "figures/ring/scene.h"
 #include "ring/placement.h"
@@ -61,8 +62,7 @@ WorldChart shareChart(const AnyWorld& any) {
             chart.lines.push_back(bar(share.server, "fair share", share.fair));
         return chart;
     }
-    std::sort(shares.begin(), shares.end(),
-              [](const Share& a, const Share& b) { return a.keys > b.keys; });
+    stableSort(shares, [](const Share& a, const Share& b) { return a.keys > b.keys; });
     chart.across = "Server rank (most keys first)";
     chart.lines = {chartLine("actual share", 0), chartLine("fair share", 1)};
     for (std::size_t i = 0; i < shares.size(); ++i) {

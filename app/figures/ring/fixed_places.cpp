@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "base/stable_sort.h"
 #include "figures/ring/scene.h"
 
 namespace lockstep::figures::ring {
@@ -49,7 +50,7 @@ std::vector<Summary::Point> withFormerPoints(const Scene& scene) {
         for (const protocol::Point& point : hashedPoints(server))
             points.push_back({server, point, {}, {}});
     }
-    std::sort(points.begin(), points.end(), [](const Summary::Point& a, const Summary::Point& b) {
+    stableSort(points, [](const Summary::Point& a, const Summary::Point& b) {
         return std::tie(a.server, a.point.number) < std::tie(b.server, b.point.number);
     });
     return points;

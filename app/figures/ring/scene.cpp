@@ -8,6 +8,7 @@
 #include <set>
 #include <utility>
 
+#include "base/stable_sort.h"
 #include "figures/kit/still_panel.h"
 #include "kernel/network_events.h"
 #include "ring/events.h"
@@ -112,8 +113,7 @@ private:
             }
         }
         if (ends.empty()) return;
-        std::stable_sort(ends.begin(), ends.end(),
-                         [](const auto& a, const auto& b) { return a.first < b.first; });
+        stableSort(ends, [](const auto& a, const auto& b) { return a.first < b.first; });
         double from = ends.back().first - 360;
         for (const auto& [end, server] : ends)
             extend(result_.arcs, {std::exchange(from, end), end, scene_.symbol(server)});
@@ -259,8 +259,7 @@ private:
             if (std::max(ends.first, ends.second) < bins.size())
                 result_.flows.push_back({ends.first, ends.second, keys});
         }
-        std::stable_sort(result_.flows.begin(), result_.flows.end(),
-                         [](const auto& a, const auto& b) { return a.keys > b.keys; });
+        stableSort(result_.flows, [](const auto& a, const auto& b) { return a.keys > b.keys; });
     }
 
     void addMovedArcs() {

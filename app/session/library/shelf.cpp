@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "base/message.h"
+#include "base/stable_sort.h"
 #include "kernel/hash.h"
 #include "lesson/history.h"
 #include "lesson/ids.h"
@@ -130,7 +131,7 @@ void LessonShelf::readLessons(Contents& all) const {
     std::vector<std::pair<std::size_t, std::shared_ptr<const ShelfLesson>>> ranked;
     for (const auto& lesson : all.lessons)
         ranked.emplace_back(depthOf(all.lessons, *lesson, 20), lesson);
-    std::stable_sort(ranked.begin(), ranked.end(), [](const auto& a, const auto& b) {
+    stableSort(ranked, [](const auto& a, const auto& b) {
         return std::tie(a.second->lesson.meta.order, a.first) <
                std::tie(b.second->lesson.meta.order, b.first);
     });
@@ -159,8 +160,7 @@ void LessonShelf::sortIntoCourses(Contents& all) {
     const auto rank = [](const ShelfLesson& one) {
         return std::pair(one.lesson.meta.topic != builtInCourseKey(one), one.lesson.meta.minutes);
     };
-    std::stable_sort(all.lectures.begin(), all.lectures.end(),
-                     [&](const auto& a, const auto& b) { return rank(*a) < rank(*b); });
+    stableSort(all.lectures, [&](const auto& a, const auto& b) { return rank(*a) < rank(*b); });
     for (ShelfCourse& course : all.courses) {
         all.lessons.insert(all.lessons.end(), course.lessons.begin(), course.lessons.end());
         for (const auto& lecture : all.lectures) {

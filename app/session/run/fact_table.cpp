@@ -6,6 +6,7 @@
 #include <optional>
 #include <unordered_map>
 
+#include "base/stable_sort.h"
 #include "kernel/label.h"
 #include "kernel/overview.h"
 
@@ -132,8 +133,8 @@ void FactTable::read(const Moment& moment, Before before) {
         if (!row.changed || row.server.empty()) continue;
         if (counts[row.server]++ == 0) changedServers_.push_back(row.server);
     }
-    std::stable_sort(changedServers_.begin(), changedServers_.end(),
-                     [&](const auto& a, const auto& b) { return counts[a] > counts[b]; });
+    stableSort(changedServers_,
+               [&](const auto& a, const auto& b) { return counts[a] > counts[b]; });
 }
 
 std::string FactTable::labeled(const std::string& text) const {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/message.h"
+#include "base/stable_sort.h"
 #include "kernel/network_dials.h"
 #include "kernel/parts.h"
 #include "lesson/run.h"
@@ -175,8 +176,7 @@ SettingList listSettings(const lesson::Sandbox& content, const Timeline& timelin
         const lesson::Sandbox::Control* control = controlOf(row.setting, content, topic);
         return control ? control - content.settings.data() : -1;
     };
-    std::stable_sort(list.rows.begin(), list.rows.end(),
-                     [&](const auto& a, const auto& b) { return position(a) < position(b); });
+    stableSort(list.rows, [&](const auto& a, const auto& b) { return position(a) < position(b); });
 
     const auto isMain = [](const SettingRow& row) { return row.group == SettingGroup::main; };
     if (!content.showsServerCount && std::none_of(list.rows.begin(), list.rows.end(), isMain)) {

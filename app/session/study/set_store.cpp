@@ -9,6 +9,7 @@
 #include <tuple>
 #include <utility>
 
+#include "base/stable_sort.h"
 #include "kernel/hash.h"
 #include "script/text.h"
 #include "session/study/set_file.h"
@@ -188,7 +189,7 @@ std::vector<ProblemSet> listSets(const LessonShelf& shelf) {
         std::optional<ProblemSet> set = loadSetFile(shelf, file);
         if (set) sets.push_back(std::move(*set));
     }
-    std::sort(sets.begin(), sets.end(), [](const ProblemSet& a, const ProblemSet& b) {
+    stableSort(sets, [](const ProblemSet& a, const ProblemSet& b) {
         return std::tie(a.order, a.id) > std::tie(b.order, b.id);
     });
     return sets;

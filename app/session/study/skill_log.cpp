@@ -10,6 +10,7 @@
 #include <set>
 #include <utility>
 
+#include "base/stable_sort.h"
 #include "kernel/number.h"
 #include "practice/answer_days.h"
 #include "script/text.h"
@@ -184,8 +185,7 @@ std::string mergeLogs(const std::string& ours, const std::string& theirs) {
 std::vector<Evidence> evidenceIn(std::string_view saved, const LessonShelf& shelf,
                                  const std::string& skill, lesson::Day today) {
     std::vector<LogLine> log = parseLog(saved);
-    std::stable_sort(log.begin(), log.end(),
-                     [](const LogLine& a, const LogLine& b) { return a.rank < b.rank; });
+    stableSort(log, [](const LogLine& a, const LogLine& b) { return a.rank < b.rank; });
     std::vector<lesson::Day> days;
     days.reserve(log.size());
     for (const LogLine& line : log)

@@ -10,6 +10,7 @@
 #include <cmath>
 #include <utility>
 
+#include "base/stable_sort.h"
 #include "builder/positions.h"
 #include "session/playback/reached_milestones.h"
 #include "theme/fonts.h"
@@ -120,8 +121,7 @@ void TimelineStrip::setStopFlags(std::optional<std::vector<StopFlag>> flags) {
     flags_ = std::move(flags);
     model_.setShowsWholeRun(flags_.has_value());
     if (flags_) {
-        std::stable_sort(flags_->begin(), flags_->end(),
-                         [](const StopFlag& a, const StopFlag& b) { return a.step < b.step; });
+        stableSort(*flags_, [](const StopFlag& a, const StopFlag& b) { return a.step < b.step; });
     }
     updateHeight();
     layOut();

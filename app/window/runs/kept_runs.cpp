@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <set>
 
+#include "base/stable_sort.h"
 #include "script/text.h"
 #include "session/run/autosave.h"
 #include "window/folder_lock.h"
@@ -69,7 +70,7 @@ std::vector<AutosavedRun> runsIn(const QString& folder) {
     for (const QFileInfo& file : filesOf(folder, u"left-*.lockstep"_s)) {
         if (auto run = readKeptFile(file.filePath(), headBytes)) runs.push_back(std::move(*run));
     }
-    std::sort(runs.begin(), runs.end(), [](const AutosavedRun& one, const AutosavedRun& other) {
+    stableSort(runs, [](const AutosavedRun& one, const AutosavedRun& other) {
         return one.when > other.when;
     });
     return runs;

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/stable_sort.h"
 #include "publish/site_folder.h"
 #include "window/teach/built_in_picker.h"
 #include "window/widgets/choice_box.h"
@@ -128,7 +129,7 @@ void PublishForm::addSource(const QString& label, const QStringList& arguments,
 
 void PublishForm::chooseFiles(QStringList paths) {
     if (paths.isEmpty()) return;
-    std::sort(paths.begin(), paths.end(), [](const QString& a, const QString& b) {
+    stableSort(paths, [](const QString& a, const QString& b) {
         return lesson::naturalKey(a.toStdString()) < lesson::naturalKey(b.toStdString());
     });
     // A course.md stands for its whole pack, including the other files that were selected.

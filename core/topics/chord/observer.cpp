@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/stable_sort.h"
 #include "chord/topic.h"
 
 namespace lockstep::chord {
@@ -115,9 +116,8 @@ std::vector<ServerSet> findRings(const World& world) {
         if (end && !earlier.contains(*end))
             followSuccessors(world, *end, rings.emplace_back());
     }
-    std::stable_sort(rings.begin(), rings.end(), [](ServerSet a, ServerSet b) {
-        return a.size() > b.size();
-    });
+    stableSort(rings,
+               [](ServerSet a, ServerSet b) { return a.size() > b.size(); });
     return rings;
 }
 

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "base/message.h"
+#include "base/stable_sort.h"
 #include "clocks/shiviz_reader.h"
 #include "clocks/world.h"
 #include "kernel/words.h"
@@ -120,10 +121,9 @@ private:
 
     // The n-th event of a process has n for itself.
     void checkNumbers(Line& line) {
-        std::stable_sort(line.events.begin(), line.events.end(),
-                         [](const Entry& a, const Entry& b) {
-                             return a.event->stamp.own() < b.event->stamp.own();
-                         });
+        stableSort(line.events, [](const Entry& a, const Entry& b) {
+            return a.event->stamp.own() < b.event->stamp.own();
+        });
         std::uint32_t expected = 1;
         for (const Entry& entry : line.events) {
             const Stamp& stamp = entry.event->stamp;

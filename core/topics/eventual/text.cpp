@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "base/stable_sort.h"
+
 namespace lockstep::eventual {
 namespace {
 
@@ -29,8 +31,8 @@ std::vector<Beside> treeOf(const State& state) {
         return state.items[a - 1].place < state.items[b - 1].place;
     };
     for (Beside& beside : tree) {
-        std::stable_sort(beside.left.begin(), beside.left.end(), isEarlier);
-        std::stable_sort(beside.right.begin(), beside.right.end(), isEarlier);
+        stableSort(beside.left, isEarlier);
+        stableSort(beside.right, isEarlier);
     }
     return tree;
 }

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "base/stable_sort.h"
+
 namespace lockstep::observe {
 namespace {
 
@@ -67,9 +69,8 @@ std::vector<std::uint32_t> adjustForSkew(std::vector<Recorded>& spans) {
         span.ended += shifts[i];
         span.details.adjustment += shifts[i];
     }
-    std::stable_sort(order.begin(), order.end(), [&](auto a, auto b) {
-        return spans[a].began < spans[b].began;
-    });
+    stableSort(order,
+               [&](auto a, auto b) { return spans[a].began < spans[b].began; });
     return order;
 }
 

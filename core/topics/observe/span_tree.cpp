@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "observe/span_tree.h"
 
-#include <algorithm>
 #include <map>
 #include <set>
 #include <tuple>
 
+#include "base/stable_sort.h"
 #include "observe/recorded.h"
 #include "observe/skew.h"
 
@@ -78,10 +78,9 @@ private:
         const auto less = [&](const ImportedSpan* a, const ImportedSpan* b) {
             return fields(a) < fields(b);
         };
-        std::stable_sort(spans.begin(), spans.end(),
-                         [](const ImportedSpan& a, const ImportedSpan& b) {
-                             return a.sequence < b.sequence;
-                         });
+        stableSort(spans, [](const ImportedSpan& a, const ImportedSpan& b) {
+            return a.sequence < b.sequence;
+        });
         std::set<const ImportedSpan*, decltype(less)> seen(less);
         std::map<std::string_view, std::uint32_t> traces;
         for (const ImportedSpan& span : spans) {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include "base/stable_sort.h"
 #include "observe/events.h"
 
 namespace lockstep::observe {
@@ -42,9 +43,9 @@ public:
             waitedFor_.pop_back();
             follow(number, end);
         }
-        std::stable_sort(
-            path_.begin(), path_.end(),
-            [](const Stretch& a, const Stretch& b) { return a.from < b.from; });
+        stableSort(path_, [](const Stretch& a, const Stretch& b) {
+            return a.from < b.from;
+        });
         return std::move(path_);
     }
 
@@ -239,9 +240,9 @@ std::vector<LogLine> logOf(const World& world, RequestNumber request) {
         if (span.open) continue;
         lines.push_back({reportedTime(world, span, span.ended), at, true});
     }
-    std::stable_sort(
-        lines.begin(), lines.end(),
-        [](const LogLine& a, const LogLine& b) { return a.stamp < b.stamp; });
+    stableSort(lines, [](const LogLine& a, const LogLine& b) {
+        return a.stamp < b.stamp;
+    });
     return lines;
 }
 // [log]

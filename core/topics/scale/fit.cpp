@@ -7,6 +7,7 @@
 #include <limits>
 
 #include "base/message.h"
+#include "base/stable_sort.h"
 #include "base/text.h"
 
 namespace lockstep::scale {
@@ -173,8 +174,7 @@ Law bestOfGuesses(const Points& points, std::optional<double> fixed) {
 
 // The means of so many groups of neighbouring loads.
 Points condensed(Points points, std::size_t groups) {
-    std::stable_sort(points.begin(), points.end(),
-                     [](auto& a, auto& b) { return a.load < b.load; });
+    stableSort(points, [](auto& a, auto& b) { return a.load < b.load; });
     Points means(groups);
     for (std::size_t group = 0; group < groups; ++group) {
         const std::size_t first = points.size() * group / groups;
