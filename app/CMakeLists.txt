@@ -61,4 +61,5 @@ install(TARGETS lockstep RUNTIME)
 
 add_executable(lockstep-window window_main.cpp)
 target_link_libraries(lockstep-window PRIVATE ${everything})
+set_target_properties(lockstep-window PROPERTIES AUTOMOC OFF)
 install(TARGETS lockstep-window RUNTIME DESTINATION "${CMAKE_INSTALL_LIBEXECDIR}")

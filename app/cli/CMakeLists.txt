@@ -51,6 +51,7 @@ target_link_libraries(lockstep_cli
     PRIVATE lockstep_catalog lockstep_script lockstep_lesson lockstep_explorer lockstep_io
             lockstep_teach lockstep_slides lockstep_session lockstep_practice lockstep_grades
             lockstep_pack_files lockstep_nodes lockstep_builder lockstep_compare lockstep_api)
+set_target_properties(lockstep_cli PROPERTIES AUTOMOC OFF)
 
 add_library(lockstep_cli_files OBJECT
     export_command.cpp

@@ -11,8 +11,7 @@ set(embeddedStarters "${CMAKE_CURRENT_BINARY_DIR}/embedded_starters.cpp")
 lockstep_embed_files("${embeddedStarters}"
     FUNCTION nodes::embeddedStarters ROOT "${starters}" FILES ${starterFiles})
 set_source_files_properties("${embeddedStarters}" PROPERTIES
-    COMPILE_OPTIONS "-include;${CMAKE_CURRENT_SOURCE_DIR}/starter_files.h"
-    SKIP_PRECOMPILE_HEADERS ON)
+    COMPILE_OPTIONS "-include;${CMAKE_CURRENT_SOURCE_DIR}/starter_files.h")
 
 add_library(lockstep_nodes STATIC
     "${embeddedStarters}"

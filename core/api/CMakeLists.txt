@@ -1,24 +1,24 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Implements core/include/lockstep on top of the other modules.
 
-lockstep_optimise(2)
+# A separate unit, so that a program that uses only an algorithm links few topics.
+add_library(lockstep_api_algorithms STATIC backoff.cpp circuit_breaker.cpp
+  hash_ring.cpp load_balancer.cpp result.cpp validation.cpp)
+lockstep_level_options(optimized 2) # for the hash ring's benchmark
+target_compile_options(lockstep_api_algorithms PRIVATE ${optimized})
+target_include_directories(lockstep_api_algorithms
+  PUBLIC "${PROJECT_SOURCE_DIR}/core/include")
+target_compile_definitions(lockstep_api_algorithms PUBLIC LOCKSTEP_INTERNAL)
+target_link_libraries(lockstep_api_algorithms PRIVATE
+  lockstep_balance lockstep_breaker lockstep_retry lockstep_ring)
 
-# Two units, so that a program that uses only an algorithm links few topics.
-set(algorithms backoff.cpp circuit_breaker.cpp hash_ring.cpp load_balancer.cpp
-  result.cpp validation.cpp)
-set(simulations ignored_settings.cpp paxos.cpp raft.cpp search.cpp
-  search_warnings.cpp simulation_commands.cpp
-  simulation_files.cpp simulation_queries.cpp sweep.cpp topics.cpp)
-add_library(lockstep_api STATIC ${algorithms} ${simulations})
+add_library(lockstep_api STATIC ignored_settings.cpp paxos.cpp raft.cpp
+  search.cpp search_warnings.cpp simulation_commands.cpp simulation_files.cpp
+  simulation_queries.cpp sweep.cpp topics.cpp)
+target_link_libraries(lockstep_api PUBLIC lockstep_api_algorithms PRIVATE
+  lockstep_catalog lockstep_experiment lockstep_explorer lockstep_io
+  lockstep_maelstrom lockstep_paxos lockstep_raft)
+
 # The linker may give a program our copy of Result's inline accessors.
+lockstep_enable_exceptions(lockstep_api_algorithms)
 lockstep_enable_exceptions(lockstep_api)
-set_target_properties(lockstep_api PROPERTIES UNITY_BUILD_MODE GROUP)
-set_source_files_properties(${algorithms} PROPERTIES UNITY_GROUP algorithms)
-set_source_files_properties(${simulations} PROPERTIES UNITY_GROUP simulations)
-
-target_include_directories(lockstep_api PUBLIC "${PROJECT_SOURCE_DIR}/core/include")
-target_compile_definitions(lockstep_api PUBLIC LOCKSTEP_INTERNAL)
-target_link_libraries(lockstep_api PRIVATE
-  lockstep_balance lockstep_breaker lockstep_catalog lockstep_experiment
-  lockstep_explorer lockstep_io lockstep_paxos lockstep_raft lockstep_retry
-  lockstep_maelstrom lockstep_ring)

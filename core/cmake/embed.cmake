@@ -24,7 +24,7 @@ function(lockstep_embed_files output)
     DEPENDS lockstep_embed "${output}.list" ${arg_FILES}
     COMMENT "Embedding ${arg_FUNCTION}"
     VERBATIM)
-  # Their names are the same in each.
+  # Their names are the same in each, and they need hardly any headers.
   set_source_files_properties("${output}" PROPERTIES
-    SKIP_UNITY_BUILD_INCLUSION ON)
+    SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 endfunction()

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Lockstep::core: one archive of the objects that the app links, and its package.
 
-set(modules api base catalog experiment explorer io kernel reach requests script
-  table ${LOCKSTEP_TOPICS})
+set(modules api api_algorithms base catalog experiment explorer io kernel reach
+  requests script table ${LOCKSTEP_TOPICS})
 if(LOCKSTEP_PORTABLE)
   list(APPEND modules platform_portable)
 else()

@@ -69,9 +69,10 @@ function(lockstep_share_headers target)
 endfunction()
 
 lockstep_targets_in(targets "${PROJECT_SOURCE_DIR}")
-# The supervisor would need a set of its own. The others do not use the kernel,
-# whose names clash with those of the drawing module.
-list(FILTER targets EXCLUDE REGEX "^lockstep(-supervisor|_writers|_stage|_svg)$")
+# The first two would each need a set of their own. The others do not use the
+# kernel, whose names clash with those of the drawing module.
+list(FILTER targets EXCLUDE REGEX
+  "^lockstep(-supervisor|_api_algorithms|_writers|_stage|_svg)$")
 foreach(target IN LISTS targets)
   get_target_property(type ${target} TYPE)
   if(EMSCRIPTEN AND type MATCHES "STATIC" AND target MATCHES "^lockstep_")

@@ -39,5 +39,5 @@ target_link_libraries(lockstep_script
   PUBLIC lockstep_kernel lockstep_options
   PRIVATE lockstep_io lockstep_table)
 # Recordings carry the program's version.
-set_source_files_properties(recording.cpp PROPERTIES
-  COMPILE_DEFINITIONS "LOCKSTEP_VERSION=\"${PROJECT_VERSION}\"")
+target_compile_definitions(lockstep_script
+  PRIVATE "LOCKSTEP_VERSION=\"${PROJECT_VERSION}\"")
