@@ -406,8 +406,7 @@ situations:
     why: It is paused, so it can neither renew the lease nor notice the time passing.
   - id: heartbeats
     after: detector.heard
-    while: "{watcher}.process = up"
-    if: count(*.by-timeout = suspected) = 0 and count(*.by-phi = suspected) = 0
+    while: "{watcher}.process = up and count(*.by-timeout = suspected) = 0 and count(*.by-phi = suspected) = 0"
     label: Heartbeats
     headline: "{watcher} trusts a server as long as its heartbeats keep arriving."
     why: Each heartbeat restarts the timeout for its sender.
