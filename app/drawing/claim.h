@@ -15,6 +15,7 @@ struct Claim {
         fact,    // the mark shows that the fact `name` has `value`, which may lag behind the world
         total,   // the mark says how many members the group `name` has
         member,  // the mark is in that group
+        contents,  // the mark's text describes the tokens on the mark `name`
     };
 
     Kind kind = Kind::fact;

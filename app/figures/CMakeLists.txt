@@ -51,7 +51,8 @@ target_sources(lockstep_figures_tables PRIVATE kit/server_graph.cpp
   kit/server_graph_editor.cpp kit/server_graph_captions.cpp kit/server_graph_still.cpp kit/tier_graph.cpp
   kit/tier_graph_editor.cpp kit/tier_graph_layout.cpp kit/tier_graph_nodes.cpp kit/tier_graph_still.cpp
   kit/tier_graph_traffic.cpp)
-target_sources(lockstep_figures_tables PRIVATE kit/token_flow.cpp kit/token_look.cpp)
+target_sources(lockstep_figures_tables PRIVATE kit/token_flow.cpp kit/token_look.cpp
+  kit/token_occupancy.cpp)
 target_sources(lockstep_figures_tables PRIVATE kit/station_graph.cpp kit/station_layout.cpp
     kit/station_tokens.cpp)
 target_link_libraries(lockstep_figures_tables PUBLIC lockstep_figures_catalog)
@@ -65,8 +66,8 @@ target_link_libraries(lockstep_figures_cards PUBLIC lockstep_figures_tables
 lockstep_folders_with(plainTopics "${PROJECT_SOURCE_DIR}/core/topics" topic.cpp)
 list(REMOVE_ITEM plainTopics ${LOCKSTEP_FIGURE_TOPICS})
 list(JOIN plainTopics " " plainTopics)
-set_source_files_properties(catalog.cpp PROPERTIES
-  COMPILE_DEFINITIONS "LOCKSTEP_PLAIN_TOPICS=\"${plainTopics}\"")
+target_compile_definitions(lockstep_figures_catalog
+  PRIVATE "LOCKSTEP_PLAIN_TOPICS=\"${plainTopics}\"")
 # These two speak of the kernel's times and verbs, the others of drawing's.
 set_source_files_properties(chart.cpp view.cpp PROPERTIES
   SKIP_UNITY_BUILD_INCLUSION ON)

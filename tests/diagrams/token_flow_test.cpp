@@ -25,6 +25,12 @@ struct Line {
         flow.draw(figure);
         return figure;
     }
+    Occupancy inQueue() const {
+        Figure figure;
+        Occupancy seen;
+        flow.draw(figure, [&](const std::vector<Occupancy>& places) { seen = places[queue]; });
+        return seen;
+    }
     std::optional<double> xOf(int number) const {
         const Figure figure = drawn();
         const Mark* mark = findMark(figure, token(number).id.key());
@@ -36,12 +42,12 @@ struct Line {
     TokenFlow::PlaceIndex queue = flow.add({Kind::queue, {280, 0, 120, 30}, "queue", {30, 30}});
 };
 
-TEST(TokenFlow, ATokenIsCountedAndRecoloredOnlyWhenItLands) {
+TEST(TokenFlow, ATokenIsNeitherCountedNorRecoloredWhileItIsFarAway) {
     for (const double age : {0.5, 1.5, 2.5}) {
         Line line;
         line.flow.put(Line::token(1, Ink::yes), {line.queue});
         line.flow.move(Line::stepAt(age), {Line::token(1), {line.source}, {line.queue}, {1, 1}});
-        EXPECT_EQ(line.flow.counts()[line.queue], age > 2 ? 1U : 0U);
+        EXPECT_EQ(line.inQueue().present, age > 2 ? 1U : 0U);
         EXPECT_EQ(line.flow.hasLanded({"request", 1}), age > 2);
         EXPECT_EQ(line.xOf(1), age < 1 ? std::nullopt : std::optional(age > 2 ? 385.0 : 195.0));
         const Figure figure = line.drawn();
@@ -50,6 +56,18 @@ TEST(TokenFlow, ATokenIsCountedAndRecoloredOnlyWhenItLands) {
         const auto body = std::find_if(mark->parts.begin(), mark->parts.end(),
                                        [](const Part& part) { return part.key == "body"; });
         EXPECT_EQ(body->style.fill.ink, age > 2 ? Ink::yes : Ink::request);
+    }
+}
+
+TEST(TokenFlow, ATokenIsCountedExactlyWhileItIsDrawnInItsPlace) {
+    for (int tick = 0; tick < 40; ++tick) {
+        Line line;
+        const MovingStep step = Line::stepAt(0.05 * tick);
+        line.flow.move(step, {Line::token(1), {line.source}, {line.queue}, {0, 1}});
+        line.flow.move(step, {Line::token(1), {line.queue}, {line.source}, {1, 1}});
+        const bool isInside = line.xOf(1).value_or(0) >= line.flow.place(line.queue).area.x;
+        EXPECT_EQ(line.inQueue().present, isInside ? 1U : 0U) << step.age;
+        EXPECT_EQ(line.inQueue().arriving, !isInside && step.age < 1 ? 1U : 0U) << step.age;
     }
 }
 
@@ -86,7 +104,7 @@ TEST(TokenFlow, WhatDoesNotFitIsCountedInTheLastCell) {
     line.enqueue(6);
     EXPECT_EQ(line.xOf(4), std::nullopt);
     EXPECT_EQ(findMark(line.drawn(), "queue/more")->description.text, "3 more.");
-    EXPECT_EQ(line.flow.counts()[line.queue], 6U);
+    EXPECT_EQ(line.inQueue().present, 6U);
 }
 
 TEST(TokenFlow, AClickFollowsAToken) {

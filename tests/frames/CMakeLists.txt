@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The frame audit, which checks that the picture and the narration of every frame are true.
 add_library(lockstep_frame_audit STATIC
-  code_checks.cpp geometry.cpp picture_checks.cpp rule_text_checks.cpp sentence_checks.cpp
-  motion_checks.cpp scenario_checks.cpp slide_checks.cpp sources.cpp viewer.cpp)
+  code_checks.cpp contents_checks.cpp geometry.cpp picture_checks.cpp rule_text_checks.cpp
+  sentence_checks.cpp motion_checks.cpp scenario_checks.cpp slide_checks.cpp sources.cpp viewer.cpp)
 target_include_directories(lockstep_frame_audit PUBLIC ..)
 target_link_libraries(lockstep_frame_audit PUBLIC
   lockstep_builder lockstep_catalog lockstep_session lockstep_svg lockstep_io lockstep_options)

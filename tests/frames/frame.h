@@ -61,6 +61,8 @@ void checkRuleAgainstCode(const Frame& frame, Findings& findings);
 void checkRuleText(const Frame& frame, Findings& findings);
 // Totals, the places and names of objects, beats, the clock and answers.
 void checkPicture(const Frame& frame, Findings& findings);
+// The part of it that compares labels such as "3 open" and "idle" with the tokens beside them.
+void checkContents(const Frame& frame, Findings& findings);
 
 inline Findings checkFrame(const Frame& frame) {
     Findings findings;

@@ -244,7 +244,10 @@ const char* nameOf(Check check) {
 }
 
 void checkPicture(const Frame& frame, Findings& findings) {
-    if (frame.figure.claims && frame.view.hiddenFacts.empty()) checkTotals(frame, findings);
+    if (frame.figure.claims && frame.view.hiddenFacts.empty()) {
+        checkTotals(frame, findings);
+        checkContents(frame, findings);
+    }
     checkIdentities(frame, findings);
     checkHold(frame, findings);
     checkArrival(frame, findings);

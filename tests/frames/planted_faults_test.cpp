@@ -151,6 +151,20 @@ TEST(PlantedFaults, ANodeShowsAResultThatIsStillOnItsWay) {
     EXPECT_THAT(failuresWith(firstScenario("breaker"), hurry), Contains(Check::beat));
 }
 
+TEST(PlantedFaults, AStationsLabelsAreAheadOfItsTokens) {
+    const auto hurry = [](Frame& frame) {
+        figures::View still = frame.view;
+        still.state.animation = {};
+        const drawing::Figure settled = buildFigure(*frame.topic, frame.run->moment(), still);
+        for (drawing::Mark& mark : frame.figure.marks) {
+            const drawing::Mark* later = findMark(settled, mark.id.key());
+            if (later && mark.layer == drawing::Layer::nodes) mark = *later;
+        }
+    };
+    for (const char* topic : {"balance", "queue", "scale", "system"})
+        EXPECT_THAT(failuresWith(firstScenario(topic), hurry), Contains(Check::number)) << topic;
+}
+
 TEST(PlantedFaults, TheRuleForAHigherTermIsShownForAnEqualOne) {
     const auto showHigherTerm = [](Frame& frame) {
         if (!tells(frame, "raft.stepped_down") || !frame.narration.event->find("leader")) return;

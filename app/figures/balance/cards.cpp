@@ -131,17 +131,21 @@ void layOutQueue(Layout& layout, const Scene& scene, const Rect& tray) {
                                                         layout.cell.width * 0.86 - 4;
 }
 
-// What the viewer has seen happen at a server. A request counts when its token gets there.
-core::Server countsSeen(const Scene& scene, ServerId id) {
+// What the viewer has seen happen at a server. A request counts while its token is in the card.
+core::Server countsSeen(const Scene& scene, ServerId id, const std::vector<ItemId>& movingInCard) {
     core::Server counts = scene.after.server(id);
     for (const auto& [step, plan] : scene.moving) {
         for (const Hop& hop : plan.hops) {
             if (hop.server != id) continue;
-            if (hop.kind == Hop::Kind::send && step->age < hop.phase.end()) {
+            const bool isInCard =
+                step->age >= hop.phase.start && step->age < hop.phase.end() &&
+                std::ranges::count(movingInCard, ItemId("request", hop.request)) > 0;
+            if (hop.kind == Hop::Kind::send && step->age < hop.phase.end() && !isInCard) {
                 --counts.picks;
                 if (!hop.bounces) --counts.conns;
             }
-            if (hop.kind != Hop::Kind::leave || step->age >= hop.phase.start) continue;
+            if (hop.kind != Hop::Kind::leave || (step->age >= hop.phase.start && !isInCard))
+                continue;
             if (!hop.bounces) ++counts.conns;
             --(hop.outcome == Outcome::finished  ? counts.finished
                : hop.outcome == Outcome::dropped ? counts.dropped
@@ -262,7 +266,10 @@ void addTray(Figure& figure, const Scene& scene, const Layout& layout, ServerId 
     Mark& count = addMark(figure, {"connections", scene.name(id)}, Role::note, Layer::nodes,
                           card.corner(), sentence);
     count.of = {"server", scene.name(id)};
-    if (!layout.hasBars) claimTotal(figure, count.id, {"open", scene.name(id)}, "text");
+    if (!layout.hasBars) {
+        claimTotal(figure, count.id, {"open", scene.name(id)}, "text");
+        claimContents(figure, count.id, count.of);
+    }
     count.label("text", revealing("active.SERVER", text), at, size::small, Weight::semibold,
                 Ink::text, Anchor::start);
 }
@@ -337,7 +344,8 @@ void addCards(Figure& figure, const Scene& scene, const Layout& layout) {
 
 void addTrays(Figure& figure, const Scene& scene, const Layout& layout, const TokenCounts& tokens) {
     for (std::size_t i = 0; i < scene.size(); ++i) {
-        core::Server counts = countsSeen(scene, serverAt(i));
+        core::Server counts = countsSeen(scene, serverAt(i),
+                                         tokens.empty() ? std::vector<ItemId>() : tokens[i].moving);
         if (!tokens.empty()) {
             counts.conns = tokens[i].open;
             if (counts.waiting > 0 && layout.slots > 0) counts.waiting = tokens[i].waiting;

@@ -136,6 +136,7 @@ void addDecision(Figure& figure, const Scene& scene, const Layout& layout);
 struct TokenCount {
     std::uint32_t open = 0;
     std::uint32_t waiting = 0;
+    std::vector<ItemId> moving = {};  // of the open ones
 };
 using TokenCounts = std::vector<TokenCount>;
 void addTraffic(Figure& figure, const Scene& scene, const Layout& layout);

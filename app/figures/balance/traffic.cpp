@@ -5,9 +5,11 @@
 #include <map>
 
 #include "balance/replies.h"
+#include "base/stable_sort.h"
 #include "figures/balance/scene.h"
 #include "figures/kit/claims.h"
 #include "figures/kit/token_flow.h"
+#include "figures/kit/token_way.h"
 
 namespace lockstep::figures::balance {
 namespace {
@@ -57,15 +59,6 @@ struct Station {
     }
 };
 
-// Positive lanes are on the right of the direction of travel.
-std::vector<Point> besideWay(std::vector<Point> way, double lane) {
-    for (std::size_t i = way.size(); i-- > 1;) {
-        const Point ahead = unit(way[i] - way[i - 1]);
-        way[i] = way[i] + Point{-ahead.y, ahead.x} * lane;
-    }
-    return way;
-}
-
 // Rewinds the servers to where the moving steps found them, and then plays those steps.
 class Traffic {
 public:
@@ -102,8 +95,13 @@ public:
     }
 
     void draw(Figure& figure) const {
-        const std::size_t first = figure.marks.size();
-        flow_.draw(figure);
+        std::size_t first = 0;
+        flow_.draw(figure, [&](const std::vector<Occupancy>& places) {
+            const TokenCounts tokens = countsOf(places);
+            if (layout_.hasCards()) addTrays(figure, scene_, layout_, tokens);
+            addWaitingPlot(figure, scene_, layout_.waitingPlot, tokens);
+            first = figure.marks.size();
+        });
         for (std::size_t i = first; i < figure.marks.size(); ++i) {
             Mark& mark = figure.marks[i];
             if (mark.id.kind() == "queue" && mark.role == Role::note) {
@@ -116,21 +114,21 @@ public:
         }
     }
 
-    TokenCounts counts() const {
+private:
+    TokenCounts countsOf(const std::vector<Occupancy>& places) const {
         TokenCounts all;
         if (!hasTokens_) return all;
-        const std::vector<std::size_t> inPlaces = flow_.counts();
         for (const auto& [index, station] : stations_) {
-            const std::size_t waiting = inPlaces[station.queue];
-            const std::size_t served =
-                station.workers == station.queue ? 0 : inPlaces[station.workers];
-            all.push_back({static_cast<std::uint32_t>(waiting + served),
-                           static_cast<std::uint32_t>(waiting)});
+            const auto waiting = static_cast<std::uint32_t>(places[station.queue].present);
+            all.push_back({waiting, waiting, places[station.queue].moving});
+            if (station.workers == station.queue) continue;
+            const Occupancy& served = places[station.workers];
+            all.back().open += static_cast<std::uint32_t>(served.present);
+            std::ranges::copy(served.moving, std::back_inserter(all.back().moving));
         }
         return all;
     }
 
-private:
     Station& stationOf(ServerId id) {
         const auto [found, isNew] = stations_.try_emplace(id.index);
         Station& station = found->second;
@@ -147,6 +145,7 @@ private:
                          {"queue", scene_.name(id)},
                          layout_.cell};
         queue.group = {"open", scene_.name(id)};
+        queue.enclosure = layout_.rectOf(id);
         queue.isDotQueue = !scene_.view.needs.still && layout_.cell.height <= largestDot;
         if (layout_.slots > 0)
             queue.capacity = settings.queue.value_or(settings.service ? fadingPlaces : 0);
@@ -164,7 +163,8 @@ private:
                                          .area = workers,
                                          .id = {"workers", scene_.name(id)},
                                          .cell = {side, side},
-                                         .group = queue.group});
+                                         .group = queue.group,
+                                         .enclosure = queue.enclosure});
         const std::uint32_t all =
             settings.service || settings.queue ? settings.workers : world_.asked;
         station.freeWorkers =
@@ -225,8 +225,8 @@ private:
                     visit->isPresent = false;
         }
         for (auto& [index, station] : stations_) {
-            std::stable_sort(station.visits.begin(), station.visits.end(),
-                             [](const Visit& a, const Visit& b) { return a.rank < b.rank; });
+            stableSort(station.visits,
+                       [](const Visit& a, const Visit& b) { return a.rank < b.rank; });
             while (station.serveNext()) {
             }
         }
@@ -471,8 +471,6 @@ void addTraffic(Figure& figure, const Scene& scene, const Layout& layout) {
         layout.plot.isEmpty() ? PlotTargets() : addLatencyPlot(figure, scene, layout.plot);
     const Traffic traffic(scene, layout, std::move(dots));
     if (layout.hasCards() && !scene.isFullSpeed()) addVerdicts(figure, scene, layout);
-    if (layout.hasCards()) addTrays(figure, scene, layout, traffic.counts());
-    addWaitingPlot(figure, scene, layout.waitingPlot, traffic.counts());
     traffic.draw(figure);
 }
 

@@ -19,6 +19,15 @@ inline void claimTotal(drawing::Figure& figure, const drawing::ItemId& mark,
         figure.claims->push_back({drawing::Claim::Kind::total, mark, group.key(), part});
 }
 
+// Whatever the mark's text says about tokens, such as "3 open" or "idle", is true of the tokens
+// that are drawn on the mark `container`, other than the members of `passingGroup`.
+inline void claimContents(drawing::Figure& figure, const drawing::ItemId& mark,
+                          const drawing::ItemId& container) {
+    if (figure.claims)
+        figure.claims->push_back({drawing::Claim::Kind::contents, mark, container.key()});
+}
+inline constexpr const char* passingGroup = "passing";
+
 // For a total that another part of the screen states.
 inline void claimSize(drawing::Figure& figure, const drawing::ItemId& mark,
                       const drawing::ItemId& group, std::size_t size) {

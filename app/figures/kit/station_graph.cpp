@@ -8,6 +8,7 @@
 
 #include "figures/controls.h"
 #include "figures/kit/add_button.h"
+#include "figures/kit/claims.h"
 #include "figures/kit/obstacles.h"
 #include "figures/kit/station_layout.h"
 #include "figures/kit/widgets.h"
@@ -27,23 +28,31 @@ public:
           flow_(view, true) {}
 
     void draw(const Events& events) {
-        if (!view_.needs.blanks) addStationTokens(flow_, graph_, layout_, view_);
-        counts_ = flow_.counts();
         if (!view_.needs.still && !view_.animation.isFullSpeed) findUsedWires(events);
-        for (const StationGraph::Group& group : graph_.groups)
-            addGroup(group);
-        for (const StationLayout::Wire& wire : layout_.wires)
-            addWire(wire);
-        for (std::size_t i = 0; i < layout_.boxes.size(); ++i)
-            if (layout_.boxes[i].station) addStation(i);
-        if (view_.needs.blanks) return;
-        keepWiresOffCaptions();
-        addPackets();
-        addTokens();
+        if (view_.needs.blanks) return addGraph(std::vector<Occupancy>(layout_.boxes.size()));
+        addStationTokens(flow_, graph_, layout_, view_);
+        std::ptrdiff_t firstToken = 0;
+        flow_.draw(figure_, [&](const std::vector<Occupancy>& occupancy) {
+            addGraph(occupancy);
+            keepWiresOffCaptions();
+            addPackets();
+            firstToken = std::ssize(figure_.marks);
+        });
+        finishTokens(firstToken);
     }
 
 private:
     using Form = Station::Form;
+
+    void addGraph(const std::vector<Occupancy>& occupancy) {
+        bentWires_.clear();
+        for (const StationGraph::Group& group : graph_.groups)
+            addGroup(group, occupancy);
+        for (const StationLayout::Wire& wire : layout_.wires)
+            addWire(wire);
+        for (std::size_t i = 0; i < layout_.boxes.size(); ++i)
+            if (layout_.boxes[i].station) addStation(layout_.boxes[i], occupancy[i]);
+    }
 
     // The links that the last step used stay lit, so that a still picture shows what happened.
     void findUsedWires(const Events& events) {
@@ -56,9 +65,19 @@ private:
         }
     }
 
-    void addGroup(const StationGraph::Group& group) {
+    Phrase titleOf(const StationGraph::Group& group,
+                   const std::vector<Occupancy>& occupancy) const {
+        if (!group.liveTitle || view_.needs.blanks) return group.title;
+        std::vector<Occupancy> column;
+        for (const Station& station : graph_.columns[group.first].stations)
+            column.push_back(occupancy[layout_.indexes.at(station.id.key())]);
+        return group.liveTitle(column);
+    }
+
+    void addGroup(const StationGraph::Group& group, const std::vector<Occupancy>& occupancy) {
+        const Phrase title = titleOf(group, occupancy);
         const Rect inner = united(layout_.columns[group.first], layout_.columns[group.last]);
-        Mark& mark = addMark(figure_, group.id, Role::note, Layer::backdrop, {}, group.title + '.');
+        Mark& mark = addMark(figure_, group.id, Role::note, Layer::backdrop, {}, title + '.');
         const double top = inner.y - StationLayout::titleHeight - 3;
         if (group.last > group.first) {
             const auto lines =
@@ -66,9 +85,9 @@ private:
             const double bottom = inner.bottom() + lines * StationLayout::captionHeight + 5;
             addCard(mark, {inner.x - 6, top, inner.width + 12, bottom - top});
         }
-        const double half = textWidth(group.title.text, size::label, Weight::semibold) / 2;
+        const double half = textWidth(title.text, size::label, Weight::semibold) / 2;
         const double x = std::max(area_.x + half, std::min(inner.center().x, area_.right() - half));
-        mark.label("title", group.title, {x, top + 12}, size::label, Weight::semibold, Ink::text);
+        mark.label("title", title, {x, top + 12}, size::label, Weight::semibold, Ink::text);
         if (view_.needs.blanks) hideFactsOfLastMark();
     }
 
@@ -115,11 +134,11 @@ private:
             interruptAtText(figure_.marks[index], text);
     }
 
-    Note stateOf(std::size_t index) const {
-        const Station& station = *layout_.boxes[index].station;
+    Note stateOf(const Station& station, const Occupancy& occupancy) const {
         if (view_.needs.blanks && !station.isDown) return {"", Ink::follower};
+        if (station.liveState && !station.isDown) return station.liveState(occupancy);
         Note state = station.state;
-        if (station.count) state.text = station.count(counts_[index]);
+        if (station.count) state.text = station.count(occupancy.present);
         return state;
     }
 
@@ -161,10 +180,9 @@ private:
         return {};
     }
 
-    void addStation(std::size_t index) {
-        const StationLayout::Box& box = layout_.boxes[index];
+    void addStation(const StationLayout::Box& box, const Occupancy& occupancy) {
         const Station& station = *box.station;
-        const Note state = stateOf(index);
+        const Note state = stateOf(station, occupancy);
         Mark mark = markAt(station.id, station.isServer ? Role::node : Role::note, Layer::nodes,
                            box.body.center(), station.description);
         mark.of = station.of;
@@ -197,7 +215,11 @@ private:
         if (station.form != Form::node) marks.push_back(trayMark(box));
         if (!view_.needs.blanks)
             captions.insert(captions.end(), station.captions.begin(), station.captions.end());
+        for (Station::Caption& caption : captions)
+            if (caption.live) caption.note = caption.live(occupancy);
         addCaptions(marks, captions, box.captions);
+        for (const Mark& one : marks)
+            if (station.form != Form::node) claimContents(figure_, one.id, station.tray);
         figure_.marks.insert(figure_.marks.end(), marks.begin(), marks.end());
     }
 
@@ -207,7 +229,7 @@ private:
                            (station.slots < station.cells ? "The queue at " : "The slots of ") +
                                (station.name.empty() ? "this station" : station.name) + '.');
         mark.of = station.of.empty() ? station.id : station.of;
-        mark.add("tray", Box{grown(box.tray.area, 2), 7}, filled(Ink::panel));
+        mark.add("tray", Box{box.tray.enclosure, 7}, filled(Ink::panel));
         const Size slot{box.tray.cell.width - 1.5, box.tray.cell.height - 1.5};
         // A short or bounded queue marks only its own places.
         const bool isShort = station.cells <= station.slots + 5;
@@ -273,9 +295,7 @@ private:
         }
     }
 
-    void addTokens() {
-        const auto first = std::ssize(figure_.marks);
-        flow_.draw(figure_);
+    void finishTokens(std::ptrdiff_t first) {
         std::vector<Mark>& marks = figure_.marks;
         // The trays are already drawn, so the flow's own marks for them are empty.
         marks.erase(std::remove_if(marks.begin() + first, marks.end(),
@@ -303,7 +323,6 @@ private:
     Rect area_;
     StationLayout layout_;
     TokenFlow flow_;
-    std::vector<std::size_t> counts_;  // of the tokens at each station
     std::set<const StationLayout::Wire*> used_;
     std::vector<std::size_t> bentWires_;  // the indexes of their marks
 };
@@ -375,6 +394,13 @@ Station machineStation(const Setup& setup, ServerId id, const Machine& machine, 
         station.note(std::to_string(machine.slow) + "× slower", Ink::no);
     }
     return station;
+}
+
+LiveNote workerState(Note busy, Note idle) {
+    return [busy = std::move(busy), idle = std::move(idle)](const Occupancy& slot) {
+        if (slot.present > 0) return busy;
+        return slot.arriving > 0 ? Note{"starting", Ink::muted, busy.reveals} : idle;
+    };
 }
 
 StationGraph::Link::State linkTo(const Station& station) {

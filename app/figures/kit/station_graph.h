@@ -6,6 +6,7 @@
 
 #include <functional>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "figures/kit/card.h"
@@ -16,6 +17,9 @@ namespace lockstep::figures {
 
 // A topic lists at most this many tokens for one queue, and counts the others as `unlisted`.
 inline constexpr std::size_t maxListedTokens = 64;
+
+// A note about a station's tokens. It comes from the picture, because they lag behind the run.
+using LiveNote = std::function<Note(const Occupancy&)>;
 
 struct Station {
     enum class Form : std::uint8_t {
@@ -29,16 +33,18 @@ struct Station {
     };
     struct Caption {
         Note note;
-        ItemId id = {};  // makes it an item, together with the next captions of the same id
+        ItemId id = {};      // makes it an item, together with the next captions of the same id
+        LiveNote live = {};  // replaces the note
     };
 
     ItemId id;
     Form form = Form::node;
     std::string name = {};
     Note state = {};  // its ink is also the station's
-    // Replaces the state's text. A token counts from when it lands.
+    // Replaces the state's text, given the tokens that are present.
     std::function<std::string(std::size_t)> count = {};
-    std::size_t slots = 0;  // for workers; they hold the first tokens
+    LiveNote liveState = {};  // replaces the state, unless the station is down
+    std::size_t slots = 0;    // for workers; they hold the first tokens
     // The room that it asks for, including the slots. Without any beyond the slots, a token's rank
     // is the number of its slot.
     std::size_t cells = slots;
@@ -57,6 +63,9 @@ struct Station {
     void note(std::string text, Ink ink = Ink::muted, std::string_view reveals = {},
               ItemId item = {}) {
         captions.push_back({{std::move(text), ink, reveals}, std::move(item)});
+    }
+    void liveNote(LiveNote live, ItemId item = {}) {
+        captions.push_back({{}, std::move(item), std::move(live)});
     }
 };
 
@@ -103,6 +112,8 @@ struct StationGraph {
         Phrase title;
         std::size_t first = 0;
         std::size_t last = first;
+        // Replaces the title, given the stations of the first column.
+        std::function<Phrase(std::span<const Occupancy>)> liveTitle = {};
     };
     struct Link {
         enum class State : std::uint8_t { open, unused, blocked };
@@ -150,6 +161,8 @@ Station doneStation(ItemId id, std::string name, std::uint64_t total, std::strin
 // The state, or "crashed", and a caption if the machine is slow.
 Station machineStation(const Setup& setup, ServerId id, const Machine& machine, Station::Form form,
                        Note state);
+// For a worker with one slot. While a token is on its way there, the worker is "starting".
+LiveNote workerState(Note busy, Note idle);
 // A link to a crashed station is blocked.
 StationGraph::Link::State linkTo(const Station& station);
 // With a check mark or a cross.

@@ -185,6 +185,7 @@ void placeTray(StationLayout::Box& box, Size cell) {
     while (box.tray.cells() < wanted && box.tray.cell.height > minCell)
         box.tray.cell = {box.tray.cell.height - 1, box.tray.cell.height - 1};
     box.token = tokenIn(box.tray.cell);
+    box.tray.enclosure = grown(box.tray.area, 2);
     box.tray.unlisted = station.unlisted;
     box.tray.reveals = station.trayReveals;
 }

@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "base/precondition.h"
+#include "base/stable_sort.h"
 #include "drawing/bounds.h"
 #include "figures/controls.h"
 #include "figures/kit/claims.h"
@@ -90,26 +91,6 @@ Path binOutline(const Rect& area) {
 
 }  // namespace
 
-// A token at rest has the same spot at both ends.
-struct TokenFlow::Position {
-    const TokenLook* look = nullptr;
-    Spot from;
-    Spot to;
-    const Leg* leg = nullptr;  // null at rest
-    double progress = 1;
-    double fromIndex = 0;
-    double toIndex = 0;
-    bool isInPile = false;
-    bool isMerged = false;
-    bool isBetweenLegs = false;
-    bool hasRoomForNote = true;
-    bool comesToRest = false;  // at the end of this leg
-    Point center = {};
-    std::vector<Point> way = {};
-    double along = 0;
-    double length = 0;
-};
-
 TokenFlow::PlaceIndex TokenFlow::add(TokenPlace place) {
     places_.push_back(std::move(place));
     return places_.size() - 1;
@@ -165,21 +146,6 @@ std::optional<TokenFlow::Position> TokenFlow::positionOf(const Journey& journey)
     return Position{&journey.rest->first, journey.rest->second, journey.rest->second};
 }
 
-std::vector<std::size_t> TokenFlow::counts() const {
-    std::vector<std::size_t> sums;
-    sums.reserve(places_.size());
-    for (const TokenPlace& place : places_)
-        sums.push_back(place.unlisted);
-    for (const Journey& journey : journeys_) {
-        const std::optional<Position> position = positionOf(journey);
-        if (!position) continue;
-        const ItemId& group = places_[position->to.place].group;
-        if (!position->leg || (!group.empty() && group == places_[position->from.place].group))
-            ++sums[position->to.place];
-    }
-    return sums;
-}
-
 bool TokenFlow::hasLanded(const ItemId& token) const {
     const auto found = journeyIndexes_.find(token.key());
     if (found == journeyIndexes_.end()) return true;
@@ -211,8 +177,7 @@ void TokenFlow::lineUp(std::vector<Position>& positions) const {
     }
     for (PlaceIndex i = 0; i < lines.size(); ++i) {
         const TokenPlace& place = places_[i];
-        std::stable_sort(lines[i].begin(), lines[i].end(),
-                         [](const Entry& a, const Entry& b) { return a.rank < b.rank; });
+        stableSort(lines[i], [](const Entry& a, const Entry& b) { return a.rank < b.rank; });
         double ahead = 0;
         double last = 0;
         for (const Entry& entry : lines[i]) {
@@ -292,7 +257,7 @@ void TokenFlow::giveWay(std::vector<Position>& positions, const std::vector<Rect
         const bool wasAtRest = one->leg && places_[one->from.place].kind != TokenPlace::Kind::point;
         return std::min({landing, left, wasAtRest ? one->along : landing}) / landing;
     };
-    std::sort(moving.begin(), moving.end(), [&](const Position* a, const Position* b) {
+    stableSort(moving, [&](const Position* a, const Position* b) {
         if ((freedomOf(a) < 1) != (freedomOf(b) < 1)) return freedomOf(a) < 1;
         const std::string& first = a->look->id.key();
         const std::string& second = b->look->id.key();
@@ -379,9 +344,7 @@ void TokenFlow::drawToken(Figure& figure, const Position& position, bool hasTrai
         addMark(figure, look.id, Role::entry, Layer::packets, position.center, look.description);
     mark.lit = look.isLit;
     mark.reveals = look.reveals;
-    if (const ItemId& group = places_[position.to.place].group;
-        figure.claims && group == places_[position.from.place].group)
-        claimMember(figure, mark.id, group);
+    if (figure.claims) claimPlace(figure, position);
     const double trail =
         std::min({position.along, 2.4 * look.size.height, 2 * (position.length - position.along)});
     if (hasTrail && trail > 1) {
@@ -416,34 +379,47 @@ void TokenFlow::shrinkCrowd(std::vector<Position>& positions, std::deque<TokenLo
         if (needsRoom(one)) one.look = &dots.emplace_back(dotOf(*one.look));
 }
 
-void TokenFlow::draw(Figure& figure) const {
+void TokenFlow::draw(Figure& figure, const LabelPainter& addLabels) const {
     std::vector<Position> positions;
     positions.reserve(journeys_.size());
-    figure.marks.reserve(figure.marks.size() + places_.size() + journeys_.size());
     for (const Journey& journey : journeys_)
-        if (const auto position = positionOf(journey)) positions.push_back(*position);
+        if (const auto position = positionOf(journey))
+            positions.emplace_back(*position).journey = &journey;
     lineUp(positions);
-    for (PlaceIndex place = 0; place < places_.size(); ++place)
-        drawPlace(figure, place, positions);
+    const std::size_t marks = figure.marks.size();
+    const std::size_t claims = figure.claims ? figure.claims->size() : 0;
+    const auto addBackground = [&](const std::vector<Occupancy>& occupancy) {
+        figure.marks.resize(marks);
+        if (figure.claims) figure.claims->resize(claims);
+        if (addLabels) addLabels(occupancy);
+        figure.marks.reserve(figure.marks.size() + places_.size() + journeys_.size());
+        for (PlaceIndex place = 0; place < places_.size(); ++place)
+            drawPlace(figure, place, positions);
+    };
+    if (addLabels) locate(positions, {});
+    const std::vector<Occupancy> expected =
+        addLabels ? occupancyOf(positions) : std::vector<Occupancy>();
+    addBackground(expected);
     // Tokens on the way pass over those at rest.
     const auto moving = std::stable_partition(positions.begin(), positions.end(),
                                               [](const Position& one) { return !one.leg; });
-    const bool hasTrails = static_cast<std::size_t>(positions.end() - moving) <= maxTrails;
+    const auto movingCount = static_cast<std::size_t>(positions.end() - moving);
     std::deque<TokenLook> dots;
     shrinkCrowd(positions, dots);
     const bool givesWay = std::any_of(positions.begin(), positions.end(), [](const Position& one) {
         return one.leg || one.isBetweenLegs;
     });
     std::vector<Rect> text =
-        givesWay && static_cast<std::size_t>(positions.end() - moving) <= maxGivingWay
-            ? restingTextIn(figure)
-            : std::vector<Rect>();
+        givesWay && movingCount <= maxGivingWay ? restingTextIn(figure) : std::vector<Rect>();
     if (const Mark* button = givesWay ? findMark(figure, "add-node") : nullptr)
         text.push_back(boundsOf(*button));
     locate(positions, text);
     if (givesWay) giveWay(positions, text, dots);
+    if (givesWay && addLabels)
+        if (const auto seen = occupancyOf(positions); seen != expected) addBackground(seen);
     for (const Position& position : positions)
-        if (!position.isInPile && !position.isMerged) drawToken(figure, position, hasTrails);
+        if (!position.isInPile && !position.isMerged)
+            drawToken(figure, position, movingCount <= maxTrails);
 }
 
 }  // namespace lockstep::figures

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <deque>
+#include <functional>
 #include <optional>
 #include <unordered_map>
 #include <vector>
@@ -57,10 +58,20 @@ struct TokenPlace {
     ItemId group = {};              // of the total that counts its tokens; see claims.h
     // A queue of dots fills column by column, and has its "+12" on its left, not in its last cell.
     bool isDotQueue = false;
+    Rect enclosure = area;  // a token that comes or goes is counted while it is in here
 
     std::size_t cells() const;
     Point center(double index) const;
     Rect pileBox(std::size_t count) const;
+};
+
+// What the viewer sees in a place. Tokens take time to travel, so this lags behind the simulation.
+struct Occupancy {
+    std::size_t present = 0;
+    std::size_t arriving = 0;         // on their way here, and not yet present
+    std::vector<ItemId> moving = {};  // of those that are present
+
+    bool operator==(const Occupancy&) const = default;
 };
 
 struct TokenBody;
@@ -96,13 +107,13 @@ public:
     // In the order of the moves. A token that starts at a point appears when its first move does.
     void move(const MovingStep& step, Move move);
 
-    // The tokens that the viewer sees in each place. A token counts from when it lands until it
-    // leaves, but one that moves within a group counts where it is going.
-    std::vector<std::size_t> counts() const;
     bool hasLanded(const ItemId& token) const;
 
-    // Tokens keep off the text that is already in the figure, or hurry across it.
-    void draw(Figure& figure) const;
+    // Tokens keep off the text that is already in the figure, or hurry across it. Text that
+    // describes the tokens belongs in `addLabels`, which gets the occupancy of each place. If
+    // avoiding that text changes an occupancy, its marks are removed and it is called again.
+    using LabelPainter = std::function<void(const std::vector<Occupancy>&)>;
+    void draw(Figure& figure, const LabelPainter& addLabels = {}) const;
 
 private:
     struct Leg {
@@ -113,7 +124,26 @@ private:
         std::optional<std::pair<TokenLook, Spot>> rest;
         std::vector<Leg> legs;
     };
-    struct Position;
+    // A token at rest has the same spot at both ends.
+    struct Position {
+        const TokenLook* look = nullptr;
+        Spot from;
+        Spot to;
+        const Leg* leg = nullptr;  // null at rest
+        double progress = 1;
+        double fromIndex = 0;
+        double toIndex = 0;
+        bool isInPile = false;
+        bool isMerged = false;
+        bool isBetweenLegs = false;
+        bool hasRoomForNote = true;
+        bool comesToRest = false;  // at the end of this leg
+        Point center = {};
+        std::vector<Point> way = {};
+        double along = 0;
+        double length = 0;
+        const Journey* journey = nullptr;
+    };
 
     Journey& journeyOf(const ItemId& token);
     std::optional<Position> positionOf(const Journey& journey) const;
@@ -124,6 +154,10 @@ private:
                                           std::vector<TokenBody>& taken) const;
     void giveWay(std::vector<Position>& positions, const std::vector<Rect>& text,
                  std::deque<TokenLook>& dots) const;
+
+    std::optional<PlaceIndex> placeShowing(const Position& position) const;
+    std::vector<Occupancy> occupancyOf(const std::vector<Position>& positions) const;
+    void claimPlace(Figure& figure, const Position& position) const;
 
     void drawPlace(Figure& figure, PlaceIndex index, const std::vector<Position>& positions) const;
     void drawToken(Figure& figure, const Position& position, bool hasTrail) const;

@@ -21,6 +21,14 @@ std::vector<Point> wayOf(const TokenFlow::Move& move, Point from, Point to) {
     return way;
 }
 
+std::vector<Point> besideWay(std::vector<Point> way, double lane) {
+    for (std::size_t i = way.size(); i-- > 1;) {
+        const Point ahead = unit(way[i] - way[i - 1]);
+        way[i] = way[i] + Point{-ahead.y, ahead.x} * lane;
+    }
+    return way;
+}
+
 double lengthOfWay(const std::vector<Point>& way) {
     double sum = 0;
     for (std::size_t i = 1; i < way.size(); ++i)

@@ -7,6 +7,8 @@
 namespace lockstep::figures {
 
 std::vector<Point> wayOf(const TokenFlow::Move& move, Point from, Point to);
+// Positive lanes are on the right of the direction of travel.
+std::vector<Point> besideWay(std::vector<Point> way, double lane);
 double lengthOfWay(const std::vector<Point>& way);
 Point pointOnWay(const std::vector<Point>& way, double along);
 // Tapers from the token's width to a point, back along its way.

@@ -63,36 +63,53 @@ void addCalls(Station& station, const core::World& world, std::size_t stage) {
     }
 }
 
-Station stageStation(const core::World& world, const core::World& settled, std::size_t stage) {
-    const Setup& setup = *world.setup;
-    const ServerId id = serverAt(stage);
-    const core::Stage& now = settled.chain.stages[stage];
-    const StageLoad load = loadAt(settled, stage);
-    const bool isWorking = now.busy > load.blocked;
-    const Note state = isWorking      ? Note{"working", Ink::muted, "SERVER.threads"}
-                       : now.busy > 0 ? Note{"blocked", Ink::candidate, "SERVER.threads"}
-                                      : Note{"idle", Ink::muted, "SERVER.threads"};
-    Station station =
-        machineStation(setup, id, world.cluster.machine(id), Station::Form::card, state);
-    const std::uint32_t threads = world.settings.threads;
-    station.slots = std::min<std::size_t>(threads, maxListedTokens);
-    station.cells = station.slots + 8;
-    station.tray = {"threads", setup.name(id)};
-    addCalls(station, world, stage);
+// The tokens in a stage's card fill its threads first, and then its queue.
+void addStageLabels(Station& station, const core::World& world, std::size_t stage) {
+    const core::Stage& now = world.chain.stages[stage];
+    const StageLoad load = loadAt(world, stage);
+    const std::size_t threads = world.settings.threads;
+    const std::size_t capacity =
+        now.waiting > 0 ? now.busy : std::max<std::size_t>(threads, now.busy);
+    const auto busyOf = [capacity](const Occupancy& calls) {
+        return std::min(calls.present, capacity);
+    };
+    station.liveState = [busyOf, blocked = load.blocked](const Occupancy& calls) {
+        if (busyOf(calls) > blocked) return Note{"working", Ink::muted, "SERVER.threads"};
+        if (busyOf(calls) > 0) return Note{"blocked", Ink::candidate, "SERVER.threads"};
+        return Note{"idle", Ink::muted, "SERVER.threads"};
+    };
+    const auto threadsInUse = [=](const Occupancy& calls) {
+        return Note{fmt::format("{} of {} threads", busyOf(calls), threads),
+                    busyOf(calls) >= threads ? Ink::no : Ink::text, "SERVER.threads"};
+    };
+    const auto queued = [=](const Occupancy& calls) {
+        const std::size_t count = calls.present - busyOf(calls);
+        return Note{count > 0 ? fmt::format("{} queued", count) : "", Ink::candidate,
+                    "calls.waiting"};
+    };
+    station.liveNote(threadsInUse, station.tray);
+    station.liveNote(queued, station.tray);
     const auto note = [&](std::string text, Ink ink, std::string_view fact) {
         station.note(std::move(text), ink, fact, station.tray);
     };
-    note(fmt::format("{} of {} threads", now.busy, threads),
-         now.busy >= threads ? Ink::no : Ink::text, "SERVER.threads");
-    if (now.waiting > 0)
-        note(fmt::format("{} queued", now.waiting), Ink::candidate, "calls.waiting");
     if (load.abandoned > 0)
         note(fmt::format("({} timed out)", load.abandoned), Ink::muted, "calls.waiting");
     if (load.blocked > 0) {
-        note(fmt::format("{} blocked on {}", load.blocked, setup.label(serverAt(stage + 1))),
+        note(fmt::format("{} blocked on {}", load.blocked, world.setup->label(serverAt(stage + 1))),
              Ink::candidate, "SERVER.threads");
     }
-    note(shortTime(world.workAt(id, false)) + " per call", Ink::muted, {});
+    note(shortTime(world.workAt(serverAt(stage), false)) + " per call", Ink::muted, {});
+}
+
+Station stageStation(const core::World& world, std::size_t stage) {
+    const ServerId id = serverAt(stage);
+    Station station =
+        machineStation(*world.setup, id, world.cluster.machine(id), Station::Form::card, {});
+    station.slots = std::min<std::size_t>(world.settings.threads, maxListedTokens);
+    station.cells = station.slots + 8;
+    station.tray = {"threads", world.setup->name(id)};
+    addCalls(station, world, stage);
+    addStageLabels(station, world, stage);
     return station;
 }
 
@@ -158,7 +175,7 @@ Panel callsPanel(const Moment& moment, const ViewState& view) {
                   "calls"}};
     graph.columns.push_back({{clientStation(settled)}, 4, 62});
     for (std::size_t stage = 0; stage < world.settings.stages; ++stage) {
-        Station station = stageStation(world, settled, stage);
+        Station station = stageStation(world, stage);
         graph.links.push_back(
             {{"way", stage}, graph.columns.back().stations[0].id, station.id, linkTo(station)});
         graph.columns.push_back(

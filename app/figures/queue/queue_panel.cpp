@@ -151,7 +151,11 @@ Station slotStation(const Step& step, const core::World& settled, ServerId id, b
     } else if (consumer.message != 0) {
         slot.note(consumer.acknowledged ? "deleted" : "timed out", Ink::no);
     } else {
-        slot.note("empty", Ink::muted, "in-flight");
+        // The message stays in the picture until its acknowledgment has arrived.
+        slot.liveNote([isLive](const Occupancy& messages) {
+            const bool isEmpty = messages.present + messages.arriving == 0;
+            return Note{isEmpty ? "empty" : isLive ? "ack timer" : "", Ink::muted, "in-flight"};
+        });
     }
     return slot;
 }
@@ -159,22 +163,24 @@ Station slotStation(const Step& step, const core::World& settled, ServerId id, b
 Station consumerStation(const core::World& world, const core::World& settled, ServerId id,
                         bool hasPartition) {
     const core::Consumer& was = settled.queue.consumers[id.index];
-    const char* state = was.message == 0 ? "idle" : was.finished ? "done" : "busy";
-    Station station = machineStation(*world.setup, id, world.cluster.machine(id),
-                                     Station::Form::row, {state, Ink::muted, "SERVER.message"});
+    const core::Consumer& now = world.queue.consumers[id.index];
+    const bool isDone = now.message != 0 && now.finished;
+    Station station =
+        machineStation(*world.setup, id, world.cluster.machine(id), Station::Form::row, {});
+    station.liveState = workerState({"busy", Ink::muted, "SERVER.message"},
+                                    {isDone ? "done" : "idle", Ink::muted, "SERVER.message"});
     if (station.id != consumerId(world, id)) station.of = station.id;
     station.id = consumerId(world, id);
     station.tray = station.id.child("tray");
     station.slots = station.cells = 1;
     if (!station.captions.empty()) station.captions[0].id = {"slowdown", world.setup->name(id)};
-    if (const core::Consumer& now = world.queue.consumers[id.index];
-        now.message != 0 && !now.finished) {
+    if (now.message != 0 && !isDone) {
         station.tokens.push_back({deliveryLook(world, now.message, id)});
         if (now.next.running && !now.acknowledges)
             station.tokens.back().look.work = countdownOf(now.next);
     }
     const ItemId status("status", world.setup->name(id));
-    if (world.queue.consumers[id.index].message == 0 && hiddenFor(world.queue, id)) {
+    if (now.message == 0 && hiddenFor(world.queue, id)) {
         station.note("no ack", Ink::no, {}, status);
     } else if (!hasPartition && !station.isDown && was.message == 0) {
         station.note("no partition", Ink::muted, "partition.NUMBER", status);

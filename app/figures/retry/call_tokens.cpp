@@ -88,9 +88,10 @@ void CallTokens::addHops(Hops& hops, const Event& event, Hop::Stop& service) con
                is(core::events.pushedBack)) {
         respond(field("call"), field("attempt"), false, "error");
     } else if (is(core::events.timedOut)) {
-        // The attempt stays where it is, abandoned.
+        // The attempt stays where it is, abandoned. The token is hollow, since nothing responded.
         service.part = Hop::Part::entry;
         respond(field("call"), field("attempt"), false, "timeout");
+        hops.back().look.fill = TokenLook::Fill::hollow;
     } else if (is(core::events.replyLost)) {
         respond(field("call"), field("attempt"), false, "no response");
         hops.back().look.fill = TokenLook::Fill::hollow;

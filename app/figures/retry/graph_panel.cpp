@@ -41,21 +41,9 @@ CallTokens tokensOf(const core::World& world) {
 }
 
 // While a step's calls travel, the scene has the world before it.
-Note callerState(const Scene& scene, const core::World& after) {
-    const core::World& world = scene.world;
-    const core::Settings& settings = world.settings;
+Note loneClientState(const Scene& scene, const core::World& after) {
+    const core::Settings& settings = scene.world.settings;
     const CallView* latest = scene.latest();
-    if (!scene.hasOneClient()) {
-        std::size_t waiting = 0;
-        world.retries.visit([&](const auto& entry) {
-            const Timer* timer = after.retries.find(entry.number);
-            if (timer && timer->due == world.retries.find(entry.number)->due) ++waiting;
-        });
-        if (waiting == 0 || settings.hedge)
-            return {text::count(after.made - world.succeeded - world.gaveUp, "call") + " open",
-                    Ink::text, "open"};
-        return {text::grouped(waiting) + " backing off", Ink::candidate, "retries"};
-    }
     if (!latest && after.made > 0) return {"no response yet", Ink::text};
     if (!latest) return {"no calls yet", Ink::muted, "open"};
     if (latest->succeeded) return {"call succeeded", Ink::yes, "goodput"};
@@ -68,6 +56,24 @@ Note callerState(const Scene& scene, const core::World& after) {
             Ink::candidate, "delays"};
 }
 
+// A call backs off from when its token is back at the client.
+LiveNote callerState(const Scene& scene, const core::World& after) {
+    const core::World& world = scene.world;
+    if (scene.hasOneClient()) {
+        return [state = loneClientState(scene, after)](const Occupancy& calls) {
+            const bool isEarly =
+                state.reveals == "delays" && calls.present == 0 && calls.arriving > 0;
+            return isEarly ? Note{"no response yet", Ink::text} : state;
+        };
+    }
+    const Note open{text::count(after.made - world.succeeded - world.gaveUp, "call") + " open",
+                    Ink::text, "open"};
+    return [open, hedges = world.settings.hedge.has_value()](const Occupancy& calls) {
+        if (calls.present == 0 || hedges) return open;
+        return Note{text::grouped(calls.present) + " backing off", Ink::candidate, "retries"};
+    };
+}
+
 void addClientNotes(Station& client, const Scene& scene, const core::World& after) {
     const core::World& world = scene.world;
     const core::Settings& settings = world.settings;
@@ -75,7 +81,7 @@ void addClientNotes(Station& client, const Scene& scene, const core::World& afte
         return text::decimal(static_cast<double>(millionths) / core::token, 1);
     };
     // With several layers, the tokens that are left matter more than the status.
-    if (settings.layers == 1) client.captions.push_back({callerState(scene, after), "status"});
+    if (settings.layers == 1) client.liveNote(callerState(scene, after), "status");
     if (settings.budget)
         client.note("retry tokens left: " + tokens(world.allowance.budget), Ink::text,
                     "budget-left", "limit");
@@ -83,7 +89,7 @@ void addClientNotes(Station& client, const Scene& scene, const core::World& afte
         client.note(fmt::format("throttle: {} of {} tokens", tokens(world.allowance.throttle),
                                 *settings.throttle),
                     Ink::text, "tokens", settings.budget ? "throttle" : "limit");
-    if (settings.layers > 1) client.captions.push_back({callerState(scene, after), "status"});
+    if (settings.layers > 1) client.liveNote(callerState(scene, after), "status");
     if (settings.arrivals && settings.timeout)
         client.note("timeout: " + shortTime(*settings.timeout));
     if (world.made > 1 && world.succeeded + world.gaveUp > 0)
@@ -141,18 +147,22 @@ Note serviceState(const core::World& world, const Scene& scene) {
     return {"up", Ink::leader, "dependency"};
 }
 
+LiveNote queueNote(const core::World& world) {
+    // While the service is paused, the queued work is only a lower bound on the wait.
+    const char* lead = core::seenHealth(world) == core::Health::hangs ? ", over " : ", ";
+    return [lead, service = world.settings.service.value_or(Duration()),
+            timeout = world.settings.timeout](const Occupancy& attempts) {
+        const Duration wait = service * static_cast<std::int64_t>(attempts.present);
+        return Note{text::grouped(attempts.present) + " queued" +
+                        (attempts.present > 0 ? lead + shortTime(wait) + " wait" : ""),
+                    timeout && wait > *timeout ? Ink::no : Ink::text, "queue"};
+    };
+}
+
 void addServiceNotes(Station& service, const Scene& scene, std::uint64_t sent) {
     const core::World& world = scene.world;
     const core::Settings& settings = world.settings;
-    if (settings.service) {
-        const Duration wait = *settings.service * world.waiting;
-        // While the service is paused, the queued work is only a lower bound on the wait.
-        const char* lead = core::seenHealth(world) == core::Health::hangs ? ", over " : ", ";
-        service.note(text::grouped(world.waiting) + " queued" +
-                         (world.waiting > 0 ? lead + shortTime(wait) + " wait" : ""),
-                     settings.timeout && wait > *settings.timeout ? Ink::no : Ink::text, "queue",
-                     "queue");
-    }
+    if (settings.service) service.liveNote(queueNote(world), "queue");
     if (settings.arrivals && settings.service) {
         const double capacity = 1e6 / static_cast<double>(settings.service->count());
         service.note("capacity: " + text::decimal(capacity, 1) + " attempts/s", Ink::muted, {},
@@ -183,6 +193,12 @@ Station serviceStation(const core::World& world, const Scene& scene) {
     Station service{layerId(world, settings.layers), Station::Form::card,
                     scene.layerLabel(settings.layers), serviceState(world, scene)};
     service.description = service.name + revealing("dependency", " is " + service.state.text) + '.';
+    // The scene lags behind a response that has set out.
+    if (service.state.text == "busy") {
+        service.liveState = [busy = service.state](const Occupancy& attempts) {
+            return attempts.present > 0 ? busy : Note{"", busy.ink, busy.reveals};
+        };
+    }
     service.isDown = core::seenHealth(world) == core::Health::down;
     service.slots = settings.service ? 1 : 0;
     service.isDense = drawsRates(world) || settings.clients > 1;

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/stable_sort.h"
 #include "figures/chart.h"
 #include "figures/kit/recent.h"
 #include "figures/retry/scene.h"
@@ -112,9 +113,8 @@ void addLoadChart(Figure& figure, const Scene& scene, const Rect& area) {
                    Anchor::start);
     }
     // Each line is named at its end. Names move up to stay apart, starting from the lowest line.
-    std::stable_sort(all.begin(), all.end(), [](const Series& a, const Series& b) {
-        return a.values.back() < b.values.back();
-    });
+    stableSort(all,
+               [](const Series& a, const Series& b) { return a.values.back() < b.values.back(); });
     double labelY = plot.bottom() + 6;
     for (const Series& series : all) {
         labelY = std::min(labelY - 13, y.at(series.values.back()));

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The most recent jobs, one per row and to scale: how long each waited, and for which earlier job.
+#include "base/stable_sort.h"
 #include "figures/kit/recent.h"
 #include "figures/kit/value_table.h"
 #include "figures/scale/scene.h"
@@ -53,8 +54,7 @@ std::vector<JobTimes> recentJobs(const Moment& moment, std::size_t rows) {
     const std::size_t kept = std::min(jobs.size(), rows - std::min(open.size(), rows / 2));
     jobs.erase(jobs.begin(), jobs.end() - static_cast<std::ptrdiff_t>(kept));
     jobs.insert(jobs.end(), open.begin(), open.end());
-    std::sort(jobs.begin(), jobs.end(),
-              [](const JobTimes& a, const JobTimes& b) { return a.number < b.number; });
+    stableSort(jobs, [](const JobTimes& a, const JobTimes& b) { return a.number < b.number; });
     jobs.resize(std::min(jobs.size(), rows));
     return jobs;
 }

@@ -83,14 +83,16 @@ Station queueStation(const World& world) {
 
 Station workerStation(const World& world, const World& settled, std::uint32_t index) {
     const core::Slot job = world.workers[index].job;
-    const bool isIdle =
-        index >= settled.workers.size() || settled.workers[index].job == core::noSlot;
     Station worker{{"worker", index + 1}, Station::Form::row, workerName(world, index)};
     // A worker that is idle while jobs wait is the cause of avoidable delay.
-    worker.state = isStalled(world) ? Note{"stalled", Ink::no, "working"}
-                   : !isIdle
-                       ? Note{"busy", Ink::muted, "working"}
-                       : Note{"idle", settled.waiting > 0 ? Ink::candidate : Ink::muted, "working"};
+    const bool causesDelay = job == core::noSlot && settled.waiting > 0;
+    if (isStalled(world)) {
+        worker.state = {"stalled", Ink::no, "working"};
+    } else {
+        worker.liveState =
+            workerState({"busy", Ink::muted, "working"},
+                        {"idle", causesDelay ? Ink::candidate : Ink::muted, "working"});
+    }
     worker.description = worker.name + (job == core::noSlot ? " is idle."
                                                             : fmt::format(" is running job {}.",
                                                                           world.jobs[job].number));
@@ -114,12 +116,22 @@ Station poolStation(const World& world) {
     return pool;
 }
 
-Phrase workersTitle(const World& world, std::size_t shown) {
-    const std::uint32_t workers = std::max(world.settings.workers, world.working);
-    const std::string busy = workers == 1
-                                 ? "1 worker"
-                                 : fmt::format("{} of {} workers {}", world.working, workers,
-                                               isStalled(world) ? "stalled" : "busy");
+// Counts the workers that the picture does not show as idle, and the busy ones that it leaves out.
+std::size_t busyWorkers(const World& world, std::span<const Occupancy> stations,
+                        std::size_t shown) {
+    std::size_t busy = 0;
+    for (const Occupancy& station : stations)
+        busy += std::min(shown / stations.size(), station.present + station.arriving);
+    for (std::size_t i = shown; i < world.workers.size(); ++i)
+        if (world.workers[i].job != core::noSlot) ++busy;
+    return busy;
+}
+
+Phrase workersTitle(const World& world, std::size_t working, std::size_t shown) {
+    const std::size_t workers = std::max<std::size_t>(world.settings.workers, working);
+    const std::string busy = workers == 1 ? "1 worker"
+                                          : fmt::format("{} of {} workers {}", working, workers,
+                                                        isStalled(world) ? "stalled" : "busy");
     return revealing("working", busy, "Workers") +
            (shown < workers ? fmt::format(" ({} shown)", shown) : "");
 }
@@ -194,8 +206,13 @@ Panel workersPanel(const Moment& moment, const ViewState& view) {
     }
     const std::size_t shown = rows == 0 ? workers.stations[0].slots : rows;
     // The title only sums up what the rows say.
-    if (!view.needs.abbreviations || rows < workersPresent(world))
-        graph.groups.push_back({"workers", workersTitle(settled, shown), graph.columns.size()});
+    if (!view.needs.abbreviations || rows < workersPresent(world)) {
+        graph.groups.push_back(
+            {"workers", workersTitle(settled, settled.working, shown), graph.columns.size()});
+        graph.groups.back().liveTitle = [&settled, shown](std::span<const Occupancy> stations) {
+            return workersTitle(settled, busyWorkers(settled, stations, shown), shown);
+        };
+    }
     workers.stations.back().note(
         (isErlang(world) ? "~" : "") + shortTime(world.settings.service) + " per job", Ink::muted,
         {}, "service");

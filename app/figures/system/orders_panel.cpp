@@ -61,12 +61,10 @@ Station consumerStation(const core::World& world, const shard::Client& client) {
     const bool isWriting = !client.asked.empty();
     const bool isStuck = isWriting && (client.asked.front().tries > 0 ||
                                        !world.cluster.up(client.asked.front().sentTo));
-    const Note state = isStuck ? Note{"stuck", Ink::no}
-                               : Note{isWriting               ? "writing"
-                                      : consumer.message != 0 ? "busy"
-                                                              : "idle"};
     Station station =
-        machineStation(*world.setup, id, world.cluster.machine(id), Station::Form::row, state);
+        machineStation(*world.setup, id, world.cluster.machine(id), Station::Form::row, {});
+    station.liveState = workerState(
+        isStuck ? Note{"stuck", Ink::no} : Note{isWriting ? "writing" : "busy"}, {"idle"});
     station.slots = station.cells = 1;
     if (consumer.message == 0) return station;
     TokenLook look = orderLook(world, consumer.message);

@@ -160,11 +160,13 @@ Station balancerStation(const core::World& world) {
 
 Station serverStation(const core::World& world, const core::World& settled, ServerId id) {
     const balance::Server& server = settled.pool.server(id);
-    const Note state = world.pool.server(id).hangs
-                           ? Note{"hung", Ink::no, "state.SERVER"}
-                           : Note{server.conns > 0 ? "busy" : "idle", Ink::muted, "state.SERVER"};
-    Station station =
-        machineStation(*world.setup, id, world.cluster.machine(id), Station::Form::row, state);
+    Station station = machineStation(*world.setup, id, world.cluster.machine(id),
+                                     Station::Form::row, {"hung", Ink::no, "state.SERVER"});
+    if (!world.pool.server(id).hangs) {
+        station.liveState = [](const Occupancy& requests) {
+            return Note{requests.present > 0 ? "busy" : "idle", Ink::muted, "state.SERVER"};
+        };
+    }
     station.slots =
         world.pool.settings.service ? std::min<std::size_t>(world.pool.settings.workers, 8) : 0;
     station.cells =
@@ -178,8 +180,12 @@ Station serverStation(const core::World& world, const core::World& settled, Serv
             text::count(server.picks, "request") + (station.isDown ? " sent here" : " received"),
             Ink::text, "requests");
     } else {
-        station.note(fmt::format("{} open", server.conns),
-                     server.waiting > 0 ? Ink::candidate : Ink::muted, "active.SERVER");
+        const balance::Settings& settings = world.pool.settings;
+        station.liveNote([&settings](const Occupancy& requests) {
+            const bool isQueued = settings.service && requests.present > settings.workers;
+            return Note{fmt::format("{} open", requests.present),
+                        isQueued ? Ink::candidate : Ink::muted, "active.SERVER"};
+        });
     }
     return station;
 }
