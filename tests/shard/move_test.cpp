@@ -103,25 +103,45 @@ TEST(ShardMove, SurvivesCrashesOfBothAndLostMessages) {
     EXPECT_THAT(lab.broken(), IsEmpty());
 }
 
+// Moves the only row of foo's slot, but does not hand the slot over yet.
+void moveFoo(Lab& lab, const std::string& from, const std::string& to) {
+    const std::string there = ' ' + from + "->" + to + '\n';
+    const std::string back = ' ' + to + "->" + from + '\n';
+    lab.plays("move 12182 " + from + ' ' + to + "\ndeliver import" + there + "deliver ready" +
+              back + "deliver row" + there + "deliver stored" + back);
+}
+
+void answerScan(Lab& lab, const std::string& shard) {
+    lab.plays("deliver scan R->" + shard + "\ndeliver rows " + shard + "->R");
+}
+
 TEST(ShardScan, FindsARowThatMovesAwayAndBack) {
     Lab lab("directory slots\nreorder on");
-    const auto moveRow = [&](const std::string& from, const std::string& to) {
-        const std::string there = ' ' + from + "->" + to + '\n';
-        const std::string back = ' ' + to + "->" + from + '\n';
-        lab.plays("move 12182 " + from + ' ' + to + "\ndeliver import" + there + "deliver ready" +
-                  back + "deliver row" + there + "deliver stored" + back);
-    };
-    const auto query = [&](const std::string& shard) {
-        lab.plays("deliver scan R->" + shard + "\ndeliver rows " + shard + "->R");
-    };
     lab.plays("put foo 1\nsettle\nscan a z");
-    query("S3");
-    query("S2");
-    moveRow("S3", "S1");
+    answerScan(lab, "S3");
+    answerScan(lab, "S2");
+    moveFoo(lab, "S3", "S1");
     lab.plays("deliver hand-over S3->S1\ndeliver taken S1->S3");
-    moveRow("S1", "S3");
-    query("S1");
-    query("S3");
+    moveFoo(lab, "S1", "S3");
+    answerScan(lab, "S1");
+    answerScan(lab, "S3");
+    EXPECT_EQ(lab.fact("scan"), "foo=1");
+    EXPECT_THAT(lab.broken(), IsEmpty());
+}
+
+TEST(ShardScan, RestartsIfAMovesTargetHasPassedTheRowOn) {
+    Lab lab("directory slots\nreorder on");
+    lab.plays("put foo 1\nsettle");
+    moveFoo(lab, "S3", "S1");
+    lab.plays("scan a z");
+    for (const char* shard : {"S1", "S2", "S3"})
+        answerScan(lab, shard);
+    lab.plays("deliver hand-over S3->S1\ndeliver taken S1->S3");
+    moveFoo(lab, "S1", "S2");
+    lab.plays("deliver hand-over S1->S2\ndeliver taken S2->S1");
+    answerScan(lab, "S1");
+    EXPECT_EQ(lab.fact("scan.state"), "waiting");
+    lab.plays("settle");
     EXPECT_EQ(lab.fact("scan"), "foo=1");
     EXPECT_THAT(lab.broken(), IsEmpty());
 }

@@ -102,6 +102,26 @@ bool fitTogether(Gathering& scan, const Directory& known, const Span& wanted) {
 }
 // [gather-fit]
 
+// Before a move's target answers, it may already have passed the rows on. It
+// then knows of a later owner than the one whose answer led to it.
+bool wasPassedOn(const Part& part, const Directory& known, const Span& wanted) {
+    if (!part.arriving) return false;
+    const Directory& claims = part.rows.directory;
+    for (const Directory* directory : {&known, &claims}) {
+        for (const Piece& piece : directory->pieces()) {
+            if (common(directory->spanAt(piece.first), wanted).empty())
+                continue;
+            const Place place = std::max(piece.first, wanted.first);
+            const Piece& asked = known.at(place);
+            const Piece& later = claims.at(place);
+            if (later.epoch > asked.epoch && later.owner != part.shard &&
+                asked.owner != part.shard)
+                return true;
+        }
+    }
+    return false;
+}
+
 // Whether a shard's answer counts for a place: that of its owner, and that of
 // the shard to which its rows were going, even if that is an earlier owner.
 bool counts(const Part& part, const Place& place, const Directory& known) {
@@ -164,7 +184,12 @@ void putTogether(Router& router, Gathering& scan, ServerId last, Outbox& out) {
         if (part.answered && !part.arriving) known.learn(part.rows.directory);
     }
     router.directory = known;
-    if (followed && fitTogether(scan, known, wantedBy(scan, out))) {
+    const Span wanted = wantedBy(scan, out);
+    const auto passedOn = [&](const Part& part) {
+        return wasPassedOn(part, known, wanted);
+    };
+    if (followed && fitTogether(scan, known, wanted) &&
+        std::none_of(scan.parts.begin(), scan.parts.end(), passedOn)) {
         finish(router, scan, known, last, out);
         return;
     }
