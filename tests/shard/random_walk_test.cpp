@@ -96,6 +96,14 @@ TEST(ShardRandomWalk, KeepsEveryInvariant) { expectEveryInvariant(fewWalks); }
 
 TEST(ShardRandomWalk, KeepsEveryInvariantOnManyWalks) { expectEveryInvariant(manyWalks); }
 
+// In these walks, a move's target passes a row on during a scan, and a range is merged during one.
+TEST(ShardRandomWalk, KeepsEveryInvariantInRareScans) {
+    for (const std::uint64_t seed : {7462, 11044}) {
+        RandomWalk walk(plan(seed, ""));
+        EXPECT_TRUE(walk.walk()) << walk.failure();
+    }
+}
+
 // Once the network is whole everything comes to its end: no move, no lock, no open request.
 TEST(ShardRandomWalk, ComesToRest) {
     for (std::uint64_t seed = 1; seed <= walks() / 2; ++seed) {

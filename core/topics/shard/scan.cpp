@@ -102,6 +102,19 @@ bool fitTogether(Gathering& scan, const Directory& known, const Span& wanted) {
 }
 // [gather-fit]
 
+// After a merge, a range can include keys that its owner did not have yet when
+// it answered.
+bool lacksKeys(const Part& part, const Directory& known, const Span& wanted) {
+    if (part.arriving) return false;
+    const Directory& claims = part.rows.directory;
+    for (const Piece& claim : claims.pieces()) {
+        if (common(claims.spanAt(claim.first), wanted).empty()) continue;
+        const Piece& now = known.at(std::max(claim.first, wanted.first));
+        if (now.owner == part.shard && claim.owner != part.shard) return true;
+    }
+    return false;
+}
+
 // Before a move's target answers, it may already have passed the rows on. It
 // then knows of a later owner than the one whose answer led to it.
 bool wasPassedOn(const Part& part, const Directory& known, const Span& wanted) {
@@ -185,11 +198,12 @@ void putTogether(Router& router, Gathering& scan, ServerId last, Outbox& out) {
     }
     router.directory = known;
     const Span wanted = wantedBy(scan, out);
-    const auto passedOn = [&](const Part& part) {
-        return wasPassedOn(part, known, wanted);
+    const auto isOutdated = [&](const Part& part) {
+        return lacksKeys(part, known, wanted) ||
+               wasPassedOn(part, known, wanted);
     };
     if (followed && fitTogether(scan, known, wanted) &&
-        std::none_of(scan.parts.begin(), scan.parts.end(), passedOn)) {
+        std::none_of(scan.parts.begin(), scan.parts.end(), isOutdated)) {
         finish(router, scan, known, last, out);
         return;
     }
