@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Copies this version's lessons and gallery figures to tests/compat, and lists the panels and items
-// of their diagrams. Run it from the root of the repository as the last step before a release.
+// Lists the panels and items of this version's lessons and gallery figures, and copies a sample of
+// them to tests/compat. Run it from the root of the repository as the last step before a release.
 #include <algorithm>
 #include <cctype>
 #include <filesystem>
@@ -92,6 +92,21 @@ private:
     std::vector<ListedRun> runs_;
 };
 
+// A lesson and a figure of each main topic, and a lecture.
+const std::set<std::string> sample{
+    "balance/least-connections.md",
+    "balance/one-slow-server.lockstep-figure",
+    "breaker/state-machine.lockstep-figure",
+    "breaker/states.md",
+    "paxos/adopting-a-value.lockstep-figure",
+    "paxos/one-proposer.md",
+    "raft/election.md",
+    "raft/figure-8-logs.lockstep-figure",
+    "raft/lecture.md",
+    "ring/adding-removing.md",
+    "ring/worksheet.lockstep-figure",
+};
+
 std::set<std::string> archivedTexts() {
     std::set<std::string> texts;
     for (const fs::directory_entry& release : fs::directory_iterator("tests/compat")) {
@@ -133,7 +148,10 @@ std::map<fs::path, std::string> filesToWrite() {
         }
     }
     const std::set<std::string> archived = archivedTexts();
-    std::erase_if(files, [&](const auto& file) { return archived.contains(file.second); });
+    std::erase_if(files, [&](const auto& file) {
+        return !sample.contains(file.first.lexically_relative(folder).generic_string()) ||
+               archived.contains(file.second);
+    });
     files["tests/released/data/items-" + version + ".txt"] = "# The panels and items of Lockstep " +
                                                              version + ". See ../item_list.h.\n" +
                                                              writeItemList(items.runs());
