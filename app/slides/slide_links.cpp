@@ -10,23 +10,6 @@ namespace lockstep::slides {
 // No page's id starts with an underscore.
 constexpr std::string_view takeawaysId = "_takeaways";
 
-namespace {
-
-// Today's name for the slide that had this number in 0.6.0.
-std::string nameOfReleasedSlide(const lesson::LinkHistory& history, std::size_t number) {
-    auto page = history.numbered.begin();
-    for (; page != history.numbered.end() && number > page->slides; ++page)
-        number -= page->slides;
-    const std::string name =
-        (page == history.numbered.end() ? std::string(takeawaysId) : page->id) + '/' +
-        std::to_string(number);
-    const auto moved =
-        std::ranges::find(history.aliases, name, &lesson::LinkHistory::Alias::removed);
-    return moved == history.aliases.end() ? name : moved->replacement;
-}
-
-}  // namespace
-
 SlideLinks::SlideLinks(const lesson::Lesson& shown, const std::vector<lesson::Stop>& stops,
                        const LiveDeck& deck)
     : lesson_(shown) {
@@ -53,21 +36,19 @@ std::size_t SlideLinks::numberOn(std::size_t page, std::size_t rank) const {
     return std::min(before + std::max<std::size_t>(std::min(rank, count), 1), pages_.size());
 }
 
-lesson::LinkTarget SlideLinks::find(const lesson::LinkHistory& history,
+lesson::LinkTarget SlideLinks::find(const lesson::LinkAliases& aliases,
                                     std::string_view name) const {
     if (name.empty() || name == "0") return {};
+    if (const std::size_t number = lesson::numberInLink(name))
+        return {std::min(number, pages_.size())};
     std::string_view id = name;
-    std::size_t rank = lesson::numberInLink(name);
-    if (rank > 0) {
-        if (history.numbered.empty()) return {std::min(rank, pages_.size())};
-        return find(history, nameOfReleasedSlide(history, rank));
-    }
+    std::size_t rank = 0;
     if (const std::size_t slash = name.find('/'); slash < name.size()) {
         rank = lesson::numberInLink(name.substr(slash + 1));
         if (rank > 0) id = name.substr(0, slash);
     }
     if (id == takeawaysId) return {numberOn(lesson_.pages.size(), rank)};
-    const lesson::LinkTarget page = lesson::findPage(lesson_, history, id);
+    const lesson::LinkTarget page = lesson::findPage(lesson_, aliases, id);
     if (!page.error.empty()) return {0, page.error};
     // A page that replaces another has slides of its own.
     return {numberOn(page.index, lesson_.pages[page.index].id == id ? rank : 1)};

@@ -23,8 +23,8 @@ public:
 
     // Empty for the title slide, which has the number 0.
     std::string nameOf(std::size_t number) const;
-    // The target's index is a slide's number. `name` can also be a number from an older link.
-    lesson::LinkTarget find(const lesson::LinkHistory& history, std::string_view name) const;
+    // The target's index is a slide's number, which `name` can also be.
+    lesson::LinkTarget find(const lesson::LinkAliases& aliases, std::string_view name) const;
 
 private:
     std::size_t numberOn(std::size_t page, std::size_t rank) const;

@@ -37,7 +37,7 @@ function downloadOf(path) {
     // Every course has been downloaded by the time that an on-demand topic runs.
     const isOnDemand = existsSync(join(from, 'core/topics', course, 'on_demand.cpp'));
     if (isOnDemand && basename(path) === 'sandbox.yaml') return course;
-    return LESSON.test(path) || /^lessons\/\w+\/(links|released)\.txt$/.test(path) ? course : null;
+    return LESSON.test(path) || /^lessons\/\w+\/released\.txt$/.test(path) ? course : null;
 }
 
 /** @param {string} lesson */

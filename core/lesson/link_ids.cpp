@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 #include <utility>
+#include <vector>
 
 #include "base/message.h"
 #include "kernel/characters.h"
@@ -84,23 +85,23 @@ std::string_view takeLinkWord(std::string_view& line) {
 // Returns the number of items if `name` means none of them.
 template <class Item>
 std::size_t indexOfLinked(const std::vector<Item>& items,
-                          const LinkHistory& history, std::string_view name) {
-    if (const std::size_t number = numberInLink(name)) {
-        if (history.numbered.empty()) return std::min(number - 1, items.size());
-        if (number > history.numbered.size()) return items.size();
-        name = history.numbered[number - 1].id;
-    }
+                          const LinkAliases& aliases, std::string_view name) {
+    if (const std::size_t number = numberInLink(name))
+        return std::min(number - 1, items.size());
     // A replacement can have been replaced in turn.
-    for (std::size_t hop = 0; hop <= history.aliases.size(); ++hop) {
+    for (std::size_t hop = 0; hop <= aliases.size(); ++hop) {
         const auto item = std::ranges::find(items, name, &Item::id);
         if (item != items.end())
             return static_cast<std::size_t>(item - items.begin());
-        const auto alias = std::ranges::find(history.aliases, name,
-                                             &LinkHistory::Alias::removed);
-        if (alias == history.aliases.end()) break;
-        name = alias->replacement;
+        const auto alias = aliases.find(name);
+        if (alias == aliases.end()) break;
+        name = alias->second;
     }
     return items.size();
+}
+
+LinkAliases builtInAliases(std::string_view owner) {
+    return parseLinkAliases(embeddedText("lessons/links.txt"), owner);
 }
 
 std::string quotedLinkName(std::string_view name) {
@@ -144,41 +145,25 @@ void assignScenarioIds(Sandbox& sandbox) {
         sandbox.scenarios[at].id = std::move(ids[at]);
 }
 
-LinkHistory parseLinkHistory(std::string_view text, std::string_view owner) {
-    LinkHistory history;
+LinkAliases parseLinkAliases(std::string_view text, std::string_view owner) {
+    LinkAliases aliases;
     for (std::string_view line : script::linesOf(text)) {
-        const std::string_view kind = takeLinkWord(line);
-        if (takeLinkWord(line) != owner) continue;
-        if (kind == "alias") {
-            const std::string removed(takeLinkWord(line));
-            history.aliases.push_back({removed, std::string(line)});
-        }
-        while (kind == "numbers" && !line.empty()) {
-            const std::string_view word = takeLinkWord(line);
-            const std::size_t colon = word.find(':');
-            history.numbered.push_back(
-                {std::string(word.substr(0, colon)),
-                 colon < word.size() ? numberInLink(word.substr(colon + 1))
-                                     : 0});
-        }
+        if (takeLinkWord(line) != "alias" || takeLinkWord(line) != owner)
+            continue;
+        const std::string_view removed = takeLinkWord(line);
+        aliases.emplace(removed, line);
     }
-    return history;
+    return aliases;
 }
 
-LinkHistory linkHistoryOfTopic(const std::string& topic) {
-    return parseLinkHistory(embeddedText("lessons/links.txt"), topic);
-}
-
-LinkHistory linkHistoryOfLesson(const LessonFile& file) {
+LinkAliases linkAliasesOf(const LessonFile& file) {
     if (!file.embedded) return {};
-    return parseLinkHistory(
-        embeddedText((file.folder / "links.txt").generic_string()),
-        builtInLessonId(file.name));
+    return builtInAliases(builtInLessonId(file.name));
 }
 
-LinkTarget findPage(const Lesson& lesson, const LinkHistory& history,
+LinkTarget findPage(const Lesson& lesson, const LinkAliases& aliases,
                     std::string_view name) {
-    const std::size_t index = indexOfLinked(lesson.pages, history, name);
+    const std::size_t index = indexOfLinked(lesson.pages, aliases, name);
     if (index < lesson.pages.size()) return {index};
     return {0, text::message("The lesson “{lesson}” has no page {page}. The "
                              "page may have been renamed or removed.",
@@ -186,9 +171,9 @@ LinkTarget findPage(const Lesson& lesson, const LinkHistory& history,
                               {"page", quotedLinkName(name)}})};
 }
 
-LinkTarget findScenario(const Sandbox& sandbox, const LinkHistory& history,
+LinkTarget findScenario(const Sandbox& sandbox, const LinkAliases& aliases,
                         std::string_view name) {
-    const std::size_t index = indexOfLinked(sandbox.scenarios, history, name);
+    const std::size_t index = indexOfLinked(sandbox.scenarios, aliases, name);
     if (index < sandbox.scenarios.size()) return {index};
     return {0, text::message("This topic has no scenario {scenario}. It may be "
                              "from another version of Lockstep.",
@@ -196,7 +181,7 @@ LinkTarget findScenario(const Sandbox& sandbox, const LinkHistory& history,
 }
 
 LinkTarget findScenario(const std::string& topic, std::string_view name) {
-    return findScenario(builtInSandbox(topic), linkHistoryOfTopic(topic), name);
+    return findScenario(builtInSandbox(topic), builtInAliases(topic), name);
 }
 
 std::size_t numberInLink(std::string_view name) {

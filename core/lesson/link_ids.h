@@ -4,9 +4,10 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
+#include <map>
 #include <string>
 #include <string_view>
-#include <vector>
 
 namespace lockstep::lesson {
 
@@ -26,43 +27,25 @@ bool isLinkId(std::string_view id);
 void assignPageIds(Lesson& lesson);
 void assignScenarioIds(Sandbox& sandbox);
 
-// What older links to one lesson or topic mean. Up to 0.6.0, links counted
-// scenarios, pages and slides. lessons/links.txt has the topics' lines, and
-// lessons/COURSE/links.txt has the lessons', with each page's number of slides:
+// By the id of a removed page or scenario, the id that links to it now open.
+// lessons/links.txt has a line for each, with its lesson or topic:
 //
-//     numbers paxos one-proposer dueling-proposers
-//     numbers raft/election the-first-timeout:3 the-vote:2
 //     alias raft/election the-vote counting-votes
-//
-// A numbered slide that has moved gets an alias too, as in "the-vote/2 tally".
-struct LinkHistory {
-    struct Numbered {
-        std::string id;
-        std::size_t slides = 0;
-    };
-    struct Alias {
-        std::string removed;
-        std::string replacement;
-    };
+using LinkAliases = std::map<std::string, std::string, std::less<>>;
 
-    std::vector<Numbered> numbered;  // if empty, a number is today's position
-    std::vector<Alias> aliases;
-};
-
-LinkHistory parseLinkHistory(std::string_view text, std::string_view owner);
-LinkHistory linkHistoryOfTopic(const std::string& topic);
+LinkAliases parseLinkAliases(std::string_view text, std::string_view owner);
 // Empty for a teacher's file, even if it has a built-in lesson's id.
-LinkHistory linkHistoryOfLesson(const LessonFile& file);
+LinkAliases linkAliasesOf(const LessonFile& file);
 
 struct LinkTarget {
     std::size_t index = 0;
     std::string error = {};  // a sentence for the user, if nothing was found
 };
 
-// `name` is an id, or a number that counts from 1.
-LinkTarget findPage(const Lesson& lesson, const LinkHistory& history,
+// `name` is an id, or a position that counts from 1.
+LinkTarget findPage(const Lesson& lesson, const LinkAliases& aliases,
                     std::string_view name);
-LinkTarget findScenario(const Sandbox& sandbox, const LinkHistory& history,
+LinkTarget findScenario(const Sandbox& sandbox, const LinkAliases& aliases,
                         std::string_view name);
 // The same for a topic's built-in sandbox.
 LinkTarget findScenario(const std::string& topic, std::string_view name);

@@ -100,23 +100,22 @@ TEST(PageIds, DoNotShowAHeadingThatAPredictionsSlideHides) {
 }
 
 TEST(PageLinks, FollowTheirPageWhenItIsRenamedMovedOrRemoved) {
-    const LinkHistory history = parseLinkHistory(
-        "numbers other x\nnumbers quorums vote:1 count:1 crash:1 lost:1\n"
-        "alias quorums crash outage\nalias quorums outage failures\n",
+    const LinkAliases aliases = parseLinkAliases(
+        "alias other lost vote\nalias quorums crash outage\nalias quorums outage failures\n",
         "quorums");
     const Lesson edited = lessonWithPages({"New", "Failures", "Tally {#count}", "Vote"});
     for (const auto& [name, index] : std::vector<std::pair<std::string, std::size_t>>{
-             {"1", 3}, {"vote", 3}, {"2", 2}, {"count", 2}, {"3", 1}, {"crash", 1}}) {
-        EXPECT_EQ(findPage(edited, history, name).error, "");
-        EXPECT_EQ(findPage(edited, history, name).index, index) << name;
+             {"1", 0}, {"vote", 3}, {"4", 3}, {"count", 2}, {"outage", 1}, {"crash", 1}}) {
+        EXPECT_EQ(findPage(edited, aliases, name).error, "");
+        EXPECT_EQ(findPage(edited, aliases, name).index, index) << name;
     }
-    for (const char* name : {"0", "4", "5", "lost", "tally", "", "99999999999999999999999"})
-        EXPECT_THAT(findPage(edited, history, name).error, HasSubstr("has no page")) << name;
+    for (const char* name : {"0", "5", "lost", "tally", "", "99999999999999999999999"})
+        EXPECT_THAT(findPage(edited, aliases, name).error, HasSubstr("has no page")) << name;
 }
 
 TEST(PageLinks, StopAtACircleOfAliases) {
-    const LinkHistory history = parseLinkHistory("alias q a b\nalias q b a\n", "q");
-    EXPECT_NE(findPage(lessonWithPages({"C"}), history, "a").error, "");
+    const LinkAliases aliases = parseLinkAliases("alias q a b\nalias q b a\n", "q");
+    EXPECT_NE(findPage(lessonWithPages({"C"}), aliases, "a").error, "");
 }
 
 TEST(PageLinks, CountTheOwnPagesOfATeachersCopy) {
@@ -124,21 +123,20 @@ TEST(PageLinks, CountTheOwnPagesOfATeachersCopy) {
     copy.embedded = false;
     copy.text.insert(copy.text.find("## Counting votes"), "## Mine\n\nWords.\n\n");
     const Lesson read = readLesson(copy).lesson;
-    const LinkHistory history = linkHistoryOfLesson(copy);
-    EXPECT_EQ(read.pages[findPage(read, history, "2").index].title, "Mine");
-    EXPECT_EQ(findPage(read, history, "counting-votes").index, 2U);
-    EXPECT_THAT(findPage(read, history, "99").error, HasSubstr("no page 99"));
+    const LinkAliases aliases = linkAliasesOf(copy);
+    EXPECT_EQ(read.pages[findPage(read, aliases, "2").index].title, "Mine");
+    EXPECT_EQ(findPage(read, aliases, "counting-votes").index, 2U);
+    EXPECT_THAT(findPage(read, aliases, "99").error, HasSubstr("no page 99"));
 }
 
 TEST(SlideLinks, FollowTheirPageWhenTheDeckChanges) {
     const std::string twoSlides = "\n\nFirst.\n\n```view\ntitle: Second\n```";
     const released::LinkedDeck deck(lessonWithPages({"New", "Count" + twoSlides, "Vote"}));
-    const LinkHistory history =
-        parseLinkHistory("numbers q vote:3 gone:2 count:2\nalias q gone count\n", "q");
+    const LinkAliases aliases = parseLinkAliases("alias q gone count\n", "q");
     std::vector<std::string> names;
-    for (const char* number : {"0", "1", "3", "5", "6", "7"})
-        names.push_back(deck.links().nameOf(deck.links().find(history, number).index));
-    EXPECT_THAT(names, ElementsAre("", "vote", "vote", "count", "count", "count/2"));
+    for (const char* name : {"0", "1", "3", "vote/3", "gone", "gone/2"})
+        names.push_back(deck.links().nameOf(deck.links().find(aliases, name).index));
+    EXPECT_THAT(names, ElementsAre("", "new", "count/2", "vote", "count", "count"));
     EXPECT_EQ(deck.links().find({}, "count/2").index, 3U);
     EXPECT_EQ(deck.links().find({}, "2").index, 2U);
     for (const char* name : {"gone", "count/x", "count/0"})
@@ -165,28 +163,9 @@ TEST(ScenarioIds, MustBeUniqueNames) {
     EXPECT_THAT(errors.list()[1].message, HasSubstr("already taken"));
 }
 
-TEST(ScenarioLinks, KeepTheMeaningOf060InAReorderedFile) {
-    Faults errors;
-    const Sandbox edited = sandboxWithScenarios(
-        {"Brand new", "A late proposer", "A duel\n    id: dueling-proposers", "One proposer"},
-        errors);
-    const LinkHistory history = linkHistoryOfTopic("paxos");
-    EXPECT_EQ(findScenario(edited, history, "1").index, 3U);
-    EXPECT_EQ(findScenario(edited, history, "2").index, 2U);
-    EXPECT_EQ(findScenario(edited, history, "3").index, 1U);
-    EXPECT_THAT(findScenario(edited, history, "4").error, HasSubstr("no scenario 4"));
-}
-
-TEST(PageLinks, KeepTheMeaningOf060InAReorderedFile) {
-    LessonFile file = embeddedLessonFile("balance/slow-server").value_or(LessonFile());
-    const std::size_t last = file.text.rfind("\n## ");
-    const std::string moved = file.text.substr(last);
-    file.text.erase(last).insert(file.text.find("\n## "), moved);
-    const Lesson edited = readLesson(file).lesson;
-    const LinkHistory history = linkHistoryOfLesson(file);
-    EXPECT_EQ(edited.pages[findPage(edited, history, "3").index].id, "a-larger-pool");
-    EXPECT_EQ(edited.pages[findPage(edited, history, "1").index].id, "one-slow-server");
-    EXPECT_NE(findPage(edited, history, "1").index, 0U);
+TEST(ScenarioLinks, CountTheScenariosOfABuiltInTopic) {
+    EXPECT_EQ(findScenario("paxos", "1").index, 0U);
+    EXPECT_THAT(findScenario("paxos", "99").error, HasSubstr("no scenario 99"));
 }
 
 using PageIdsInTheEditor = lockstep::testing::Authoring;

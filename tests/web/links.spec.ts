@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Links name scenarios, pages and slides by id, and older numbers keep the meaning of 0.6.0.
+// Links name scenarios, pages and slides by id, and a number counts the current ones.
 import type { Page } from '@playwright/test';
 import { chooseFrom } from './support/commands';
 import { button, expect, reducedMotion, test } from './support/fixtures';
@@ -13,9 +13,9 @@ const latestRun = (page: Page) =>
 test.use(reducedMotion);
 
 test('a scenario’s number becomes its id wherever the link is written', async ({ page }) => {
-    await page.goto('#/embed/sandbox/paxos/3');
+    await page.goto('#/embed/sandbox/paxos/4');
     await expect(page).toHaveURL(/#\/embed\/sandbox\/paxos\/a-late-proposer$/);
-    await page.goto('#/sandbox/paxos/2');
+    await page.goto('#/sandbox/paxos/3');
     await expect(chooser(page)).toContainText('Dueling proposers');
     await expect(page).toHaveURL(/#\/sandbox\/paxos\/dueling-proposers$/);
     expect(await latestRun(page)).toContain('#/sandbox/paxos/dueling-proposers');

@@ -74,10 +74,9 @@ std::string LessonScreen::start(const request::OpenLesson& request) {
         return {};
     }
     const lesson::LinkTarget target =
-        request.page
-            ? lesson::findPage(shelfLesson_->lesson,
-                               lesson::linkHistoryOfLesson(shelfLesson_->file), *request.page)
-            : lesson::LinkTarget{controller_.progress().page};
+        request.page ? lesson::findPage(shelfLesson_->lesson,
+                                        lesson::linkAliasesOf(shelfLesson_->file), *request.page)
+                     : lesson::LinkTarget{controller_.progress().page};
     if (!target.error.empty()) return target.error;
     if (request.bookmark) {
         const msg::LessonBookmark& place = *request.bookmark;

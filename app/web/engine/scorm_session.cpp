@@ -41,7 +41,7 @@ void goToLocation(std::string_view location, const session::ShelfLesson& shown,
     // The first page also stands for a lesson that is not in progress.
     if (at == std::string_view::npos || progress.page == 0) return;
     const lesson::LinkTarget page =
-        lesson::findPage(shown.lesson, lesson::linkHistoryOfLesson(shown.file),
+        lesson::findPage(shown.lesson, lesson::linkAliasesOf(shown.file),
                          location.substr(at + pageInLocation.size()));
     if (!page.error.empty()) return;
     progress.page = page.index;

@@ -113,7 +113,7 @@ export async function unpackScript(packed: string): Promise<string> {
     return new TextDecoder('utf-8', { fatal: true }).decode(script);
 }
 
-/** The engine looks up the id of a page, slide or scenario, or the number in an older link. */
+/** The engine looks up the id or the number of a page, slide or scenario. */
 export function checkedName(name: string): string {
     if (/^(-|$)/.test(name)) throw new SyntaxError(name);
     return name;

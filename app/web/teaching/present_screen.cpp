@@ -92,9 +92,9 @@ PresentScreen::PresentScreen(Context& context, std::unique_ptr<SandboxScreen> sa
 }
 
 std::string PresentScreen::openLinkedSlide(const std::string& name) {
-    const lesson::LinkTarget slide =
-        links_ ? links_->find(lesson::linkHistoryOfLesson(source_->file), name)
-               : lesson::LinkTarget{lesson::numberInLink(name)};
+    const lesson::LinkTarget slide = links_
+                                         ? links_->find(lesson::linkAliasesOf(source_->file), name)
+                                         : lesson::LinkTarget{lesson::numberInLink(name)};
     if (slide.error.empty()) goToSlide(slide.index);
     return slide.error;
 }
