@@ -35,10 +35,7 @@ constexpr std::pair<const char*, bool Document::*> figureSwitches[] = {
     {"captions", &Document::showsCaptions},
     {"legend", &Document::showsLegend},
     {"branches", &Document::showsBranches},
-    {"worksheet", &Document::isWorksheet}};
-
-// These are written only if they differ from the default, so that 0.5.0 can open other figures.
-constexpr std::pair<const char*, bool Document::*> editSwitches[] = {
+    {"worksheet", &Document::isWorksheet},
     {"plain-ballots", &Document::hasPlainBallots},
     {"note-omissions", &Document::notesOmissions},
     {"only-causes", &Document::showsOnlyCauses},
@@ -125,8 +122,6 @@ private:
         for (const lesson::YamlNode& stock : fields.texts("stock-text"))
             document_.stockText.push_back(stock.text);
         for (const auto& [name, member] : figureSwitches)
-            if (!fields.textIfAny(name).empty()) document_.*member = fields.yesNo(name);
-        for (const auto& [name, member] : editSwitches)
             if (!fields.textIfAny(name).empty()) document_.*member = fields.yesNo(name);
         for (const lesson::YamlNode& name : fields.texts("hide"))
             document_.hidden.insert(name.text);
@@ -307,8 +302,6 @@ std::string figureFrontMatter(const Document& document) {
     text += fmt::format("size: {}\ntheme: {}\n", nameOf(document.size),
                         figureThemes[static_cast<std::size_t>(document.theme)]);
     for (const auto& [name, member] : figureSwitches)
-        text += fmt::format("{}: {}\n", name, document.*member);
-    for (const auto& [name, member] : editSwitches)
         if (document.*member != Document().*member)
             text += fmt::format("{}: {}\n", name, document.*member);
     if (!document.hidden.empty())

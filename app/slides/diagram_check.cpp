@@ -312,12 +312,9 @@ lesson::CheckOptions checkOptions(bool strict, const Catalog& catalog,
     options.checkDiagrams = [strict, measuresLabels, &catalog, &figures](
                                 const lesson::Lesson& lesson, lesson::Faults& errors,
                                 lesson::Faults& warnings) {
-        const bool hasViews =
-            std::any_of(lesson.pages.begin(), lesson.pages.end(),
-                        [](const lesson::Page& page) { return !page.views.empty(); });
-        DiagramChecker checker(lesson, catalog, figures, hasViews ? errors : warnings, warnings);
-        checker.checkPages(strict && hasViews);
-        if (strict && hasViews) checker.checkSlides();
+        DiagramChecker checker(lesson, catalog, figures, errors, warnings);
+        checker.checkPages(strict);
+        if (strict) checker.checkSlides();
         if (measuresLabels && lesson.meta.isLecture) checker.warnAboutSmallLabels();
     };
     options.chartIds = [&figures](const TopicInfo& info) {

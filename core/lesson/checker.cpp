@@ -103,7 +103,7 @@ void addGlossary(const LessonFile& file, Surroundings& around,
 
 std::vector<Fault> checkReading(const LessonFile& file, Reading& reading,
                                 const Surroundings& around,
-                                const CheckOptions& options, Faults& warnings) {
+                                const CheckOptions& options) {
     Faults faults;
     for (const Fault& fault : loadImages(reading.lesson, file))
         faults.add(fault.place, fault.message);
@@ -117,7 +117,7 @@ std::vector<Fault> checkReading(const LessonFile& file, Reading& reading,
     const Observed observed = rehearse(lesson, around, faults);
     if (options.strict) {
         checkDistractors(lesson, around.catalog, faults);
-        checkExcellence(lesson, observed, around.catalog, faults, warnings);
+        checkExcellence(lesson, observed, around.catalog, faults);
     }
     return faults.sorted();
 }
@@ -126,8 +126,7 @@ void checkFile(const LessonFile& file, Reading reading,
                const Surroundings& around, const CheckOptions& options,
                CheckResult& result) {
     Faults warnings;
-    std::vector<Fault> found =
-        checkReading(file, reading, around, options, warnings);
+    std::vector<Fault> found = checkReading(file, reading, around, options);
     const Lesson& lesson = reading.lesson;
     warnAboutMarkup(lesson, warnings);
     warnAboutPageIds(lesson, warnings);
@@ -280,9 +279,8 @@ Surroundings embeddedSurroundings(const Catalog& catalog) {
 std::vector<Fault> checkLesson(const LessonFile& file,
                                const Surroundings& around,
                                const CheckOptions& options) {
-    Faults ignored;
     Reading reading = readLesson(file);
-    return checkReading(file, reading, around, options, ignored);
+    return checkReading(file, reading, around, options);
 }
 
 CheckResult check(const std::vector<std::string>& paths,

@@ -74,13 +74,6 @@ bool standsInTitle(const Observed::Asked& asked, const std::string& text) {
     return right.size() == 1 && isNamed(right.front());
 }
 
-// Version 0.2.0 had no takeaways, `try:` scripts or view blocks.
-bool mayBeFor020(const Lesson& lesson, const Observed& observed) {
-    return lesson.meta.remember.empty() && observed.trials == 0 &&
-           std::all_of(lesson.pages.begin(), lesson.pages.end(),
-                       [](const Page& page) { return page.views.empty(); });
-}
-
 void checkTitle(const Observed::Asked& asked, Faults& faults) {
     const Ask& ask = *asked.ask;
     const bool isPrediction = ask.role == AskRole::predict;
@@ -119,12 +112,8 @@ void checkFairness(const Observed::Asked& asked, Faults& faults) {
 
 class Judge {
 public:
-    Judge(const Lesson& lesson, const Observed& observed, Faults& faults,
-          Faults& warnings)
-        : lesson_(lesson),
-          observed_(observed),
-          faults_(faults),
-          newerRules_(mayBeFor020(lesson, observed) ? warnings : faults) {}
+    Judge(const Lesson& lesson, const Observed& observed, Faults& faults)
+        : lesson_(lesson), observed_(observed), faults_(faults) {}
 
     void judge() {
         for (const Page& page : lesson_.pages)
@@ -201,7 +190,7 @@ private:
 
     void judgeQuestions() {
         for (const Observed::Asked& asked : observed_.asked) {
-            checkTitle(asked, newerRules_);
+            checkTitle(asked, faults_);
             checkFairness(asked, faults_);
         }
         faults_.require(predictions_ >= 2, top,
@@ -253,10 +242,9 @@ private:
     }
 
     void judgeTrials() {
-        newerRules_.require(
-            observed_.trials > 0, top,
-            "no wrong answer is demonstrated; give a wrong choice "
-            "a 'try:' script that shows why it is wrong");
+        faults_.require(observed_.trials > 0, top,
+                        "no wrong answer is demonstrated; give a wrong choice "
+                        "a 'try:' script that shows why it is wrong");
     }
 
     void judgeLength() {
@@ -266,7 +254,7 @@ private:
                                     text::count(minutes, "minute"),
                                     leastMinutes, mostMinutes));
         const int taken = observed_.minutes;
-        newerRules_.require(
+        faults_.require(
             3 * std::abs(minutes - taken) <= minutes, top,
             fmt::format("the front matter says 'minutes: {0}', but the "
                         "estimated time is {1}; write 'minutes: {2}'",
@@ -282,7 +270,7 @@ private:
 
     void judgeEnd() {
         const std::size_t remembered = lesson_.meta.remember.size();
-        newerRules_.require(
+        faults_.require(
             remembered == 3, top,
             fmt::format(
                 "the lesson has {}; list exactly three under 'remember:'",
@@ -301,9 +289,6 @@ private:
     const Lesson& lesson_;
     const Observed& observed_;
     Faults& faults_;
-    // A lesson that passed in 0.2.0 must still pass, so it only gets warnings
-    // from the rules that were added later.
-    Faults& newerRules_;
     std::size_t predictions_ = 0;
     std::size_t goals_ = 0;
     std::size_t asksBeforeGoals_ = 0;
@@ -340,9 +325,8 @@ void checkLecture(const Lesson& lesson, const std::vector<Stop>& stops,
 }  // namespace
 
 void checkExcellence(const Lesson& lesson, const Observed& observed,
-                     const Catalog& catalog, Faults& faults, Faults& warnings) {
-    if (!lesson.meta.isLecture)
-        return Judge(lesson, observed, faults, warnings).judge();
+                     const Catalog& catalog, Faults& faults) {
+    if (!lesson.meta.isLecture) return Judge(lesson, observed, faults).judge();
     std::vector<Fault> known;
     checkLecture(lesson, stopsOf(lesson, catalog, known), faults);
 }

@@ -47,6 +47,6 @@ struct Observed {
 // such as whether a feedback fits, stays with the reader.
 // Of a lecture they are fewer: its stops, the teacher's notes, its claims.
 void checkExcellence(const Lesson& lesson, const Observed& observed,
-                     const Catalog& catalog, Faults& faults, Faults& warnings);
+                     const Catalog& catalog, Faults& faults);
 
 }  // namespace lockstep::lesson

@@ -158,7 +158,6 @@ std::string toLine(const AskedMark& asked) {
     for (const ChoiceMark& choice : asked.choices) {
         line << ' ' << choice.words << '.' << choice.test;
     }
-    // Release 0.3.0 stops reading at the '#'.
     if (!asked.id.empty()) line << " #" << asked.id;
     line << '\n';
     return line.str();

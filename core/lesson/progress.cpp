@@ -38,8 +38,7 @@ namespace {
 //     answer wrong 1
 //
 // The first release wrote `lockstep progress 1`, with the edition of the text
-// and each answer by page and piece. Release 0.3.0 stops reading a question at
-// the first line that it does not know, so attempts and scripts come last.
+// and each answer by page and piece.
 constexpr const char* firstHeading = "lockstep progress 1";
 constexpr const char* heading = "lockstep progress 2";
 constexpr std::size_t mostLines = 10000;

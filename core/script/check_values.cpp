@@ -79,13 +79,7 @@ public:
         for (Expression::Node& node : expression_.nodes_)
             if (isOfStamps(node)) node.points = Points::parts;
         visitComparisons([this](const Glob& glob, Operator op, Operand& value) {
-            check(glob, op, value);
-        });
-    }
-
-    void checkPatterns() {
-        visitComparisons([this](const Glob& glob, Operator op, Operand& value) {
-            checkPattern(glob, op, value);
+            if (suitsPattern(glob, op, value)) check(glob, op, value);
         });
     }
 
@@ -133,23 +127,26 @@ private:
 
     // `*.role` also matches facts such as `message.NUMBER`, which can have any
     // value. But the writer means the facts whose name ends in `role`.
-    void checkPattern(const Glob& glob, Operator op, Operand value) {
-        if (value.use || glob.parts() < 2 || !glob.exactPart(0).empty()) return;
+    bool suitsPattern(const Glob& glob, Operator op, Operand value) {
+        if (value.use || glob.parts() < 2 || !glob.exactPart(0).empty())
+            return true;
         const std::string ending =
             '.' + std::string(glob.exactPart(glob.parts() - 1));
-        if (!value.quoted && isOtherFact(value.source)) return;
+        if (!value.quoted && isOtherFact(value.source)) return true;
         std::string why;
         for (const FactSpec& fact : facts_) {
             if (!fact.isMeantBy(glob) ||
                 !std::string_view(fact.name).ends_with(ending))
                 continue;
             // A server of any name may join later.
-            if (fact.kind == FactKind::server || fact.words == "SERVER") return;
+            if (fact.kind == FactKind::server || fact.words == "SERVER")
+                return true;
             why = settle(fact, op, value);
-            if (why.empty()) return;
+            if (why.empty()) return true;
         }
         if (!why.empty())
             faults_.push_back({value.place, glob.pattern() + ' ' + why});
+        return why.empty();
     }
 
     // Empty if the fact can have the value, which then has its final form.
@@ -334,18 +331,6 @@ void checkExpression(Expression& expression, const Timeline& timeline,
     checkFacts(expression.uses(), timeline, faults, newcomers);
     if (faults.size() != before) return;
     ValueChecker(expression, timeline, faults, newcomers).check();
-}
-
-std::vector<Fault> findDoubtfulValues(const Expression& expression,
-                                      const Timeline& timeline) {
-    const auto startsWithStar = [](const FactUse& use) {
-        return use.glob.exactPart(0).empty();
-    };
-    if (std::ranges::none_of(expression.uses(), startsWithStar)) return {};
-    Expression copy = expression;
-    std::vector<Fault> doubts;
-    ValueChecker(copy, timeline, doubts, {}).checkPatterns();
-    return doubts;
 }
 
 }  // namespace lockstep::script

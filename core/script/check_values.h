@@ -17,9 +17,4 @@ void checkExpression(Expression& expression, const Timeline& timeline,
                      std::vector<Fault>& faults,
                      const std::vector<std::string>& newcomers = {});
 
-// The values that checkExpression() accepts only because a pattern also matches
-// an unrelated fact, as in `*.role = ledaer`. Released scripts can have them.
-std::vector<Fault> findDoubtfulValues(const Expression& expression,
-                                      const Timeline& timeline);
-
 }  // namespace lockstep::script

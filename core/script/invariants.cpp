@@ -39,9 +39,6 @@ public:
         Expression copy = written_;
         const std::size_t first = errors.size();
         checkExpression(copy, start, errors);
-        if (errors.size() == first)
-            for (Fault& doubt : findDoubtfulValues(written_, start))
-                errors.push_back(std::move(doubt));
         for (std::size_t i = first; i < errors.size(); ++i)
             errors[i].message.insert(0, errorPrefix(name()));
     }

@@ -48,20 +48,6 @@ void explainWrongFile(std::string_view text, const Catalog& catalog,
         faults = {{{1, 1}, kind->message()}};
 }
 
-void warnOfDoubtfulValues(Script& script, const Timeline& start) {
-    constexpr std::size_t maxRemarks = 20;
-    for (const Command& command : script.commands) {
-        const auto* expect = std::get_if<ExpectCommand>(&command.what);
-        const auto* wait = std::get_if<RunUntilCommand>(&command.what);
-        if ((!expect && !wait) || script.remarks.size() >= maxRemarks) continue;
-        for (const Fault& doubt : findDoubtfulValues(
-                 expect ? expect->expression : wait->expression, start))
-            script.remarks.push_back(text::message(
-                "line {line}: {warning}",
-                {{"line", command.place.line}, {"warning", doubt.message}}));
-    }
-}
-
 }  // namespace
 
 std::optional<Script> readScript(std::string_view text, const Catalog& catalog,
@@ -113,7 +99,6 @@ std::optional<Script> readScript(std::string_view text, const Catalog& catalog,
         for (const std::string& warning : warnings(timeline->start()))
             script.remarks.push_back(warning);
     }
-    warnOfDoubtfulValues(script, *timeline);
     return script;
 }
 

@@ -88,6 +88,7 @@ TEST(LessonExcellence, EachMissingPropertyIsTold) {
     tells(without(good, "expect leaders = S1\n"), "never checks the result");
     tells(without(good, tried), "no wrong answer is demonstrated");
     tells(without(good, "remember: [a, b, c]", "remember: [a, b]"), "has 2 takeaways");
+    tells(without(without(good, tried), "remember: [a, b, c]\n"), "has 0 takeaways");
     tells(without(good, secondGoal), "fewer than two chances to experiment");
     tells(without(good, lastQuestion, "Words.\n"), "does not end with a question");
     tells(without(good, "minutes: 5", "minutes: 30"), "30 minutes");
@@ -115,9 +116,7 @@ TEST(LessonExcellence, AQuestionIsFair) {
             election);
     };
     const auto told = [](const char* words) { return Contains(HasSubstr(words)); };
-    // Without takeaways, it could be a lesson for 0.2.0, whose titles only get a warning.
-    const std::string who =
-        without(asking("click", "leaders"), "minutes: 5", "minutes: 5\nremember: [a, b, c]");
+    const std::string who = asking("click", "leaders");
     EXPECT_THAT(faultsOfChecking(without(who, "A page", "S1 wins"), true), told("page title"));
     EXPECT_THAT(faultsOfChecking(without(who, "A page", "S12 wins"), true),
                 Not(told("page title")));

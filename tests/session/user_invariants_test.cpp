@@ -86,15 +86,16 @@ TEST_F(OwnInvariants, MistakesAreReportedWithTheirLine) {
     }
 }
 
-TEST_F(OwnInvariants, AMisspelledValueThatReleasesAcceptedOnlyWarns) {
+TEST_F(OwnInvariants, AMisspelledValueIsAnErrorInAnyCondition) {
     std::vector<Fault> errors;
     const auto script =
         script::readScript(raft +
                                "expect count(*.role = ledaer) = 0\nexpect count(*.role = leader) = "
                                "0 and count(*.term = S1.term) = 3 and count(*.voted = none) = 3",
                            catalog, errors);
-    ASSERT_TRUE(script);
-    EXPECT_THAT(script->remarks, ElementsAre(::testing::HasSubstr("did you mean leader?")));
+    EXPECT_FALSE(script);
+    ASSERT_EQ(errors.size(), 1U);
+    EXPECT_THAT(errors.front().message, ::testing::HasSubstr("did you mean leader?"));
 }
 
 TEST_F(OwnInvariants, ARunHasAtMost32) {

@@ -97,14 +97,10 @@ public:
     }
 
     void merge(std::string text, std::string included) const {
-        const auto change = [text = std::move(text), included = std::move(included), id = id_,
-                             isOldFile = answers_.filename() == oldExamFile,
+        const auto change = [text = std::move(text), included = std::move(included),
                              isExam = isExam_](const std::string& contents) {
             if (contents == included) return text;
-            ProblemSet saved = decodeSet(contents, isExam);
-            // Release 0.6.0 may be running too, and have put another exam there.
-            if (isOldFile && !contents.empty() && saved.id != id) return contents;
-            return encodeSet(mergeSets(std::move(saved), decodeSet(text, isExam)));
+            return encodeSet(mergeSets(decodeSet(contents, isExam), decodeSet(text, isExam)));
         };
         files_.update(answers_, format_, change);
     }

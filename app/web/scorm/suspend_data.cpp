@@ -193,7 +193,7 @@ std::string encodeLesson(const grading::LessonWork& work, Detail detail) {
     return record;
 }
 
-// Older releases skip these records, because no lesson's record starts with an asterisk.
+// No lesson's record starts with an asterisk.
 std::string draftPrefix(const std::string& lessonId) { return '*' + hashOf(lessonId, idWidth); }
 
 std::string encodeDrafts(const DraftFiles& drafts, std::string_view current, std::size_t space) {
