@@ -25,6 +25,7 @@ constexpr ReleasedPack releasedPacks[] = {
     {"0.4.0", "cs400", "Test Student - CS 400.txt"},
     {"0.4.0", "cs400.lockstep.zip", "Test Student - CS 400.txt"},
     {"0.5.0", "cs500", "Test Student - CS 500.txt"},
+    {"0.7.0", "cs700", "Test Student - Week 1 homework.txt"},
 };
 
 TEST(ReleasedCourse, PassesTheCheckAsAFolderAndAsAZipFile) {

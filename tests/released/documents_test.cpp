@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The sessions, comparisons, figure and lecture that 0.6.0 saved show what they showed then.
+// The sessions, comparisons, figures and lessons that releases saved show what they showed then.
 #include <gmock/gmock.h>
 
 #include <algorithm>
+#include <filesystem>
 
 #include "builder/compose.h"
 #include "builder/document_file.h"
 #include "deck_import/convert.h"
+#include "lesson/branding.h"
 #include "lesson/checker.h"
 #include "lesson/images.h"
 #include "lesson/reader.h"
@@ -26,12 +28,13 @@ using ::testing::HasSubstr;
 using ::testing::IsEmpty;
 using ::testing::Not;
 
-class DocumentsOf060 : public ::testing::Test {
+class ReleasedDocuments : public ::testing::Test {
 protected:
-    static std::string pathOf(const std::string& name) {
-        return (testing::sourceFolder() / "tests/compat/0.6.0" / name).string();
-    }
-    static std::string textOf(const std::string& name) { return testing::readFile(pathOf(name)); }
+    explicit ReleasedDocuments(const char* version)
+        : folder_(testing::sourceFolder() / "tests/compat" / version) {}
+
+    std::string pathOf(const std::string& name) const { return (folder_ / name).string(); }
+    std::string textOf(const std::string& name) const { return testing::readFile(pathOf(name)); }
 
     std::shared_ptr<Timeline> playSession(const std::string& name) const {
         std::vector<Fault> errors;
@@ -51,9 +54,9 @@ protected:
         ASSERT_EQ(first.openText(textOf(name + ".lockstep-compare"), name), "");
         ASSERT_EQ(compare.openText(first.text(), name), "");
     }
-    builder::Document openFigure() const {
+    builder::Document openFigure(const std::string& name) const {
         std::vector<Fault> errors;
-        auto read = builder::readDocument(textOf("election.lockstep-figure"), catalog, errors);
+        auto read = builder::readDocument(textOf(name + ".lockstep-figure"), catalog, errors);
         if (read) read = builder::readDocument(builder::writeDocument(*read), catalog, errors);
         EXPECT_THAT(errors, IsEmpty());
         return std::move(read).value_or(builder::Document());
@@ -71,6 +74,19 @@ protected:
 
     const Catalog catalog = allTopics();
     session::CompareController compare{catalog};
+
+private:
+    std::filesystem::path folder_;
+};
+
+class DocumentsOf060 : public ReleasedDocuments {
+protected:
+    DocumentsOf060() : ReleasedDocuments("0.6.0") {}
+};
+
+class DocumentsOf070 : public ReleasedDocuments {
+protected:
+    DocumentsOf070() : ReleasedDocuments("0.7.0") {}
 };
 
 // tests/script/released_test.cpp checks all the facts at the end of each session.
@@ -132,7 +148,7 @@ TEST_F(DocumentsOf060, ASweepOpensOnItsTabWithTheSameMedians) {
 }
 
 TEST_F(DocumentsOf060, AFigureKeepsWhatWasHiddenLabeledAndDragged) {
-    builder::Document document = openFigure();
+    builder::Document document = openFigure("election");
     ASSERT_EQ(document.frames.size(), 3U);
     EXPECT_EQ(document.frames[0].at.step, 7U);
     EXPECT_EQ(document.frames[1].at.step, 19U);
@@ -215,6 +231,74 @@ TEST_F(DocumentsOf060, ALectureKeepsItsTableNotesStepsFormulaAndImage) {
             images += part.bitmap ? 1 : 0;
     }
     EXPECT_EQ(images, 1);
+}
+
+TEST_F(DocumentsOf070, SessionsKeepBothBranches) {
+    for (const auto& [name, ends] : {std::pair{"design", std::vector<Step>{262, 297}},
+                                     std::pair{"paxos", std::vector<Step>{22, 20}}}) {
+        const auto run = playSession(name);
+        ASSERT_NE(run, nullptr);
+        ASSERT_EQ(run->branches().size(), 2U);
+        EXPECT_EQ(lesson::positionOf(*run).branch, 1);
+        EXPECT_EQ(run->step(), ends[1]);
+        lesson::moveTo(*run, {0, 0});
+        EXPECT_EQ(run->stepCount(), ends[0]);
+    }
+}
+
+TEST_F(DocumentsOf070, ARunKeepsTheUsersInvariant) {
+    std::vector<Fault> errors;
+    const auto run = lesson::playScript({textOf("invariant.lockstep"), {}}, catalog, errors);
+    ASSERT_NE(run, nullptr);
+    EXPECT_EQ(run->step(), 29U);
+    run->seek(28);
+    EXPECT_EQ(factOf(*run, "broken"), "first-term-only");
+    run->seek(27);
+    EXPECT_EQ(factOf(*run, "broken"), "none");
+}
+
+TEST_F(DocumentsOf070, ASweepKeepsItsActionsAndMedians) {
+    ASSERT_NO_FATAL_FAILURE(openComparison("delay-sweep"));
+    EXPECT_TRUE(compare.comparison().showsSweep);
+    ASSERT_NE(compare.sweep(), nullptr);
+    compare.sweep()->work();
+    compare.tick(1);
+    std::vector<double> medians;
+    for (const experiment::PlotSeries& series : compare.plot().series) {
+        if (series.kind == experiment::SeriesKind::points) medians.push_back(series.points.at(7).y);
+    }
+    EXPECT_THAT(medians,
+                ElementsAre(::testing::DoubleNear(46, 0.5), ::testing::DoubleNear(251, 0.5)));
+}
+
+TEST_F(DocumentsOf070, FiguresKeepTheirNamesWordingAndCallouts) {
+    const figures::FigureCatalog topics = figures::allFigures();
+    const builder::Composition paxos = compose(openFigure("paxos"), *topics.find("paxos"));
+    EXPECT_THAT(paxos.missing, IsEmpty());
+    for (const char* words : {"Bob", "x is chosen", "In both quorums", "Please accept x"})
+        EXPECT_THAT(wordsIn(paxos.figure), HasSubstr(words));
+    EXPECT_THAT(wordsIn(paxos.figure), Not(HasSubstr("chose a value")));
+    EXPECT_THAT(
+        paxos.frames.at(0).labels,
+        Contains(::testing::AllOf(Field(&builder::PlacedLabel::lines, ElementsAre("Accepted x")),
+                                  Field(&builder::PlacedLabel::offset, drawing::Point{20, 24}))));
+
+    const builder::Composition commit = compose(openFigure("two-phase"), *topics.find("shard"));
+    EXPECT_THAT(commit.missing, IsEmpty());
+    for (const char* words : {"Bank", "ready", "in doubt", "Cannot decide alone"})
+        EXPECT_THAT(wordsIn(commit.figure), HasSubstr(words));
+}
+
+TEST_F(DocumentsOf070, APackKeepsItsBrandingAndImages) {
+    const lesson::LessonFile file =
+        lesson::openPaths({pathOf("course/cs700/week1.md")}).lessons.at(0);
+    lesson::Lesson read = lesson::readLesson(file).lesson;
+    EXPECT_THAT(loadImages(read, file), IsEmpty());
+    const auto branding = lesson::brandingAround(file);
+    ASSERT_NE(branding, nullptr);
+    EXPECT_EQ(branding->footer, "CS 700, Spring");
+    EXPECT_EQ(branding->accent, 0x8c1515U);
+    EXPECT_NE(branding->logo.image, nullptr);
 }
 
 }  // namespace

@@ -77,7 +77,8 @@ std::vector<SavedData> allSavedData() {
             {"0.4.0/browser/lockstep-progress.txt", 17, 7},
             {"0.5.0/home/progress", 2, 2},
             {"0.5.0/browser/lockstep-progress.txt", 0, 3},
-            {"0.6.0/home/progress", 4, 1, 3, {"scale/concurrency"}}};
+            {"0.6.0/home/progress", 4, 1, 3, {"scale/concurrency"}},
+            {"0.7.0/home/progress", 5, 4, 6}};
 }
 
 class SkillsOfARelease : public SeededSkills, public ::testing::WithParamInterface<SavedData> {

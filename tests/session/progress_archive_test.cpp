@@ -226,7 +226,8 @@ TEST_F(ProgressArchive, CarriesTheProgressOfEveryRelease) {
         const auto merged = released.find(version < "0.4.0"   ? "raft/election"
                                           : version < "0.5.0" ? "raft/figure-8"
                                           : version < "0.6.0" ? "cs-500/week1"
-                                                              : "balance/least-connections");
+                                          : version < "0.7.0" ? "balance/least-connections"
+                                                              : "paxos/one-proposer");
         save(imported, *merged, {});
         ASSERT_TRUE(importProgress(imported, exportProgress(released)).succeeded);
         // The answers of 0.6.0 are from practice instead of lessons.

@@ -172,6 +172,39 @@ TEST_F(ChangedProblems, TheSkillsOfRelease060KeepTheirState) {
                                      "scale/concurrency: Mastered, Review in 3 days"));
 }
 
+TEST_F(ChangedProblems, TheExamPracticeSetsAndSkillsOfRelease070Open) {
+    std::filesystem::create_directories(first.folder);
+    std::filesystem::copy(testing::sourceFolder() / "tests/compat/0.7.0/home/progress",
+                          first.folder);
+    Student& student = launch();
+    student.today = 20'822;
+    std::vector<std::string> started;
+    for (const SkillProgress& skill : student.book.skillsOfAll({"paxos", "ring"})) {
+        if (skill.history.empty()) continue;
+        const SkillRow row = describeSkill(student.book, skill);
+        started.push_back(skill.skill.id + ": " + row.status + ", " + row.detail);
+    }
+    EXPECT_THAT(started,
+                ::testing::UnorderedElementsAre("paxos/chosen: In progress, 1 of 1 correct",
+                                                "paxos/two-phases: Needs work, 1 of 2 correct",
+                                                "ring/balance-load: Needs work, 1 of 4 correct",
+                                                "ring/moved-keys: In progress, 1 of 1 correct",
+                                                "ring/place-bounded: In progress, 1 of 1 correct"));
+
+    student.study.start(listExams(student.book).finished.at(0).open, 1);
+    EXPECT_THAT(student.study.summary().title, ::testing::EndsWith("2 of 12 points"));
+    student.study.explain(1);
+    student.page.skipAnimation();
+    EXPECT_EQ(student.study.problem()->key.value, "108");
+    EXPECT_EQ(student.study.entry().creditPercent, 0);
+
+    student.study.start({.kind = Kind::practice, .setId = "65c178308911"}, 1);
+    EXPECT_EQ(student.study.view().number, 2U);
+    EXPECT_EQ(student.study.view().count, 8U);
+    EXPECT_EQ(student.study.view().note, "");
+    EXPECT_THAT(student.shelf.files().takeReports(), IsEmpty());
+}
+
 TEST_F(ChangedProblems, AnOldExamKeepsTheCreditForProblemsThatHaveChanged) {
     // The first problem has another fingerprint, the third is gone, and the fourth is renamed.
     std::string exam = withChange(released("exam.txt"), "96278433", "96278434");
