@@ -2,7 +2,7 @@
 # The house: rooms under core/ (plain C++), app/ (Qt above figures) and tests/.
 # app/README.md has the map. Options and warnings live in core/cmake/.
 cmake_minimum_required(VERSION 3.25)
-project(lockstep VERSION 0.7.0 LANGUAGES CXX
+project(lockstep VERSION 0.8.0 LANGUAGES CXX
         DESCRIPTION "Learn distributed systems one step at a time")
 
 option(LOCKSTEP_CORE_ONLY "Build core and figures only, without Qt" OFF)

@@ -60,15 +60,13 @@ if(CPACK_LOCKSTEP_PLAYER)
        NO_SOURCE_PERMISSIONS)
 endif()
 
-# SOURCE_DATE_EPOCH makes this the time of the source.
-string(TIMESTAMP now "%a, %d %b %Y %H:%M:%S +0000" UTC)
-file(WRITE "${documents}/changelog"
-"${CPACK_PACKAGE_NAME} (${CPACK_PACKAGE_VERSION}) stable; urgency=medium
-
-  * Version ${CPACK_PACKAGE_VERSION}.
-
- -- ${CPACK_DEBIAN_PACKAGE_MAINTAINER}  ${now}
-")
+execute_process(
+  COMMAND awk -v "package=${CPACK_PACKAGE_NAME}"
+          -v "maintainer=${CPACK_DEBIAN_PACKAGE_MAINTAINER}"
+          -f "${CMAKE_CURRENT_LIST_DIR}/debian_changelog.awk"
+          "${CPACK_LOCKSTEP_CHANGELOG}"
+  OUTPUT_FILE "${documents}/changelog"
+  COMMAND_ERROR_IS_FATAL ANY)
 file(GLOB manualPages "${share}/man/man1/*.1")
 execute_process(
   COMMAND gzip -9nf "${documents}/changelog" ${manualPages}

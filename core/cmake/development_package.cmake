@@ -2,6 +2,7 @@
 # Makes CPack build the library's package instead of the app's; see app/package.
 
 set(CPACK_PACKAGE_NAME liblockstep-dev)
+set(CPACK_DEBIAN_FILE_NAME "${CPACK_PACKAGE_NAME}${CPACK_LOCKSTEP_SUFFIX}")
 list(TRANSFORM CPACK_INSTALL_CMAKE_PROJECTS REPLACE "^ALL$" library)
 set(CPACK_DEBIAN_PACKAGE_SECTION libdevel)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS OFF)

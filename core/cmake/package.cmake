@@ -13,7 +13,16 @@ set(CPACK_STRIP_FILES ON)
 set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS
     OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ
     WORLD_EXECUTE)
-set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
+# A package depends on the library versions of the distribution that built it,
+# so its name says which that is: lockstep_0.8.0_debian12_amd64.deb.
+cmake_host_system_information(RESULT distribution
+  QUERY DISTRIB_ID DISTRIB_VERSION_ID)
+list(JOIN distribution "" distribution)
+execute_process(COMMAND dpkg --print-architecture
+  OUTPUT_VARIABLE architecture OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
+set(CPACK_LOCKSTEP_SUFFIX
+    "_${PROJECT_VERSION}_${distribution}_${architecture}.deb")
+set(CPACK_DEBIAN_FILE_NAME "${CPACK_PACKAGE_NAME}${CPACK_LOCKSTEP_SUFFIX}")
 set(CPACK_DEBIAN_PACKAGE_MAINTAINER "${LOCKSTEP_MAINTAINER}")
 set(CPACK_DEBIAN_PACKAGE_SECTION education)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
@@ -29,6 +38,8 @@ slides and videos, and import logs, traces and histories from real systems.")
 # What Debian wants beside a program, and nobody else does.
 set(CPACK_PRE_BUILD_SCRIPTS "${CMAKE_CURRENT_LIST_DIR}/debian_files.cmake")
 set(CPACK_LOCKSTEP_FONTS "${PROJECT_SOURCE_DIR}/resources/fonts")
+set(CPACK_LOCKSTEP_CHANGELOG
+    "${PROJECT_SOURCE_DIR}/resources/manual/changelog.md")
 set(CPACK_VERBATIM_VARIABLES ON)
 
 include(CPack)

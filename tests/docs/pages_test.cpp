@@ -34,6 +34,27 @@ TEST(Docs, TheReadmeLeadsToEachPage) {
         EXPECT_EQ(led.count(page), 1u) << page;
 }
 
+TEST(Docs, TheDebianChangelogHasEveryChangeOfThisVersion) {
+    const Ended ended = shell(
+        "awk -v package=lockstep -v 'maintainer=A <a@example.org>' "
+        "-f core/cmake/debian_changelog.awk resources/manual/changelog.md",
+        sourceFolder().string());
+    ASSERT_EQ(ended.status, 0) << ended.errors;
+    std::string version = lockstep({"version"}).output;
+    version = version.substr(version.find(' ') + 1);
+    version.pop_back();
+    EXPECT_THAT(ended.output, ::testing::StartsWith("lockstep (" + version + ") stable;"));
+    EXPECT_THAT(ended.output,
+                ::testing::ContainsRegex("\n\n -- A <a@example.org>  [A-Z].* \\+0000\n$"));
+    const auto countOf = [](const std::string& text, const char* pattern) {
+        const std::regex wanted(pattern);
+        return std::distance(std::sregex_iterator(text.begin(), text.end(), wanted), {});
+    };
+    EXPECT_EQ(countOf(ended.output, "\n  \\* "),
+              countOf(readFile(sourceFolder() / "resources/manual/changelog.md"), "\n- "));
+    EXPECT_EQ(countOf(ended.output, ".{80}|\\*\\*|\\]\\("), 0);
+}
+
 TEST(Docs, TheTestsNameEachSwitch) {
     const std::string page = contentOf((sourceFolder() / "tests/README.md").string());
     const std::string script = contentOf((sourceFolder() / "tests/run").string());
