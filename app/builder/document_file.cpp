@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "builder/brackets.h"
 #include "builder/stock_text.h"
+#include "builder/worksheet_text.h"
 #include "io/file_kind.h"
 #include "kernel/number.h"
 #include "lesson/comparison_block.h"
@@ -82,6 +83,7 @@ private:
         if (!errors_.none()) return {};
         for (const lesson::YamlNode& frame : frames)
             document_.frames.push_back(readFrame(frame));
+        migrateStartingStateWording(document_);
         return std::move(document_);
     }
 

@@ -248,15 +248,7 @@ std::string describeTraitor(const Setting& setting, const Setup& setup) {
     return " says " + text::list(lies) + '.';
 }
 
-}  // namespace
-
-std::vector<std::string> startingState(const Document& document, bool hasSequenceDiagram) {
-    const Setup& setup = document.run->setup();
-    const bool drawsGivens = figures::frameTraitsOf(setup.scenario.topic).drawsGivens;
-    if (drawsGivens || (document.frames.size() > 1 && !hasSequenceDiagram)) return {};
-    if (const std::string released = releasedStartingState(setup);
-        document.wording.contains(released) || document.worksheetWording.contains(released))
-        return {released};
+std::vector<std::string> describeGivens(const Setup& setup) {
     std::map<std::string, std::vector<std::string>> values;
     std::vector<std::string> sentences;
     for (const Given& given : setup.scenario.givens) {
@@ -271,6 +263,25 @@ std::vector<std::string> startingState(const Document& document, bool hasSequenc
     for (const auto& [server, own] : values)
         sentences.push_back(setup.label(server) + " starts with " + text::list(own, "and") + '.');
     return sentences;
+}
+
+}  // namespace
+
+std::vector<std::string> startingState(const Document& document, bool hasSequenceDiagram) {
+    const Setup& setup = document.run->setup();
+    const bool drawsGivens = figures::frameTraitsOf(setup.scenario.topic).drawsGivens;
+    if (drawsGivens || (document.frames.size() > 1 && !hasSequenceDiagram)) return {};
+    return describeGivens(setup);
+}
+
+void migrateStartingStateWording(Document& document) {
+    const Setup& setup = document.run->setup();
+    for (Wording* wording : {&document.wording, &document.worksheetWording}) {
+        if (auto entry = wording->extract(releasedStartingState(setup))) {
+            entry.key() = text::join(describeGivens(setup), " ");
+            wording->insert(std::move(entry));
+        }
+    }
 }
 
 std::string defaultQuestion(const Document& document, std::size_t frame, bool hasSequenceDiagram) {

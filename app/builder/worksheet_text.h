@@ -9,6 +9,10 @@ namespace lockstep::builder {
 // A sentence for each server that was set up, unless the worksheet already draws its state.
 std::vector<std::string> startingState(const Document& document, bool hasSequenceDiagram);
 
+// For a file that has just been read. Version 0.6.0 saved the author's rewording of those sentences
+// under other words.
+void migrateStartingStateWording(Document& document);
+
 // What has happened since the previous frame, and which moment to fill in. Moves the run.
 std::string defaultQuestion(const Document& document, std::size_t frame, bool hasSequenceDiagram);
 
