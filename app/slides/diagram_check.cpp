@@ -312,9 +312,13 @@ lesson::CheckOptions checkOptions(bool strict, const Catalog& catalog,
     options.checkDiagrams = [strict, measuresLabels, &catalog, &figures](
                                 const lesson::Lesson& lesson, lesson::Faults& errors,
                                 lesson::Faults& warnings) {
+        // An author answers for the legibility of a diagram only after choosing its panels.
+        const bool measuresText =
+            strict && std::any_of(lesson.pages.begin(), lesson.pages.end(),
+                                  [](const lesson::Page& page) { return !page.views.empty(); });
         DiagramChecker checker(lesson, catalog, figures, errors, warnings);
-        checker.checkPages(strict);
-        if (strict) checker.checkSlides();
+        checker.checkPages(measuresText);
+        if (measuresText) checker.checkSlides();
         if (measuresLabels && lesson.meta.isLecture) checker.warnAboutSmallLabels();
     };
     options.chartIds = [&figures](const TopicInfo& info) {

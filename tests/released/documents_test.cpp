@@ -8,6 +8,7 @@
 #include "builder/compose.h"
 #include "builder/document_file.h"
 #include "deck_import/convert.h"
+#include "kernel/user_invariant.h"
 #include "lesson/branding.h"
 #include "lesson/checker.h"
 #include "lesson/images.h"
@@ -182,6 +183,19 @@ TEST_F(DocumentsOf060, AFigureKeepsWhatWasHiddenLabeledAndDragged) {
     EXPECT_THAT(wordsIn(drawn.figure), HasSubstr("New leader"));
 }
 
+TEST_F(DocumentsOf060, AFigureKeepsTheRewordingOfItsStartingState) {
+    std::vector<Fault> errors;
+    const auto read = builder::readDocument(
+        "---\nworksheet: true\n"
+        "worksheet-wording: [{item: 'S1 starts with log = 1 and term = 1.', text: My own words}]\n"
+        "frames: [{at: end}]\n---\ntopic raft\ngiven S1 log=1 term=1\n",
+        catalog, errors);
+    ASSERT_THAT(errors, IsEmpty());
+    const figures::FigureCatalog topics = figures::allFigures();
+    EXPECT_THAT(wordsIn(compose(read.value_or(builder::Document()), *topics.find("raft")).figure),
+                HasSubstr("My own words"));
+}
+
 TEST_F(DocumentsOf060, ADeckConvertsToTheSameSlides) {
     const deck_import::Conversion converted =
         deck_import::convertDeck(pathOf("deck/deck.md"), "raft", "images");
@@ -251,10 +265,9 @@ TEST_F(DocumentsOf070, ARunKeepsTheUsersInvariant) {
     const auto run = lesson::playScript({textOf("invariant.lockstep"), {}}, catalog, errors);
     ASSERT_NE(run, nullptr);
     EXPECT_EQ(run->step(), 29U);
-    run->seek(28);
-    EXPECT_EQ(factOf(*run, "broken"), "first-term-only");
-    run->seek(27);
-    EXPECT_EQ(factOf(*run, "broken"), "none");
+    ASSERT_EQ(run->breaks().size(), 1U);
+    EXPECT_EQ(run->setup().scenario.invariants.at(0)->name(), "first-term-only");
+    EXPECT_EQ(run->breaks().front().step, 28U);
 }
 
 TEST_F(DocumentsOf070, ASweepKeepsItsActionsAndMedians) {

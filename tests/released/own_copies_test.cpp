@@ -11,10 +11,13 @@
 #include "builder/compose.h"
 #include "builder/document_file.h"
 #include "drawing/legibility.h"
+#include "drawing/slide_page.h"
 #include "drawing/spoilers.h"
+#include "drawing/transform.h"
 #include "lesson/reader.h"
 #include "released/diagram_samples.h"
 #include "slides/diagram_check.h"
+#include "slides/renderer.h"
 #include "support/paths.h"
 
 namespace lockstep::released {
@@ -127,6 +130,35 @@ void expectEmphasisAndNoAnswers(const lesson::Lesson& lesson,
         EXPECT_TRUE(isDrawn) << "line " << item.first << " highlights " << item.second;
 }
 
+// --strict measures the text only if a lesson has view blocks, and the oldest ones have none.
+void expectLegibleDiagrams(const std::vector<lesson::Stop>& stops) {
+    for (const lesson::Stop& stop : stops) {
+        if (!stop.run || !showsDiagram(stop.view.layout)) continue;
+        EXPECT_THAT(
+            legibilityProblems(drawStop(stop), drawing::size::small * slides::lessonMinScale),
+            IsEmpty())
+            << "page " << stop.page + 1;
+    }
+    const std::vector<slides::Slide> all = slides::slidesOf(stops);
+    slides::Renderer renderer(diagrams(), {.size = drawing::slideSize, .isSlide = true});
+    renderer.prepare(all);
+    const auto problemsOf = [&](const slides::Slide& slide, const slides::Placement& placement) {
+        return legibilityProblems(
+            scaled(renderer.drawDiagram(slide, placement).figure, placement.diagramScale()),
+            slides::minLabelPoints / drawing::pointsPerPixel);
+    };
+    // The placement that an export chooses is never worse than the standard one, but slow to find.
+    std::vector<slides::Slide> arranged;
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        if (!all[i].hasDiagram() ||
+            problemsOf(all[i], slides::standardPlacement(drawing::slideSize)).empty())
+            continue;
+        if (arranged.empty()) arranged = renderer.arrange(all, {});
+        EXPECT_THAT(problemsOf(arranged[i], *arranged[i].placement), IsEmpty())
+            << "slide " << i + 1;
+    }
+}
+
 void expectWorkingLesson(const std::string& name, const std::string& text) {
     const lesson::CheckResult result = checkOwnCopy(name, text);
     ASSERT_EQ(result.lessons, 1U);
@@ -138,6 +170,9 @@ void expectWorkingLesson(const std::string& name, const std::string& text) {
     const std::vector<lesson::Stop> stops = lesson::stopsOf(lesson, topics(), errors);
     ASSERT_THAT(messagesOf(errors), IsEmpty());
     expectEmphasisAndNoAnswers(lesson, stops);
+    if (std::all_of(lesson.pages.begin(), lesson.pages.end(),
+                    [](const lesson::Page& page) { return page.views.empty(); }))
+        expectLegibleDiagrams(stops);
 }
 
 void expectWorkingFigure(const std::string& text) {

@@ -64,6 +64,7 @@ struct SavedData {
     std::size_t missed = 0;
     std::size_t sources = correct + missed;  // practice can ask a source more than once
     std::vector<std::string> mastered = {};
+    std::string corrected = {};  // a skill whose missed question was then answered correctly
 
     friend std::ostream& operator<<(std::ostream& out, const SavedData& saved) {
         return out << saved.path;
@@ -78,7 +79,7 @@ std::vector<SavedData> allSavedData() {
             {"0.5.0/home/progress", 2, 2},
             {"0.5.0/browser/lockstep-progress.txt", 0, 3},
             {"0.6.0/home/progress", 4, 1, 3, {"scale/concurrency"}},
-            {"0.7.0/home/progress", 5, 4, 6}};
+            {"0.7.0/home/progress", 5, 4, 6, {}, "ring/balance-load"}};
 }
 
 class SkillsOfARelease : public SeededSkills, public ::testing::WithParamInterface<SavedData> {
@@ -114,7 +115,9 @@ TEST_P(SkillsOfARelease, EachAnswerCountsOnceAndEachMistakeStaysOpen) {
         const practice::Mastery& mastery = skill.mastery;
         EXPECT_EQ(mastery.answered, skill.history.size()) << skill.skill.id;
         EXPECT_EQ(skill.isWeak(), !mastery.hasGoodRecord()) << skill.skill.id;
-        EXPECT_EQ(mastery.hasOpenMistake, mastery.correct < mastery.answered) << skill.skill.id;
+        const bool wasCorrected = skill.skill.id == GetParam().corrected;
+        EXPECT_EQ(mastery.hasOpenMistake, mastery.correct < mastery.answered && !wasCorrected)
+            << skill.skill.id;
         if (mastery.state == SkillState::mastered) mastered.push_back(skill.skill.id);
     }
     EXPECT_EQ(mastered, GetParam().mastered);

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Saved exams and practice sets outlive the generators of their problems, and release 0.6.0.
+#include <fmt/format.h>
+
 #include "practice/stored_problem.h"
 #include "session/library/progress_archive.h"
 #include "study/windows.h"
@@ -181,8 +183,9 @@ TEST_F(ChangedProblems, TheExamPracticeSetsAndSkillsOfRelease070Open) {
     std::vector<std::string> started;
     for (const SkillProgress& skill : student.book.skillsOfAll({"paxos", "ring"})) {
         if (skill.history.empty()) continue;
-        const SkillRow row = describeSkill(student.book, skill);
-        started.push_back(skill.skill.id + ": " + row.status + ", " + row.detail);
+        started.push_back(fmt::format("{}: {}, {} of {} correct", skill.skill.id,
+                                      describeSkill(student.book, skill).status,
+                                      skill.mastery.correct, skill.mastery.answered));
     }
     EXPECT_THAT(started,
                 ::testing::UnorderedElementsAre("paxos/chosen: In progress, 1 of 1 correct",
