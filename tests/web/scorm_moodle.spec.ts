@@ -68,6 +68,26 @@ test('lost work is sent again without the student doing anything', async ({ mood
         });
 });
 
+test('work from an outage is delivered at the next launch, and then forgotten', async ({
+    moodle,
+    page,
+}) => {
+    const frame = await moodle.launch({ 'cmi.core.student_id': 's1' });
+    await moodle.setConnection('unreachable');
+    await finishLesson(frame);
+    await expect(frame.getByRole('alert')).toContainText('did not save');
+    page.on('dialog', (dialog) => void dialog.accept());
+    await page.goto('about:blank');
+    await moodle.setConnection('up');
+    expect(moodle.stored['cmi.core.score.raw']).toBeUndefined();
+
+    await moodle.launch(moodle.stored);
+    await expect.poll(() => moodle.stored).toMatchObject(fullMarks);
+    await expect
+        .poll(() => page.evaluate(() => Object.keys(localStorage).join()))
+        .not.toContain('unsent');
+});
+
 test('an unnoticed loss is repaired on exit, and its placeholders lose nothing', async ({
     moodle,
 }) => {

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Keeps progress in a learning platform through the SCORM 1.2 API. The engine decides what to send
-// (engine/scorm_session.cpp). Nothing graded goes to local storage, which students may share.
+// (engine/scorm_session.cpp). Students may share a browser, so graded work stays in local storage
+// only until it is delivered.
 import type { ScormReport, Student } from './protocol';
 import { type ScormApi, ScormChannel, succeeds } from './scorm_channel';
+import { type PlatformProgress, ScormOutbox } from './scorm_outbox';
 import { type FileOwner, FolderMirror, PROGRESS_FOLDER, type ProgressStorage } from './storage';
 
 const MAX_FRAME_DEPTH = 500;
@@ -60,6 +62,7 @@ export class ScormStorage implements ProgressStorage {
     private report: (() => ScormReport) | null = null;
     private readonly channel: ScormChannel;
     private skills: FolderMirror | null = null;
+    private readonly outbox: ScormOutbox | null = null;
     private wasComplete = false;
     private error = '';
     private timer: ReturnType<typeof setTimeout> | undefined;
@@ -72,6 +75,7 @@ export class ScormStorage implements ProgressStorage {
 
     private constructor(api: ScormApi) {
         this.channel = new ScormChannel(api, () => {
+            if (this.channel.isDelivered && !this.error) this.outbox?.confirm();
             this.onChange();
         });
         this.isConnected = succeeds(() => api.LMSInitialize(''));
@@ -81,6 +85,7 @@ export class ScormStorage implements ProgressStorage {
         }
         this.student = { name: this.channel.get('cmi.core.student_name') ?? '', id: '' };
         this.learner = this.channel.get('cmi.core.student_id') ?? '';
+        if (this.learner) this.outbox = new ScormOutbox(this.learner);
         // Otherwise, Moodle would count a visit without any work as completed.
         const status = this.channel.get('cmi.core.lesson_status') ?? '';
         // The platform may have compared the score with a passing mark of its own.
@@ -112,7 +117,7 @@ export class ScormStorage implements ProgressStorage {
 
     /** Passes the platform's data to `restore`, and starts reporting unless that returns null. */
     resume<Start>(
-        restore: (saved: { suspendData: string; location: string }) => Start | null,
+        restore: (saved: PlatformProgress) => Start | null,
         report: () => ScormReport,
     ): Start | null {
         if (!this.isConnected) return null;
@@ -121,10 +126,8 @@ export class ScormStorage implements ProgressStorage {
             this.error = NOT_CONNECTED;
             return null;
         }
-        const start = restore({
-            suspendData,
-            location: this.channel.get('cmi.core.lesson_location') ?? '',
-        });
+        const saved = { suspendData, location: this.channel.get('cmi.core.lesson_location') ?? '' };
+        const start = restore(this.outbox?.latestAfter(saved) ?? saved);
         if (start === null) this.error = UNREADABLE;
         else this.report = report;
         this.push(false);
@@ -161,6 +164,7 @@ export class ScormStorage implements ProgressStorage {
         }
         const { suspendData, location, isComplete, score, interactions, summary } = this.report();
         this.summary = summary;
+        this.outbox?.add({ suspendData, location });
         const values: Record<string, string> = {
             'cmi.suspend_data': suspendData,
             'cmi.core.lesson_location': location,

@@ -81,6 +81,10 @@ export class ScormChannel {
         return this.committedCount < this.changeCount;
     }
 
+    get isDelivered(): boolean {
+        return this.unconfirmed.size === 0;
+    }
+
     /** Returns null on an error. */
     get(name: string): string | null {
         try {
@@ -137,7 +141,7 @@ export class ScormChannel {
 
     private async confirmAll() {
         clearTimeout(this.retryTimer);
-        const hadFailed = this.hasFailed;
+        if (this.isDelivered) return;
         while (this.unconfirmed.size > 0 && !this.isClosed) {
             this.hasFailed = !(await this.confirm());
             if (!this.hasFailed) continue;
@@ -145,7 +149,7 @@ export class ScormChannel {
             this.retryTimer = setTimeout(() => void this.deliver(), RETRY_MS);
             break;
         }
-        if (hadFailed || this.hasFailed) this.onChange();
+        this.onChange();
     }
 
     private async confirm(): Promise<boolean> {
