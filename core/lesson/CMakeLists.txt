@@ -16,6 +16,7 @@ add_library(lockstep_lesson STATIC
   checker.cpp checker.h
   choice_order.cpp choice_order.h
   comparison_block.cpp comparison_block.h
+  control_range.cpp control_range.h
   corrections.cpp corrections.h
   counterparts.cpp
   course.cpp course_checker.cpp course.h
@@ -25,6 +26,7 @@ add_library(lockstep_lesson STATIC
   figure_run.cpp figure_run.h files.cpp files.h
   front_matter.cpp front_matter.h
   glossary.cpp glossary.h
+  goal_margin.cpp goal_margin.h goal_trial.cpp goal_trial.h
   goal_script.cpp goal_script.h goal_test.cpp goal_test.h
   grader.cpp grader.h
   history.cpp history.h
@@ -46,6 +48,7 @@ add_library(lockstep_lesson STATIC
   pack.cpp pack.h
   page_player.cpp page_player.h
   progress.cpp progress.h
+  quantity.cpp quantity.h
   reader.cpp reader.h
   rehearsal.cpp rehearsal.h
   results.cpp results.h

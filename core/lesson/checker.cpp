@@ -13,6 +13,7 @@
 #include "lesson/course_checker.h"
 #include "lesson/distractors.h"
 #include "lesson/excellence.h"
+#include "lesson/goal_margin.h"
 #include "lesson/images.h"
 #include "lesson/markdown_source.h"
 #include "lesson/pack.h"
@@ -117,6 +118,7 @@ std::vector<Fault> checkReading(const LessonFile& file, Reading& reading,
     const Observed observed = rehearse(lesson, around, faults);
     if (options.strict) {
         checkDistractors(lesson, around.catalog, faults);
+        checkGoalMargins(lesson, around.catalog, faults);
         checkExcellence(lesson, observed, around.catalog, faults);
     }
     return faults.sorted();

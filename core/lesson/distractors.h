@@ -6,8 +6,9 @@
 
 namespace lockstep::lesson {
 
-// Reports each distractor that reaches its goal, either at once or after
-// waiting as the solution does.
+// Reports each distractor whose control can reach its goal: with any value or
+// target, or when it is pressed repeatedly. Also reports a goal that waiting
+// reaches, because any harmless move would then win it.
 void checkDistractors(const Lesson& lesson, const Catalog& catalog,
                       Faults& faults);
 

@@ -22,6 +22,7 @@ lockstep_test(test_session
 lockstep_test(test_sandbox_panels milestone_text_test.cpp side_panel_test.cpp timeline_model_test.cpp
   LIBS lockstep_session)
 lockstep_test(test_goals goals_test.cpp tested_goals_test.cpp LIBS lockstep_session)
+lockstep_test(test_strict_goals strict_goals_test.cpp LIBS lockstep_lesson)
 lockstep_test(test_goal_buttons goal_buttons_test.cpp LIBS lockstep_session)
 lockstep_test(test_controllers controllers_test.cpp LIBS lockstep_session)
 lockstep_test(test_sheet_diagram sheet_diagram_test.cpp

@@ -175,8 +175,9 @@ TEST_F(Goals, ADistractorMustNotSolveTheGoal) {
              "distractors: |\n  crash S1\n  timeout S2");
     lesson::Faults errors;
     lesson::checkDistractors(lesson_, catalog_, errors);
-    ASSERT_EQ(errors.list().size(), 1U);
-    EXPECT_THAT(errors.list()[0].message, HasSubstr("timeout S2"));
+    ASSERT_EQ(errors.list().size(), 2U);
+    EXPECT_THAT(errors.list()[0].message, HasSubstr("waiting solves the goal"));
+    EXPECT_THAT(errors.list()[1].message, HasSubstr("timeout S2"));
 
     readGoal("topic raft", "when: leaders != none\nsolution: run 1 s\ndistractors: crash S1");
     lesson::Faults afterWaiting;

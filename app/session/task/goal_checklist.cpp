@@ -11,6 +11,7 @@
 #include "kernel/label.h"
 #include "kernel/offers.h"
 #include "kernel/words.h"
+#include "lesson/quantity.h"
 #include "lesson/run.h"
 #include "script/setting_id.h"
 #include "session/sandbox/sandbox_settings.h"
@@ -21,6 +22,7 @@ namespace lockstep::session {
 
 namespace {
 
+using lesson::quantityOf;
 using WordSpan = std::span<const Word>;
 
 // Longer values, such as logs, are left to the diagram.
@@ -68,31 +70,6 @@ WordSpan withoutOuterParentheses(WordSpan words) {
         words = words.subspan(1, words.size() - 2);
     }
     return words;
-}
-
-// A number, a percentage as a fraction, or a duration in milliseconds.
-std::optional<double> quantityOf(std::string value) {
-    const bool isPercent = value.ends_with('%');
-    if (isPercent) {
-        value.pop_back();
-        std::erase(value, ' ');
-    }
-    if (!script::isNumber(value)) {
-        const auto duration = isPercent ? std::nullopt : parseDuration(value);
-        if (!duration) return std::nullopt;
-        return static_cast<double>(duration->count()) / 1000;
-    }
-    // Digit by digit, because strtod depends on the locale.
-    double number = 0;
-    double divisor = isPercent ? 100 : 1;
-    bool isFraction = false;
-    for (const char letter : value) {
-        isFraction = isFraction || letter == '.';
-        if (letter < '0' || letter > '9') continue;
-        number = number * 10 + (letter - '0');
-        if (isFraction) divisor *= 10;
-    }
-    return (value.front() == '-' ? -number : number) / divisor;
 }
 
 std::optional<FactSpec> specOf(const std::string& fact, const TopicInfo& topic) {
