@@ -16,19 +16,17 @@ add_library(lockstep_lesson STATIC
   checker.cpp checker.h
   choice_order.cpp choice_order.h
   comparison_block.cpp comparison_block.h
-  control_range.cpp control_range.h
   corrections.cpp corrections.h
   counterparts.cpp
   course.cpp course_checker.cpp course.h
-  distractors.cpp distractors.h
+  distractors.cpp distractors.h control_range.cpp control_range.h
   excellence.cpp excellence.h
   faults.cpp faults.h
   figure_run.cpp figure_run.h files.cpp files.h
   front_matter.cpp front_matter.h
-  glossary.cpp glossary.h
-  goal_margin.cpp goal_margin.h goal_trial.cpp goal_trial.h
+  glossary.cpp glossary.h goal_margin.cpp goal_margin.h
   goal_script.cpp goal_script.h goal_test.cpp goal_test.h
-  grader.cpp grader.h
+  goal_trial.cpp goal_trial.h grader.cpp grader.h
   history.cpp history.h
   ids.cpp ids.h
   images.cpp images.h
@@ -47,8 +45,7 @@ add_library(lockstep_lesson STATIC
   outline.cpp outline.h
   pack.cpp pack.h
   page_player.cpp page_player.h
-  progress.cpp progress.h
-  quantity.cpp quantity.h
+  progress.cpp progress.h quantity.cpp quantity.h
   reader.cpp reader.h
   rehearsal.cpp rehearsal.h
   results.cpp results.h

@@ -129,15 +129,15 @@ TEST(StrictGoals, TheSolutionMustNotDependOnTheSeed) {
     EXPECT_THAT(errorsOf(scenario, "", goal + "  expect leaders = S3\n" + write), IsEmpty());
 }
 
-// The student's two seeds have 98 requests each, and the next two have 101 and 90.
+// The student's two seeds have 99 and 87 requests, and the next two have 99 and 104.
 TEST(StrictGoals, TheSolutionMustClearEachLimit) {
     const auto errorsWith = [](int limit) {
-        return errorsOf(store + "\nseed 2", "",
+        return errorsOf(store + "\nseed 3", "",
                         "when: overall.requests < " + std::to_string(limit) +
                             "\nseeds: 2\ntest: run 5 s\nsolution: arrivals users 20");
     };
-    EXPECT_THAT(errorsWith(100), ElementsAre(HasSubstr("the solution fails with seed 4")));
-    EXPECT_THAT(errorsWith(102), ElementsAre(HasSubstr("barely meets 'overall.requests < ")));
+    EXPECT_THAT(errorsWith(100), ElementsAre(HasSubstr("the solution fails with seed 6")));
+    EXPECT_THAT(errorsWith(105), ElementsAre(HasSubstr("barely meets 'overall.requests < ")));
     EXPECT_THAT(errorsWith(150), IsEmpty());
 }
 
