@@ -16,7 +16,6 @@ add_library(lockstep_lesson STATIC
   checker.cpp checker.h
   choice_order.cpp choice_order.h
   comparison_block.cpp comparison_block.h
-  corrections.cpp corrections.h
   counterparts.cpp
   course.cpp course_checker.cpp course.h
   distractors.cpp distractors.h control_range.cpp control_range.h

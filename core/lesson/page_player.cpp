@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "lesson/asked_facts.h"
-#include "lesson/corrections.h"
 #include "lesson/run.h"
 #include "lesson/sheet_builder.h"
 
@@ -131,9 +130,7 @@ void PagePlayer::play(const Play& block, std::size_t piece) {
                          : page_.scenario.empty() ? Kind::event
                                                   : Kind::setup;
         recording.start = run_->step();
-        const auto faults =
-            withCorrections(lesson::play(block.script, *run_), block.script,
-                            lesson_, number_, *run_);
+        const auto faults = lesson::play(block.script, *run_);
         faults_.insert(faults_.end(), faults.begin(), faults.end());
         recording.end = position();
     } else {

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "base/message.h"
-#include "lesson/corrections.h"
 #include "lesson/goal_test.h"
 #include "lesson/link.h"
 #include "lesson/page_player.h"
@@ -37,18 +36,6 @@ public:
 
 private:
     const Page& page() const { return lesson_.pages[page_]; }
-
-    // For what depends on how the simulation turns out.
-    void requireResult(bool isSo, Place place, std::string message) {
-        if (isSo) return;
-        faults_.add(place, withCorrections(std::move(message), lesson_, page_,
-                                           run_->topic().info()));
-    }
-
-    void addPlayErrors(std::vector<Fault> errors, const Code& played) {
-        faults_.addAll(
-            withCorrections(std::move(errors), played, lesson_, page_, *run_));
-    }
 
     void openScenario() {
         std::vector<Fault> found;
@@ -170,10 +157,9 @@ private:
         faults_.require(
             made.trial.text.find("expect ") != std::string::npos, made.place,
             "the 'try:' script has no expect; add one that checks the result");
-        addPlayErrors(
+        faults_.addAll(
             tryOut(lesson_, page_, question.piece, choice, around_.catalog)
-                .faults,
-            made.trial);
+                .faults);
     }
 
     void checkRightChoices(const Ask& ask, const AnswerKey& key) {
@@ -183,7 +169,7 @@ private:
             ask.kind == AskKind::one || ask.kind == AskKind::next;
         const bool needsSome =
             ask.kind == AskKind::some || (isClick && ask.answer.empty());
-        requireResult(
+        faults_.require(
             !needsOne || right == 1, ask.place,
             text::message(
                 ask.answer.empty()
@@ -192,7 +178,7 @@ private:
                     : "{count} choices are correct in the simulation (the "
                       "answer is {answer}); exactly one must be correct",
                 {{"count", right}, {"answer", key.value}}));
-        requireResult(
+        faults_.require(
             !needsSome || right > 0, ask.place,
             text::message(
                 ask.answer.empty()
@@ -218,13 +204,13 @@ private:
                         [](const Choice& choice) { return choice.right; });
         for (std::size_t at = 0; at < ask.choices.size(); ++at) {
             const Choice& choice = ask.choices[at];
-            requireResult(
+            faults_.require(
                 !key.right[at] || choice.misconception.empty(), choice.place,
                 text::message(
                     "this choice is marked with the misconception {id} but is "
                     "correct; mark a wrong choice instead",
                     {{"id", choice.misconception}}));
-            requireResult(
+            faults_.require(
                 !choice.hasWrongReason || isTyped || key.comesTrue[at],
                 choice.place,
                 text::message(
@@ -264,7 +250,7 @@ private:
         if (!when || goal.solution.empty()) return;
         const Place place = goal.when.body.place({1, 1});
         if (when->holds(*run_)) {
-            requireResult(
+            faults_.require(
                 false, place,
                 "the goal is already met before the student acts; use "
                 "a condition that starts out false");
@@ -277,11 +263,11 @@ private:
         PagePlayer player(lesson_, page_, own);
         while (player.forward()) {
         }
-        addPlayErrors(lesson::play(goal.solution, *own), goal.solution);
+        faults_.addAll(lesson::play(goal.solution, *own));
         player.noticeSteps();
-        requireResult(player.goals()[goals.size() - 1].isReached, place,
-                      "the solution does not meet the goal; fix the solution "
-                      "or the goal");
+        faults_.require(player.goals()[goals.size() - 1].isReached, place,
+                        "the solution does not meet the goal; fix the solution "
+                        "or the goal");
     }
 
     void checkGoalWithTest(const Goal& goal) {
@@ -289,15 +275,15 @@ private:
         faults_.addAll(errors);
         if (!errors.empty()) return;
         const Place place = goal.test.body.place({1, 1});
-        requireResult(!runTest(goal, *run_, {}).hasPassed, place,
-                      "the test passes without any change; use a condition "
-                      "that starts out false");
+        faults_.require(!runTest(goal, *run_, {}).hasPassed, place,
+                        "the test passes without any change; use a condition "
+                        "that starts out false");
         const TestResult solved = runTest(goal, *run_, goal.solution.text);
-        requireResult(solved.hasPassed, place,
-                      solved.error.empty()
-                          ? "the solution does not pass the test with every "
-                            "seed; fix the solution or the goal"
-                          : "the test cannot finish: " + solved.error);
+        faults_.require(solved.hasPassed, place,
+                        solved.error.empty()
+                            ? "the solution does not pass the test with every "
+                              "seed; fix the solution or the goal"
+                            : "the test cannot finish: " + solved.error);
     }
 
     void checkLinks(const std::vector<Node>& nodes) {

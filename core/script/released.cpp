@@ -110,13 +110,12 @@ std::string upgraded(std::string text) {
     return now;
 }
 
-std::vector<std::string> correctionsIn(std::string_view text,
-                                       const TopicInfo& topic,
-                                       const std::string& since) {
-    std::vector<std::string> changes;
+std::vector<std::string> correctionsSince(const std::string& version,
+                                          std::string_view text,
+                                          const TopicInfo& topic) {
+    std::vector<std::string> sentences;
     for (const Correction& one : topic.corrections) {
-        if (!since.empty() && !compares(since, Operator::less, one.version))
-            continue;
+        if (!compares(version, Operator::less, one.version)) continue;
         const auto lines = linesOf(text);
         const bool used =
             std::any_of(lines.begin(), lines.end(), [&](std::string_view line) {
@@ -125,25 +124,15 @@ std::vector<std::string> correctionsIn(std::string_view text,
                        words.end();
             });
         if (!used) continue;
-        const std::string change =
-            text::message("as of version {version}, {change}",
-                          {{"version", one.version}, {"change", one.what}});
+        const std::string sentence = text::message(
+            "recorded by Lockstep {version} and may replay differently; as of "
+            "version {later}, {change}",
+            {{"version", version},
+             {"later", one.version},
+             {"change", one.what}});
         // One correction may be listed under several words.
-        if (std::find(changes.begin(), changes.end(), change) == changes.end())
-            changes.push_back(change);
-    }
-    return changes;
-}
-
-std::vector<std::string> correctionsSince(const std::string& version,
-                                          std::string_view text,
-                                          const TopicInfo& topic) {
-    std::vector<std::string> sentences = correctionsIn(text, topic, version);
-    for (std::string& sentence : sentences) {
-        sentence = text::message(
-            "recorded by Lockstep {version} and may replay differently; "
-            "{change}",
-            {{"version", version}, {"change", sentence}});
+        if (std::ranges::count(sentences, sentence) == 0)
+            sentences.push_back(sentence);
     }
     return sentences;
 }

@@ -21,12 +21,6 @@ bool isDigestCheck(std::string_view line);
 // be compared any more.
 std::string upgraded(std::string text);
 
-// The corrections to the rules that a script uses, after a version or in all of
-// them: "as of version 0.4.0, ...".
-std::vector<std::string> correctionsIn(std::string_view text,
-                                       const TopicInfo& topic,
-                                       const std::string& since = {});
-
 // What has been corrected since in rules that a recording uses, a sentence
 // each.
 std::vector<std::string> correctionsSince(const std::string& version,

@@ -131,19 +131,5 @@ TEST(MissingItems, AreWarningsInFiguresAndKeepTheirCallouts) {
     EXPECT_TRUE(hasCallout(drawn.figure, "Look here"));
 }
 
-TEST(CorrectedRules, AreBlamedForAFailedExpectationButNotForAnUnreadableLine) {
-    const auto errorOf = [](const std::string& scenario, const std::string& line) {
-        std::vector<Fault> errors;
-        lesson::stopsOf(lessonOf("---\ntitle: Old\n---\n```lockstep\n" + scenario +
-                                 "```\n## Page\n```do\n" + line + "\n```\nText.\n"),
-                        topics(), errors);
-        return errors.at(0).message;
-    };
-    const auto blamesRule = HasSubstr("a corrected rule may be the cause: as of version 0.4.0");
-    EXPECT_THAT(errorOf("topic queue\npartitions 2\n", "expect waiting = 9"), blamesRule);
-    EXPECT_THAT(errorOf("topic queue\npartitions 2\n", "publsh"), ::testing::Not(blamesRule));
-    EXPECT_THAT(errorOf("topic queue\n", "expect waiting = 9"), ::testing::Not(blamesRule));
-}
-
 }  // namespace
 }  // namespace lockstep::released

@@ -42,10 +42,6 @@ lesson::CheckResult checkOwnCopy(const std::string& name, const std::string& tex
     options.strict = false;
     lesson::CheckResult result = lesson::check({copy.string()}, options, topics());
     fs::remove_all(folder);
-    // Earlier releases tried a goal only with its listed moves and its own seed.
-    std::erase_if(result.faults, [](const lesson::FileFault& error) {
-        return error.fault.message.find(" with seed ") != std::string::npos;
-    });
     return result;
 }
 
