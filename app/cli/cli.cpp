@@ -14,6 +14,7 @@
 #include "cli/sources.h"
 #include "cli/specs.h"
 #include "io/input_guard.h"
+#include "io/output_guard.h"
 #include "kernel/suggestion.h"
 #include "platform/platform.h"
 
@@ -102,8 +103,9 @@ Call call(const std::vector<std::string>& arguments) {
     const Words rest(arguments.begin() + 1, arguments.end());
     if (const CommandSpec* command = findCommand(name)) {
         if (asksForHelp(rest)) return {printHelp({name}), {}};
-        // No command may replace a file that it has read.
+        // No command may replace a file that it has read, or one that is not its output.
         io::InputGuard inputs;
+        const io::OutputGuard outputs;
         int status = unreadable;
         inputs.record([&] { status = command->run(rest); });
         return {status, {}};

@@ -10,7 +10,6 @@
 #include "experiment/experiment_file.h"
 #include "io/atomic_write.h"
 #include "io/file_kind.h"
-#include "io/read_file.h"
 #include "kernel/suggestion.h"
 #include "lesson/comparison_block.h"
 #include "lesson/yaml.h"
@@ -107,14 +106,7 @@ std::optional<ComparisonOutput> chooseOutput(const Arguments& arguments) {
 bool canWriteOutput(const Arguments& arguments) {
     const auto path = arguments.value("-o");
     if (!path) return true;
-    auto error = io::checkWritable(*path);
-    std::error_code ignored;
-    if (!error && lowercaseExtension(*path) == ".md" &&
-        std::filesystem::is_regular_file(*path, ignored)) {
-        const auto kind = io::recognizeFile(io::inspectFile(*path, io::fileKindBytes).bytes);
-        if (kind && kind->format == io::FileFormat::lesson)
-            error = {*path, "it is a lesson; write the block to a new file, and paste it in"};
-    }
+    const auto error = io::checkWritable(*path);
     if (error) complain(error->message());
     return !error;
 }

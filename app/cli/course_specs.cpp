@@ -40,8 +40,11 @@ constexpr OptionSpec publishOptions[] = {
      .alsoCalled = outputAliases},
     {.name = "--scorm",
      .summary = "write a SCORM 1.2 package for a learning platform (needs -o FILE.zip)"},
+    {.name = "--notes",
+     .summary = "include the speaker notes, which every visitor can then read",
+     .alsoCalled = "--with-notes --speaker-notes"},
     {.name = "--no-notes",
-     .summary = "leave out the speaker notes",
+     .summary = "leave out the speaker notes (the default)",
      .alsoCalled = "--without-notes --strip-notes"},
     {.name = "--build-player",
      .summary = "in a source checkout, build a missing or outdated browser player without asking"},
@@ -70,7 +73,7 @@ constexpr OptionSpec quizOptions[] = {
      .alsoCalled = "--versions --count -n"},
     {.name = "--seed",
      .value = "S|random",
-     .summary = "choose the variants; use 'random' for a graded quiz (default: 1)"},
+     .summary = "repeat an earlier export, whose seed is in its key (default: random)"},
     {.name = "--list", .summary = "print the questions with their numbers, instead of exporting"},
     {.name = "--questions",
      .value = "LIST",
@@ -87,11 +90,9 @@ constexpr OptionSpec quizOptions[] = {
      .alsoCalled = "--answers --solutions"},
 };
 constexpr Example quizExamples[] = {
-    {"lockstep quiz {topic} --variants 3 --seed random -o quiz.xml",
-     "create a question bank for Moodle"},
-    {"lockstep quiz election.md --seed random -o quiz.zip",
-     "turn your own lesson into a Canvas quiz"},
-    {"lockstep quiz {topic} --variants 2 --seed random -o exam.pdf --key key.pdf",
+    {"lockstep quiz {topic} --variants 3 -o quiz.xml", "create a question bank for Moodle"},
+    {"lockstep quiz election.md -o quiz.zip", "turn your own lesson into a Canvas quiz"},
+    {"lockstep quiz {topic} --variants 2 -o exam.pdf --key key.pdf",
      "print two versions of an exam"},
 };
 
@@ -147,7 +148,8 @@ constexpr CommandSpec courseCommandTable[] = {
          "or a built-in lesson's id. The lessons are checked first, and nothing is written if one "
          "has errors. Only the lessons and the course, glossary, practice and image files that "
          "they use "
-         "are published, up to 50 MB in total.\n\nThe output folder must be new, empty, or a site "
+         "are published, without comments and up to 50 MB in total.\n\nThe output folder must be "
+         "new, empty, or a site "
          "that you published before. Updating a site leaves your other files in it untouched.",
      .rest = {"[LESSON|FOLDER...]", 0, anyNumber, "lessons", lessonsAndPacks},
      .options = publishOptions,

@@ -74,11 +74,16 @@ int writeDocumentFiles(const Arguments& arguments, const publish::Order& order,
     document.isWorksheet = document.isWorksheet || arguments.has("--worksheet");
     const HeadlessApplication application;
     std::string warning;
-    const exporting::Result result =
-        publish::saveDocument(document, topic,
-                              {order.file.path, order.file.transparent, order.file.outlines,
-                               order.size, order.scale, order.crop, isBuild, order.hold},
-                              &warning);
+    publish::DocumentOutput output{order.file.path,
+                                   order.file.transparent,
+                                   order.file.outlines,
+                                   order.size,
+                                   order.scale,
+                                   order.crop,
+                                   isBuild,
+                                   order.hold};
+    output.isGenerated = true;
+    const exporting::Result result = publish::saveDocument(document, topic, output, &warning);
     if (!result) return refuseDocument(result.error.toStdString());
     for (const std::string_view line : script::linesOf(warning))
         complainOf("export", "warning: " + std::string(line));

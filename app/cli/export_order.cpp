@@ -123,7 +123,6 @@ bool readTheme(const Arguments& arguments, publish::Order& order) {
 
 bool readSeries(const Arguments& arguments, publish::Order& order) {
     order.text = !arguments.has("--no-caption") && !arguments.has("--diagram-only");
-    order.notes = !arguments.has("--no-notes");
     order.tables = !arguments.has("--no-logs");
     order.crop = arguments.has("--crop");
     std::optional<double> strip, hold;
@@ -166,8 +165,11 @@ bool checkFrames(const Arguments& arguments) {
 }
 
 bool readNotes(const Arguments& arguments, publish::Order& order) {
+    if (arguments.has("--no-notes")) order.notes = false;
     if (!arguments.has("--notes")) return true;
-    if (!order.notes) return refuse("--notes cannot be combined with --no-notes; remove one");
+    if (order.notes.has_value())
+        return refuse("--notes cannot be combined with --no-notes; remove one");
+    order.notes = true;
     const Format format = order.file.format;
     order.notesPages = format == Format::pdf;
     const bool isDeck = order.strip == 0 && !publish::isNumbered(order.file.path) &&

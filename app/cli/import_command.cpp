@@ -8,6 +8,7 @@
 #include "cli/arguments.h"
 #include "cli/console.h"
 #include "cli/specs.h"
+#include "io/output_guard.h"
 #include "script/importing.h"
 
 namespace lockstep::cli {
@@ -31,7 +32,7 @@ int write(const std::string& target, const std::string& script) {
         output.write(script);
         return output.finish(succeeded);
     }
-    return writeFile(target, script) ? succeeded : unreadable;
+    return writeFile(target, io::withOutputMark(script, "# ")) ? succeeded : unreadable;
 }
 
 }  // namespace

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// lockstep publish [LESSON|FOLDER…] -o FOLDER|FILE.zip|FILE.html [--scorm] [--no-notes]
+// lockstep publish [LESSON|FOLDER…] -o FOLDER|FILE.zip|FILE.html [--scorm] [--notes]
 //                  [--build-player | --player FOLDER]
 #include <algorithm>
 #include <cstdio>
@@ -128,7 +128,9 @@ int publishSite(const Words& words) {
     if (!arguments) return unreadable;
     auto output = parseSiteOutput(arguments->value("-o").value_or(""), arguments->has("--scorm"));
     if (!output) return unreadable;
-    output->hasNotes = !arguments->has("--no-notes");
+    output->hasNotes = arguments->has("--notes");
+    if (output->hasNotes && arguments->has("--no-notes"))
+        return refusePublishing("--notes cannot be combined with --no-notes; remove one");
     const auto player = choosePlayer(*arguments);
     if (!player) return unreadable;
     auto opened = openSources("publish", arguments->rest());

@@ -56,7 +56,7 @@ std::optional<quiz::Request> readQuizRequest(const Arguments& arguments) {
     const auto variants = readQuizNumber(arguments, "--variants", 1, quiz::maxVariants);
     if (!variants) return std::nullopt;
     const auto seed =
-        arguments.value("--seed") == "random"
+        arguments.value("--seed").value_or("random") == "random"
             ? std::optional(quiz::randomSeed())
             : readQuizNumber(arguments, "--seed", 0, std::numeric_limits<std::uint64_t>::max(),
                              "'random' or a whole number");
@@ -149,18 +149,10 @@ int exportQuiz(const Words& words) {
     }
     for (const std::string& warning : result.warnings)
         complainOf("quiz", "warning: " + warning);
-    if (!arguments->has("--seed")) {
-        complainOf("quiz",
-                   "warning: with the default seed, any student can print this answer key; "
-                   "use '--seed random' for a graded quiz");
-    }
     Output output;
     output.write(result.message + '\n');
-    // Without a key, nothing else records the seed.
-    if (arguments->value("--seed") == "random" && request->keyPath.empty()) {
-        output.write(text::message("To print the answer key later, use --seed {seed}.\n",
-                                   {{"seed", request->seed}}));
-    }
+    output.write(text::message("To repeat this export or print its key, use --seed {seed}.\n",
+                               {{"seed", request->seed}}));
     return output.finish(succeeded);
 }
 

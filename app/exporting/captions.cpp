@@ -6,6 +6,7 @@
 
 #include "exporting/film.h"
 #include "exporting/formats.h"
+#include "io/output_guard.h"
 
 namespace lockstep::exporting {
 namespace {
@@ -45,7 +46,7 @@ public:
 
     QByteArray finish() override {
         endCue();
-        return QByteArray::fromStdString(file_);
+        return QByteArray::fromStdString(io::withOutputMark(file_, "\nNOTE "));
     }
 
 private:

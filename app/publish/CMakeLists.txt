@@ -10,12 +10,12 @@ endif()
 
 # Hands slides to the writer of a file format.
 add_library(lockstep_publish STATIC save.cpp save_document.cpp summary_pdf.cpp)
-target_link_libraries(lockstep_publish PUBLIC lockstep_decks lockstep_exporting)
+target_link_libraries(lockstep_publish PUBLIC lockstep_decks lockstep_exporting PRIVATE lockstep_io)
 
 # Writes the browser version with a teacher's lessons. It does not use Qt.
-add_library(lockstep_site STATIC site.cpp site_folder.cpp site_lessons.cpp site_notes.cpp
-    site_scorm.cpp)
+add_library(lockstep_site STATIC site.cpp site_folder.cpp site_lessons.cpp site_scorm.cpp
+    student_copy.cpp)
 set_target_properties(lockstep_site PROPERTIES AUTOMOC OFF)
 target_link_libraries(lockstep_site
     PUBLIC lockstep_lesson lockstep_zip
-    PRIVATE lockstep_io lockstep_svg)
+    PRIVATE lockstep_io lockstep_practice lockstep_svg)

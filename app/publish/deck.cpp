@@ -243,7 +243,7 @@ bool Deck::drawSlide(const Sink& add, bool hasMotion) {
     const double reading =
         waitsForReaders() && slide.isCover() ? secondsToRead(plainText(slide.blocks)) : 0;
     for (const drawing::Figure& page : renderer_.draw(isSpotlit ? withSpotlight(slide) : slide)) {
-        if (!add({page, slide.title, plan_.notes ? slide.notes : "", true, page.time,
+        if (!add({page, slide.title, plan_.hasNotes() ? slide.notes : "", true, page.time,
                   std::max(0.0, reading - defaultHoldSeconds), webLinksOf(slide)}))
             return false;
     }

@@ -20,7 +20,7 @@ struct Content {
     std::optional<drawing::Size> size;  // overrides the use's; in pixels for a video
     std::optional<double> scale;        // defaults to the resolution that the use needs
     bool text = true;                   // false: only the diagram
-    bool notes = true;                  // the speaker's
+    std::optional<bool> notes;          // the speaker's; see Plan::hasNotes()
     bool tables = true;
     bool crop = false;
     std::string title;            // of the file and its title slide
@@ -37,6 +37,9 @@ struct Plan : Content {
     exporting::Format format = exporting::Format::svg;
     theme::Kind theme = theme::Kind::print;
     bool isNumbered = false;  // each page gets its own file
+
+    // PowerPoint slides are for the lecturer. The other formats may go to students.
+    bool hasNotes() const { return notes.value_or(format == exporting::Format::pptx); }
 };
 
 // Whether the export needs drawPicture() rather than a Deck.

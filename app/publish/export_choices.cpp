@@ -118,7 +118,7 @@ void addExportCheckboxes(FormPanel& panel, const ExportSource& source, ExportCho
     if (isVideo(choices.format)) return add("subtitles", "Captions file (.vtt)", choices.subtitles);
     if (choices.format == Format::pdf)
         return add("notesPages", "Speaker notes", choices.notesPages, allowsNotesPages(choices));
-    add("notes", "Speaker notes", choices.notes,
+    add("notes", "Speaker notes", choices.format == Format::html ? choices.webNotes : choices.notes,
         choices.extent != Extent::handout && !isPicture(choices.format));
 }
 
@@ -193,7 +193,8 @@ Plan planFor(const ExportSource& source, const ExportChoices& choices) {
     }
     plan.text = choices.text;
     plan.notesPages = choices.notesPages && allowsNotesPages(choices);
-    plan.notes = choices.notes || plan.notesPages;
+    plan.notes = plan.notesPages || (plan.format == Format::pptx && choices.notes) ||
+                 (plan.format == Format::html && choices.webNotes);
     plan.tables = choices.tables;
     plan.crop = choices.crop;
     plan.title = source.title();

@@ -20,8 +20,9 @@ struct ExportChoices {
     bool text = true;
     bool tables = true;
     bool crop = false;
-    bool notes = true;
+    bool notes = true;        // in PowerPoint
     bool notesPages = false;  // replaces `notes` for a PDF
+    bool webNotes = false;    // replaces it for a web page
     bool subtitles = false;   // replaces it for a video
     bool transparent = false;
     bool outlines = false;  // for SVG, because office programs ignore embedded fonts

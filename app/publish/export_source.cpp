@@ -74,12 +74,12 @@ std::string ExportSource::title() const {
     return lesson_ ? lesson_->meta.title : current_->run->topic().info().title;
 }
 
-std::string ExportSource::fileName() const {
+std::string ExportSource::fileName(Extent extent) const {
     if (current_)
         return fmt::format("{}-step-{}", current_->run->topic().info().id, current_->at.step);
     std::string name = lesson_->meta.id;
     std::replace(name.begin(), name.end(), '/', '-');
-    return name;
+    return extent == Extent::handout ? name + handoutSuffix : name;
 }
 
 }  // namespace lockstep::publish

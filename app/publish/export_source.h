@@ -18,6 +18,9 @@ constexpr bool showsAnswers(Extent extent) {
     return extent == Extent::stops || extent == Extent::strip || extent == Extent::handout;
 }
 
+// Keeps a handout from being mistaken for the slides with the answers.
+inline constexpr const char* handoutSuffix = "-handout";
+
 class ExportSource {
 public:
     // Requires one of the two. With a lesson, the stops are the lesson's.
@@ -39,8 +42,8 @@ public:
     std::optional<Step> lastStep() const;
     std::string title() const;
     std::string subtitle() const { return lesson_ ? lesson_->meta.subtitle : std::string(); }
-    // Without an extension: "raft-step-12", "raft-lecture".
-    std::string fileName() const;
+    // Without an extension: "raft-step-12", "raft-lecture", "raft-lecture-handout".
+    std::string fileName(Extent extent = Extent::stops) const;
 
 private:
     std::vector<slides::Slide> findSlides(Extent extent);

@@ -11,6 +11,7 @@
 #include "exporting/figure_batch.h"
 #include "exporting/pptx.h"
 #include "exporting/series.h"
+#include "io/output_guard.h"
 #include "publish/pictures.h"
 #include "publish/save.h"
 
@@ -131,7 +132,8 @@ exporting::Result saveDocument(const builder::Document& document,
                                const figures::TopicFigures& topic, const DocumentOutput& output,
                                std::string* warning) {
     if (isDocumentPath(output.path)) {
-        const std::string text = writeDocument(document);
+        std::string text = writeDocument(document);
+        if (output.isGenerated) text = io::withOutputMark(text, "# ");
         const std::string error = builder::checkSavedDocument(document, text);
         if (error.empty())
             return exporting::writeFile(output.path, QByteArray::fromStdString(text));

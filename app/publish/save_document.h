@@ -17,6 +17,7 @@ struct DocumentOutput {
     bool isBuild = false;                    // reveals the figure in stages, as a video always does
     std::optional<double> hold = {};  // seconds per stage of a video; by default, the reading time
     std::function<bool(double done)> progress = {};  // of a build; returning false cancels it
+    bool isGenerated = false;  // a figure file is an output, which a later export may replace
 };
 
 bool isDocumentPath(const QString& path);

@@ -118,7 +118,7 @@ std::optional<SiteFiles> buildSite(const fs::path& player, const SiteContent& co
 std::optional<std::string> buildStandalonePage(const fs::path& player, const SiteContent& content,
                                                std::string& error) {
     const std::string startTag = R"(<script type="application/json" id="lessons.json">)";
-    const std::string noLessons = lessonsJson({});
+    const std::string noLessons = R"({"files":[]})";
     const std::string element = startTag + noLessons + "</script>";
     const fs::path path = player / "standalone.html";
     auto page = readPlayerFile(path, error);

@@ -19,8 +19,8 @@ struct SiteContent {
     SiteFiles files;
     // In order: the directory of a pack in `files`, or the topic of a built-in course.
     std::vector<std::string> courses = {};
-    bool isScorm = false;  // the page reports to a learning platform
-    bool hasNotes = true;  // if false, the built-in speaker notes are left out too
+    bool isScorm = false;   // the page reports to a learning platform
+    bool hasNotes = false;  // applies to the built-in speaker notes too
 };
 
 bool isPlayer(const std::filesystem::path& folder);

@@ -9,6 +9,7 @@
 #include "base/message.h"
 #include "io/atomic_write.h"
 #include "io/input_guard.h"
+#include "io/output_guard.h"
 #include "io/read_file.h"
 
 namespace lockstep::publish {
@@ -176,6 +177,10 @@ std::string writeSiteFolder(const fs::path& folder, const SiteFiles& files) {
     const std::string manifestPath = (folder / siteManifestName).string();
     const std::string interimManifest = formatManifest(both);
     std::vector<io::FileContents> writes{{manifestPath, interimManifest}};
+    std::vector<std::string> earlierFiles{manifestPath};
+    for (const std::string& path : previous)
+        earlierFiles.push_back((folder / path).string());
+    const io::OutputGuard guard(earlierFiles);
     NewFolders newFolders;
     for (const SiteFile& file : files) {
         const fs::path path = folder / file.path;

@@ -12,7 +12,7 @@
 #include "lesson/reader.h"
 #include "lesson/slide_figure.h"
 #include "lesson/svg_image.h"
-#include "publish/site_notes.h"
+#include "publish/student_copy.h"
 
 namespace lockstep::publish {
 namespace {
@@ -138,6 +138,7 @@ private:
             if (added_.contains(sitePath(directory, path))) continue;
             std::string ignored;
             auto bytes = lesson::readImage(file, path, ignored);
+            if (bytes) bytes = studentAttachment(path, *bytes);
             // A script in an SVG file must not reach the teacher's website.
             if (bytes && lesson::looksLikeSvg(*bytes)) {
                 const auto svg = lesson::readSvg(*bytes, ignored);
@@ -184,7 +185,7 @@ template <class Files>
 void removePrivateText(Files& all, bool keepsNotes) {
     for (auto* files : {&all.lessons, &all.practice, &all.glossaries}) {
         for (lesson::LessonFile& file : *files)
-            file = withoutComments(keepsNotes ? file : withoutNotes(file));
+            file = studentCopy(file, keepsNotes);
     }
 }
 
@@ -221,7 +222,7 @@ std::optional<SiteContent> collectContent(SiteSources sources, std::string& erro
     removePrivateText(sources, sources.hasNotes);
     for (lesson::Pack& pack : sources.courses) {
         removePrivateText(pack, sources.hasNotes);
-        pack.file = withoutComments(pack.file);
+        pack.file = studentCopy(pack.file);
     }
     LessonCollector collector(error);
     for (const auto* files : {&sources.lessons, &sources.practice}) {

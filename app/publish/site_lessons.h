@@ -25,7 +25,7 @@ struct SiteSources {
     std::vector<lesson::LessonFile> practice;
     std::vector<lesson::LessonFile> glossaries;
     // If false, the speaker notes are left out, along with the images that only they use.
-    bool hasNotes = true;
+    bool hasNotes = false;
 };
 
 // The images that a lesson or practice file uses, relative to its folder.

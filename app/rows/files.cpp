@@ -6,6 +6,7 @@
 #include "base/message.h"
 #include "io/atomic_write.h"
 #include "io/file_kind.h"
+#include "io/output_guard.h"
 #include "io/read_file.h"
 #include "rows/readers.h"
 #include "table/csv.h"
@@ -97,6 +98,9 @@ bool writeRows(const std::string& file, const std::vector<FileRow>& rows, std::s
         why = "unknown file extension; use .csv or .db";
         return false;
     }
+    // A database keeps its other tables, and sqliteWithRows() refuses another program's.
+    std::optional<io::OutputGuard> updated;
+    if (database) updated.emplace(std::vector{file});
     auto error = io::checkWritable(file);
     if (!error) {
         const auto bytes = database ? sqliteWithRows(file, rows, why) : writeCsv(rows);

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Editing, checking and publishing a course, for both the window and the command line. No Qt.
 add_library(lockstep_teach STATIC
-    check.cpp course_file.cpp pack_draft.cpp pack_draft_logo.cpp player.cpp publishing.cpp pack_autosave.cpp)
+    check.cpp course_file.cpp pack_draft.cpp pack_draft_logo.cpp pack_draft_zip.cpp
+    player.cpp publishing.cpp pack_autosave.cpp)
 set_target_properties(lockstep_teach PROPERTIES AUTOMOC OFF)
 target_link_libraries(lockstep_teach
     PUBLIC lockstep_pack_files lockstep_site

@@ -444,33 +444,4 @@ std::string PackDraft::saveAsFolder(fs::path folder) {
     return writeFolder(folder, files);
 }
 
-std::string PackDraft::saveAsZip(const std::string& path) {
-    if (isForeignZip_ && packs::isWithin(path, location_))
-        return about(path, "{file} may hold other files that would be lost; choose another name");
-    reload();
-    const lesson::CheckResult problems = check();
-    if (!problems.unreadable.empty()) return problems.unreadable.front();
-    if (!problems.faults.empty())
-        return "students cannot open a pack with errors; fix them first, or save it as a folder";
-    std::string error;
-    Files files = contents();
-    files["course.md"] = courseText(error);
-    if (!error.empty()) return error;
-    std::size_t size = 0;
-    for (const auto& file : files)
-        size += file.second.size();
-    const bool fits =
-        size <= packs::maxArchiveMegabytes << 20 && files.size() <= packs::maxArchiveEntries;
-    const auto bytes = fits ? exporting::zipped(listOf<exporting::ZipEntry>(files)) : std::nullopt;
-    if (!bytes) {
-        return text::message(
-            "a zipped pack can have {size} MB in {count} files; scale the images down or split the "
-            "course",
-            {{"size", packs::maxArchiveMegabytes},
-             {"count", text::grouped(packs::maxArchiveEntries)}});
-    }
-    if (const auto failure = io::writeFile(path, *bytes)) return failure->message();
-    return hasFolder() ? std::string() : openZip(path, listOf<packs::ArchiveFile>(files));
-}
-
 }  // namespace lockstep::teach

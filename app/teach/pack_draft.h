@@ -57,8 +57,10 @@ public:
     std::string save();
     // Uses `folder` if it is new or empty, and otherwise a new folder inside it.
     std::string saveAsFolder(std::filesystem::path folder);
-    // The zip file is for students, so it has only what the course uses, and must have no errors.
-    std::string saveAsZip(const std::string& path);
+    // The zip file has only what the course uses, and must have no errors. Only a teacher's copy
+    // has the speaker notes and comments.
+    enum class Audience { students, teacher };
+    std::string saveAsZip(const std::string& path, Audience audience = Audience::students);
 
 private:
     friend class PackAutosave;
@@ -81,6 +83,7 @@ private:
     // Adds the logo, if it can be read, and returns its path in the pack.
     std::string collectLogo(Files& files) const;
     Files contents() const;
+    Files studentContents(const std::string& course) const;
     void readFolder();
     std::string addFile(const std::filesystem::path& path, std::filesystem::path root,
                         Files& taken);

@@ -17,7 +17,7 @@ enum class SiteFormat { folder, zip, html, scorm };
 struct SiteOutput {
     std::string path;
     SiteFormat format = SiteFormat::folder;
-    bool hasNotes = true;
+    bool hasNotes = false;
 };
 
 struct Publication {

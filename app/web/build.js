@@ -67,7 +67,7 @@ function listOnDemand() {
 
 /**
  * Returns the paths of each download's files and of any speaker notes. The notes are separate so
- * that `lockstep publish --no-notes` can leave them out.
+ * that `lockstep publish` can leave them out.
  */
 async function addCourses() {
     const courses = readCourses();

@@ -10,6 +10,7 @@
 
 #include "base/message.h"
 #include "io/input_guard.h"
+#include "io/output_guard.h"
 #include "platform/platform.h"
 
 namespace lockstep::io {
@@ -58,7 +59,7 @@ Target resolve(const std::string& path) {
 }
 
 // Fills in the target's status. Returns why it cannot be written, or "".
-std::string inspect(Target& target) {
+std::string inspect(Target& target, std::optional<std::string_view> bytes) {
     if (target.path.empty()) return "the file name is empty";
     if (target.descriptor >= 0) return {};
     std::error_code error;
@@ -74,6 +75,10 @@ std::string inspect(Target& target) {
         const fs::perms write = target.status.permissions() & fs::perms{0222};
         if (write == fs::perms::none || !platform::isWritable(target.path))
             return "it is read-only";
+    }
+    if (OutputGuard::protects(target.path.string(), bytes)) {
+        return "it exists and is not an earlier output of this kind; choose "
+               "another name, or delete it first";
     }
     const std::string folder = folderOf(target.path).string();
     if (platform::isWritable(folder)) return {};
@@ -143,7 +148,7 @@ std::optional<WriteError> writeFiles(const std::vector<FileContents>& files) {
     std::deque<PendingWrite> writes;
     for (const FileContents& file : files) {
         Target target = resolve(file.path);
-        const std::string reason = inspect(target);
+        const std::string reason = inspect(target, file.bytes);
         if (!reason.empty()) return WriteError{file.path, reason};
         writes.emplace_back(std::move(target), file.bytes);
         if (const int error = writes.back().prepare())
@@ -158,7 +163,7 @@ std::optional<WriteError> writeFiles(const std::vector<FileContents>& files) {
 
 std::optional<WriteError> checkWritable(const std::string& path) {
     Target target = resolve(path);
-    const std::string reason = inspect(target);
+    const std::string reason = inspect(target, std::nullopt);
     if (reason.empty()) return std::nullopt;
     return WriteError{path, reason};
 }

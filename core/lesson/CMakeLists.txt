@@ -15,6 +15,7 @@ add_library(lockstep_lesson STATIC
   branding.cpp branding.h
   checker.cpp checker.h
   choice_order.cpp choice_order.h
+  comments.cpp comments.h
   comparison_block.cpp comparison_block.h
   counterparts.cpp
   course.cpp course_checker.cpp course.h
@@ -28,6 +29,7 @@ add_library(lockstep_lesson STATIC
   goal_trial.cpp goal_trial.h grader.cpp grader.h
   history.cpp history.h
   ids.cpp ids.h
+  image_metadata.cpp image_metadata.h
   images.cpp images.h
   lesson.cpp lesson.h limits.h
   link.cpp link.h

@@ -6,6 +6,7 @@
 
 #include "base/message.h"
 #include "lesson/branding.h"
+#include "lesson/image_metadata.h"
 #include "lesson/link.h"
 #include "lesson/slide_figure.h"
 #include "lesson/svg_image.h"
@@ -74,6 +75,8 @@ LoadedImage readAndCheckImage(const LessonFile& lesson,
     std::string error;
     auto contents = readImage(lesson, path, error);
     if (!contents) return {nullptr, error};
+    // Exports embed these bytes.
+    contents = withoutMetadata(*contents);
     if (looksLikeSvg(*contents)) {
         auto svg = readSvg(*contents, error);
         if (!svg) return {nullptr, error};

@@ -6,6 +6,7 @@
 #include <sstream>
 
 #include "kernel/hash.h"
+#include "lesson/comments.h"
 
 namespace lockstep::lesson {
 
@@ -67,11 +68,16 @@ std::uint32_t senseOf(std::string_view expression) {
     return bare.empty() ? 0 : numberOf(bare) | 2U;
 }
 
+// A published lesson has no comments, and must ask the same as its source.
+std::uint32_t senseOf(const Code& expression) {
+    return senseOf(withoutScriptComments(expression.text));
+}
+
 ChoiceMark markOf(const Choice& choice, const Ask& ask) {
     ChoiceMark mark;
     mark.words = wordsOf(choice.text);
     if (!choice.when.empty()) {
-        mark.test = senseOf(choice.when.text);
+        mark.test = senseOf(choice.when);
     } else if (choice.right) {
         mark.test = ChoiceMark::typedRight;
     } else if (!ask.answer.empty() || ask.kind == AskKind::next) {
@@ -86,8 +92,7 @@ ChoiceMark markOf(const Choice& choice, const Ask& ask) {
 
 AskedMark markOf(const Ask& ask, PieceKey place) {
     AskedMark mark{
-        false, ask.kind, place, wordsOf(ask.text), senseOf(ask.answer.text),
-        {}};
+        false, ask.kind, place, wordsOf(ask.text), senseOf(ask.answer), {}};
     mark.id = ask.id;
     for (const Choice& choice : ask.choices) {
         mark.choices.push_back(markOf(choice, ask));
@@ -141,7 +146,7 @@ Outline outlineOf(const Lesson& lesson, std::string_view text) {
                                          AskKind::one,
                                          {page, piece},
                                          wordsOf(goal->text),
-                                         senseOf(goal->when.text),
+                                         senseOf(goal->when),
                                          {},
                                          goal->id});
             }

@@ -15,6 +15,7 @@
 #include "lesson/yaml.h"
 #include "practice/definition.h"
 #include "practice/formula.h"
+#include "practice/template_blocks.h"
 #include "practice/value.h"
 #include "script/text.h"
 
@@ -355,6 +356,27 @@ std::vector<Question> readSections(const lesson::LessonFile& file,
 }
 
 }  // namespace
+
+std::vector<lesson::Block> readTemplateBlocks(std::string_view text) {
+    Faults ignored;
+    std::vector<lesson::Block> blocks;
+    for (const Section& section : splitSections(text, ignored)) {
+        if (section.line > 0) {
+            blocks.emplace_back().kind = lesson::Block::Kind::page;
+            blocks.back().place = {section.line, 1};
+        }
+        for (const RawBlock& raw : section.blocks) {
+            if (raw.opening.empty()) continue;
+            lesson::Block& block = blocks.emplace_back();
+            block.kind = lesson::Block::Kind::fence;
+            block.name = raw.name;
+            block.body = {raw.line + 1, 1};
+            for (const std::string_view line : raw.lines)
+                block.text.append(line) += '\n';
+        }
+    }
+    return blocks;
+}
 
 PracticeFile readPractice(const lesson::LessonFile& file) {
     PracticeFile result;

@@ -32,6 +32,10 @@ lockstep_test(test_sweep_command process.cpp sweep_test.cpp
   LIBS lockstep_options lockstep_catalog lockstep_lesson lockstep_authoring
   lockstep_sanitizer_flag)
 add_dependencies(test_sweep_command lockstep lockstep-window)
+lockstep_test(test_privacy process.cpp outputs_test.cpp privacy_test.cpp
+  LIBS lockstep_options lockstep_teach z)
+add_dependencies(test_privacy lockstep lockstep-window)
+target_compile_definitions(test_privacy PRIVATE LOCKSTEP_HAS_MP4=$<TARGET_EXISTS:lockstep_film>)
 if(NOT LOCKSTEP_SANITIZE) # AddressSanitizer cannot start under ulimit -v
   target_sources(test_cli PRIVATE memory_limit_test.cpp)
 endif()

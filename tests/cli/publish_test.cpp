@@ -92,11 +92,11 @@ private:
 };
 
 TEST_F(CliPublish, WritesThePlainSiteWithoutLessons) {
-    expectSuccess(publish("-o new/site/"));
+    expectSuccess(publish("--notes -o new/site/"));
     auto site = snapshot("new/site");
     EXPECT_EQ(site.erase(".lockstep-site"), 1u);
     EXPECT_EQ(site, snapshot("player/site"));
-    expectSuccess(publish("-o page.HTML"));
+    expectSuccess(publish("--notes -o page.HTML"));
     EXPECT_EQ(read("page.HTML"), read("player/standalone.html"));
 }
 
@@ -112,7 +112,7 @@ TEST_F(CliPublish, PublishesOnlyLessonsGlossariesAndUsedImages) {
     write("b/README.md", "Private notes.");
     write("b/grades.csv", "Ann,A");
     write("b/week 2/fourth.md", sampleLesson("fourth"));
-    expectSuccess(publish("a/second.md b \"$PWD/b/../a/first.md\" -o site"));
+    expectSuccess(publish("--notes a/second.md b \"$PWD/b/../a/first.md\" -o site"));
     const std::vector<std::string> paths = published("path");
     ASSERT_THAT(paths, ElementsAre("0/second.md", "1/third.md", "2/fourth.md", "0/first.md",
                                    "0/glossary.md", "0/images/rack.png", "1/rack.png"));

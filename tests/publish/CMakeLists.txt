@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 lockstep_test(test_publish
   QT
+  export_choices_test.cpp
   others_test.cpp
   save_test.cpp
   summary_pdf_test.cpp

@@ -57,14 +57,15 @@ protected:
     std::vector<Slide> stops_;
 };
 
-TEST_F(Save, ADeckStartsWithATitleSlideAndCanLeaveOutTheNotes) {
+TEST_F(Save, ADeckStartsWithATitleSlideAndAWebPageHasNotesOnlyOnRequest) {
     stops_[1].notes = "Only for the teacher.";
     Order order = orderFor(u"a.html"_s);
     order.title = "My election";
+    order.notes = true;
     ASSERT_TRUE(save(order, stops_, figures_));
     EXPECT_TRUE(read(u"a.html"_s).contains("Only for the teacher."));
     EXPECT_TRUE(read(u"a.html"_s).contains(">My election</text>"));
-    order.notes = false;
+    order.notes.reset();
     order.text = false;
     ASSERT_TRUE(save(order, stops_, figures_));
     EXPECT_FALSE(read(u"a.html"_s).contains("Only for the teacher."));

@@ -411,7 +411,7 @@ TEST_F(QuizExport, OnlyTheKeyRecordsTheSeed) {
     }
 }
 
-TEST_F(QuizExport, TheCommandWarnsAboutTheDefaultSeedAndListsQuestions) {
+TEST_F(QuizExport, TheCommandPrintsItsRandomSeedAndListsQuestions) {
     sample();
     const auto printed = [&](const QString& options) {
         QProcess process;
@@ -424,12 +424,16 @@ TEST_F(QuizExport, TheCommandWarnsAboutTheDefaultSeedAndListsQuestions) {
         return process.readAll().toStdString();
     };
     EXPECT_THAT(printed(u"--list"_s), HasSubstr("\n7. Surviving servers"));
-    EXPECT_THAT(printed(u"-o a.xml"_s), HasSubstr("--seed random"));
-    EXPECT_THAT(printed(u"-o b.xml --seed 1"_s), Not(HasSubstr("warning")));
-    EXPECT_TRUE(read("a.xml") == read("b.xml"));
-    const std::string random = printed(u"-o a.xml --seed random"_s);
-    printed(u"-o b.xml --seed "_s +
-            QString::fromStdString(random.substr(random.rfind(' ') + 1, 15)));
+    const auto seedOf = [&](const QString& options) {
+        const std::string output = printed(options);
+        return output.substr(output.rfind(' ') + 1, 15);
+    };
+    const std::string seed = seedOf(u"-o a.xml --key key.csv"_s);
+    EXPECT_THAT(read("key.csv"), HasSubstr(',' + seed));
+    EXPECT_THAT(read("a.xml"), Not(HasSubstr(seed)));
+    EXPECT_NE(seedOf(u"-o b.xml"_s), seed);
+    EXPECT_NE(seedOf(u"-o b.xml --seed random"_s), seed);
+    printed(u"-o b.xml --seed "_s + QString::fromStdString(seed));
     EXPECT_TRUE(read("a.xml") == read("b.xml"));
 }
 

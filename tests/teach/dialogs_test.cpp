@@ -142,8 +142,8 @@ TEST_F(TeachDialogs, BuildsThePlayerAndWritesWhatTheCommandWrites) {
     EXPECT_EQ(read("a-scorm.zip"), "mine");
     press("Replace");
     press("Use the old player");
-    ASSERT_TRUE(shows("Without speaker notes"));
-    run("lockstep publish a.md --player player --no-notes --scorm -o b.zip");
+    ASSERT_TRUE(shows("With speaker notes"));
+    run("lockstep publish a.md --player player --notes --scorm -o b.zip");
     EXPECT_EQ(run("cmp a-scorm.zip b.zip").status, 0);
 }
 

@@ -169,6 +169,17 @@ TEST_F(PackEditing, AZipHasOnlyWhatTheCourseUsesAndNoErrors) {
     EXPECT_THAT(openZip("p.zip"), ElementsAre("a.md", "b.md", "course.md", "i.png"));
 }
 
+TEST_F(PackEditing, TheStudentsZipNeverReplacesTheOpenedOneWithItsNotes) {
+    openCourse("---\ntitle: T\nlessons: [a.md]\n---\n");
+    writeLesson("p/a.md", "Text.\n\n```notes\nSecret.\n```");
+    ASSERT_EQ(draft.saveAsZip(path("p.zip"), PackDraft::Audience::teacher), "");
+    openZip("p.zip");
+    EXPECT_THAT(draft.saveAsZip(path("p.zip")), HasSubstr("would be lost"));
+    ASSERT_EQ(draft.saveAsZip(path("students.zip")), "");
+    ASSERT_EQ(draft.saveAsFolder(path("copy")), "");
+    EXPECT_THAT(read("copy/a.md"), HasSubstr("Secret."));
+}
+
 TEST_F(PackEditing, NeverReplacesAnOpenedZipThatHasOtherFiles) {
     write("p.zip", exporting::zipped({{"course.md", "---\ntitle: T\nlessons: [raft]\n---\n"},
                                       {"README.md", "mine"}})

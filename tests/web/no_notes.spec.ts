@@ -66,7 +66,7 @@ test('the notes are in none of the formats', () => {
         ...['raft/election', 'ring/lecture', 'paxos/full-lecture'].map(builtInNote),
     ];
     for (const hasNotes of [true, false]) {
-        const options = ['ring/lecture', ...(hasNotes ? [] : ['--no-notes'])];
+        const options = ['ring/lecture', ...(hasNotes ? ['--notes'] : [])];
         for (const text of [
             decodeFolder(publish(pack, 'site', ...options)),
             decode(readFileSync(publish(pack, 'page.html', ...options))),
@@ -106,7 +106,7 @@ test.describe('with a service worker', () => {
 
 test('lectures have no notes until the teacher opens the original pack', async ({ page }) => {
     const pack = packWithNotes();
-    const url = pathToFileURL(publish(pack, 'page.html', '--no-notes')).href;
+    const url = pathToFileURL(publish(pack, 'page.html')).href;
     for (const id of ['cs451/talk', 'raft/lecture'])
         await expectNotes(page, `${url}#/present/${id}`, 'published without speaker notes');
     await page.goto(`${url}#/teach`);
@@ -132,7 +132,7 @@ test('the same work gets the same grade with and without notes', async ({ page }
     const pack = packWithNotes();
     await page.clock.setFixedTime('2026-03-02T10:00:00Z');
     const gradebooks = [];
-    for (const site of [publish(pack, 'with.html'), publish(pack, 'without.html', '--no-notes')]) {
+    for (const site of [publish(pack, 'with.html', '--notes'), publish(pack, 'without.html')]) {
         const url = pathToFileURL(site).href;
         await page.goto(`${url}#/lesson/cs451/week-1-quorums`);
         await answer(page, 'Two');

@@ -244,7 +244,9 @@ test('a downloaded lecture opens with the example added, and has a handout', asy
             .getByRole('button', { name: 'Download Introduction to Raft' })
             .click();
         if (isHandout) await page.getByLabel('Content').selectOption('Student handout');
-        const xml = [...unzip(await download(page, 'pptx')).values()].join('');
+        const file = await download(page, 'pptx');
+        expect(file.endsWith('-handout.pptx')).toBe(isHandout);
+        const xml = [...unzip(file).values()].join('');
         expect(xml.includes('What is a majority of five?')).toBe(true);
         for (const secret of ['S3 wins with a', 'Let students discuss'])
             expect(xml.includes(secret), secret).toBe(!isHandout);

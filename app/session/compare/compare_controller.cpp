@@ -5,6 +5,7 @@
 
 #include "base/message.h"
 #include "experiment/experiment_file.h"
+#include "lesson/comments.h"
 #include "script/reader.h"
 #include "session/compare/comparison_drafts.h"
 #include "session/compare/experiment_edits.h"
@@ -191,6 +192,10 @@ Experiment CompareController::withCursor() const {
 std::string CompareController::text() const { return writeExperiment(withCursor()); }
 
 std::string CompareController::fileText() const { return writeExperimentFile(withCursor()); }
+
+std::string CompareController::sharedText() const {
+    return lesson::withoutYamlComments(fileText(), lesson::YamlSchema::comparison);
+}
 
 std::string CompareController::load(const Experiment& next, std::optional<Time> cursor) {
     if (!isOpen() || !hasSameRuns(next, comparison_) || !lanes_->hasMeasuresOf(next)) {

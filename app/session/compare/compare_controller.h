@@ -39,9 +39,11 @@ public:
                          const std::string& path = {});
     std::string open(const experiment::Experiment& comparison) { return open(comparison, {}); }
     std::string openDraft(const Draft& draft);
-    // With the cursor. fileText() also has the format version, for a file or a link.
+    // With the cursor. fileText() also has the format version, for a file.
     std::string text() const;
     std::string fileText() const;
+    // The same without the scripts' comments, for a link that others get.
+    std::string sharedText() const;
 
     // The file that the comparison was opened from or saved to, and its contents at that time.
     struct File {

@@ -122,6 +122,7 @@ struct ResetZoom : Command {};
 struct CardAt : Query<Nullable<msg::PointCard>>, msg::Point {};
 
 struct CompareFile : Query<msg::TextFile> {};
+struct CompareSharedText : Query<std::string> {};
 struct CompareCsv : Query<msg::TextFile> {};
 struct CompareForLesson : Query<std::string> {};
 struct ExportChart : Query<msg::Exported> {

@@ -45,7 +45,6 @@ struct ExportStep {
 
 struct ExportNames {
     std::string title;
-    std::string fileName;
 };
 
 struct ExportPreview {
@@ -68,6 +67,7 @@ struct ExportImage {
 struct ExportStart {
     std::vector<ExportImage> images;
     bool isArchive;
+    std::string fileName;  // without an extension
 };
 
 struct NamedPath {

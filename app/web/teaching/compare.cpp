@@ -47,6 +47,7 @@ void addCompareExports(Queries& queries, CompareMode& mode) {
             .name = comparisonBaseName(controller).append(experiment::fileExtension),
             .text = controller.fileText()};
     });
+    queries.on<request::CompareSharedText>([&controller] { return controller.sharedText(); });
     queries.on<request::CompareCsv>([&controller] {
         return msg::TextFile{.name = comparisonBaseName(controller) + ".csv",
                              .text = controller.csv()};

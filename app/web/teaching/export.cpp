@@ -60,7 +60,7 @@ public:
         }
         if (request.format) choices_.format = writerFormat(*request.format);
         if (!hasNotes_) choices_.notes = choices_.notesPages = false;
-        return msg::ExportNames{.title = source_->title(), .fileName = source_->fileName()};
+        return msg::ExportNames{.title = source_->title()};
     }
 
     void setField(msg::FieldChange change) {
@@ -105,7 +105,9 @@ public:
         if (request.isCopy) choices.format = exporting::Format::png;
         job_.emplace(source_.value(), choices, engine_.context.figures, chosenFormat(choices),
                      choices.transparent);
-        return {.images = job_->imagesToConvert(), .isArchive = job_->isArchive()};
+        return {.images = job_->imagesToConvert(),
+                .isArchive = job_->isArchive(),
+                .fileName = source_->fileName(choices.extent)};
     }
 
     msg::ExportStep step() {

@@ -20,7 +20,7 @@ ExportJob::ExportJob(publish::ExportSource& source, const publish::ExportChoices
       slides_(chosenSlides(source, choices)),
       look_(lookFor(plan_, slides_.size())),
       figures_(source.figuresFor(choices.extent, figures)),
-      name_(source.fileName()),
+      name_(source.fileName(choices.extent)),
       files_(
           {format, {plan_.theme}, look_.scale, plan_.notesPages ? 1 : look_.larger, transparent}),
       pptx_({{plan_.theme}, plan_.title}) {

@@ -10,6 +10,8 @@
 
 #include "builder/named_items.h"
 #include "builder/sources.h"
+#include "io/output_guard.h"
+#include "publish/save.h"
 #include "publish/save_document.h"
 #include "script/saved_text.h"
 #include "window/call_later.h"
@@ -200,9 +202,13 @@ bool FigureFiles::saveAs(const QString& path, bool isBuild) {
             return !dialog->wasCanceled();
         };
     }
+    // The file dialog has not asked about the files that a number pattern stands for.
+    std::optional<io::OutputGuard> guard;
+    if (!progress && isBuild && publish::isNumbered(path)) guard.emplace();
     std::string advice;
     const auto result =
         publish::saveDocument(controller_.document(), controller_.topic(), output, &advice);
+    guard.reset();
     if (progress && progress->wasCanceled()) return false;
     if (!result) {
         banner_.complain(result.error);

@@ -8,6 +8,7 @@
 #include "builder/proposal.h"
 #include "builder/sources.h"
 #include "experiment/findings.h"
+#include "io/output_guard.h"
 #include "window/builder/builder_page.h"
 #include "window/builder/frames_panel.h"
 #include "window/builder/gallery_page.h"
@@ -106,8 +107,9 @@ bool FigureScreens::open(const FigureSource& source) {
         return false;
     }
     if (origin.path.isEmpty()) return start(std::move(*document), origin, tr("Figures"));
-    origin.isFileReplaceable =
-        readRunFile(origin.path, error).toStdString() == writeDocument(*document);
+    const std::string stored = readRunFile(origin.path, error).toStdString();
+    const std::string written = writeDocument(*document);
+    origin.isFileReplaceable = stored == written || stored == io::withOutputMark(written, "# ");
     if (origin.draft) {
         const QString draft = QString::fromStdWString(origin.draft->file.wstring());
         if (auto edited = loadFigure({{}, draft}, catalog, error)) {

@@ -137,7 +137,7 @@ void CompareFiles::copyLink() {
             .trimmed();
     if (site.isEmpty()) return;
     settings_.setSiteAddress(site);
-    const QString link = comparisonLink(site, controller_.fileText());
+    const QString link = comparisonLink(site, controller_.sharedText());
     if (link.isEmpty())
         return banner_.complain(
             tr("This comparison is too large for a link. Save it as a file instead."));

@@ -129,7 +129,8 @@ publish::Order ExportDialog::order() const {
 void ExportDialog::setField(std::size_t index, const std::string& value) {
     const publish::ExportChoices before = chosen_;
     session::setPanelField(exportForm(source_, chosen_), index, value);
-    if (chosen_.format != before.format || chosen_.extent != before.extent) updateFileName();
+    if (chosen_.format != before.format || chosen_.extent != before.extent)
+        updateFileName(before.extent == Extent::handout);
     showChoices();
 }
 
@@ -138,14 +139,18 @@ void ExportDialog::showChoices() {
     previewTimer_.start();
 }
 
-// The name has the ending, and a number where there is a file for each moment.
-void ExportDialog::updateFileName() {
+// Sets the extension, the number pattern for a series of files, and the suffix of a handout.
+void ExportDialog::updateFileName(bool wasHandout) {
+    const bool isHandout = chosen_.extent == Extent::handout;
     const Format format = order().file.format;
     const bool isNumbered = planFor(source_, chosen_).isNumbered;
     const QFileInfo file(path_->text());
     QString name = file.completeBaseName();
+    name.remove(u"-%03d"_s);
+    const QLatin1String handout(publish::handoutSuffix);
+    if (isHandout != wasHandout && name.endsWith(handout)) name.chop(handout.size());
+    if (isHandout && !wasHandout) name += handout;
     if (isNumbered && !publish::isNumbered(name)) name += u"-%03d"_s;
-    if (!isNumbered) name.remove(u"-%03d"_s);
     path_->setText(file.dir().filePath(name + u'.' + exporting::endingOf(format)));
 }
 
@@ -187,7 +192,7 @@ void ExportDialog::browse() {
         QFileDialog::getSaveFileName(this, tr("Save as"), path_->text(), pattern);
     if (chosen.isEmpty()) return;
     path_->setText(chosen);
-    replaces_ = chosen;  // the file dialog has asked already
+    replaces_ = QStringList{chosen};  // the file dialog has asked already
 }
 
 void ExportDialog::complain(const QString& line) {
@@ -208,15 +213,20 @@ bool ExportDialog::noteProgress(double done) {
 // A file that is there already is replaced only by a second press.
 void ExportDialog::save() {
     const QString path = order().file.path;
-    // Of many files the first says whether they are there.
     const QFileInfo file(path);
-    const bool isThere =
-        file.isFile() ||
-        (order().writesCaptions && QFileInfo::exists(publish::captionsPath(path))) ||
-        (publish::isNumbered(path) && file.dir().exists(publish::numberedName(file.fileName(), 1)));
-    if (path != replaces_ && isThere) {
-        replaces_ = path;
-        complain(tr("A file with this name already exists. Do you want to replace it?"));
+    QStringList existing{path};
+    if (order().writesCaptions) existing << publish::captionsPath(path);
+    for (std::size_t number = 1; publish::isNumbered(path) && number <= slides::maxSlides; ++number)
+        existing << file.dir().filePath(publish::numberedName(file.fileName(), number));
+    existing.removeIf(
+        [this](const QString& one) { return !QFileInfo(one).isFile() || replaces_.contains(one); });
+    if (!existing.isEmpty()) {
+        replaces_ << existing;
+        const QString name = QFileInfo(existing.front()).fileName();
+        complain(existing.size() == 1
+                     ? tr("%1 already exists. Do you want to replace it?").arg(name)
+                     : tr("%1 files already exist, starting with %2. Do you want to replace them?")
+                           .arg(QString::number(existing.size()), name));
         save_->setText(tr("Replace"));
         return;
     }

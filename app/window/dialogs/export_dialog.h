@@ -65,7 +65,7 @@ private:
     publish::Order order() const;
     void setField(std::size_t index, const std::string& value);
     void showChoices();
-    void updateFileName();
+    void updateFileName(bool wasHandout = false);
     void pathTyped(const QString& path);
     void showPreview();
     void browse();
@@ -90,7 +90,7 @@ private:
     QTimer previewTimer_;
     QElapsedTimer saving_;
     bool isCancelled_ = false;
-    QString replaces_;  // the file that the next press may replace
+    QStringList replaces_;  // the file that the next press may replace
 };
 
 // Opens the dialog with the choices of the last export, and remembers the new ones.

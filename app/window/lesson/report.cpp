@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "exporting/exporting.h"
+#include "io/output_guard.h"
 #include "session/lesson/lesson_status.h"
 #include "window/lesson/report_file.h"
 #include "window/lesson/text.h"
@@ -191,6 +192,7 @@ void LessonReport::save() {
         this, tr("Save report"), QDir(Settings().lastFolder()).filePath(name + u".pdf"_s),
         tr("PDF (*.pdf)") + u";;"_s + markdown, &chosen);
     if (path.isEmpty()) return;
+    const io::OutputGuard confirmed({path.toStdString()});
     // The kind that was chosen counts where the name says nothing else.
     const bool isNamed = !QFileInfo(path).suffix().isEmpty();
     if (chosen == markdown && (!isNamed || path.endsWith(name + u".pdf"_s))) {

@@ -430,7 +430,8 @@ void QuizDialog::writeFiles(const quiz::Request& request, const session::ShelfLe
     if (result.status == quiz::Result::Status::canceled) return;
     if (result.status != quiz::Result::Status::written)
         return showError(asQuizSentence(result, path));
-    QString summary = QString::fromStdString(result.message);
+    QString summary =
+        QString::fromStdString(result.message) + u' ' + tr("The seed is %1.").arg(request.seed);
     if (!result.warnings.empty())
         summary += u' ' + tr("Warning: %1.").arg(QString::fromStdString(result.warnings.front()));
     for (const auto& lesson : revealed)

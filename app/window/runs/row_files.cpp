@@ -8,6 +8,7 @@
 #include <QLocale>
 #include <QProgressDialog>
 
+#include "io/output_guard.h"
 #include "window/widgets/banner.h"
 #include "window/widgets/roles.h"
 
@@ -120,6 +121,7 @@ void RowFiles::chooseAndSave() {
                                                 settings_.lastFolder() + u"/rows.csv"_s,
                                                 tr("CSV (*.csv);;SQLite (*.sqlite *.db)"));
     if (path.isEmpty()) return;
+    const io::OutputGuard confirmed({nativePath(path)});
     if (QFileInfo(path).suffix().isEmpty()) path += u".csv"_s;
     save(path);
 }

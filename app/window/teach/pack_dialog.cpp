@@ -380,10 +380,12 @@ void PackDialog::saveZip() {
     const QString name =
         QString::fromStdString(lesson::slugOf(draft_.settings.id, lesson::maxPackIdLength));
     const QString base = location().isEmpty() ? QDir(folder_).filePath(name) : location();
+    const QString forTeacher = tr("With speaker notes and comments (*.zip)");
+    QString filter;
     QString path = QFileDialog::getSaveFileName(
         this, tr("Save as zip"),
         packs::hasZipExtension(base.toStdString()) ? base : base + extension,
-        tr("Course packs (*.zip)"));
+        tr("For students, without notes or comments (*.zip)") + u";;"_s + forTeacher, &filter);
     if (path.isEmpty()) return;
     if (!packs::hasZipExtension(path.toStdString())) {
         path += extension;
@@ -392,11 +394,16 @@ void PackDialog::saveZip() {
             return showMessage(tr("%1 already exists. To replace it, choose that file.").arg(path),
                                true);
     }
-    const QString report = tr("Saved %1. Send it to your students, who open it in Lockstep or drop "
-                              "it on the browser version.")
-                               .arg(QDir::toNativeSeparators(path));
-    change([path, report](PackDraft& draft) {
-        return Outcome{draft.saveAsZip(path.toStdString()), {report.toStdString()}};
+    using Audience = PackDraft::Audience;
+    const Audience audience = filter == forTeacher ? Audience::teacher : Audience::students;
+    const QString report =
+        (audience == Audience::teacher
+             ? tr("Saved %1, with your speaker notes and comments.")
+             : tr("Saved %1. Send it to your students, who open it in Lockstep or drop "
+                  "it on the browser version."))
+            .arg(QDir::toNativeSeparators(path));
+    change([path, audience, report](PackDraft& draft) {
+        return Outcome{draft.saveAsZip(path.toStdString(), audience), {report.toStdString()}};
     });
 }
 

@@ -57,7 +57,6 @@ PublishForm::PublishForm(const Look& look, const session::LessonShelf& shelf, co
     };
     addSection(tr("Lessons"), buildSource());
     notes_ = new QCheckBox(tr("Include speaker notes"), this);
-    notes_->setChecked(true);
     column->addLayout(withExplanation(
         notes_, tr("Anyone who opens the result can read them, including students."), look));
     addSection(tr("Format"), buildFormats());

@@ -13,7 +13,7 @@ import type { SessionProps } from './session';
 function ShareDialog({ session, onClose }: SessionProps & { onClose: () => void }) {
     const [packed, setPacked] = useState('');
     useLayoutEffect(() => {
-        void packScript(session.text).then(setPacked);
+        void packScript(session.store.query('compareSharedText', {})).then(setPacked);
     }, [session]);
     if (!packed) return null;
     return (

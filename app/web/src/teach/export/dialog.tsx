@@ -26,7 +26,7 @@ interface ExportDialogProps extends ExportNames {
     onClose: () => void;
 }
 
-export function ExportDialog({ title, fileName, onExported, onClose }: ExportDialogProps) {
+export function ExportDialog({ title, onExported, onClose }: ExportDialogProps) {
     const store = useStore();
     const [preview, setPreview] = useState(() => store.query('previewExport', {}));
     const [progress, setProgress] = useState<number | null>(null);
@@ -46,7 +46,7 @@ export function ExportDialog({ title, fileName, onExported, onClose }: ExportDia
         const { signal } = (job.current = new AbortController());
         setFailure('');
         setProgress(0);
-        const files = runExport(store, { isCopy, fileName, signal, onProgress: setProgress }).then(
+        const files = runExport(store, { isCopy, signal, onProgress: setProgress }).then(
             (result) => {
                 signal.throwIfAborted();
                 // The print preview already shows the answers, so this does not wait for the delivery.

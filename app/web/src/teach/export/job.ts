@@ -31,16 +31,15 @@ async function archiveOf(store: Store, files: File[], name: string): Promise<Fil
 
 interface JobOptions {
     isCopy: boolean;
-    fileName: string;
     signal: AbortSignal;
     onProgress: (fraction: number) => void;
 }
 
 export async function runExport(
     store: Store,
-    { isCopy, fileName, signal, onProgress }: JobOptions,
+    { isCopy, signal, onProgress }: JobOptions,
 ): Promise<File[]> {
-    const { images, isArchive } = store.query('startExport', { isCopy });
+    const { images, isArchive, fileName } = store.query('startExport', { isCopy });
     const originals = images.map((image) => ({
         image,
         file: new Blob([takeBytes(store, image.path)], { type: image.type }),

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "io/output_guard.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <filesystem>
+#include <initializer_list>
+#include <system_error>
+#include <utility>
+
+#include "io/read_file.h"
+
+namespace lockstep::io {
+namespace {
+
+using namespace std::string_view_literals;
+
+thread_local const OutputGuard* newestOutputGuard = nullptr;
+
+constexpr std::size_t maxOutputBytes = std::size_t{512} << 20U;
+constexpr std::string_view outputMarkWords = "Written by Lockstep, checksum ";
+
+// FNV-1a.
+std::string outputChecksum(std::string_view text) {
+    std::uint32_t hash = 2166136261U;
+    for (const char byte : text)
+        hash = (hash ^ static_cast<unsigned char>(byte)) * 16777619U;
+    return std::to_string(hash) + '\n';
+}
+
+bool hasOutputMark(std::string_view bytes) {
+    const std::size_t at = bytes.rfind(outputMarkWords);
+    return at != bytes.npos && bytes.substr(at + outputMarkWords.size()) ==
+                                   outputChecksum(bytes.substr(0, at));
+}
+
+bool hasEveryPart(std::string_view bytes,
+                  std::initializer_list<std::string_view> parts) {
+    return std::all_of(parts.begin(), parts.end(), [&](std::string_view part) {
+        return bytes.find(part) != bytes.npos;
+    });
+}
+
+// Lockstep's zip files have a fixed date. A course pack is not an output.
+std::string kindOfZipOutput(std::string_view bytes) {
+    if (!bytes.starts_with("PK\3\4\x14\0\0\x08\x08\0\0\0!("sv)) return {};
+    if (hasEveryPart(bytes, {".lockstep-sitePK\5\6"})) return "site";
+    if (hasEveryPart(bytes, {"imsmanifest.xml", "index.htmlPK\5\6"}))
+        return "SCORM package";
+    if (hasEveryPart(bytes, {"imsmanifest.xml", "/assessment_meta.xml"}))
+        return "Canvas quiz";
+    return hasEveryPart(bytes, {"ppt/presentation.xml"}) ? "slides" : "";
+}
+
+// Another program that saves a PDF changes its producer or appends to it.
+std::string kindOfPdfOutput(std::string_view bytes) {
+    std::string text(bytes);
+    std::erase_if(text, [](char byte) {  // of UTF-16 strings
+        return byte == '\0' || byte == '\xfe' || byte == '\xff';
+    });
+    if (!hasEveryPart(text, {"/Creator (Lockstep)", "/Producer (Qt "}) ||
+        text.find("%%EOF") != text.rfind("%%EOF"))
+        return {};
+    return hasEveryPart(text, {"nswer key)\n/Creator"}) ? "answer key" : "PDF";
+}
+
+// These have the fields and settings that app/exporting writes.
+std::string kindOfMediaOutput(std::string_view bytes) {
+    const std::string_view start = bytes.substr(0, bytes.find("IDAT"));
+    if (bytes.starts_with("\x89PNG") && !hasEveryPart(start, {"Software"}) &&
+        hasEveryPart(start, {"XtDescription\0"sv, "XtTitle\0"sv}))
+        return "PNG";
+    if (bytes.starts_with("GIF89a") && bytes.find("w\0\0!\xff\x0b"sv) == 10)
+        return "GIF";
+    const bool isVideo =
+        bytes.find("ftypisom") == 4 && !hasEveryPart(bytes, {"\xa9too"}) &&
+        hasEveryPart(bytes, {" subme=2 ", " keyint=60 ", " crf=18.0 "});
+    return isVideo ? "MP4" : "";
+}
+
+std::string kindOfMarkupOutput(std::string_view bytes) {
+    if (hasEveryPart(bytes,
+                     {R"(<script type="application/json" id="lessons.json">)"}))
+        return "single page";
+    if (hasEveryPart(bytes, {R"(<meta name="generator" content="Lockstep">)",
+                             R"(<template id="marks">)"}))
+        return "web slides";
+    if (hasEveryPart(bytes, {"?>\n<quiz>\n<question type=\"category\">\n"
+                             "<category><text>$course$/top/"}))
+        return "Moodle quiz";
+    const bool isDiagram = hasEveryPart(
+        bytes, {"?>\n<svg xmlns=\"http://www.w3.org/2000/svg\" ",
+                " aria-labelledby=\"title desc\">\n<title id=\"title\">"});
+    return isDiagram ? "SVG" : "";
+}
+
+// Data has no room for a signature, so its kind is its header or first field.
+std::string kindOfDataOutput(std::string_view bytes) {
+    if (bytes.starts_with('{'))
+        return std::string(bytes.substr(0, bytes.find(':')));
+    const std::string_view header = bytes.substr(0, bytes.find('\n'));
+    if (hasEveryPart(header, {"After retries", "Unverified goals"}))
+        return "grades";
+    if (hasEveryPart(header, {",Question,Name,Answer,", ",Points,Seed"}))
+        return "answer key table";
+    if (hasEveryPart(header, {",seed,"}) || header.starts_with("seed,"))
+        return "sweep";
+    if (header.starts_with("time_ms,")) return "chart";
+    if (header.starts_with("lane,time_ms,") || header.starts_with("lane,step,"))
+        return "curves";
+    return "header " + std::string(header);
+}
+
+// Empty for a file that is certainly not an output.
+std::string kindOfOutput(std::string_view bytes) {
+    if (bytes.starts_with("PK\3\4")) return kindOfZipOutput(bytes);
+    if (bytes.starts_with("%PDF-")) return kindOfPdfOutput(bytes);
+    if (bytes.starts_with('<')) return kindOfMarkupOutput(bytes);
+    if (hasEveryPart(bytes, {"\0"sv})) return kindOfMediaOutput(bytes);
+    if (hasOutputMark(bytes)) {
+        if (bytes.starts_with("WEBVTT")) return "captions";
+        return bytes.starts_with("---") ? "figure" : "imported script";
+    }
+    if (bytes.starts_with("# Recorded by Lockstep ")) {
+        return hasEveryPart(bytes, {"\ntopic maelstrom"}) ? "run of nodes"
+                                                          : "saved run";
+    }
+    if (bytes.starts_with("```view\ncomparison: |")) {
+        const bool isOneBlock = bytes.find("\n```") == bytes.size() - 5;
+        return isOneBlock ? "comparison block" : "";
+    }
+    return kindOfDataOutput(bytes);
+}
+
+}  // namespace
+
+OutputGuard::OutputGuard(std::vector<std::string> replaceable)
+    : replaceable_(std::move(replaceable)),
+      outer_(std::exchange(newestOutputGuard, this)) {}
+
+OutputGuard::~OutputGuard() { newestOutputGuard = outer_; }
+
+bool OutputGuard::protects(const std::string& path,
+                           std::optional<std::string_view> bytes) {
+    std::error_code ignored;
+    if (!newestOutputGuard || !std::filesystem::is_regular_file(path, ignored))
+        return false;
+    for (const std::string& file : newestOutputGuard->replaceable_) {
+        if (std::filesystem::equivalent(file, path, ignored)) return false;
+    }
+    const ReadResult old =
+        inspectFile(path == "-" ? "./-" : path, maxOutputBytes);
+    if (!old.error.empty()) return true;
+    // Nothing is lost if the file is empty, or if all of it is written again.
+    if (bytes.value_or("").starts_with(old.bytes)) return false;
+    const std::string kind = kindOfOutput(old.bytes);
+    if (kind.empty() || !bytes) return kind.empty();
+    // Keys from before version 0.8.0 look like any other PDF.
+    const std::string newKind = kindOfOutput(*bytes);
+    return kind != newKind && !(kind == "PDF" && newKind == "answer key");
+}
+
+std::string withOutputMark(std::string text, std::string_view commentStart) {
+    if (!text.ends_with('\n')) text += '\n';
+    text += commentStart;
+    const std::string checksum = outputChecksum(text);
+    return text.append(outputMarkWords).append(checksum);
+}
+
+}  // namespace lockstep::io

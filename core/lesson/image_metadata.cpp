@@ -1,0 +1,246 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lesson/image_metadata.h"
+
+#include <algorithm>
+#include <cstddef>
+
+namespace lockstep::lesson {
+namespace {
+
+constexpr std::string_view pngFileStart = "\x89PNG\r\n\x1a\n";
+constexpr std::string_view jpegFileStart = "\xff\xd8";
+constexpr std::string_view exifSegmentStart{"Exif\0\0", 6};
+
+// Returns 0 past the end.
+std::size_t unsignedAt(std::string_view bytes, std::size_t offset,
+                       std::size_t width, bool isBigEndian = true) {
+    if (offset > bytes.size() || width > bytes.size() - offset) return 0;
+    std::size_t number = 0;
+    for (std::size_t i = 0; i < width; ++i) {
+        const std::size_t at = offset + (isBigEndian ? i : width - 1 - i);
+        number = number << 8U | static_cast<unsigned char>(bytes[at]);
+    }
+    return number;
+}
+
+std::string pngWithoutMetadata(std::string_view file) {
+    constexpr std::size_t chunkOverhead = 12;  // length, type and checksum
+    constexpr std::string_view drawnChunks =
+        "IHDR PLTE IDAT IEND tRNS gAMA cHRM sRGB iCCP cICP sBIT bKGD pHYs acTL "
+        "fcTL fdAT";
+    std::string result(pngFileStart);
+    file.remove_prefix(pngFileStart.size());
+    while (file.size() >= chunkOverhead &&
+           unsignedAt(file, 0, 4) <= file.size() - chunkOverhead) {
+        const std::size_t length = unsignedAt(file, 0, 4) + chunkOverhead;
+        const std::string_view type = file.substr(4, 4);
+        if (drawnChunks.find(type) != drawnChunks.npos)
+            result += file.substr(0, length);
+        if (type == "IEND") break;
+        file.remove_prefix(length);
+    }
+    return result;
+}
+
+// Cuts the next segment off a JPEG file. Compressed data belongs to the segment
+// before it. Returns nothing at the end.
+std::string_view cutJpegSegment(std::string_view& file) {
+    while (file.starts_with("\xff\xff"))  // padding
+        file.remove_prefix(1);
+    if (file.size() < 2 || file[0] != '\xff') return {};
+    const bool isLast = file[1] == '\xd9';
+    std::size_t end = 2 + (isLast ? 0 : unsignedAt(file, 2, 2));
+    // In compressed data, 0xFF is followed by 0 or by a restart marker.
+    while (!isLast && (end = file.find('\xff', end)) != file.npos) {
+        const std::size_t marker = unsignedAt(file, end + 1, 1);
+        if (marker != 0 && (marker < 0xd0 || marker > 0xd7)) break;
+        ++end;
+    }
+    const std::string_view segment = file.substr(0, end);
+    file.remove_prefix(isLast ? file.size() : segment.size());
+    return segment;
+}
+
+std::string_view jpegPayload(std::string_view segment) {
+    return segment.substr(std::min<std::size_t>(4, segment.size()));
+}
+
+// An Exif segment with a single entry.
+std::string orientationSegment(int orientation) {
+    constexpr char bytes[] =
+        "\xff\xe1\0\x22"
+        "Exif\0\0MM\0*\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0?\0\0\0\0\0\0";
+    std::string segment(bytes, sizeof bytes - 1);
+    segment[segment.find('?')] = static_cast<char>(orientation);
+    return segment;
+}
+
+std::string jpegWithoutMetadata(std::string_view file) {
+    int orientation = jpegOrientation(file);
+    std::string result(jpegFileStart);
+    file.remove_prefix(jpegFileStart.size());
+    for (auto segment = cutJpegSegment(file); !segment.empty();
+         segment = cutJpegSegment(file)) {
+        const std::size_t marker = unsignedAt(segment, 1, 1);
+        const std::string_view payload = jpegPayload(segment);
+        const bool isExtra =
+            (marker >= 0xe0 && marker <= 0xef) || marker == 0xfe;
+        const bool describesColors =
+            (marker == 0xe0 && payload.starts_with("JFIF")) ||
+            (marker == 0xe2 && payload.starts_with("ICC_PROFILE")) ||
+            (marker == 0xee && payload.starts_with("Adobe"));
+        if (!isExtra || describesColors) {
+            result += segment;
+        } else if (orientation != 1 && payload.starts_with(exifSegmentStart)) {
+            result += orientationSegment(orientation);
+            orientation = 1;
+        }
+    }
+    return result;
+}
+
+// Cuts the text off up to and including `end`.
+std::string_view cutThrough(std::string_view& text, std::string_view end) {
+    const std::size_t found = text.find(end);
+    const std::string_view part =
+        text.substr(0, found == text.npos ? found : found + end.size());
+    text.remove_prefix(part.size());
+    return part;
+}
+
+// Cuts off a tag, a comment, a CDATA section or a run of text.
+std::string_view cutXmlToken(std::string_view& text) {
+    if (text.starts_with("<!--")) return cutThrough(text, "-->");
+    if (text.starts_with("<![CDATA[")) return cutThrough(text, "]]>");
+    if (text.starts_with("<?")) return cutThrough(text, "?>");
+    std::size_t end = text.find('<');
+    if (end == 0) {
+        // A document type ends where its own declarations begin.
+        constexpr std::string_view stops = "\"'>[";
+        end = text.find_first_of(stops);
+        while (end != text.npos && (text[end] == '"' || text[end] == '\'')) {
+            end = text.find(text[end], end + 1);
+            if (end != text.npos) end = text.find_first_of(stops, end + 1);
+        }
+        if (end != text.npos) ++end;
+    }
+    const std::string_view token = text.substr(0, end);
+    text.remove_prefix(token.size());
+    return token;
+}
+
+constexpr std::string_view xmlBlanks = " \t\r\n";
+
+// Editors keep their data under namespace prefixes of their own.
+bool hasEditorPrefix(std::string_view name) {
+    const std::size_t colon = name.find(':');
+    if (colon == name.npos) return false;
+    for (const char* prefix : {"inkscape", "sodipodi", "rdf", "dc", "cc", "i",
+                               "x", "sketch", "serif", "v", "figma", "bx"})
+        if (name.substr(0, colon) == prefix) return !name.ends_with(":href");
+    return false;
+}
+
+// draw.io stores the whole document, with its other pages, in `content`.
+std::string withoutEditorAttributes(std::string_view tag) {
+    std::string result;
+    for (auto quote = tag.find_first_of("\"'"); quote != tag.npos;
+         quote = tag.find_first_of("\"'")) {
+        const std::size_t end = tag.find(tag[quote], quote + 1);
+        if (end == tag.npos) break;
+        const std::size_t last = tag.find_last_not_of("= \t\r\n", quote - 1);
+        const std::size_t start = tag.find_last_of(xmlBlanks, last) + 1;
+        const std::string_view name = tag.substr(start, last + 1 - start);
+        const bool isPrivate = hasEditorPrefix(name) || name == "content";
+        result += tag.substr(0, isPrivate ? start : end + 1);
+        tag.remove_prefix(end + 1);
+    }
+    return result.append(tag);
+}
+
+std::string withoutCssComments(std::string_view style) {
+    std::string result;
+    while (!style.empty()) {
+        if (style.starts_with("/*") && style.find("*/", 2) != style.npos) {
+            style.remove_prefix(style.find("*/", 2) + 2);
+            continue;
+        }
+        const char first = style.front();
+        result += first;
+        style.remove_prefix(1);
+        if (first == '"' || first == '\'')
+            result += cutThrough(style, {&first, 1});
+    }
+    return result;
+}
+
+std::string svgWithoutMetadata(std::string_view file) {
+    std::string result;
+    int skippedDepth = 0;
+    bool isInStyle = false;
+    while (!file.empty()) {
+        const std::string_view token = cutXmlToken(file);
+        if (token.starts_with("<!--") ||
+            (token.starts_with("<?") && !token.starts_with("<?xml")))
+            continue;
+        if (token[0] != '<' || token.starts_with("<!") ||
+            token.starts_with("<?")) {
+            if (skippedDepth > 0) continue;
+            result += isInStyle ? withoutCssComments(token) : token;
+        } else if (token.starts_with("</")) {
+            isInStyle = false;
+            if (skippedDepth == 0) result += token;
+            skippedDepth = std::max(0, skippedDepth - 1);
+        } else {
+            const std::string_view name =
+                token.substr(1, token.find_first_of(" \t\r\n/>") - 1);
+            const std::string_view local = name.substr(name.find(':') + 1);
+            const bool isSkipped = skippedDepth > 0 || local == "metadata" ||
+                                   local == "title" || local == "desc" ||
+                                   hasEditorPrefix(name);
+            if (!isSkipped) result += withoutEditorAttributes(token);
+            if (token.ends_with("/>")) continue;
+            if (isSkipped) ++skippedDepth;
+            isInStyle = local == "style";
+        }
+    }
+    return result;
+}
+
+}  // namespace
+
+int jpegOrientation(std::string_view jpeg) {
+    constexpr std::size_t orientationTag = 0x112;
+    constexpr std::size_t entryLength = 12;
+    if (!jpeg.starts_with(jpegFileStart)) return 1;
+    jpeg.remove_prefix(jpegFileStart.size());
+    for (auto segment = cutJpegSegment(jpeg); !segment.empty();
+         segment = cutJpegSegment(jpeg)) {
+        std::string_view exif = jpegPayload(segment);
+        if (segment[1] != '\xe1' || !exif.starts_with(exifSegmentStart))
+            continue;
+        exif.remove_prefix(exifSegmentStart.size());
+        const auto at = [&](std::size_t offset, std::size_t width) {
+            return unsignedAt(exif, offset, width, exif.starts_with("MM"));
+        };
+        const std::size_t directory = at(4, 4);
+        for (std::size_t i = 0; i < at(directory, 2); ++i) {
+            const std::size_t entry = directory + 2 + i * entryLength;
+            const std::size_t value = at(entry + 8, 2);
+            if (at(entry, 2) == orientationTag && value >= 1 && value <= 8)
+                return static_cast<int>(value);
+        }
+    }
+    return 1;
+}
+
+std::string withoutMetadata(std::string_view image) {
+    if (image.starts_with(pngFileStart)) return pngWithoutMetadata(image);
+    if (image.starts_with(jpegFileStart)) return jpegWithoutMetadata(image);
+    const std::size_t first = image.find_first_not_of("\xef\xbb\xbf \t\r\n");
+    const bool isXml = first != image.npos && image[first] == '<' &&
+                       image.find('\0') == image.npos;
+    return isXml ? svgWithoutMetadata(image) : std::string(image);
+}
+
+}  // namespace lockstep::lesson
