@@ -32,7 +32,7 @@ int write(const std::string& target, const std::string& script) {
         output.write(script);
         return output.finish(succeeded);
     }
-    return writeFile(target, io::withOutputMark(script, "# ")) ? succeeded : unreadable;
+    return writeFile(target, script) ? succeeded : unreadable;
 }
 
 }  // namespace
@@ -50,7 +50,7 @@ int importFile(const Words& words) {
         complainOfAll(file, faults);
         return unreadable;
     }
-    return write(arguments->value("-o").value_or("-"), *script);
+    return write(arguments->value("-o").value_or("-"), io::withOutputMark(*script, "# "));
 }
 
 }  // namespace lockstep::cli

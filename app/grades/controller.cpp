@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "grades/regrading.h"
 #include "io/atomic_write.h"
+#include "io/output_guard.h"
 
 namespace lockstep::grades {
 
@@ -87,6 +88,9 @@ std::string GradeController::save(const std::string& path) {
                                    "folder; give -o another name",
                              {{"file", grading::singleLine(path)}});
     }
+    // Grades for other lessons, or in a roster, have different columns.
+    std::optional<io::OutputGuard> earlierGrades;
+    if (holdsGradesTable(path)) earlierGrades.emplace(std::vector{path});
     if (const auto failure = io::writeFile(path, contents())) return failure->message();
     savedDecisions_ = decisions_;
     return {};

@@ -117,6 +117,12 @@ std::optional<std::size_t> findStudentAgain(const GradedClass& before, std::size
     return findOnly(after.students, isSamePerson);
 }
 
+bool holdsGradesTable(const std::string& path) {
+    std::error_code ignored;
+    return fs::is_regular_file(path, ignored) &&
+           hasGradesHeader(io::inspectFile(path, grading::maxRosterMegabytes << 20U).bytes);
+}
+
 bool isUpload(const GradedClass& graded, const std::string& path) {
     std::error_code ignored;
     if (!fs::is_regular_file(path, ignored) || fs::is_empty(path, ignored)) return false;

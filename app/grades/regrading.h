@@ -16,6 +16,9 @@ std::optional<std::size_t> findFileAgain(const GradedClass& before, std::size_t 
 std::optional<std::size_t> findStudentAgain(const GradedClass& before, std::size_t student,
                                             const GradedClass& after);
 
+// Whether the file is Lockstep's own table of grades, as opposed to a filled roster.
+bool holdsGradesTable(const std::string& path);
+
 // Whether the file is in a folder of submissions, and holds anything other than saved grades.
 bool isUpload(const GradedClass& graded, const std::string& path);
 

@@ -11,7 +11,6 @@
 #include "lesson/link.h"
 #include "lesson/reader.h"
 #include "lesson/slide_figure.h"
-#include "lesson/svg_image.h"
 #include "publish/student_copy.h"
 
 namespace lockstep::publish {
@@ -136,14 +135,7 @@ private:
     bool addImages(const lesson::LessonFile& file, const fs::path& directory) {
         for (const std::string& path : imagePathsOf(file)) {
             if (added_.contains(sitePath(directory, path))) continue;
-            std::string ignored;
-            auto bytes = lesson::readImage(file, path, ignored);
-            if (bytes) bytes = studentAttachment(path, *bytes);
-            // A script in an SVG file must not reach the teacher's website.
-            if (bytes && lesson::looksLikeSvg(*bytes)) {
-                const auto svg = lesson::readSvg(*bytes, ignored);
-                bytes = svg ? std::optional(svg->markup) : std::nullopt;
-            }
+            auto bytes = studentAttachment(file, path);
             if (bytes && !add(file, directory, path, std::move(*bytes))) return false;
         }
         return true;

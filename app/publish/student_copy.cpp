@@ -9,7 +9,7 @@
 #include "lesson/comments.h"
 #include "lesson/figure_run.h"
 #include "lesson/front_matter.h"
-#include "lesson/image_metadata.h"
+#include "lesson/images.h"
 #include "lesson/markdown.h"
 #include "lesson/markdown_source.h"
 #include "lesson/slide_figure.h"
@@ -156,11 +156,18 @@ lesson::LessonFile studentCopy(lesson::LessonFile file, bool keepsNotes) {
     return file;
 }
 
-std::string studentAttachment(const std::string& path, const std::string& bytes) {
-    if (!path.ends_with(lesson::figureExtension)) return lesson::withoutMetadata(bytes);
+std::optional<std::string> studentAttachment(const lesson::LessonFile& owner,
+                                             const std::string& path) {
+    std::string reason;
+    if (!path.ends_with(lesson::figureExtension)) {
+        const auto image = lesson::loadImage(owner, path, reason);
+        return image ? std::optional(*image) : std::nullopt;
+    }
+    const auto bytes = lesson::readImage(owner, path, reason);
+    if (!bytes) return std::nullopt;
     Fault ignored;
     const std::string source =
-        script::cleanText(lesson::withoutAutosaveComments(bytes), ignored).value_or("");
+        script::cleanText(lesson::withoutAutosaveComments(*bytes), ignored).value_or("");
     std::string_view rest = source;
     const std::string head = cutPublicFrontMatter(rest);
     return head + lesson::withoutScriptComments(rest);

@@ -3,6 +3,7 @@
 // one of these functions.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "lesson/files.h"
@@ -18,7 +19,9 @@ namespace lockstep::publish {
 // the same way.
 lesson::LessonFile studentCopy(lesson::LessonFile file, bool keepsNotes = false);
 
-// The same for an image or a figure file that a lesson uses.
-std::string studentAttachment(const std::string& path, const std::string& bytes);
+// The same for an image or a figure file that the lesson refers to. Returns nothing if it cannot be
+// used, which the lesson checker reports.
+std::optional<std::string> studentAttachment(const lesson::LessonFile& owner,
+                                             const std::string& path);
 
 }  // namespace lockstep::publish

@@ -5,24 +5,33 @@
 #include "exporting/zip.h"
 #include "io/atomic_write.h"
 #include "packs/folder_lessons.h"
+#include "publish/site_lessons.h"
 #include "publish/student_copy.h"
 #include "teach/pack_draft.h"
 
 namespace lockstep::teach {
 
 PackDraft::Files PackDraft::studentContents(const std::string& course) const {
+    namespace fs = std::filesystem;
     Files files;
-    collectLogo(files);
-    for (const OwnFile* original : included()) {
-        // This leaves out the images that only the notes use.
-        OwnFile own = *original;
-        own.file = publish::studentCopy(own.file);
-        for (lesson::LessonFile& glossary : own.glossaries)
-            glossary = publish::studentCopy(glossary);
-        collect(own, files);
+    const auto attach = [&](const lesson::LessonFile& owner, const std::string& name,
+                            const fs::path& path) {
+        if (auto bytes = publish::studentAttachment(owner, name))
+            files[path.lexically_normal().generic_string()] = std::move(*bytes);
+    };
+    if (const std::string logo = collectLogo(files); !files.empty()) {
+        const fs::path chosen = settings.logo;
+        attach({{}, {}, false, hasNewLogo() ? chosen.parent_path() : folder_},
+               (hasNewLogo() ? chosen.filename() : chosen).string(), logo);
     }
-    for (auto& [path, bytes] : files) {
-        if (!lesson::hasLessonEnding(path)) bytes = publish::studentAttachment(path, bytes);
+    for (const OwnFile* own : included()) {
+        // This leaves out the images that only the notes use.
+        const lesson::LessonFile file = publish::studentCopy(own->file);
+        files[file.pathInPack] = file.text;
+        for (const lesson::LessonFile& glossary : own->glossaries)
+            files[glossary.pathInPack] = publish::studentCopy(glossary).text;
+        for (const std::string& name : publish::imagePathsOf(file))
+            attach(file, name, fs::path(file.pathInPack).parent_path() / name);
     }
     files["course.md"] = publish::studentCopy({"course.md", course, false, {}}).text;
     return files;
@@ -48,7 +57,8 @@ std::string PackDraft::saveAsZip(const std::string& path, Audience audience) {
         audience == Audience::teacher ? complete : studentContents(complete["course.md"]);
     if (replacesSource && files != complete) {
         return text::message(
-            "the notes and comments in {file} would be lost; choose another name for the students' "
+            "the notes, comments or image data in {file} would be lost; choose another name for "
+            "the students' "
             "copy",
             {{"file", path}});
     }

@@ -99,8 +99,6 @@ std::string kindOfDataOutput(std::string_view bytes) {
     if (bytes.starts_with('{'))
         return std::string(bytes.substr(0, bytes.find(':')));
     const std::string_view header = bytes.substr(0, bytes.find('\n'));
-    if (hasEveryPart(header, {"After retries", "Unverified goals"}))
-        return "grades";
     if (hasEveryPart(header, {",Question,Name,Answer,", ",Points,Seed"}))
         return "answer key table";
     if (hasEveryPart(header, {",seed,"}) || header.starts_with("seed,"))

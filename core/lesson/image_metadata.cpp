@@ -99,109 +99,15 @@ std::string jpegWithoutMetadata(std::string_view file) {
     return result;
 }
 
-// Cuts the text off up to and including `end`.
-std::string_view cutThrough(std::string_view& text, std::string_view end) {
-    const std::size_t found = text.find(end);
-    const std::string_view part =
-        text.substr(0, found == text.npos ? found : found + end.size());
-    text.remove_prefix(part.size());
-    return part;
-}
-
-// Cuts off a tag, a comment, a CDATA section or a run of text.
-std::string_view cutXmlToken(std::string_view& text) {
-    if (text.starts_with("<!--")) return cutThrough(text, "-->");
-    if (text.starts_with("<![CDATA[")) return cutThrough(text, "]]>");
-    if (text.starts_with("<?")) return cutThrough(text, "?>");
-    std::size_t end = text.find('<');
-    if (end == 0) {
-        // A document type ends where its own declarations begin.
-        constexpr std::string_view stops = "\"'>[";
-        end = text.find_first_of(stops);
-        while (end != text.npos && (text[end] == '"' || text[end] == '\'')) {
-            end = text.find(text[end], end + 1);
-            if (end != text.npos) end = text.find_first_of(stops, end + 1);
-        }
-        if (end != text.npos) ++end;
-    }
-    const std::string_view token = text.substr(0, end);
-    text.remove_prefix(token.size());
-    return token;
-}
-
-constexpr std::string_view xmlBlanks = " \t\r\n";
-
-// Editors keep their data under namespace prefixes of their own.
-bool hasEditorPrefix(std::string_view name) {
-    const std::size_t colon = name.find(':');
-    if (colon == name.npos) return false;
-    for (const char* prefix : {"inkscape", "sodipodi", "rdf", "dc", "cc", "i",
-                               "x", "sketch", "serif", "v", "figma", "bx"})
-        if (name.substr(0, colon) == prefix) return !name.ends_with(":href");
-    return false;
-}
-
-// draw.io stores the whole document, with its other pages, in `content`.
-std::string withoutEditorAttributes(std::string_view tag) {
-    std::string result;
-    for (auto quote = tag.find_first_of("\"'"); quote != tag.npos;
-         quote = tag.find_first_of("\"'")) {
-        const std::size_t end = tag.find(tag[quote], quote + 1);
-        if (end == tag.npos) break;
-        const std::size_t last = tag.find_last_not_of("= \t\r\n", quote - 1);
-        const std::size_t start = tag.find_last_of(xmlBlanks, last) + 1;
-        const std::string_view name = tag.substr(start, last + 1 - start);
-        const bool isPrivate = hasEditorPrefix(name) || name == "content";
-        result += tag.substr(0, isPrivate ? start : end + 1);
-        tag.remove_prefix(end + 1);
-    }
-    return result.append(tag);
-}
-
-std::string withoutCssComments(std::string_view style) {
-    std::string result;
-    while (!style.empty()) {
-        if (style.starts_with("/*") && style.find("*/", 2) != style.npos) {
-            style.remove_prefix(style.find("*/", 2) + 2);
-            continue;
-        }
-        const char first = style.front();
-        result += first;
-        style.remove_prefix(1);
-        if (first == '"' || first == '\'')
-            result += cutThrough(style, {&first, 1});
-    }
-    return result;
-}
-
-std::string svgWithoutMetadata(std::string_view file) {
-    std::string result;
-    int skippedDepth = 0;
-    bool isInStyle = false;
-    while (!file.empty()) {
-        const std::string_view token = cutXmlToken(file);
-        if (token.starts_with("<!--") ||
-            (token.starts_with("<?") && !token.starts_with("<?xml")))
-            continue;
-        if (token[0] != '<' || token.starts_with("<!") ||
-            token.starts_with("<?")) {
-            if (skippedDepth > 0) continue;
-            result += isInStyle ? withoutCssComments(token) : token;
-        } else if (token.starts_with("</")) {
-            isInStyle = false;
-            if (skippedDepth == 0) result += token;
-            skippedDepth = std::max(0, skippedDepth - 1);
-        } else {
-            const std::string_view name =
-                token.substr(1, token.find_first_of(" \t\r\n/>") - 1);
-            const std::string_view local = name.substr(name.find(':') + 1);
-            const bool isSkipped = skippedDepth > 0 || local == "metadata" ||
-                                   local == "title" || local == "desc" ||
-                                   hasEditorPrefix(name);
-            if (!isSkipped) result += withoutEditorAttributes(token);
-            if (token.ends_with("/>")) continue;
-            if (isSkipped) ++skippedDepth;
-            isInStyle = local == "style";
+std::string svgWithoutStyleComments(std::string_view markup) {
+    std::string result(markup);
+    for (auto at = result.find("<style"); at != result.npos;
+         at = result.find("<style", at + 1)) {
+        for (auto start = result.find("/*", at); start != result.npos;
+             start = result.find("/*", start)) {
+            const std::size_t end = result.find("*/", start + 2);
+            if (end >= result.find('<', at + 1)) break;
+            result.erase(start, end + 2 - start);
         }
     }
     return result;
@@ -237,10 +143,8 @@ int jpegOrientation(std::string_view jpeg) {
 std::string withoutMetadata(std::string_view image) {
     if (image.starts_with(pngFileStart)) return pngWithoutMetadata(image);
     if (image.starts_with(jpegFileStart)) return jpegWithoutMetadata(image);
-    const std::size_t first = image.find_first_not_of("\xef\xbb\xbf \t\r\n");
-    const bool isXml = first != image.npos && image[first] == '<' &&
-                       image.find('\0') == image.npos;
-    return isXml ? svgWithoutMetadata(image) : std::string(image);
+    return image.starts_with("<svg") ? svgWithoutStyleComments(image)
+                                     : std::string(image);
 }
 
 }  // namespace lockstep::lesson

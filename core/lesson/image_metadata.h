@@ -6,9 +6,9 @@
 
 namespace lockstep::lesson {
 
-// A PNG, JPEG or SVG file without what it does not show: comments, the author,
-// a photo's location and thumbnail, file paths, and an editor's own data. Other
-// files are returned unchanged.
+// A PNG or JPEG file without what it does not show: comments, the author, a
+// photo's location and thumbnail, and an editor's own data. An SVG image must
+// come from readSvg(), which leaves only the comments in its style sheets.
 std::string withoutMetadata(std::string_view image);
 
 // The Exif orientation of a JPEG file, from 1 (upright) to 8.

@@ -75,13 +75,12 @@ LoadedImage readAndCheckImage(const LessonFile& lesson,
     std::string error;
     auto contents = readImage(lesson, path, error);
     if (!contents) return {nullptr, error};
-    // Exports embed these bytes.
-    contents = withoutMetadata(*contents);
     if (looksLikeSvg(*contents)) {
         auto svg = readSvg(*contents, error);
         if (!svg) return {nullptr, error};
-        return {std::make_shared<const std::string>(std::move(svg->markup)),
-                {}};
+        return {
+            std::make_shared<const std::string>(withoutMetadata(svg->markup)),
+            {}};
     }
     const auto size = imageSize(*contents);
     if (!size || size->width == 0 || size->height == 0) {
@@ -98,7 +97,8 @@ LoadedImage readAndCheckImage(const LessonFile& lesson,
                                {"height", size->height},
                                {"max", maxImageMegapixels}})};
     }
-    return {std::make_shared<const std::string>(std::move(*contents)), {}};
+    return {std::make_shared<const std::string>(withoutMetadata(*contents)),
+            {}};
 }
 
 class ImageLoader {

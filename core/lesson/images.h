@@ -24,7 +24,7 @@ struct PixelSize {
 // Before any Exif rotation. Nothing for a damaged file.
 std::optional<PixelSize> imageSize(std::string_view file);
 
-// The contents for Node::image, in which an SVG file has been made safe.
+// The contents for Node::image. Exports embed them, so they have no metadata.
 // Returns null and sets `error` if the image cannot be used.
 std::shared_ptr<const std::string> loadImage(const LessonFile& lesson,
                                              const std::string& path,

@@ -80,7 +80,7 @@ TEST_F(CliOutputs, OfPublishAndQuiz) {
 
 TEST_F(CliOutputs, OfExport) {
     const std::string command = "export run.lockstep -o ";
-    const std::string video = " --size 160x120 --hold 0";
+    const std::string video = " --size 160x120 --hold 0.1";
     const std::string png = "\x89PNG\r\n\x1a\n\0\0\0\rIHDR"s;
     check(
         {{command + "a.svg", "a.svg", "--at 1", "<svg xmlns=\"http://www.w3.org/2000/svg\"/>"},

@@ -141,7 +141,7 @@ choices:~
       timeout S1 # @
       # @
       settle
-      expect leaders = none
+      expect leaders = S1
   - {text: Nobody, when: leaders = none, feedback: Right.}~
 ```
 

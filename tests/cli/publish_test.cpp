@@ -230,10 +230,10 @@ TEST_F(CliPublish, RefusesDuplicateIds) {
 
 TEST_F(CliPublish, RefusesMoreThanFiftyMegabytesBeforeChecking) {
     write("one.md", sampleLesson("one", "![A](a.png) ![B](b.png)"));
-    for (const char* image : {"a.png", "b.png"}) {
-        write(image, "not an image");
-        fs::resize_file(path(image), 25 << 20);
-    }
+    // This chunk brings each file to 25 MB.
+    const std::string pixels = "\x01\x8f\xff\xc7IDAT" + std::string(0x018fffc7, 'x') + "sum.";
+    for (const char* image : {"a.png", "b.png"})
+        write(image, samplePng().insert(samplePng().find("sum.") + 4, pixels));
     expectRefusal(publish("one.md -o site"), "limit of 50 MB");
 }
 

@@ -164,7 +164,7 @@ TEST(StudentCopy, APhotoKeepsOnlyItsOrientation) {
     const std::string exif =
         "\xff\xe1\0\x24"
         "Exif\0\0II*\0\x08\0\0\0\1\0\x12\1\3\0\1\0\0\0\6\0\0\0SECRET"s;
-    const std::string clean = studentAttachment("a.jpg", "\xff\xd8" + exif + picture + "SECRET");
+    const std::string clean = lesson::withoutMetadata("\xff\xd8" + exif + picture + "SECRET");
     EXPECT_THAT(clean, Not(HasSubstr("SECRET")));
     EXPECT_TRUE(clean.ends_with(picture));
     EXPECT_EQ(lesson::jpegOrientation(clean), 6);
@@ -173,12 +173,12 @@ TEST(StudentCopy, APhotoKeepsOnlyItsOrientation) {
 TEST(StudentCopy, APackLosesItsNotesAndTheirImages) {
     std::string error;
     const auto folder = packs::makeTemporaryFolder(std::filesystem::temp_directory_path(), error);
-    const std::string notes = "```notes\nSECRET ![The key](key.png)\n```\n";
+    const std::string notes = "```notes\nSECRET ![The key](key.svg)\n```\n";
     packs::writeInto(*folder, {{"course.md", "---\ntitle: Systems\n---\n"},
-                               {"a.md", lessonStart + "\n![A rack](rack.png)\n" + notes},
+                               {"a.md", lessonStart + "\n![A rack](rack.svg)\n" + notes},
                                {"practice.md", "## A question\n" + notes},
-                               {"key.png", "SECRET"},
-                               {"rack.png", "x"}});
+                               {"key.svg", "<svg viewBox='0 0 9 9'><text>SECRET</text></svg>"},
+                               {"rack.svg", "<svg viewBox='0 0 9 9'/>"}});
     SiteSources sources;
     sources.courses = {lesson::readPack(*folder).pack};
     sources.lessons = sources.courses.front().lessons;

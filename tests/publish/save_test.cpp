@@ -203,7 +203,7 @@ TEST_F(Save, CaptionsHaveTheHeadlinesAndEndWithTheVideo) {
                 ::testing::ContainsRegex(
                     "^WEBVTT\n\n00:00:00.000 --> 00:00:02.[0-9]+\nThree servers wait"));
     EXPECT_THAT(captions.toStdString(), HasSubstr("\nS1 becomes the leader of term 1.\n"));
-    EXPECT_THAT(captions.toStdString(), ::testing::EndsWith("\na --&gt; &lt;b&gt; &amp; c\n"));
+    EXPECT_THAT(captions.toStdString(), HasSubstr("\na --&gt; &lt;b&gt; &amp; c\n\nNOTE "));
 
     // Each GIF frame starts with a graphic control extension, which has its delay in 1/100 s.
     const QByteArray gif = read(u"a.gif"_s);

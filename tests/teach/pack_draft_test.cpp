@@ -172,7 +172,7 @@ TEST_F(PackEditing, AZipHasOnlyWhatTheCourseUsesAndNoErrors) {
 TEST_F(PackEditing, TheStudentsZipNeverReplacesTheOpenedOneWithItsNotes) {
     openCourse("---\ntitle: T\nlessons: [a.md]\n---\n");
     writeLesson("p/a.md", "Text.\n\n```notes\nSecret.\n```");
-    ASSERT_EQ(draft.saveAsZip(path("p.zip"), PackDraft::Audience::teacher), "");
+    ASSERT_EQ(draft.saveAsZip(path("p.zip"), teach::PackDraft::Audience::teacher), "");
     openZip("p.zip");
     EXPECT_THAT(draft.saveAsZip(path("p.zip")), HasSubstr("would be lost"));
     ASSERT_EQ(draft.saveAsZip(path("students.zip")), "");

@@ -470,6 +470,17 @@ TEST_F(Files, TheEndingThatIsTypedSaysTheFormat) {
     EXPECT_FALSE(QImage(path(u"figure.2.png"_s)).isNull());
 }
 
+TEST_F(Files, TheExportDialogAsksAboutEveryNumberedFile) {
+    write(u"frame-2.png"_s, "mine");
+    enter();
+    key(Qt::Key_E, Qt::ControlModifier);
+    auto* dialog = window->findChild<window::ExportDialog*>();
+    ASSERT_NE(dialog, nullptr);
+    dialog->path()->setText(path(u"frame-%d.png"_s));
+    click(dialog->saveButton());
+    EXPECT_TRUE(dialog->fault().startsWith(u"frame-2.png already exists"_s));
+}
+
 TEST_F(Files, APictureThatIsThereIsReplacedWhenThatIsAskedFor) {
     const QString file = write(u"mine.png"_s, "mine");
     enter();

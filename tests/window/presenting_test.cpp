@@ -370,6 +370,12 @@ TEST_F(Presenting, ALectureIsExportedFromThePickerAndWhilePresenting) {
         auto* dialog = parent.findChild<window::ExportDialog*>();
         ASSERT_NE(dialog, nullptr);
         EXPECT_TRUE(dialog->path()->text().endsWith(u"lecture.pptx"_s));
+        if (const int handout = dialog->extents()->findText(u"Student handout"_s); handout >= 0) {
+            dialog->extents()->setCurrentIndex(handout);
+            EXPECT_TRUE(dialog->path()->text().endsWith(u"lecture-handout.pptx"_s));
+            dialog->extents()->setCurrentIndex(0);
+            EXPECT_TRUE(dialog->path()->text().endsWith(u"lecture.pptx"_s));
+        }
         dialog->path()->setText(home.filePath(name));
         dialog->saveButton()->click();
         EXPECT_TRUE(QFile::exists(home.filePath(name)));
