@@ -13,7 +13,7 @@
 namespace lockstep::io {
 namespace {
 
-using namespace std::string_view_literals;
+using std::string_view_literals::operator""sv;
 
 thread_local const OutputGuard* newestOutputGuard = nullptr;
 

@@ -15,8 +15,7 @@ add_library(lockstep_lesson STATIC
   branding.cpp branding.h
   checker.cpp checker.h
   choice_order.cpp choice_order.h
-  comments.cpp comments.h
-  comparison_block.cpp comparison_block.h
+  comments.cpp comments.h comparison_block.cpp comparison_block.h
   counterparts.cpp
   course.cpp course_checker.cpp course.h
   distractors.cpp distractors.h control_range.cpp control_range.h
@@ -29,8 +28,7 @@ add_library(lockstep_lesson STATIC
   goal_trial.cpp goal_trial.h grader.cpp grader.h
   history.cpp history.h
   ids.cpp ids.h
-  image_metadata.cpp image_metadata.h
-  images.cpp images.h
+  image_metadata.cpp image_metadata.h images.cpp images.h
   lesson.cpp lesson.h limits.h
   link.cpp link.h
   link_ids.cpp link_ids.h

@@ -14,7 +14,7 @@ namespace lockstep::testing {
 namespace {
 
 namespace fs = std::filesystem;
-using namespace std::string_literals;
+using std::string_literals::operator""s;
 
 struct Command {
     std::string line;     // after "lockstep"

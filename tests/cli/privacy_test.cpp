@@ -5,11 +5,11 @@
 
 #include <array>
 #include <filesystem>
-#include <random>
 #include <set>
 
 #include "cli/fake_player.h"
 #include "cli/process.h"
+#include "kernel/random.h"
 #include "lesson/outline.h"
 #include "lesson/reader.h"
 #include "publish/student_copy.h"
@@ -19,7 +19,7 @@ namespace lockstep::testing {
 namespace {
 
 namespace fs = std::filesystem;
-using namespace std::string_literals;
+using std::string_literals::operator""s;
 
 // Each is followed by a number that tells which place it was in.
 const std::string commentWord = "Zcomment";
@@ -229,7 +229,7 @@ ${if n > 0} otherwise: Take more than half.~
 constexpr const char* drawingTemplate = R"(<?xml version="1.0"?>
 <!-- @ -->
 <svg xmlns="http://www.w3.org/2000/svg" xmlns:sodipodi="urn:s" xmlns:inkscape="urn:i"
- viewBox="0 0 40 40" content="@" sodipodi:docname='@' inkscape:export-filename = "/home/@">
+ viewBox="0 0 40 40" content="@" sodipodi:docname='@' inkscape:export-filename = "/@">
 <title>@</title><desc>@</desc><metadata><a>@</a><b/></metadata><sodipodi:namedview id="@"/>
 <style>/* @ */ rect { fill: #123456 }</style><rect width="9" height="9" inkscape:label="@"/>
 </svg>
@@ -287,9 +287,9 @@ protected:
             } else if (mark == '~' && endsLine && result.ends_with("---")) {
                 result += filled("\n# @");
             } else if (mark == '~' && endsLine) {
-                result += filled(lineComments[random_() % (result.ends_with('|') ? 4 : 6)]);
+                result += filled(lineComments[random_.below(result.ends_with('|') ? 4 : 6)]);
             } else if (mark == '^' && endsLine) {
-                result += filled(markdownComments[random_() % markdownComments.size()]);
+                result += filled(markdownComments[random_.below(markdownComments.size())]);
             } else {
                 result += mark;
             }
@@ -318,7 +318,7 @@ protected:
         EXPECT_EQ(wordsIn(output, noteWord).size(), notes);
     }
 
-    std::mt19937 random_;
+    Random random_;
     int count_ = 100;
     const std::string pack_ = commentWord + "-in-the-path";
     Folder folder_;

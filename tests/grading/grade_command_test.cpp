@@ -94,6 +94,9 @@ TEST_F(GradeCommand, AMistypedIdDoesNotChangeAClassmatesGrade) {
     EXPECT_THAT(ended.errors, HasSubstr("the ID belongs to Jordan Kim"));
     EXPECT_THAT(ended.output, HasSubstr(R"(by "First name", "Last name" and "ID".)"));
 
+    // A filled roster could be the teacher's own gradebook.
+    EXPECT_EQ(grade().status, 2);
+    std::filesystem::remove(output);
     EXPECT_EQ(grade().status, 1);
     EXPECT_THAT(contentOf(output), HasSubstr("Jordan Kim,1002,1,"));
 }

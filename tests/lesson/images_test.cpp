@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lesson/images.h"
+#include "lesson/image_metadata.h"
 
 #include <gmock/gmock.h>
 
@@ -58,7 +59,7 @@ protected:
         const auto errors = loadImages(reading.lesson, file);
         const auto& text = std::get<Prose>(reading.lesson.pages.at(0).pieces.at(0)).nodes;
         const auto image = imagesIn(text).at(0).image;
-        EXPECT_EQ(image && *image == contents, errors.empty());
+        EXPECT_EQ(image && *image == withoutMetadata(contents), errors.empty());
         EXPECT_EQ(plainText(withoutImages(text)), "See .");
         return errors.empty() ? "" : errors.front().message;
     }

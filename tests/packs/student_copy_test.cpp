@@ -159,7 +159,7 @@ TEST(StudentCopy, ACommentedCopyOfEveryBuiltInFileIsPublishedLikeTheOriginal) {
 }
 
 TEST(StudentCopy, APhotoKeepsOnlyItsOrientation) {
-    using namespace std::string_literals;
+    using std::string_literals::operator""s;
     const std::string picture = "\xff\xda\0\2a\xff\0b\xff\xd0z\xff\xd9"s;
     const std::string exif =
         "\xff\xe1\0\x24"
