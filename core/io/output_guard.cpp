@@ -153,9 +153,7 @@ bool OutputGuard::protects(const std::string& path,
     if (bytes.value_or("").starts_with(old.bytes)) return false;
     const std::string kind = kindOfOutput(old.bytes);
     if (kind.empty() || !bytes) return kind.empty();
-    // Keys from before version 0.8.0 look like any other PDF.
-    const std::string newKind = kindOfOutput(*bytes);
-    return kind != newKind && !(kind == "PDF" && newKind == "answer key");
+    return kind != kindOfOutput(*bytes);
 }
 
 std::string withOutputMark(std::string text, std::string_view commentStart) {
