@@ -11,6 +11,7 @@ dependencies:
   - ninja
   # Core
   - cmark-gfm
+  - expat
   - fmt
   - fribidi
   - libboost-headers
@@ -28,6 +29,7 @@ dependencies:
   - harfbuzz
   - libgl-devel
   - libopengl-devel
+  - librsvg
   - libsqlite
   - libzip
   - poppler

@@ -176,20 +176,27 @@ std::optional<SceneList> openOneSlide(const NamedMoment& moment, const Catalog& 
     return SceneList{{}, {slides::slideOf(timeline, viewOfPage(moment.file, moment.page), story)}};
 }
 
-// A lesson's page that never shows its diagram exports as text.
-void preferTextSlide(const NamedScenes& asked, const publish::Order& order, const Catalog& catalog,
+// A lesson's page that never shows its diagram exports as text. Returns false after an error.
+bool preferTextSlide(const NamedScenes& asked, const publish::Order& order, const Catalog& catalog,
                      SceneList& list) {
     std::size_t total = 0;
-    const std::vector<slides::Slide> page = slidesOfPage(asked.file, asked.page, catalog, total);
+    std::vector<Fault> imageErrors;
+    const std::vector<slides::Slide> page =
+        slidesOfPage(asked.file, asked.page, catalog, total, imageErrors);
     const auto hasDiagram = [](const slides::Slide& slide) { return slide.hasDiagram(); };
     const bool isText = !page.empty() && std::none_of(page.begin(), page.end(), hasDiagram);
+    if (isText && !imageErrors.empty()) {
+        complain(lesson::toText({asked.file, imageErrors.front()}));
+        return false;
+    }
     if (isText) list.scenes = {page.back()};
     const bool isPdf = order.file.format == Format::pdf;
-    if (asked.page || total == (isText ? 1U : 0U) || !(isPdf || isText)) return;
+    if (asked.page || total == (isText ? 1U : 0U) || !(isPdf || isText)) return true;
     list.warning = text::message(
         "only the last page's {part} was exported; for every slide with its text, use "
         "--each stop{format}",
         {{"part", isText ? "text" : "diagram"}, {"format", isPdf ? "" : " with a .pdf file"}});
+    return true;
 }
 
 std::optional<SceneList> openSlides(const Arguments& arguments, const publish::Order& order,
@@ -212,8 +219,11 @@ std::optional<SceneList> openSlides(const Arguments& arguments, const publish::O
         auto list = openOneSlide({asked.file, asked.page, asked.at}, catalog, status);
         const bool asksForDiagram = asked.at || isSpaceTime || arguments.has("--chart") ||
                                     arguments.has("--panels") || wantsDocument(arguments);
-        if (list && !asksForDiagram && isLesson(asked.file))
-            preferTextSlide(asked, order, catalog, *list);
+        if (list && !asksForDiagram && isLesson(asked.file) &&
+            !preferTextSlide(asked, order, catalog, *list)) {
+            status = unreadable;
+            return std::nullopt;
+        }
         return list;
     }
     if (isSpaceTime) {  // only the two ends matter

@@ -200,12 +200,18 @@ lesson::View viewOfPage(const std::string& file, const std::optional<std::string
 }
 
 std::vector<Slide> slidesOfPage(const std::string& file, const std::optional<std::string>& page,
-                                const Catalog& catalog, std::size_t& total) {
+                                const Catalog& catalog, std::size_t& total,
+                                std::vector<Fault>& imageErrors) {
     auto lesson = readLesson(file);
     if (!lesson) return {};
     const std::size_t last = lesson->pages.size() - 1;
     const std::size_t index = page ? pageNumbered(*page, *lesson).value_or(last) : last;
-    std::vector<Fault> ignored = loadImagesOf(*lesson, file);
+    imageErrors = loadImagesOf(*lesson, file);
+    std::erase_if(imageErrors, [&](const Fault& error) {
+        return error.place.line < lesson->pages[index].place.line ||
+               (index < last && error.place.line >= lesson->pages[index + 1].place.line);
+    });
+    std::vector<Fault> ignored;
     const std::vector<Stop> stops = lesson::stopsOf(*lesson, catalog, ignored);
     total = stops.size();
     std::vector<Slide> found;

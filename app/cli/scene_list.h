@@ -38,10 +38,12 @@ std::optional<lesson::RunPosition> findPoint(const std::string& option, const st
                                              const std::shared_ptr<Timeline>& run);
 // The panels with which a lesson's page ends, by default its last page. A script has none.
 lesson::View viewOfPage(const std::string& file, const std::optional<std::string>& page);
-// The slides of that page. `total` becomes the number of slides in the lesson.
+// The slides of that page. `total` becomes the number of slides in the lesson, and
+// `imageErrors` gets an error for each of the page's images that cannot be loaded.
 std::vector<slides::Slide> slidesOfPage(const std::string& file,
                                         const std::optional<std::string>& page,
-                                        const Catalog& catalog, std::size_t& total);
+                                        const Catalog& catalog, std::size_t& total,
+                                        std::vector<Fault>& imageErrors);
 
 // The stops of all lessons in order, optionally with a title slide before each lesson. Nothing, and
 // a line on standard error, if a lesson has errors.

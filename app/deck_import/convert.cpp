@@ -18,7 +18,7 @@
 #include "lesson/images.h"
 #include "lesson/limits.h"
 #include "lesson/reader.h"
-#include "lesson/svg_image.h"
+#include "lesson/vector_image.h"
 #include "script/text.h"
 #include "table/encoding.h"
 
@@ -237,6 +237,9 @@ private:
                 report(image.line, (leavesPlaceholder ? "left a placeholder for the image "
                                                       : "left out the image ") +
                                        shown(image.address) + ": " + reason);
+            else if (const auto loss = lesson::textLossOf(result_.images[copy], image.address);
+                     !loss.message.empty())
+                report(image.line, loss.message);
             return copy;
         };
         bytesRead_ += source.size();

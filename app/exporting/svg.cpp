@@ -2,6 +2,7 @@
 // Connects the SVG writer to Qt and HarfBuzz.
 #include "exporting/font_tools.h"
 #include "exporting/formats.h"
+#include "theme/color_glyphs.h"
 #include "theme/figure_painter.h"
 
 namespace lockstep::exporting {
@@ -30,7 +31,10 @@ SvgHooks qtSvgHooks(const theme::Theme& theme, bool outlines) {
     };
     hooks.arcCurves = [](const drawing::Arc& arc) { return fromQtPath(theme::pathOf(arc)); };
     if (!outlines) return hooks;
-    hooks.outlines = [theme](const drawing::Text& text) {
+    hooks.outlines = [theme](const drawing::Text& text) -> std::optional<drawing::Path> {
+        if (theme::hasColorGlyphs(QString::fromStdString(text.words),
+                                  theme.fonts.font(text.face, text.weight)))
+            return std::nullopt;
         return fromQtPath(theme::outlinesOf(text, theme));
     };
     hooks.measure = [theme](const drawing::Text& text) {

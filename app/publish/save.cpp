@@ -4,13 +4,16 @@
 #include <QDir>
 #include <QFileInfo>
 #include <QRegularExpression>
+#include <map>
 
 #include "exporting/figure_batch.h"
 #include "exporting/missing_glyphs.h"
 #include "exporting/series.h"
-#include "lesson/svg_image.h"
+#include "lesson/vector_image.h"
+#include "publish/image_check.h"
 #include "slides/image_header.h"
 #include "theme/bitmaps.h"
+#include "theme/librsvg.h"
 
 namespace lockstep::publish {
 namespace {
@@ -97,8 +100,32 @@ Result saveSeries(const Order& order, Deck& deck, const Look& look, const Progre
                      : QString::fromStdString(lack))};
 }
 
-std::shared_ptr<const drawing::Bitmap> decodeToPixels(const std::string& file) {
-    return theme::scaledBitmap(file, {slides::maxImageSide, slides::maxImageSide});
+constexpr QSize maxImageSize{slides::maxImageSide, slides::maxImageSide};
+
+// Decodes each image once, although it is both checked and drawn.
+slides::ImageDecoder decoderFor(const Plan& plan) {
+    using Bitmaps = std::map<const std::string*, std::shared_ptr<const drawing::Bitmap>>;
+    // Not every program that opens a PowerPoint file can show an SVG image.
+    const bool needsPixels = plan.format == exporting::Format::pptx;
+    const QColor background = theme::Palette{plan.theme}.isDark() ? Qt::white : Qt::transparent;
+    return [=, decoded = std::make_shared<Bitmaps>()](const std::string& file) {
+        auto& bitmap = (*decoded)[&file];
+        if (bitmap) return bitmap;
+        return bitmap = needsPixels ? theme::scaledBitmap(file, maxImageSize, background)
+                                    : imageDecoder()(file);
+    };
+}
+
+Result saveSlides(const Order& order, const std::vector<Slide>& slides,
+                  const figures::FigureCatalog& figures, const slides::ImageDecoder& decode,
+                  const Progress& progress) {
+    const Plan plan = planOf(order);
+    if (isOnePicture(plan, slides.size()))
+        return saveFigure(order, drawPicture(plan, slides, figures, decode));
+    const Look look = lookFor(plan, slides.size());
+    Deck deck(plan, slides, figures, decode);
+    return plan.isNumbered ? saveNumbered(order, deck, look, progress)
+                           : saveSeries(order, deck, look, progress);
 }
 
 }  // namespace
@@ -109,7 +136,10 @@ Look lookFor(const Order& order, std::size_t slideCount) {
 
 slides::ImageDecoder imageDecoder() {
     return [](const std::string& file) {
-        return lesson::looksLikeSvg(file) ? slides::undecodedBitmap(file) : decodeToPixels(file);
+        if (!lesson::looksLikeSvg(file)) return theme::scaledBitmap(file, maxImageSize);
+        // An SVG image is drawn later, at the output's size. A trial shows whether it can be.
+        constexpr QSize trialSize{16, 16};
+        return theme::renderSvg(file, trialSize).isNull() ? nullptr : slides::undecodedBitmap(file);
     };
 }
 
@@ -134,15 +164,22 @@ Result save(const Order& order, const std::vector<Slide>& slides,
         order.strip == 0 && !error.empty())
         return {QString::fromStdString(error)};
     const Plan plan = planOf(order);
-    // Not every program that opens a PowerPoint file can show an SVG image.
-    const slides::ImageDecoder decode =
-        plan.format == exporting::Format::pptx ? decodeToPixels : imageDecoder();
-    if (isOnePicture(plan, slides.size()))
-        return saveFigure(order, drawPicture(plan, slides, figures, decode));
-    const Look look = lookFor(plan, slides.size());
-    Deck deck(plan, slides, figures, decode);
-    return plan.isNumbered ? saveNumbered(order, deck, look, progress)
-                           : saveSeries(order, deck, look, progress);
+    const slides::ImageDecoder decode = decoderFor(plan);
+    const bool keepsSvg =
+        plan.format == exporting::Format::svg || plan.format == exporting::Format::html;
+    bool isCanceled = false;
+    const auto decodeUnlessCanceled = [&](const std::string& file) {
+        isCanceled = progress && !progress(0);
+        return isCanceled ? nullptr : decode(file);
+    };
+    const ImageCheck images = checkImages(imagesToExport(plan, slides), decodeUnlessCanceled,
+                                          keepsSvg ? SvgRenderer::browser : SvgRenderer::librsvg);
+    if (isCanceled) return cancelled();
+    if (!images.error.empty()) return {QString::fromStdString(images.error)};
+    Result result = saveSlides(order, slides, figures, decode, progress);
+    if (!images.warning.empty() && !result.warning.isEmpty()) result.warning += u"; also, "_s;
+    result.warning += QString::fromStdString(images.warning);
+    return result;
 }
 
 Result saveFigure(const Order& order, const drawing::Figure& figure) {

@@ -10,6 +10,7 @@
 
 #include "slides/html.h"
 #include "slides/summary_diagram.h"
+#include "theme/color_glyphs.h"
 #include "theme/figure_painter.h"
 #include "theme/theme.h"
 
@@ -188,6 +189,7 @@ private:
         // The window's palette may be a dark one.
         context.palette.setColor(QPalette::Text, theme_.color(Ink::text));
         document.documentLayout()->draw(&painter, context);
+        theme::paintColorGlyphs(painter, document, context.clip);
         painter.restore();
     }
 

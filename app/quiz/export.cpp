@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <functional>
 #include <map>
+#include <set>
 #include <system_error>
 #include <utility>
 #include <variant>
@@ -19,6 +20,8 @@
 #include "kernel/hash.h"
 #include "lesson/images.h"
 #include "practice/variant.h"
+#include "publish/image_check.h"
+#include "publish/save.h"
 #include "publish/summary_pdf.h"
 #include "quiz/cloze.h"
 #include "quiz/formats.h"
@@ -245,6 +248,27 @@ void warnAboutMissingFonts(const Quiz& quiz, Result& result) {
         result.warnings.push_back(warning.toStdString());
 }
 
+publish::ImageCheck checkImagesOf(const Quiz& quiz) {
+    std::vector<lesson::Node> images;
+    std::set<std::string> files;  // each variant has its own copies
+    const auto add = [&](const RichText& text) {
+        for (const lesson::Node& node : lesson::imagesIn(text))
+            if (node.image && files.insert(*node.image).second) images.push_back(node);
+    };
+    for (const Question& question : quiz.questions) {
+        for (const Item& item : question.variants) {
+            for (const auto* text :
+                 {&item.context, &item.prompt, &item.otherwise, &item.explanation})
+                add(*text);
+            for (const Choice& choice : item.choices) {
+                add(choice.text);
+                add(choice.feedback);
+            }
+        }
+    }
+    return publish::checkImages(images, publish::imageDecoder(), publish::SvgRenderer::librsvg);
+}
+
 Document writeKey(const Quiz& quiz, const std::string& path, Medium medium,
                   const Progress& progress) {
     if (extensionOf(path) == "csv") return {keyCsv(quiz, medium)};
@@ -315,6 +339,9 @@ Result exportQuiz(const Selection& selection, const Request& request, const Cata
     Result result;
     if (!QuizBuilder(quiz, result, catalog, figures).build(plan, phase(progress, 0, built)))
         return result;
+    const publish::ImageCheck images = checkImagesOf(quiz);
+    if (!images.error.empty()) return {Status::invalidQuestion, images.error};
+    if (!images.warning.empty()) result.warnings.push_back(images.warning);
     const Document document = writeQuiz(quiz, format, phase(progress, built, written));
     if (document.bytes.empty()) return resultOfFailed(document);
     if (medium == Medium::exam) warnAboutMissingFonts(quiz, result);

@@ -12,6 +12,7 @@
 #include "slides/math_layout.h"
 #include "svg/xml.h"
 #include "theme/bitmaps.h"
+#include "theme/color_glyphs.h"
 #include "theme/figure_painter.h"
 
 namespace lockstep::quiz {
@@ -64,6 +65,7 @@ void Column::addHtml(const std::string& html) {
         // The window's palette may be a dark one.
         context.palette.setColor(QPalette::Text, Qt::black);
         document->documentLayout()->draw(&painter, context);
+        theme::paintColorGlyphs(painter, *document);
     });
 }
 
@@ -126,9 +128,10 @@ void Column::addImage(const lesson::Node& node) {
     QImage& image = inserted.first->second;
     if (inserted.second) image = theme::decodeImage(*node.image, {maxPixels, maxPixels});
     if (image.isNull()) return addNote(node.text);
+    const QSizeF size = image.deviceIndependentSize();
     const double scale =
-        std::min({drawing::pointsPerPixel, width_ / image.width(), maxHeight / image.height()});
-    const QRectF area(QPointF(), QSizeF(image.size()) * scale);
+        std::min({drawing::pointsPerPixel, width_ / size.width(), maxHeight / size.height()});
+    const QRectF area(QPointF(), size * scale);
     add(area.height(), [image, area](QPainter& painter) { painter.drawImage(area, image); });
 }
 

@@ -20,11 +20,12 @@ void useShownNames(std::string& line, const std::vector<CheckedPath>& paths) {
 }  // namespace
 
 lesson::CheckResult checkPaths(const std::vector<CheckedPath>& paths, bool strict,
-                               const CheckProgress& progress) {
+                               const CheckProgress& progress, bool isForBrowser) {
     const Catalog catalog = allTopics();
     const figures::FigureCatalog figures = figures::allFigures();
-    const lesson::CheckOptions forLessons =
+    lesson::CheckOptions forLessons =
         builder::withFigureChecks(slides::checkOptions(strict, catalog, figures), catalog, figures);
+    forLessons.isForBrowser = isForBrowser;
     lesson::CheckOptions options = forLessons;
     options.checkDiagrams = [&](const lesson::Lesson& one, lesson::Faults& errors,
                                 lesson::Faults& warnings) {

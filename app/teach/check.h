@@ -20,6 +20,6 @@ using CheckProgress = std::function<bool(const std::string& file)>;
 
 // Checks lessons, practice files and packs, or the built-in ones if there are no paths.
 lesson::CheckResult checkPaths(const std::vector<CheckedPath>& paths, bool strict,
-                               const CheckProgress& progress = {});
+                               const CheckProgress& progress = {}, bool isForBrowser = false);
 
 }  // namespace lockstep::teach

@@ -139,7 +139,8 @@ Publication preparePublication(const std::vector<LessonSource>& opened, const Si
 
     error = checkCourseIds(sources.courses);
     const std::vector<CheckedPath> paths = pathsToCheck(opened);
-    if (error.empty() && !paths.empty()) result.problems = checkPaths(paths, false, progress);
+    if (error.empty() && !paths.empty())
+        result.problems = checkPaths(paths, /*strict=*/false, progress, /*isForBrowser=*/true);
     if (result.isReady()) error = checkBuiltInIds(sources.lessons);
     result.hasDuplicateIds = !error.empty();
     result.title = publish::scormTitleOf(sources.courses, lessons);

@@ -9,10 +9,12 @@ endif()
 lockstep_optimise(2)
 add_library(lockstep_theme STATIC
     bitmaps.cpp
+    color_glyphs.cpp
     fast_circle.cpp fast_stroke.cpp shape_cache.cpp
     figure_painter.cpp
     fonts.cpp
     glyph_cache.cpp
+    librsvg.cpp
     style_sheet.cpp
     theme.cpp)
 target_link_libraries(lockstep_theme PUBLIC lockstep_palette lockstep_qt

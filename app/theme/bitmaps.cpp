@@ -4,9 +4,10 @@
 #include <QBuffer>
 #include <QImageReader>
 #include <QPaintEngine>
-#include <QSvgRenderer>
 #include <algorithm>
 #include <vector>
+
+#include "theme/librsvg.h"
 
 namespace lockstep::theme {
 
@@ -23,23 +24,18 @@ QSize fittedInto(QSize size, QSize limit) {
     return size.scaled(limit, Qt::KeepAspectRatio).expandedTo({1, 1});
 }
 
-QImage renderSvg(QSvgRenderer& svg, QSize size) {
-    if (!svg.isValid() || size.isEmpty()) return {};
-    QImage image(size, QImage::Format_ARGB32_Premultiplied);
-    if (image.isNull()) return {};
-    image.fill(Qt::transparent);
+std::shared_ptr<const drawing::Bitmap> rasterizedSvg(const std::string& file, QSize limit,
+                                                     QColor background) {
+    QImage image = decodeImage(file, limit);
+    if (image.isNull()) return nullptr;
+    const QSizeF size = image.deviceIndependentSize().toSize().expandedTo({1, 1});
+    image.setDevicePixelRatio(1);
     QPainter painter(&image);
-    svg.render(&painter);
+    painter.setCompositionMode(QPainter::CompositionMode_DestinationOver);
+    painter.fillRect(image.rect(), background);
     painter.end();
-    return image;
-}
-
-std::shared_ptr<const drawing::Bitmap> rasterizedSvg(const std::string& file, QSize limit) {
-    QSvgRenderer svg(QByteArray::fromStdString(file));
     QBuffer png;
-    if (!renderSvg(svg, svg.defaultSize().scaled(limit, Qt::KeepAspectRatio)).save(&png, "png"))
-        return nullptr;
-    const QSizeF size = fittedInto(svg.defaultSize(), limit);
+    if (!image.save(&png, "png")) return nullptr;
     return std::make_shared<const drawing::Bitmap>(
         drawing::Bitmap{png.data().toStdString(), "png", {size.width(), size.height()}});
 }
@@ -62,12 +58,9 @@ QImage cachedPixels(const std::shared_ptr<const drawing::Bitmap>& bitmap, QSize 
         return recent.back().image;
     }
     if (recent.size() == maxEntries) recent.erase(recent.begin());
-    if (isSvg(bitmap->file)) {
-        QSvgRenderer svg(QByteArray::fromStdString(bitmap->file));
-        recent.push_back({bitmap, size, renderSvg(svg, size)});
-    } else {
-        recent.push_back({bitmap, size, decodeImage(bitmap->file, size)});
-    }
+    recent.push_back(
+        {bitmap, size,
+         isSvg(bitmap->file) ? renderSvg(bitmap->file, size) : decodeImage(bitmap->file, size)});
     return recent.back().image;
 }
 
@@ -75,8 +68,12 @@ QImage cachedPixels(const std::shared_ptr<const drawing::Bitmap>& bitmap, QSize 
 
 QImage decodeImage(const std::string& file, QSize limit) {
     if (isSvg(file)) {
-        QSvgRenderer svg(QByteArray::fromStdString(file));
-        return renderSvg(svg, fittedInto(svg.defaultSize(), limit));
+        const QSize size = svgSize(file);
+        if (size.isEmpty()) return {};
+        QImage image = renderSvg(file, size.scaled(limit, Qt::KeepAspectRatio).expandedTo({1, 1}));
+        image.setDevicePixelRatio(static_cast<double>(image.width()) /
+                                  fittedInto(size, limit).width());
+        return image;
     }
     // Qt's default is too small for the largest image that a lesson may have.
     constexpr int allocationMegabytes = 512;
@@ -94,11 +91,13 @@ QImage decodeImage(const std::string& file, QSize limit) {
     return reader.read();
 }
 
-std::shared_ptr<const drawing::Bitmap> scaledBitmap(const std::string& file, QSize limit) {
-    if (isSvg(file)) return rasterizedSvg(file, limit);
+std::shared_ptr<const drawing::Bitmap> scaledBitmap(const std::string& file, QSize limit,
+                                                    QColor svgBackground) {
+    if (isSvg(file)) return rasterizedSvg(file, limit, svgBackground);
     constexpr int jpegQuality = 90;
     constexpr int defaultQuality = -1;
     const QImage image = decodeImage(file, limit);
+    if (image.isNull()) return nullptr;
     const std::string format = formatOf(file);
     QBuffer encoded;
     encoded.setData(QByteArray::fromStdString(file));
@@ -118,14 +117,14 @@ std::shared_ptr<const drawing::Bitmap> scaledBitmap(const std::string& file, QSi
 
 void paintBitmap(QPainter& painter, const std::shared_ptr<const drawing::Bitmap>& bitmap,
                  const QRectF& rect) {
-    if (isSvg(bitmap->file) && painter.paintEngine()->type() != QPaintEngine::Raster) {
-        painter.save();
-        painter.setClipRect(rect, Qt::IntersectClip);
-        QSvgRenderer(QByteArray::fromStdString(bitmap->file)).render(&painter, rect);
-        return painter.restore();
-    }
     // The painter's own scaling is jagged when it shrinks an image by more than half.
-    const QSize pixels = painter.deviceTransform().mapRect(rect).toAlignedRect().size();
+    QSize pixels = painter.deviceTransform().mapRect(rect).toAlignedRect().size();
+    if (isSvg(bitmap->file)) {
+        // 64 megapixels, or about 300 dpi for a whole slide in a PDF file.
+        const int maxSide = painter.paintEngine()->type() == QPaintEngine::Raster ? 8000 : 3840;
+        pixels = fittedInto(pixels, {maxSide, maxSide});
+    }
+    painter.setRenderHint(QPainter::LosslessImageRendering, isSvg(bitmap->file));
     painter.setRenderHint(QPainter::SmoothPixmapTransform);
     painter.drawImage(rect, cachedPixels(bitmap, pixels));
 }

@@ -11,11 +11,13 @@
 
 namespace lockstep::theme {
 
-// The image, upright and scaled down to fit `limit`. Null if the file cannot be decoded.
+// The image, upright and scaled down to fit `limit`. Null if the file cannot be decoded. An SVG
+// image always fills the limit, and its device pixel ratio gives its own size.
 QImage decodeImage(const std::string& file, QSize limit);
 // The same as a file again, ready to be embedded in another. An SVG file becomes a PNG file with
 // more pixels than its size says.
-std::shared_ptr<const drawing::Bitmap> scaledBitmap(const std::string& file, QSize limit);
+std::shared_ptr<const drawing::Bitmap> scaledBitmap(const std::string& file, QSize limit,
+                                                    QColor svgBackground = Qt::transparent);
 
 void paintBitmap(QPainter& painter, const std::shared_ptr<const drawing::Bitmap>& bitmap,
                  const QRectF& rect);

@@ -2,6 +2,8 @@
 #include "theme/figure_painter.h"
 
 #include <QFontMetricsF>
+#include <QPaintEngine>
+#include <QTextBoundaryFinder>
 #include <optional>
 #include <vector>
 
@@ -11,6 +13,7 @@
 #include "drawing/text_decoration.h"
 #include "drawing/text_direction.h"
 #include "theme/bitmaps.h"
+#include "theme/color_glyphs.h"
 #include "theme/fast_circle.h"
 #include "theme/fast_stroke.h"
 #include "theme/glyph_cache.h"
@@ -46,8 +49,11 @@ std::vector<Run> runsOf(const Text& text, const QFont& font) {
         runs.push_back({0, words});
         if (text.anchor != Anchor::start) width = metrics.horizontalAdvance(words);
     } else {
-        for (const QChar letter : words) {
-            runs.push_back({width, QString(letter)});
+        // An emoji or an accented letter may be several UTF-16 units.
+        QTextBoundaryFinder letters(QTextBoundaryFinder::Grapheme, words);
+        for (qsizetype start = 0; letters.toNextBoundary() > 0; start = letters.position()) {
+            const QString letter = words.mid(start, letters.position() - start);
+            runs.push_back({width, letter});
             width +=
                 metrics.horizontalAdvance(letter) + text.spacing * FontSet::designSize / text.size;
         }
@@ -224,7 +230,6 @@ void FigurePainter::paintText(const Text& text, const Style& style) {
         painter_.setBrush(theme_.color(style.fill));
         painter_.drawPath(
             QTransform(1, 0, -slant, 1, slant * text.at.y, 0).map(outlinesOf(text, theme_)));
-        return;
     }
     const QFont& font = fontFor(text, theme_);
     const double scale = text.size / FontSet::designSize;
@@ -233,12 +238,15 @@ void FigurePainter::paintText(const Text& text, const Style& style) {
     painter_.scale(scale, scale);
     if (text.isItalic) painter_.shear(-italicSlant, 0);
     painter_.setPen(theme_.color(style.fill));
-    if (glyphs_ && text.spacing == 0) {
+    if (glyphs_ && text.spacing == 0 && !outlines_) {
         glyphs_->paint(painter_, text, font);
     } else {
         painter_.setFont(font);
-        for (const Run& run : runsOf(text, font))
-            painter_.drawText(QPointF(run.x, 0), run.words);
+        const bool losesEmoji = outlines_ || painter_.paintEngine()->type() == QPaintEngine::Pdf;
+        for (const Run& run : runsOf(text, font)) {
+            if (!outlines_) painter_.drawText(QPointF(run.x, 0), run.words);
+            if (losesEmoji) paintColorGlyphs(painter_, {run.x, 0}, run.words, font);
+        }
     }
     painter_.restore();
 }

@@ -69,7 +69,7 @@ generate_stemmer() (
 
 use_library_sources() {
     local sources="$tools/sources" libraries=() name archives
-    for name in cmark-gfm fmtlib fribidi harfbuzz libmd libzip snowball utf8proc yaml-cpp zlib; do
+    for name in cmark-gfm expat fmtlib fribidi harfbuzz libmd libzip snowball utf8proc yaml-cpp zlib; do
         [[ -d $sources/include && -d $sources/$name ]] || libraries+=("$name")
     done
     ((${#libraries[@]} > 0)) || return 0
@@ -131,7 +131,7 @@ print_licenses() {
     echo 'Lockstep is free software under the GNU General Public License, version 3 or later.'
     for file in "$root"/resources/fonts/OFL-*.txt "$web"/node_modules/{preact,xz-decompress}/LICENSE* \
         "$sources"/{cmark-gfm/COPYING,fmtlib/LICENSE*,libmd/COPYING,utf8proc/LICENSE.md,yaml-cpp/LICENSE} \
-        "$sources"/{fribidi/COPYING,harfbuzz/COPYING,libzip/LICENSE,snowball/COPYING,zlib/LICENSE} \
+        "$sources"/{expat/COPYING,fribidi/COPYING,harfbuzz/COPYING,libzip/LICENSE,snowball/COPYING,zlib/LICENSE} \
         /usr/share/doc/{libfast-float-dev,libxxhash-dev,nlohmann-json3-dev}/copyright \
         "$emscripten_root/LICENSE"; do
         [[ -f $file ]] || continue

@@ -26,7 +26,10 @@ set(CPACK_DEBIAN_FILE_NAME "${CPACK_PACKAGE_NAME}${CPACK_LOCKSTEP_SUFFIX}")
 set(CPACK_DEBIAN_PACKAGE_MAINTAINER "${LOCKSTEP_MAINTAINER}")
 set(CPACK_DEBIAN_PACKAGE_SECTION education)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-set(CPACK_DEBIAN_PACKAGE_RECOMMENDS poppler-utils) # for inserting PDF pages
+# Loaded at run time, so dpkg-shlibdeps does not find it.
+set(CPACK_DEBIAN_PACKAGE_DEPENDS "librsvg2-2 (>= 2.54)")
+# For emoji, and for inserting PDF pages.
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "fonts-noto-color-emoji, poppler-utils")
 set(CPACK_DEBIAN_PACKAGE_DESCRIPTION
 "Lockstep teaches distributed systems with interactive simulations. Its
 courses cover clocks, consistency, consensus, load balancing, fault tolerance,

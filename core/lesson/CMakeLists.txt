@@ -7,6 +7,8 @@ find_package(yaml-cpp REQUIRED)
 find_path(LOCKSTEP_CMARK_INCLUDE cmark-gfm.h REQUIRED)
 find_library(LOCKSTEP_CMARK_LIBRARY cmark-gfm REQUIRED)
 find_library(LOCKSTEP_CMARK_EXTENSIONS cmark-gfm-extensions REQUIRED) # tables
+find_path(LOCKSTEP_EXPAT_INCLUDE expat.h REQUIRED)
+find_library(LOCKSTEP_EXPAT expat REQUIRED)
 
 add_library(lockstep_lesson STATIC
   ahead.cpp ahead.h
@@ -48,6 +50,7 @@ add_library(lockstep_lesson STATIC
   reader.cpp reader.h
   rehearsal.cpp rehearsal.h
   results.cpp results.h
+  reuse_graph.cpp reuse_graph.h
   review.cpp review.h
   run.cpp run.h
   sandbox.cpp sandbox.h
@@ -59,11 +62,11 @@ add_library(lockstep_lesson STATIC
   slide_figure.cpp slide_figure.h start_content.cpp start_content.h
   stops.cpp stops.h
   stopwatch.cpp stopwatch.h
-  svg_image.cpp svg_image.h svg_markers.cpp svg_markers.h
   task_reader.cpp task_reader.h
   tools.cpp tools.h
   topic_groups.cpp topic_groups.h
   trial.cpp trial.h
+  vector_image.cpp vector_image.h
   view.cpp view.h
   view_reader.cpp view_reader.h
   warnings.cpp warnings.h
@@ -71,10 +74,9 @@ add_library(lockstep_lesson STATIC
   yaml_text.cpp yaml_text.h
   markdown_source.cpp markdown_source.h
   plain_syntax.cpp plain_syntax.h
-  markdown_nodes.cpp markdown_nodes.h
-  svg_parser.cpp svg_parser.h)
+  markdown_nodes.cpp markdown_nodes.h)
 target_include_directories(lockstep_lesson SYSTEM
-  PRIVATE "${LOCKSTEP_CMARK_INCLUDE}")
+  PRIVATE "${LOCKSTEP_CMARK_INCLUDE}" "${LOCKSTEP_EXPAT_INCLUDE}")
 # Debian 13 has yaml-cpp::yaml-cpp, Debian 12 yaml-cpp.
 if(TARGET yaml-cpp::yaml-cpp)
   set(yaml yaml-cpp::yaml-cpp)
@@ -83,7 +85,8 @@ else()
 endif()
 target_link_libraries(lockstep_lesson
   PUBLIC lockstep_exercises lockstep_gallery lockstep_script lockstep_catalog lockstep_kernel lockstep_options
-  PRIVATE lockstep_io ${yaml} "${LOCKSTEP_CMARK_EXTENSIONS}" "${LOCKSTEP_CMARK_LIBRARY}")
+  PRIVATE lockstep_io ${yaml} "${LOCKSTEP_CMARK_EXTENSIONS}" "${LOCKSTEP_CMARK_LIBRARY}"
+          "${LOCKSTEP_EXPAT}")
 lockstep_enable_exceptions(lockstep_lesson yaml.cpp)
 include(gallery.cmake)
 include(search.cmake)

@@ -10,6 +10,7 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "lesson/branding.h"
 #include "lesson/course_checker.h"
 #include "lesson/distractors.h"
 #include "lesson/excellence.h"
@@ -23,6 +24,7 @@
 #include "lesson/sandbox_checker.h"
 #include "lesson/skill_warnings.h"
 #include "lesson/slide_figure.h"
+#include "lesson/vector_image.h"
 #include "lesson/warnings.h"
 #include "script/compare.h"
 #include "script/text.h"
@@ -106,8 +108,13 @@ std::vector<Fault> checkReading(const LessonFile& file, Reading& reading,
                                 const Surroundings& around,
                                 const CheckOptions& options) {
     Faults faults;
-    for (const Fault& fault : loadImages(reading.lesson, file))
-        faults.add(fault.place, fault.message);
+    std::vector<Node> images;
+    faults.addAll(loadImages(reading.lesson, file, &images));
+    for (const Node& image : images) {
+        const TextLoss loss = textLossOf(*image.image, image.target);
+        (loss.isShortened || options.isForBrowser ? warnings : faults)
+            .require(loss.message.empty(), image.place, loss.message);
+    }
     for (const Fault& fault : reading.faults)
         faults.add(fault.place, fault.message);
     const Lesson& lesson = reading.lesson;
@@ -153,6 +160,16 @@ void moveInto(std::vector<Item>& target, std::vector<Item>& items) {
     std::move(items.begin(), items.end(), std::back_inserter(target));
 }
 
+void warnAboutLogo(PackReading& reading) {
+    const auto& branding = reading.pack.course.branding;
+    if (!branding || !branding->logo.image) return;
+    const Node& logo = branding->logo;
+    const TextLoss loss = textLossOf(*logo.image, logo.target);
+    if (loss.message.empty()) return;
+    reading.warnings.push_back(
+        {reading.pack.file.name, {logo.place, loss.message}});
+}
+
 // A pack contributes only the files that belong to it.
 OpenedPaths openForChecking(const std::vector<std::string>& paths,
                             const Catalog& catalog, CheckResult& result) {
@@ -177,6 +194,7 @@ OpenedPaths openForChecking(const std::vector<std::string>& paths,
         if (!diagram.empty()) playScript(diagram, catalog, errors);
         for (const Fault& error : errors)
             reading.errors.push_back({reading.pack.file.name, error});
+        warnAboutLogo(reading);
         moveInto(result.faults, reading.errors);
         moveInto(result.warnings, reading.warnings);
         result.lessons += std::erase_if(reading.pack.lessons, isBuiltIn);

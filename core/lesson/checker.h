@@ -31,6 +31,8 @@ struct CheckOptions {
         checkPractice = {};
     // The ids of a topic's charts. Without it, a scenario may name any chart.
     std::function<std::vector<std::string>(const TopicInfo&)> chartIds = {};
+    // Only browsers will show the lessons, and they draw all of an SVG file.
+    bool isForBrowser = false;
 };
 
 // What a check found. `unreadable` has a sentence for each path that could

@@ -9,7 +9,7 @@
 #include "lesson/image_metadata.h"
 #include "lesson/link.h"
 #include "lesson/slide_figure.h"
-#include "lesson/svg_image.h"
+#include "lesson/vector_image.h"
 #include "script/text.h"
 
 namespace lockstep::lesson {
@@ -123,6 +123,7 @@ public:
     }
 
     std::vector<Fault> takeErrors() { return std::move(errors_); }
+    std::vector<Node> takeLoadedNodes() { return std::move(loadedNodes_); }
 
 private:
     void load(std::vector<Node>& nodes) {
@@ -142,7 +143,7 @@ private:
         LoadedImage& image = found->second;
         if (isNew) image = readAndCheckImage(file_, node.target);
         node.image = image.contents;
-        if (image.contents) return;
+        if (image.contents) return loadedNodes_.push_back(node);
         errors_.push_back(
             {node.place, text::message("cannot load the image {file}: {reason}",
                                        {{"file", script::shown(node.target)},
@@ -151,6 +152,7 @@ private:
 
     const LessonFile& file_;
     std::map<std::string, LoadedImage> loaded_;
+    std::vector<Node> loadedNodes_;
     std::vector<Fault> errors_;
 };
 
@@ -178,17 +180,32 @@ const char* imageFormatOf(std::string_view image) {
     return image.starts_with("\xff\xd8") ? "jpeg" : "png";
 }
 
-std::vector<Fault> loadImages(Lesson& lesson, const LessonFile& file) {
+std::vector<Fault> loadImages(Lesson& lesson, const LessonFile& file,
+                              std::vector<Node>* loaded) {
     lesson.meta.branding = brandingAround(file);
     ImageLoader loader(file);
     for (Page& page : lesson.pages) {
         for (Piece& piece : page.pieces)
             std::visit(loader, piece);
     }
+    if (loaded) *loaded = loader.takeLoadedNodes();
     std::vector<Fault> errors = loader.takeErrors();
     for (Fault& error : loadFigures(lesson, file))
         errors.push_back(std::move(error));
     return errors;
+}
+
+std::string firstImageProblem(Lesson lesson, const LessonFile& file) {
+    if (file.embedded) return {};
+    std::vector<Node> images;
+    const std::vector<Fault> errors = loadImages(lesson, file, &images);
+    if (!errors.empty()) return toText({file.name, errors.front()});
+    for (const Node& image : images) {
+        const TextLoss loss = textLossOf(*image.image, image.target);
+        if (!loss.message.empty())
+            return toText({file.name, {image.place, loss.message}});
+    }
+    return {};
 }
 
 std::vector<Node> imagesIn(const std::vector<Node>& nodes) {

@@ -34,8 +34,13 @@ const char* imageFormatOf(std::string_view image);
 
 // Sets Node::image throughout the lesson, and Meta::branding. Returns an error
 // for each image that is missing, damaged or too large, and leaves that node
-// without one.
-std::vector<Fault> loadImages(Lesson& lesson, const LessonFile& file);
+// without one. `loaded` gets the nodes of the other images.
+std::vector<Fault> loadImages(Lesson& lesson, const LessonFile& file,
+                              std::vector<Node>* loaded = nullptr);
+
+// The first image that is missing or loses text, as a line for a user who opens
+// the lesson. Empty if there is none.
+std::string firstImageProblem(Lesson lesson, const LessonFile& file);
 
 // ![What belongs here](placeholder) stands for something that the author has
 // yet to add.

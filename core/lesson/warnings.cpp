@@ -13,7 +13,6 @@
 #include "lesson/math.h"
 #include "lesson/run.h"
 #include "lesson/stops.h"
-#include "lesson/svg_image.h"
 #include "script/header_warnings.h"
 #include "script/player.h"
 #include "script/reader.h"
@@ -104,16 +103,6 @@ struct MarkupChecker {
         }
     }
 
-    void checkImage(const Node& node) const {
-        if (!node.image->starts_with("<svg")) return;
-        const std::string feature(browserOnlyFeatureIn(*node.image));
-        warnings.require(
-            feature.empty(), node.place,
-            text::message("the desktop app may not draw this SVG file's "
-                          "{feature}; save the image as a PNG file",
-                          {{"feature", feature}}));
-    }
-
     void check(const std::vector<Node>& nodes) const {
         for (const Node& node : nodes) {
             check(node.children);
@@ -130,7 +119,6 @@ struct MarkupChecker {
                     "{.incremental} appears as text; put it at the left "
                     "margin, after a blank line and above a list");
             }
-            if (node.image) checkImage(node);
             if (!isMath(node)) continue;
             const std::string warning = parseMath(node.target).warning;
             warnings.require(warning.empty(), node.place, warning);

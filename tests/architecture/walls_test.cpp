@@ -243,7 +243,7 @@ TEST(Walls, TheWindowsDependenciesPointDown) {
 // one of its libraries is a system header.
 bool isSystemHeader(const std::string& include) {
     static const std::regex library(R"((fast_float|fmt|gtest|yaml-cpp|libav\w+|libswscale)/.*|)"
-                                    R"((cmark-gfm.*|fribidi|gif_lib|hb-subset|libstemmer|)"
+                                    R"((cmark-gfm.*|expat|fribidi|gif_lib|hb-subset|libstemmer|)"
                                     R"(md5|sqlite3|utf8proc|xxhash|zip|zlib)\.h)");
     if (include.find("DBus") != std::string::npos || include.ends_with("_dbus.h")) return true;
     if (!include.ends_with(".h")) return false;

@@ -13,6 +13,7 @@ lockstep_test(test_cli
   files_test.cpp
   fit_test.cpp
   help_test.cpp
+  image_export_test.cpp
   import_test.cpp
   lessons_test.cpp
   process.cpp

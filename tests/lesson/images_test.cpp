@@ -10,7 +10,7 @@
 #include "lesson/branding.h"
 #include "lesson/pack.h"
 #include "lesson/reader.h"
-#include "lesson/svg_image.h"
+#include "lesson/vector_image.h"
 #include "samples.h"
 
 namespace lockstep::lesson {
@@ -104,18 +104,17 @@ std::string cleanedSvg(const std::string& content) {
     return svg->markup;
 }
 
-TEST(SvgImages, KeepTheirDrawingAndLoseWhateverIsActive) {
+TEST(SvgImages, KeepTheirDrawingAndLoseWhateverIsActiveOrPrivate) {
     EXPECT_THAT(
         cleanedSvg(R"svg(<a href="SECRET"><text fill="url('#a')">1 &lt; &#x32;</text></a>)svg"),
-        HasSubstr(R"svg(<g><text fill="url(#a)">1 &lt; 2</text></g>)svg"));
+        HasSubstr(R"svg(<a><text fill="url('#a')">1 &lt; 2</text></a>)svg"));
     for (const char* content :
          {"<script>SECRET</script>", "<x:script>SECRET</x:script>", "<rect onclick='SECRET'/>",
-          "<a href='SECRET'/>", "<set attributeName='href' to='SECRET'/>", "<!-- SECRET -->",
-          "<?xml-stylesheet href='SECRET'?>", "<style>@import 'SECRET';</style>",
-          "<style>a{fill:u<!---->rl(SECRET)}</style>", "<rect style='fill:&#85;RL( SECRET )'/>",
-          "<rect style='mask:image-set(\"SECRET\" 1x)'/>",
-          "<image x:href='SECRET' xml:base='SECRET'/>",
-          "<switch><foreignObject>SECRET</foreignObject></switch>"}) {
+          "<a href='SECRET'/>", "<!-- SECRET -->", "<?xml-stylesheet href='SECRET'?>",
+          "<metadata><a>SECRET</a></metadata>", "<title>SECRET</title>", "<desc>SECRET</desc>",
+          "<g content='SECRET' xmlns:i='urn:SECRET' i:label='SECRET'><i:view>SECRET</i:view></g>",
+          "<view xmlns='urn:editor'>SECRET</view>", "<image x:href='SECRET' xml:base='SECRET'/>",
+          "<i:include xmlns:i='http://www.w3.org/2001/XInclude' href='SECRET' parse='text'/>"}) {
         EXPECT_THAT(cleanedSvg(content), ::testing::StartsWith("<svg")) << content;
         EXPECT_THAT(cleanedSvg(content), ::testing::Not(HasSubstr("SECRET"))) << content;
     }
@@ -125,7 +124,7 @@ TEST(SvgImages, AreRefusedIfTheyNeedAnotherFileOrNeverEnd) {
     for (const char* content : {"<image href='a.png'/>", "<use xlink:href='a.svg#b'/>",
                                 "<image href='data:image/png;base64,PHN2Zz4='/>"})
         EXPECT_THAT(cleanedSvg(content), HasSubstr("the SVG file loads")) << content;
-    EXPECT_THAT(cleanedSvg("<foreignObject>Label</foreignObject>"), HasSubstr("HTML text"));
+    EXPECT_THAT(cleanedSvg("<filter><feImage href='a.png'/></filter>"), HasSubstr("loads"));
     std::string doubling = "<rect id='0'/>";
     for (int level = 1; level < 30; ++level) {
         const std::string use = "<use href='#" + std::to_string(level - 1) + "'/>";
@@ -148,15 +147,89 @@ TEST(SvgImages, AreRefusedIfTheyNeedAnotherFileOrNeverEnd) {
     }
 }
 
-TEST(SvgImages, HaveTheirArrowheadsAsShapes) {
-    const std::string marker =
-        "<marker id='m' orient='auto' refX='2'><path d='M0 0L2 1'/></marker>";
-    const std::string line =
-        cleanedSvg(marker + "<g stroke-width='3' marker-end='url(#m)'><path d='m1 1h4v5'/></g>");
-    EXPECT_THAT(line, HasSubstr("translate(5 6) rotate(90) scale(3) scale(1) translate(-2 "));
-    EXPECT_EQ(browserOnlyFeatureIn(line), "");
-    EXPECT_EQ(browserOnlyFeatureIn(cleanedSvg(marker + "<style>line{marker-end:url(#m)}</style>")),
-              "arrowhead markers");
+TEST(SvgImages, AreRefusedBeyondTheLimits) {
+    const auto repeated = [](const std::string& text, int count) {
+        std::string all;
+        while (count-- > 0)
+            all += text;
+        return all;
+    };
+    EXPECT_THAT(cleanedSvg(repeated("<g>", 1'000'000)), HasSubstr("too complex"));
+    EXPECT_THAT(cleanedSvg(repeated("<g/>", 100'001)), HasSubstr("too complex"));
+    EXPECT_THAT(cleanedSvg("<pattern id='p'><rect fill='URL( \"#p\" )'/></pattern>"),
+                HasSubstr("refers to itself"));
+    // The start and the end of a PNG file of 65,536 x 65,536 pixels.
+    EXPECT_THAT(cleanedSvg("<image href='data:image/png;base64,iVBORw0KGgoAAAAISUhEUgABAAAAAQAAAAAA"
+                           "AAAAAABJRU5EAAAAAA=='/>"),
+                HasSubstr("64 megapixels"));
+    for (const std::string& entities :
+         std::vector<std::string>{"<!ENTITY a 'aa'><!ENTITY b '&a;&a;'>",
+                                  "<!ENTITY b '" + repeated("b", 50'000) + "'>"}) {
+        std::string error;
+        EXPECT_FALSE(readSvg("<!DOCTYPE svg [" + entities + "]><svg viewBox='0 0 1 1' class='" +
+                                 repeated("&b;", 50'000) + "'/>",
+                             error));
+        EXPECT_THAT(error, HasSubstr("too complex"));
+    }
+}
+
+TEST(SvgImages, HaveOneSizeForEveryRenderer) {
+    const auto sizeOf = [](const std::string& attributes) {
+        const PixelSize size = imageSize("<svg " + attributes + "/>").value_or(PixelSize());
+        return std::to_string(size.width) + 'x' + std::to_string(size.height);
+    };
+    EXPECT_EQ(sizeOf("viewBox='-5,-5, 40 30'"), "40x30");
+    EXPECT_EQ(sizeOf("width='100%' viewBox='0 0 40 30'"), "40x30");
+    EXPECT_EQ(sizeOf("height='60' viewBox='0 0 40 30'"), "80x60");
+    EXPECT_EQ(sizeOf("width='1in' height='36pt'"), "96x48");
+    EXPECT_EQ(sizeOf("width='10em' height='25.4mm'"), "160x96");
+    EXPECT_EQ(sizeOf("viewBox='0 0 1e6 5e5'"), "2560x1280");
+    EXPECT_EQ(sizeOf("width='100%' height='100%'"), "0x0");
+    EXPECT_EQ(sizeOf(""), "0x0");
+}
+
+TEST(SvgImages, AreReadInEveryCommonSpelling) {
+    const auto markupOf = [](const std::string& file) {
+        std::string error;
+        EXPECT_TRUE(looksLikeSvg(file));
+        return readSvg(file, error).value_or(VectorImage{error, {}, {}}).markup;
+    };
+    const std::string plain = "<svg viewBox='0 0 4 3'><text>a</text></svg>";
+    const std::string expected = markupOf(plain);
+    EXPECT_THAT(expected, HasSubstr(R"(xmlns="http://www.w3.org/2000/svg")"));
+    std::string utf16 = "\xFF\xFE";
+    for (const char byte : plain)
+        utf16 += {byte, '\0'};
+    for (const std::string& file :
+         std::vector<std::string>{expected, utf16, "\xEF\xBB\xBF\n<?xml version='1.0'?>" + plain,
+                                  "<!DOCTYPE svg SYSTEM 'svg11.dtd' [<!ENTITY e 'a'>]>"
+                                  "<svg viewBox='0 0 4 3'><text>&e;</text></svg>",
+                                  "<s:svg xmlns:s='http://www.w3.org/2000/svg' viewBox='0 0 4 3'>"
+                                  "<s:text><![CDATA[a]]></s:text></s:svg>"})
+        EXPECT_EQ(markupOf(file), expected) << file;
+}
+
+TEST(SvgImages, ReportOnlyTextThatIsReallyLost) {
+    const auto lossIn = [](const std::string& content) {
+        const TextLoss loss = textLossOf(cleanedSvg(content), "a.svg");
+        return loss.message.empty() ? "none" : loss.isShortened ? "shortened" : "missing";
+    };
+    const std::string html =
+        "<foreignObject><p xmlns='http://www.w3.org/1999/xhtml'>Old&#160;<b>leader</b></p>"
+        "</foreignObject>";
+    const auto withFallback = [&](const std::string& fallback) {
+        return "<switch>" + html + fallback + "</switch>";
+    };
+    EXPECT_STREQ(lossIn(html), "missing");
+    EXPECT_STREQ(lossIn(withFallback("")), "missing");
+    EXPECT_STREQ(lossIn(withFallback("<text>Old lead...</text>")), "shortened");
+    EXPECT_STREQ(lossIn(html + withFallback("<text>Old...</text>")), "missing");
+    EXPECT_STREQ(lossIn(withFallback("<text>Old leader</text>")), "none");
+    EXPECT_STREQ(lossIn(withFallback("<image/>")), "none");
+    EXPECT_STREQ(lossIn("<foreignObject><p> </p></foreignObject>"), "none");
+    EXPECT_STREQ(lossIn("<!-- <textPath>a</textPath> --><text>foreignObject</text>"), "none");
+    EXPECT_STREQ(lossIn("<text><textPath>a</textPath></text>"), "missing");
+    EXPECT_STREQ(lossIn("<flowRoot><flowPara>a</flowPara></flowRoot>"), "missing");
 }
 
 TEST_F(ImageLoading, ALessonGetsItsPacksBrandingAndEachBadValueGetsOneError) {

@@ -125,6 +125,13 @@ test('the single file exports a lesson with an image and a sideways photo', asyn
     await expectSameSvg(page, `${archive}.files/${first}`, test.info().outputPath('1.svg'));
 });
 
+test('a missing image stops the export', async ({ page }) => {
+    await page.goto('#/teach');
+    await choose(page, write('gone.md', lessonText('Racks', '![A rack](gone.png)')));
+    await button(page, /^Download Racks/).click();
+    await expect(page.getByRole('dialog')).toContainText("cannot load the image 'gone.png'");
+});
+
 test("gallery figures download as the desktop's files", async ({ page }) => {
     for (const id of [
         'raft/election-steps',

@@ -57,6 +57,26 @@ test('a dropped folder becomes a course that can be handed in', async ({ page })
     expect([...methods]).toEqual(['GET']);
 });
 
+test("the browser draws an SVG at the desktop's size, and loads nothing that it names", async ({
+    page,
+}) => {
+    const requests: string[] = [];
+    page.on('request', (request) => requests.push(request.url()));
+    const svg =
+        '<svg width="100%" viewBox="0 0 200 100"><style>@import "named.css";</style>' +
+        '<foreignObject width="200" height="100">' +
+        '<p xmlns="http://www.w3.org/1999/xhtml">Leader</p></foreignObject></svg>';
+    await page.goto('#/teach');
+    await choose(page, [
+        write('rack.md', lessonText('Racks', '![A rack](rack.svg)')),
+        write('rack.svg', svg),
+    ]);
+    await rows(page).getByRole('link').first().click();
+    await expect(image(page)).toHaveJSProperty('naturalWidth', 200);
+    await expect(image(page)).toHaveJSProperty('naturalHeight', 100);
+    expect(requests.filter((url) => url.endsWith('named.css'))).toEqual([]);
+});
+
 test('the last hint shows what an old lesson asks to read off the diagram', async ({ page }) => {
     const lesson = [
         '---\ntitle: Terms\n---\n## Terms\n```lockstep\ntopic raft\ngiven S1 term=7\n```',

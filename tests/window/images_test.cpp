@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A lesson's images reach the lesson page, the presentation and every export.
 #include <QProcess>
+#include <cstring>
 
 #include "publish/save.h"
 #include "support/forfeit.h"
@@ -30,13 +31,21 @@ int imagePixelsIn(const QImage& picture) {
     return count;
 }
 
-// The parameter is the image's file name. Both images are wider than any screen.
+// The parameter is the image's file name. The images are wider than any screen.
 class LessonImage : public OpenedWindow, public ::testing::WithParamInterface<const char*> {
 protected:
     void openLessonWith(const QByteArray& body) {
         QImage image(5000, 2500, QImage::Format_RGB32);
         image.fill(imageColor);
-        ASSERT_TRUE(image.save(home.filePath(QString::fromLatin1(GetParam()))));
+        QFile stored(home.filePath(QString::fromLatin1(GetParam())));
+        ASSERT_TRUE(stored.open(QIODevice::WriteOnly));
+        if (stored.fileName().endsWith(u".svg"_s))
+            stored.write(
+                "<svg viewBox='0 0 5000 2500'>"
+                "<rect width='100%' height='100%' fill='hsl(300, 100%, 50%)'/></svg>");
+        else
+            ASSERT_TRUE(image.save(&stored, GetParam() + std::strlen("wide.")));
+        stored.close();
         QFile file(home.filePath(u"picture.md"_s));
         ASSERT_TRUE(file.open(QIODevice::WriteOnly));
         file.write(
@@ -125,8 +134,23 @@ TEST_P(LessonImage, IsNotReplacedByTheLessonsExport) {
     EXPECT_TRUE(contentsOf(image) == before);
 }
 
-INSTANTIATE_TEST_SUITE_P(Formats, LessonImage, ::testing::Values("wide.png", "wide.jpg"),
-                         [](const auto& format) { return format.index == 0 ? "Png" : "Jpeg"; });
+TEST_P(LessonImage, IsReportedIfItIsMissing) {
+    openLessonWith("![a rack](gone-FILE)\n\nWords below it.\n");
+    EXPECT_TRUE(window->banner().text().contains(u"gone-wide"_s));
+    window->presenting().exportLesson(*window->lessonPanel().lesson());
+    auto* dialog = window->findChild<window::ExportDialog*>();
+    ASSERT_NE(dialog, nullptr);
+    dialog->path()->setText(home.filePath(u"a.pptx"_s));
+    dialog->saveButton()->click();
+    EXPECT_TRUE(dialog->fault().contains(u"gone-wide"_s)) << dialog->fault().toStdString();
+    EXPECT_FALSE(QFile::exists(home.filePath(u"a.pptx"_s)));
+}
+
+INSTANTIATE_TEST_SUITE_P(Formats, LessonImage,
+                         ::testing::Values("wide.png", "wide.jpg", "wide.svg"),
+                         [](const auto& format) {
+                             return format.index == 0 ? "Png" : format.index == 1 ? "Jpeg" : "Svg";
+                         });
 
 }  // namespace
 }  // namespace lockstep::testing

@@ -58,10 +58,12 @@ struct ExportPreview {
 
 // The page replaces it with an upright image of this size.
 struct ExportImage {
+    std::string name;
     std::string path;
     std::string type;
     double width;
     double height;
+    std::string background;
 };
 
 struct ExportStart {

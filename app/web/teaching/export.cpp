@@ -4,6 +4,7 @@
 #include "exporting/notes_page.h"
 #include "figures/picture.h"
 #include "kernel/characters.h"
+#include "publish/image_check.h"
 #include "session/diagram/form_input.h"
 #include "slides/image_header.h"
 #include "web/engine/forms.h"
@@ -77,15 +78,20 @@ public:
         publish::ExportSource& source = source_.value();
         const publish::ExportChoices& choices = choices_;
         const std::vector<slides::Slide> chosen = chosenSlides(source, choices);
-        const std::string error = chosen.empty()     ? publish::noSlidesChosen
-                                  : choices.isDeck() ? slides::checkSlideCount(chosen.size())
-                                                     : "";
+        const publish::Plan plan = planFor(source, choices);
+        std::string error = chosen.empty()     ? publish::noSlidesChosen
+                            : choices.isDeck() ? slides::checkSlideCount(chosen.size())
+                                               : "";
+        if (error.empty() && !choices.isAsOnScreen()) {
+            error = checkImages(imagesToExport(plan, chosen), slides::undecodedBitmap,
+                                publish::SvgRenderer::browser)
+                        .error;
+        }
         msg::ExportPreview result{.form = panelMessage(form()),
                                   .error = error,
                                   .canCopy = !choices.isDeck(),
                                   .prints = choices.format == exporting::Format::pdf};
         if (!error.empty()) return result;
-        const publish::Plan plan = planFor(source, choices);
         drawing::Figure figure =
             choices.isAsOnScreen()
                 ? screenFigure(*source.screen(), choices)

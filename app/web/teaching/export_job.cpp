@@ -7,8 +7,7 @@
 #include <utility>
 
 #include "exporting/notes_page.h"
-#include "lesson/branding.h"
-#include "lesson/images.h"
+#include "publish/image_check.h"
 #include "slides/image_header.h"
 
 namespace lockstep::web {
@@ -29,8 +28,8 @@ ExportJob::ExportJob(publish::ExportSource& source, const publish::ExportChoices
 
 std::vector<msg::ExportImage> ExportJob::imagesToConvert() {
     std::vector<msg::ExportImage> images;
-    const auto add = [&](const std::string& file) {
-        if (imagePaths_.contains(&file)) return;
+    const bool isDark = theme::Palette{plan_.theme}.isDark();
+    const auto add = [&](const std::string& file, const std::string& name) {
         const auto bitmap = slides::undecodedBitmap(file);
         if (!bitmap) return;
         // A JPEG is always encoded again, which also removes a photo's location.
@@ -45,18 +44,15 @@ std::vector<msg::ExportImage> ExportJob::imagesToConvert() {
             height = std::ceil(height * slides::maxImageSide / longest);
         }
         const std::string& path = imagePaths_[&file] = writeExportFile(file);
-        images.push_back({.path = path,
+        images.push_back({.name = name,
+                          .path = path,
                           .type = isSvg ? "image/svg+xml" : "image/" + bitmap->format,
                           .width = width,
-                          .height = height});
+                          .height = height,
+                          .background = isSvg && isDark ? "white" : "transparent"});
     };
-    for (const slides::Slide& slide : slides_) {
-        if (const auto& branding = slide.view.branding; branding && branding->logo.image)
-            add(*branding->logo.image);
-        for (const slides::Block& block : slide.blocks)
-            for (const lesson::Node& node : lesson::imagesIn(block.nodes))
-                if (node.image) add(*node.image);
-    }
+    for (const lesson::Node& node : imagesToExport(plan_, slides_))
+        if (node.image) add(*node.image, node.target);
     return images;
 }
 

@@ -14,7 +14,7 @@
 #include "lesson/ids.h"
 #include "lesson/images.h"
 #include "lesson/limits.h"
-#include "lesson/svg_image.h"
+#include "lesson/vector_image.h"
 
 namespace lockstep::window::author {
 

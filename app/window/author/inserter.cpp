@@ -10,6 +10,7 @@
 #include <QLineEdit>
 #include <QUrl>
 
+#include "lesson/vector_image.h"
 #include "window/author/editor.h"
 #include "window/author/files.h"
 #include "window/author/image_files.h"
@@ -117,6 +118,7 @@ void Inserter::insert(const QMimeData* data, QTextEdit* field) {
 void Inserter::insertFiles(const QStringList& paths, QTextEdit* field) {
     Banner& banner = editor_.parts().banner;
     std::vector<authoring::Image> images;
+    std::string warning;
     for (const QString& path : paths) {
         if (isPdfPath(path)) {
             return paths.size() == 1
@@ -130,8 +132,12 @@ void Inserter::insertFiles(const QStringList& paths, QTextEdit* field) {
             images.push_back(
                 {storeImage(files_.imageFolder(), name, bytes, error), name.toStdString()});
         if (!error.isEmpty()) return banner.complain(error);
+        if (warning.empty())
+            warning = lesson::textLossOf(bytes, QFileInfo(path).fileName().toStdString()).message;
     }
     insertImages(images, field);
+    if (!warning.empty())
+        banner.complain(tr("Inserted, but %1.").arg(QString::fromStdString(warning)));
 }
 
 void Inserter::insertImages(const std::vector<authoring::Image>& images, QTextEdit* field) {

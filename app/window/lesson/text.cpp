@@ -137,9 +137,12 @@ std::shared_ptr<const drawing::Bitmap> cachedBitmap(const std::shared_ptr<const 
     if (recent.size() == maxEntries) recent.erase(recent.begin());
     // An SVG file is drawn as large as the limit allows, and rich text would scale it down roughly.
     QSize pixels = limit;
-    if (const auto size = file->starts_with("<svg") ? lesson::imageSize(*file) : std::nullopt)
-        pixels = limit.boundedTo({static_cast<int>(size->width), static_cast<int>(size->height)});
-    recent.push_back({file, limit, theme::scaledBitmap(*file, pixels)});
+    if (const auto size = file->starts_with("<svg") ? lesson::imageSize(*file) : std::nullopt) {
+        const QSize own(static_cast<int>(size->width), static_cast<int>(size->height));
+        pixels = limit.boundedTo(own * qGuiApp->devicePixelRatio());
+    }
+    // An SVG drawing usually has dark lines and no background.
+    recent.push_back({file, limit, theme::scaledBitmap(*file, pixels, Qt::white)});
     return recent.back().bitmap;
 }
 
@@ -154,10 +157,14 @@ std::string embeddedImage(const Node& node, int width) {
                R"(style="border-collapse:collapse"><tr>)"
                R"(<td align="center" style="border:1px dashed #8c94a3">)" +
                description + "</td></tr></table>";
-    if (!bitmap) return "<i>" + description + "</i>";
+    const auto pixels = bitmap ? lesson::imageSize(bitmap->file) : std::nullopt;
+    if (!pixels) {
+        return fmt::format("<i>{} (the image {} cannot be shown)</i>", description,
+                           exporting::escaped(node.target));
+    }
     return fmt::format(R"(<img src="{}" width="{}" alt="{}">)",
                        exporting::dataUrl("image/" + bitmap->format, bitmap->file),
-                       std::ceil(bitmap->size.width / ratio), description);
+                       std::ceil(static_cast<double>(pixels->width) / ratio), description);
 }
 
 // Qt's rich text cannot stack a fraction, so a displayed formula is an image.

@@ -172,6 +172,9 @@ void Presenting::openLesson(const ShelfLesson& lesson, std::optional<std::size_t
     missing.add(lesson.file.text);
     if (const QString warning = missing.warning(); !warning.isEmpty())
         parts_.banner.complain(tr("In this lesson, %1.").arg(warning));
+    if (const auto problem = lesson::firstImageProblem(lesson.lesson, lesson.file);
+        !problem.empty())
+        parts_.banner.complain(QString::fromStdString(problem));
     std::vector<Fault> faults;
     session::Presentation talk =
         session::lessonPresentation(lesson.lesson, parts_.session.catalog(), faults);

@@ -16,6 +16,7 @@
 #include "deck_import/convert.h"
 #include "exporting/exporting.h"
 #include "io/file_kind.h"
+#include "lesson/images.h"
 #include "packs/install.h"
 #include "script/header_warnings.h"
 #include "script/importing.h"
@@ -330,6 +331,9 @@ bool FileActions::open(const QString& path) {
     if (lessons_.lesson()->lesson.meta.isLecture) settings_.addLectureFile(path);
     Q_EMIT opened();
     lessons_.focusTitle();
+    const auto& shown = *lessons_.lesson();
+    if (const auto problem = lesson::firstImageProblem(shown.lesson, shown.file); !problem.empty())
+        banner_.complain(QString::fromStdString(problem));
     return true;
 }
 

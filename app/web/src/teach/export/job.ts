@@ -45,12 +45,13 @@ export async function runExport(
         file: new Blob([takeBytes(store, image.path)], { type: image.type }),
     }));
     const converted = new Map<string, Uint8Array>();
-    // A slide has the description in place of an image that cannot be decoded.
     for (const { image, file } of originals) {
         const type = image.type === 'image/svg+xml' ? 'image/png' : image.type;
         converted.set(
             image.path,
-            await convertImage(file, type, image).catch(() => new Uint8Array()),
+            await convertImage(file, type, image).catch(() => {
+                throw new Error(`Cannot draw the image ${image.name}. Save it again as PNG.`);
+            }),
         );
     }
     await nextTask();

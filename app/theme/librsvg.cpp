@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "theme/librsvg.h"
+
+#include <QLibrary>
+#include <QRegularExpression>
+#include <QStringList>
+#include <cstddef>
+#include <memory>
+
+namespace lockstep::theme {
+namespace {
+
+using namespace Qt::StringLiterals;
+
+struct RsvgViewport {
+    double x, y, width, height;
+};
+
+// The functions of librsvg, and of the GLib and cairo that it loads. Their ABI is stable, and
+// declaring them here spares every build the headers of all three.
+struct Librsvg {
+    QLibrary library{u"rsvg-2"_s, 2};
+    bool isComplete = true;
+
+    template <class Function>
+    Function* find(const char* name) {
+        const QFunctionPointer function = library.resolve(name);
+        isComplete = isComplete && function;
+        return reinterpret_cast<Function*>(function);
+    }
+
+    using Release = void(void*);
+    using NewStream = void*(const void* data, std::ptrdiff_t length, Release* destroy);
+    using NewHandle = void*(void* stream, void* baseFile, int flags, void* cancel, void** error);
+    using SetDpi = void(void* handle, double dpi);
+    using GetSize = int(void* handle, double* width, double* height);
+    using SetStyleSheet = int(void* handle, const char* css, std::size_t length, void** error);
+    using Render = int(void* handle, void* context, const RsvgViewport* viewport, void** error);
+    using NewSurface = void*(uchar* pixels, int format, int width, int height, int stride);
+    using NewContext = void*(void* surface);
+
+    NewStream* newStream = find<NewStream>("g_memory_input_stream_new_from_data");
+    Release* unref = find<Release>("g_object_unref");
+    NewHandle* newHandle = find<NewHandle>("rsvg_handle_new_from_stream_sync");
+    SetDpi* setDpi = find<SetDpi>("rsvg_handle_set_dpi");
+    GetSize* getSize = find<GetSize>("rsvg_handle_get_intrinsic_size_in_pixels");
+    SetStyleSheet* setStyleSheet = find<SetStyleSheet>("rsvg_handle_set_stylesheet");
+    Render* render = find<Render>("rsvg_handle_render_document");
+    NewSurface* newSurface = find<NewSurface>("cairo_image_surface_create_for_data");
+    Release* destroySurface = find<Release>("cairo_surface_destroy");
+    NewContext* newContext = find<NewContext>("cairo_create");
+    Release* destroyContext = find<Release>("cairo_destroy");
+};
+
+const Librsvg& librsvg() {
+    static const Librsvg loaded;
+    return loaded;
+}
+
+using RsvgObject = std::unique_ptr<void, Librsvg::Release*>;
+
+RsvgObject openSvg(const std::string& markup) {
+    constexpr int allowsLongAttributes = 1;  // RSVG_HANDLE_FLAG_UNLIMITED, for embedded photos
+    const Librsvg& rsvg = librsvg();
+    if (!rsvg.isComplete) return {nullptr, nullptr};
+    const RsvgObject stream(rsvg.newStream(markup.data(), std::ssize(markup), nullptr), rsvg.unref);
+    // Without a base file, librsvg opens nothing that the image names.
+    return {rsvg.newHandle(stream.get(), nullptr, allowsLongAttributes, nullptr, nullptr),
+            rsvg.unref};
+}
+
+// draw.io adds a notice for programs that draw no HTML, and gives its labels light-dark() colors,
+// which librsvg would draw in black.
+QByteArray drawIoStyleSheet(const std::string& markup) {
+    static const QRegularExpression lightColor(
+        uR"re( fill="(light-dark\((#\w+|\w+|\w+\([\d., ]+\)),))re"_s);
+    QStringList rules{u"switch > g[requiredFeatures]:empty + a { display: none }"_s};
+    for (const auto& match : lightColor.globalMatch(QString::fromStdString(markup)))
+        rules << uR"([fill^="%1"] { fill: %2 })"_s.arg(match.captured(1), match.captured(2));
+    rules.removeDuplicates();
+    return rules.join(u'\n').toUtf8();
+}
+
+}  // namespace
+
+QSize svgSize(const std::string& markup) {
+    QSizeF size;
+    if (const RsvgObject handle = openSvg(markup))
+        librsvg().getSize(handle.get(), &size.rwidth(), &size.rheight());
+    return size.toSize();
+}
+
+QImage renderSvg(const std::string& markup, QSize pixels) {
+    constexpr int premultipliedArgb = 0;  // CAIRO_FORMAT_ARGB32
+    constexpr double cssDotsPerInch = 96;
+    const Librsvg& rsvg = librsvg();
+    const RsvgObject handle = openSvg(markup);
+    QImage image(pixels, QImage::Format_ARGB32_Premultiplied);
+    if (!handle || image.isNull()) return {};
+    rsvg.setDpi(handle.get(), cssDotsPerInch);
+    const QByteArray css = drawIoStyleSheet(markup);
+    rsvg.setStyleSheet(handle.get(), css.constData(), static_cast<std::size_t>(css.size()),
+                       nullptr);
+    image.fill(Qt::transparent);
+    const RsvgObject surface(
+        rsvg.newSurface(image.bits(), premultipliedArgb, image.width(), image.height(),
+                        static_cast<int>(image.bytesPerLine())),
+        rsvg.destroySurface);
+    const RsvgObject context(rsvg.newContext(surface.get()), rsvg.destroyContext);
+    const QSizeF size = pixels;
+    const RsvgViewport viewport{0, 0, size.width(), size.height()};
+    return rsvg.render(handle.get(), context.get(), &viewport, nullptr) ? image : QImage();
+}
+
+}  // namespace lockstep::theme

@@ -1,0 +1,429 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Expat reads the file once, and its events are checked and copied.
+#include "lesson/vector_image.h"
+
+// Declares the limits on entity expansion.
+#ifndef XML_DTD
+#define XML_DTD 1
+#endif
+#include <expat.h>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <utility>
+#include <vector>
+
+#include "base/decimal.h"
+#include "base/message.h"
+#include "base/text.h"
+#include "kernel/characters.h"
+#include "kernel/suggestion.h"
+#include "lesson/limits.h"
+#include "lesson/reuse_graph.h"
+
+namespace lockstep::lesson {
+namespace {
+
+using XmlAttributes = std::map<std::string, std::string>;
+
+constexpr std::string_view xmlSpace = " \t\r\n";
+constexpr const char* svgNamespace = "http://www.w3.org/2000/svg";
+constexpr const char* xlinkNamespace = "http://www.w3.org/1999/xlink";
+constexpr const char* htmlNamespace = "http://www.w3.org/1999/xhtml";
+constexpr const char* mathNamespace = "http://www.w3.org/1998/Math/MathML";
+
+constexpr const char* tooComplexSvg =
+    "the SVG file is too complex or refers to itself; save it as a PNG file";
+constexpr const char* lostPathText =
+    "only browsers draw its text on a path (textPath); convert that text to "
+    "outlines, or save the image as a PNG file";
+constexpr const char* lostFlowedText =
+    "only Inkscape draws its flowed text (flowRoot); choose Text > Convert to "
+    "Text there, or save the image as a PNG file";
+constexpr const char* lostHtmlText =
+    "only browsers draw its HTML text (foreignObject); export it with plain "
+    "text (in Mermaid, set htmlLabels: false), or as a PNG file";
+constexpr const char* shortenedHtmlText =
+    "only browsers draw all of its HTML text (foreignObject), and long labels "
+    "are shortened elsewhere; export it with plain text (in draw.io, turn off "
+    "Word Wrap and Formatted Text), or as a PNG file";
+
+void appendXmlText(std::string& markup, std::string_view text) {
+    for (const char byte : text) {
+        switch (byte) {
+            case '<': markup += "&lt;"; break;
+            case '>': markup += "&gt;"; break;
+            case '&': markup += "&amp;"; break;
+            case '"': markup += "&quot;"; break;
+            default: markup += byte;
+        }
+    }
+}
+
+// Skips whatever is not a digit, such as line breaks and padding.
+std::string decodedBase64(std::string_view text) {
+    constexpr std::string_view digits =
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+    std::string bytes;
+    std::uint32_t bits = 0;
+    int count = 0;
+    for (const char digit : text) {
+        const std::size_t value = digits.find(digit);
+        if (value == std::string_view::npos) continue;
+        bits = bits << 6 | static_cast<std::uint32_t>(value);
+        count += 6;
+        if (count < 8) continue;
+        count -= 8;
+        bytes += static_cast<char>(bits >> count);
+    }
+    return bytes;
+}
+
+// Adds the id of each url(#id) in an attribute's value.
+void addUrlIds(std::string_view value, std::vector<std::string>& ids) {
+    const std::string lower = inSmallLetters(value);
+    for (std::size_t at = lower.find("url("); at < value.size();
+         at = lower.find("url(", at)) {
+        at = value.find_first_not_of(" \"'", at + 4);
+        if (at == std::string_view::npos || value[at] != '#') continue;
+        const std::size_t end = value.find_first_of(" \"')", at);
+        ids.emplace_back(value.substr(at + 1, end - at - 1));
+        at = end;
+    }
+}
+
+// In pixels, or 0 for a length that is missing or relative.
+double svgLength(std::string_view length) {
+    static constexpr std::array<std::pair<std::string_view, double>, 9> units{
+        {{"px", 1},
+         {"pt", 96.0 / 72},
+         {"pc", 16},
+         {"mm", 96 / 25.4},
+         {"cm", 96 / 2.54},
+         {"in", 96},
+         {"em", 16},
+         {"ex", 8},
+         {"", 1}}};
+    for (const auto& [unit, pixels] : units) {
+        if (!length.ends_with(unit)) continue;
+        length.remove_suffix(unit.size());
+        const double value = parseDouble(length).value_or(0) * pixels;
+        return std::isfinite(value) && value > 0 ? value : 0;
+    }
+    return 0;
+}
+
+// Gives the root a view box and a size in pixels, which every renderer reads
+// in the same way.
+std::optional<PixelSize> settleSize(XmlAttributes& root) {
+    constexpr double maxSide = 2560;
+    constexpr const char* separators = ", \t\r\n";
+    std::vector<double> box;
+    const std::string& numbers = root["viewBox"];
+    for (std::size_t at = numbers.find_first_not_of(separators);
+         at < numbers.size(); at = numbers.find_first_not_of(separators, at)) {
+        const std::size_t end = numbers.find_first_of(separators, at);
+        box.push_back(parseDouble(numbers.substr(at, end - at)).value_or(0));
+        at = end;
+    }
+    double width = svgLength(root["width"]);
+    double height = svgLength(root["height"]);
+    if (box.size() == 4 && box[2] > 0 && box[3] > 0) {
+        if (width == 0) width = height > 0 ? height * box[2] / box[3] : box[2];
+        height = width * box[3] / box[2];
+    } else {
+        root["viewBox"] =
+            "0 0 " + text::decimal(width) + ' ' + text::decimal(height);
+    }
+    if (!std::isnormal(width) || !std::isnormal(height)) return {};
+    const double scale = std::min(1.0, maxSide / std::max(width, height));
+    const auto pixels = [scale](double side) {
+        return static_cast<std::uint64_t>(
+            std::max(1.0, std::round(side * scale)));
+    };
+    root["width"] = std::to_string(pixels(width));
+    root["height"] = std::to_string(pixels(height));
+    return PixelSize{pixels(width), pixels(height)};
+}
+
+class SvgReader {
+public:
+    std::optional<VectorImage> read(std::string_view file, std::string& error) {
+        constexpr float maxEntityGrowth = 3;
+        XML_Parser parser = parser_.get();
+        XML_SetBillionLaughsAttackProtectionMaximumAmplification(
+            parser, maxEntityGrowth);
+        XML_SetUserData(parser, this);
+        XML_SetElementHandler(parser, call<&SvgReader::start>,
+                              call<&SvgReader::end>);
+        XML_SetCharacterDataHandler(parser, call<&SvgReader::addText>);
+        XML_SetEntityDeclHandler(parser, call<&SvgReader::checkEntity>);
+        XML_Parse(parser, file.data(), static_cast<int>(file.size()), XML_TRUE);
+        const XML_Error status = XML_GetErrorCode(parser);
+        if (status == XML_ERROR_AMPLIFICATION_LIMIT_BREACH)
+            refuse(tooComplexSvg);
+        if (status != XML_ERROR_NONE) refuseAsDamaged();
+        if (error_.empty() && !graph_.isWithinLimits()) refuse(tooComplexSvg);
+        error = error_;
+        return error.empty() ? std::optional(std::move(image_)) : std::nullopt;
+    }
+
+private:
+    struct OpenElement {
+        std::string name;  // without a prefix; empty if it is left out
+        std::string space;
+        std::size_t index = 0;      // in the graph
+        std::size_t textStart = 0;  // in letters_
+        std::string html = {};  // of a <switch>: the text of its foreignObject
+    };
+
+    // Expat may report more events after it has been stopped.
+    template <auto Handler, class... Arguments>
+    static void call(void* self, Arguments... arguments) {
+        SvgReader& reader = *static_cast<SvgReader*>(self);
+        if (reader.error_.empty()) (reader.*Handler)(arguments...);
+    }
+
+    void refuse(std::string reason) {
+        if (error_.empty()) error_ = std::move(reason);
+        XML_StopParser(parser_.get(), XML_FALSE);
+    }
+
+    void refuseAsDamaged() {
+        refuse(
+            text::message("the file is damaged at line {line} or is not an "
+                          "SVG image in UTF-8 or UTF-16; save it again",
+                          {{"line", XML_GetCurrentLineNumber(parser_.get())}}));
+    }
+
+    // Illustrator defines plain entities. Nested ones only serve to multiply.
+    void checkEntity(const char*, int, const char* value, int length,
+                     const char*, const char*, const char*, const char*) {
+        if (value && std::count(value, value + length, '&') > 0)
+            refuse(tooComplexSvg);
+    }
+
+    // The namespace and the local name. Expat could split them, but it would
+    // refuse the many files that use xlink without declaring it.
+    std::pair<std::string, std::string> resolve(const std::string& name) {
+        const std::size_t colon = name.find(':');
+        if (colon == std::string::npos) return {{}, name};
+        const std::string prefix = name.substr(0, colon);
+        return {prefixes_.try_emplace(prefix, prefix).first->second,
+                name.substr(colon + 1)};
+    }
+
+    // Leaves out event handlers and editors' data, such as draw.io's source.
+    XmlAttributes readAttributes(const char** pairs) {
+        for (const char** pair = pairs; *pair; pair += 2) {
+            if (const std::string_view key = *pair; key.starts_with("xmlns:"))
+                prefixes_[std::string(key.substr(key.find(':') + 1))] = pair[1];
+        }
+        XmlAttributes kept;
+        for (const char** pair = pairs; *pair; pair += 2) {
+            const auto [space, name] = resolve(*pair);
+            if (name == "href" && (space.empty() || space == xlinkNamespace))
+                kept["xlink:href"] = pair[1];
+            else if (space == "xml" && name != "base")
+                kept[*pair] = pair[1];
+            else if (space.empty() && name != "content" &&
+                     !name.starts_with("on"))
+                kept[name] = pair[1];
+        }
+        return kept;
+    }
+
+    void start(const char* qualifiedName, const char** pairs) {
+        if (open_.size() > ReuseGraph::maxDepth ||
+            ++elementCount_ > ReuseGraph::maxElements ||
+            image_.markup.size() > 2 * maxImageBytes)
+            return refuse(tooComplexSvg);
+        const bool isRoot = open_.empty();
+        if (!isRoot && open_.back().name.empty()) return open_.push_back({});
+        XmlAttributes attributes = readAttributes(pairs);
+        auto [space, name] = resolve(qualifiedName);
+        if (const auto declared = attributes.extract("xmlns");
+            declared && space.empty())
+            space = declared.mapped();
+        if (space.empty()) space = isRoot ? svgNamespace : open_.back().space;
+        if (isRoot && (name != "svg" || space != svgNamespace))
+            return refuseAsDamaged();
+        const bool isKnown = space == svgNamespace || space == htmlNamespace ||
+                             space == mathNamespace;
+        if (!isKnown || name == "metadata" || name == "title" ||
+            name == "desc" || name == "script")
+            return open_.push_back({});
+        if (isRoot || space != open_.back().space) attributes["xmlns"] = space;
+        if (isRoot) {
+            prepareRoot(attributes);
+        } else if (name == "foreignObject" && open_.back().name == "switch") {
+            // Without this condition, librsvg would not use the fallback.
+            attributes.try_emplace("requiredExtensions", htmlNamespace);
+        }
+        const std::size_t index = writeTag(name, attributes);
+        open_.push_back({name, space, index, letters_.size()});
+        // A picture counts as content, and may stand in for any HTML text.
+        if (name == "img") letters_ += name;
+        if (name == "image") open_[open_.size() - 2].html.clear();
+    }
+
+    void prepareRoot(XmlAttributes& attributes) {
+        attributes["xmlns:xlink"] = xlinkNamespace;
+        // The image is shown on white, even if the browser prefers dark pages.
+        constexpr std::string_view light = ";color-scheme:light";
+        if (std::string& style = attributes["style"]; !style.ends_with(light))
+            style += light;
+        const auto size = settleSize(attributes);
+        if (size)
+            image_.size = *size;
+        else
+            refuse(
+                "the SVG file has no size; add a viewBox to its <svg> element");
+    }
+
+    // Returns the element's index in the graph.
+    std::size_t writeTag(const std::string& name, XmlAttributes& attributes) {
+        std::vector<std::string> usedIds;
+        if (auto link = attributes.extract("xlink:href");
+            link && checkLink(name, link.mapped(), usedIds))
+            attributes.insert(std::move(link));
+        std::string& markup = image_.markup;
+        const std::size_t tagStart = markup.size();
+        markup += '<' + name;
+        for (const auto& [key, value] : attributes) {
+            if (key != "xlink:href") addUrlIds(value, usedIds);
+            markup += ' ' + key + "=\"";
+            appendXmlText(markup, value);
+            markup += '"';
+        }
+        markup += '>';
+        return graph_.add(open_.empty() ? 0 : open_.back().index,
+                          markup.size() - tagStart, attributes["id"],
+                          std::move(usedIds));
+    }
+
+    // Returns whether the drawing needs the link.
+    bool checkLink(const std::string& element, std::string& address,
+                   std::vector<std::string>& usedIds) {
+        if (element == "a" || element == "set" ||
+            element.starts_with("animate"))
+            return false;
+        if (address.starts_with('#') && element != "image") {
+            usedIds.push_back(address.substr(1));
+            return true;
+        }
+        if (element == "image" || element == "feImage" || element == "use") {
+            if (element != "use" && checkEmbeddedImage(address)) return true;
+            refuse(text::message(
+                "the SVG file loads {address}; embed that as a PNG or JPEG "
+                "image, or save the drawing as a PNG file",
+                {{"address", shown(address)}}));
+        }
+        return false;
+    }
+
+    // Another SVG file inside the image would escape these checks.
+    bool checkEmbeddedImage(std::string& address) {
+        constexpr std::string_view encoding = ";base64,";
+        const std::size_t at = address.find(encoding);
+        if (!address.starts_with("data:") || at == std::string::npos)
+            return false;
+        const std::string file =
+            decodedBase64(address.substr(at + encoding.size()));
+        const auto size = looksLikeSvg(file) ? std::nullopt : imageSize(file);
+        if (!size) return false;
+        // librsvg believes the media type, and browsers do not.
+        address.replace(0, at,
+                        std::string("data:image/") + imageFormatOf(file));
+        embeddedMegapixels_ +=
+            static_cast<double>(size->width * size->height) / 1e6;
+        if (embeddedMegapixels_ > maxImageMegapixels) {
+            refuse(
+                text::message("the images inside the SVG file exceed the limit "
+                              "of {max} megapixels; scale them down",
+                              {{"max", maxImageMegapixels}}));
+        }
+        return true;
+    }
+
+    void addText(const char* bytes, int length) {
+        if (open_.back().name.empty()) return;
+        const std::string_view text(bytes, static_cast<std::size_t>(length));
+        appendXmlText(image_.markup, text);
+        if (open_.back().name == "style") return;
+        for (const char byte : text) {
+            if (xmlSpace.find(byte) == std::string_view::npos) letters_ += byte;
+            if (letters_.ends_with("\xC2\xA0"))  // a no-break space
+                letters_.resize(letters_.size() - 2);
+        }
+    }
+
+    void end(const char*) {
+        const OpenElement element = std::move(open_.back());
+        open_.pop_back();
+        if (element.name.empty()) return;
+        image_.markup += "</" + element.name + '>';
+        const std::string_view letters =
+            std::string_view(letters_).substr(element.textStart);
+        if (!element.html.empty() && letters != element.html)
+            letters.empty() ? lose({lostHtmlText})
+                            : lose({shortenedHtmlText, true});
+        if (letters.empty()) return;
+        if (element.name == "textPath") lose({lostPathText});
+        if (element.name == "flowRoot") lose({lostFlowedText});
+        if (element.name != "foreignObject") return;
+        if (open_.back().name != "switch") return lose({lostHtmlText});
+        // The rest of the <switch> is the fallback, which librsvg draws.
+        open_.back().html = letters;
+        letters_.resize(element.textStart);
+    }
+
+    void lose(TextLoss loss) {
+        if (image_.textLoss.message.empty() || image_.textLoss.isShortened)
+            image_.textLoss = std::move(loss);
+    }
+
+    std::unique_ptr<XML_ParserStruct, decltype(&XML_ParserFree)> parser_{
+        XML_ParserCreate(nullptr), XML_ParserFree};
+    XmlAttributes prefixes_{{"xlink", xlinkNamespace}};
+    std::vector<OpenElement> open_;
+    std::string letters_;  // the text so far, without spaces
+    ReuseGraph graph_;
+    std::size_t elementCount_ = 0;
+    double embeddedMegapixels_ = 0;
+    VectorImage image_;
+    std::string error_;
+};
+
+std::string_view withoutXmlPadding(std::string_view file) {
+    if (file.starts_with("\xEF\xBB\xBF")) file.remove_prefix(3);
+    return file.substr(std::min(file.find_first_not_of(xmlSpace), file.size()));
+}
+
+}  // namespace
+
+bool looksLikeSvg(std::string_view file) {
+    const bool isUtf16 =
+        file.starts_with("\xFF\xFE") || file.starts_with("\xFE\xFF");
+    return isUtf16 || withoutXmlPadding(file).starts_with('<');
+}
+
+std::optional<VectorImage> readSvg(std::string_view file, std::string& error) {
+    return SvgReader().read(withoutXmlPadding(file), error);
+}
+
+TextLoss textLossOf(std::string_view file, std::string_view name) {
+    std::string ignored;
+    const auto svg = looksLikeSvg(file) ? readSvg(file, ignored) : std::nullopt;
+    if (!svg || svg->textLoss.message.empty()) return {};
+    return {text::message(
+                "the image {file} loses text: {reason}",
+                {{"file", shown(name)}, {"reason", svg->textLoss.message}}),
+            svg->textLoss.isShortened};
+}
+
+}  // namespace lockstep::lesson
