@@ -6,6 +6,7 @@ if(LOCKSTEP_CORE_ONLY)
   return()
 endif()
 
+find_package(ZLIB REQUIRED)
 lockstep_optimise(2)
 add_library(lockstep_theme STATIC
     bitmaps.cpp
@@ -18,4 +19,4 @@ add_library(lockstep_theme STATIC
     style_sheet.cpp
     theme.cpp)
 target_link_libraries(lockstep_theme PUBLIC lockstep_palette lockstep_qt
-                                     PRIVATE lockstep_resources)
+                                     PRIVATE lockstep_resources ZLIB::ZLIB)

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "theme/bitmaps.h"
 
+#include <zlib.h>
+
 #include <QBuffer>
 #include <QImageReader>
 #include <QPaintEngine>
+#include <QtEndian>
 #include <algorithm>
 #include <vector>
 
@@ -18,6 +21,24 @@ const char* formatOf(const std::string& file) {
 }
 
 bool isSvg(const std::string& file) { return file.starts_with("<svg"); }
+
+// Given such a file, libpng would print its own error line.
+bool hasDamagedPngChunk(const std::string& file) {
+    constexpr std::size_t overhead = 12;  // length, type and checksum
+    if (!file.starts_with("\x89PNG")) return false;
+    for (std::size_t at = 8; at + overhead <= file.size();) {
+        const auto* chunk = reinterpret_cast<const Bytef*>(file.data() + at);
+        const std::size_t length = qFromBigEndian<quint32>(chunk);
+        if (length > file.size() - at - overhead) return true;
+        if (file.compare(at + 4, 4, "IEND") == 0) break;
+        const bool isRequired = chunk[4] < 'a';
+        if (isRequired &&
+            crc32_z(0, chunk + 4, length + 4) != qFromBigEndian<quint32>(chunk + 8 + length))
+            return true;
+        at += length + overhead;
+    }
+    return false;
+}
 
 QSize fittedInto(QSize size, QSize limit) {
     if (size.width() <= limit.width() && size.height() <= limit.height()) return size;
@@ -75,6 +96,7 @@ QImage decodeImage(const std::string& file, QSize limit) {
                                   fittedInto(size, limit).width());
         return image;
     }
+    if (hasDamagedPngChunk(file)) return {};
     // Qt's default is too small for the largest image that a lesson may have.
     constexpr int allocationMegabytes = 512;
     QImageReader::setAllocationLimit(allocationMegabytes);

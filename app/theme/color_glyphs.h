@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Emoji from a color font have no outlines, so Qt leaves them out of a path and of a PDF file.
-// These functions paint them as images, over text that has been painted without them.
+// Text with emoji is never outlined, and a PDF file gets them as images over the text.
 #pragma once
 
 #include <QFont>

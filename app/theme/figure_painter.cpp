@@ -224,28 +224,29 @@ void FigurePainter::paintText(const Text& text, const Style& style) {
     if (text.isStruck)
         painter_.fillRect(toQt(strikeLine(text, measuredWidth(text, theme_))),
                           theme_.color(style.fill));
-    if (outlines_) {
+    const QFont& font = fontFor(text, theme_);
+    if (outlines_ && !hasColorGlyphs(QString::fromStdString(text.words), font)) {
         const double slant = text.isItalic ? italicSlant : 0;
         painter_.setPen(Qt::NoPen);
         painter_.setBrush(theme_.color(style.fill));
         painter_.drawPath(
             QTransform(1, 0, -slant, 1, slant * text.at.y, 0).map(outlinesOf(text, theme_)));
+        return;
     }
-    const QFont& font = fontFor(text, theme_);
     const double scale = text.size / FontSet::designSize;
     painter_.save();
     painter_.translate(toQt(text.at));
     painter_.scale(scale, scale);
     if (text.isItalic) painter_.shear(-italicSlant, 0);
     painter_.setPen(theme_.color(style.fill));
-    if (glyphs_ && text.spacing == 0 && !outlines_) {
+    if (glyphs_ && text.spacing == 0) {
         glyphs_->paint(painter_, text, font);
     } else {
         painter_.setFont(font);
-        const bool losesEmoji = outlines_ || painter_.paintEngine()->type() == QPaintEngine::Pdf;
+        const bool isPdf = painter_.paintEngine()->type() == QPaintEngine::Pdf;
         for (const Run& run : runsOf(text, font)) {
-            if (!outlines_) painter_.drawText(QPointF(run.x, 0), run.words);
-            if (losesEmoji) paintColorGlyphs(painter_, {run.x, 0}, run.words, font);
+            painter_.drawText(QPointF(run.x, 0), run.words);
+            if (isPdf) paintColorGlyphs(painter_, {run.x, 0}, run.words, font);
         }
     }
     painter_.restore();

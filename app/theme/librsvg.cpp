@@ -57,28 +57,45 @@ const Librsvg& librsvg() {
     return loaded;
 }
 
+// librsvg 2.54 drops the space at the start of a <tspan>, which joins Mermaid's words. It also
+// sizes the contents of a <symbol> against the whole drawing, which enlarges Excalidraw's images.
+QByteArray withLibrsvgWorkarounds(const std::string& markup) {
+    static const QRegularExpression leadingSpace(uR"(</tspan>(<tspan(?![^>]* x=)[^>]*>) )"_s);
+    static const QRegularExpression imageSymbol(
+        uR"re((<symbol id="[^"]*")>\s*<image height="100%")re"
+        uR"(( preserveAspectRatio="none")? width="100%")"_s);
+    return QString::fromStdString(markup)
+        .replace(leadingSpace, uR"(</tspan> \1)"_s)
+        .replace(imageSymbol,
+                 uR"(\1 viewBox="0 0 1 1" preserveAspectRatio="none">)"
+                 uR"(<image width="1" height="1" preserveAspectRatio="none")"_s)
+        .toUtf8();
+}
+
+// Styles the text that stands in for HTML labels. draw.io adds a notice to it, and uses
+// light-dark() colors, which librsvg would draw in black. Mermaid gives some its box's color.
+QByteArray fallbackTextStyle(const std::string& markup) {
+    static const QRegularExpression lightColor(
+        uR"re( fill="(light-dark\((#\w+|\w+|\w+\([\d., ]+\)),))re"_s);
+    QStringList rules{u"switch > g[requiredFeatures]:empty + a { display: none }"_s,
+                      u"switch > text.journey-section { fill: #333 !important }"_s};
+    for (const auto& match : lightColor.globalMatch(QString::fromStdString(markup)))
+        rules << uR"([fill^="%1"] { fill: %2 })"_s.arg(match.captured(1), match.captured(2));
+    rules.removeDuplicates();
+    return rules.join(u'\n').toUtf8();
+}
+
 using RsvgObject = std::unique_ptr<void, Librsvg::Release*>;
 
 RsvgObject openSvg(const std::string& markup) {
     constexpr int allowsLongAttributes = 1;  // RSVG_HANDLE_FLAG_UNLIMITED, for embedded photos
     const Librsvg& rsvg = librsvg();
     if (!rsvg.isComplete) return {nullptr, nullptr};
-    const RsvgObject stream(rsvg.newStream(markup.data(), std::ssize(markup), nullptr), rsvg.unref);
+    const QByteArray bytes = withLibrsvgWorkarounds(markup);
+    const RsvgObject stream(rsvg.newStream(bytes.constData(), bytes.size(), nullptr), rsvg.unref);
     // Without a base file, librsvg opens nothing that the image names.
     return {rsvg.newHandle(stream.get(), nullptr, allowsLongAttributes, nullptr, nullptr),
             rsvg.unref};
-}
-
-// draw.io adds a notice for programs that draw no HTML, and gives its labels light-dark() colors,
-// which librsvg would draw in black.
-QByteArray drawIoStyleSheet(const std::string& markup) {
-    static const QRegularExpression lightColor(
-        uR"re( fill="(light-dark\((#\w+|\w+|\w+\([\d., ]+\)),))re"_s);
-    QStringList rules{u"switch > g[requiredFeatures]:empty + a { display: none }"_s};
-    for (const auto& match : lightColor.globalMatch(QString::fromStdString(markup)))
-        rules << uR"([fill^="%1"] { fill: %2 })"_s.arg(match.captured(1), match.captured(2));
-    rules.removeDuplicates();
-    return rules.join(u'\n').toUtf8();
 }
 
 }  // namespace
@@ -98,7 +115,7 @@ QImage renderSvg(const std::string& markup, QSize pixels) {
     QImage image(pixels, QImage::Format_ARGB32_Premultiplied);
     if (!handle || image.isNull()) return {};
     rsvg.setDpi(handle.get(), cssDotsPerInch);
-    const QByteArray css = drawIoStyleSheet(markup);
+    const QByteArray css = fallbackTextStyle(markup);
     rsvg.setStyleSheet(handle.get(), css.constData(), static_cast<std::size_t>(css.size()),
                        nullptr);
     image.fill(Qt::transparent);

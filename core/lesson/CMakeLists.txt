@@ -7,8 +7,6 @@ find_package(yaml-cpp REQUIRED)
 find_path(LOCKSTEP_CMARK_INCLUDE cmark-gfm.h REQUIRED)
 find_library(LOCKSTEP_CMARK_LIBRARY cmark-gfm REQUIRED)
 find_library(LOCKSTEP_CMARK_EXTENSIONS cmark-gfm-extensions REQUIRED) # tables
-find_path(LOCKSTEP_EXPAT_INCLUDE expat.h REQUIRED)
-find_library(LOCKSTEP_EXPAT expat REQUIRED)
 
 add_library(lockstep_lesson STATIC
   ahead.cpp ahead.h
@@ -50,7 +48,6 @@ add_library(lockstep_lesson STATIC
   reader.cpp reader.h
   rehearsal.cpp rehearsal.h
   results.cpp results.h
-  reuse_graph.cpp reuse_graph.h
   review.cpp review.h
   run.cpp run.h
   sandbox.cpp sandbox.h
@@ -66,7 +63,6 @@ add_library(lockstep_lesson STATIC
   tools.cpp tools.h
   topic_groups.cpp topic_groups.h
   trial.cpp trial.h
-  vector_image.cpp vector_image.h
   view.cpp view.h
   view_reader.cpp view_reader.h
   warnings.cpp warnings.h
@@ -76,7 +72,7 @@ add_library(lockstep_lesson STATIC
   plain_syntax.cpp plain_syntax.h
   markdown_nodes.cpp markdown_nodes.h)
 target_include_directories(lockstep_lesson SYSTEM
-  PRIVATE "${LOCKSTEP_CMARK_INCLUDE}" "${LOCKSTEP_EXPAT_INCLUDE}")
+  PRIVATE "${LOCKSTEP_CMARK_INCLUDE}")
 # Debian 13 has yaml-cpp::yaml-cpp, Debian 12 yaml-cpp.
 if(TARGET yaml-cpp::yaml-cpp)
   set(yaml yaml-cpp::yaml-cpp)
@@ -85,8 +81,8 @@ else()
 endif()
 target_link_libraries(lockstep_lesson
   PUBLIC lockstep_exercises lockstep_gallery lockstep_script lockstep_catalog lockstep_kernel lockstep_options
-  PRIVATE lockstep_io ${yaml} "${LOCKSTEP_CMARK_EXTENSIONS}" "${LOCKSTEP_CMARK_LIBRARY}"
-          "${LOCKSTEP_EXPAT}")
+  PRIVATE lockstep_io ${yaml} "${LOCKSTEP_CMARK_EXTENSIONS}" "${LOCKSTEP_CMARK_LIBRARY}")
 lockstep_enable_exceptions(lockstep_lesson yaml.cpp)
 include(gallery.cmake)
 include(search.cmake)
+include(vector_image.cmake)

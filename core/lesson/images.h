@@ -38,8 +38,8 @@ const char* imageFormatOf(std::string_view image);
 std::vector<Fault> loadImages(Lesson& lesson, const LessonFile& file,
                               std::vector<Node>* loaded = nullptr);
 
-// The first image that is missing or loses text, as a line for a user who opens
-// the lesson. Empty if there is none.
+// The first image that is missing or loses text, as a line for a user who
+// presents the lesson. Empty if there is none.
 std::string firstImageProblem(Lesson lesson, const LessonFile& file);
 
 // ![What belongs here](placeholder) stands for something that the author has

@@ -77,9 +77,22 @@ TEST_F(ImageExport, DrawsWhatDrawingProgramsWrite) {
     for (const char* content :
          {"<clipPath id='c'><rect width='9' height='9'/></clipPath>"
           "<rect x='20' width='80' height='80' fill='#0f0' clip-path='url(#c)'/>",
+          "<symbol id='s'><image width='100%' height='100%' href='data:image/png;base64,"
+          "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAIAAACQd1PeAAAADElEQVR4nGNg+M8AAAICAQB7CYF4"
+          "AAAAAElFTkSuQmCC'/>"
+          "</symbol><use href='#s' x='-10' width='9' height='9'/>",
           "<switch><g requiredFeatures='http://www.w3.org/TR/SVG11/feature#Extensibility'/>"
           "<a><text y='50' fill='#0f0'>Text is not SVG</text></a></switch>"})
         EXPECT_EQ(greenPixelsOfDrawing(content), 0) << content;
+}
+
+TEST_F(ImageExport, KeepsTheSpacesBetweenMermaidsWords) {
+    const auto pictureOf = [&](const std::string& text) {
+        writeDrawing("<text y='50'>" + text + "</text>");
+        return run("lockstep export a.md -o a.png && cat a.png").output;
+    };
+    EXPECT_TRUE(pictureOf("<tspan>a</tspan><tspan> b</tspan>") !=
+                pictureOf("<tspan>a</tspan><tspan>b</tspan>"));
 }
 
 TEST_F(ImageExport, OpensNoFileThatAnSvgNames) {
@@ -108,11 +121,11 @@ TEST_F(ImageExport, LoadsLibrsvgOnlyToDrawAnSvg) {
 }
 
 TEST_F(ImageExport, FailsInEveryFormatIfAnImageIsMissingOrDamaged) {
-    // The chunks are in order, but the pixels are not compressed data.
-    using namespace std::string_literals;
-    folder.write("bad.png",
-                 "\x89PNG\r\n\x1a\n\0\0\0\x0dIHDR\0\0\0\4\0\0\0\4\x08\2\0\0\0crc."
-                 "\0\0\0\2IDATxxcrc.\0\0\0\0IENDcrc."s);
+    // The chunks are in order, but their contents are damaged.
+    constexpr char damaged[] =
+        "\x89PNG\r\n\x1a\n\0\0\0\x0dIHDR\0\0\0\4\0\0\0\4\x08\2\0\0\0crc."
+        "\0\0\0\2IDATxxcrc.\0\0\0\0IENDcrc.";
+    folder.write("bad.png", {damaged, sizeof damaged - 1});
     for (const std::string name : {"gone.png", "bad.png"}) {
         writeLecture("image", "![A rack](" + name + ')');
         for (const char* output :
@@ -157,7 +170,8 @@ TEST_F(ImageExport, WarnsAboutAShortenedLabel) {
 TEST_F(ImageExport, AQuizFailsIfItsImageLosesText) {
     writeDrawing(pathText);
     folder.write("q.md",
-                 "---\ntitle: Q\nkind: lecture\ntopic: raft\n---\n## P\n"
+                 "---\ntitle: Q\nkind: lecture\ntopic: raft\n---\n"
+                 "```lockstep\ntopic raft\n```\n## P\n"
                  "```ask\nkind: one\ntext: Is ![this](d.svg) a lease?\nchoices:\n"
                  "  - text: It is\n    right: yes\n    feedback: Correct.\n"
                  "  - text: It is not\n    feedback: Look again.\n```\n");
@@ -177,7 +191,8 @@ TEST_F(ImageExport, ColorEmojiAreVisibleInPdfFilesAndOutlines) {
     EXPECT_THAT(run("lockstep export a.md -o a.svg --outlines && cat a.svg").output,
                 HasSubstr("✅</text>"));
     folder.write("q.md",
-                 "---\ntitle: Q\nkind: lecture\ntopic: raft\n---\n## P\n"
+                 "---\ntitle: Q\nkind: lecture\ntopic: raft\n---\n"
+                 "```lockstep\ntopic raft\n```\n## P\n"
                  "```ask\nkind: one\ntext: Does Raft deserve ✅✅✅✅?\nchoices:\n"
                  "  - text: It does\n    right: yes\n    feedback: Correct.\n"
                  "  - text: It does not\n    feedback: Look again.\n```\n");

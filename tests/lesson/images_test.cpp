@@ -100,7 +100,7 @@ std::string cleanedSvg(const std::string& content) {
     std::string error;
     const auto svg = readSvg(svgWith(content), error);
     if (!svg) return error;
-    EXPECT_EQ(readSvg(svg->markup, error).value_or(SvgImage()).size.height, 30U);
+    EXPECT_EQ(readSvg(svg->markup, error).value_or(VectorImage()).size.height, 30U);
     return svg->markup;
 }
 

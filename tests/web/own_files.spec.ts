@@ -71,7 +71,7 @@ test("the browser draws an SVG at the desktop's size, and loads nothing that it 
         write('rack.md', lessonText('Racks', '![A rack](rack.svg)')),
         write('rack.svg', svg),
     ]);
-    await rows(page).getByRole('link').first().click();
+    await page.getByRole('link', { name: 'Racks', exact: true }).click();
     await expect(image(page)).toHaveJSProperty('naturalWidth', 200);
     await expect(image(page)).toHaveJSProperty('naturalHeight', 100);
     expect(requests.filter((url) => url.endsWith('named.css'))).toEqual([]);

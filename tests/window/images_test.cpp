@@ -136,7 +136,6 @@ TEST_P(LessonImage, IsNotReplacedByTheLessonsExport) {
 
 TEST_P(LessonImage, IsReportedIfItIsMissing) {
     openLessonWith("![a rack](gone-FILE)\n\nWords below it.\n");
-    EXPECT_TRUE(window->banner().text().contains(u"gone-wide"_s));
     window->presenting().exportLesson(*window->lessonPanel().lesson());
     auto* dialog = window->findChild<window::ExportDialog*>();
     ASSERT_NE(dialog, nullptr);
@@ -144,6 +143,9 @@ TEST_P(LessonImage, IsReportedIfItIsMissing) {
     dialog->saveButton()->click();
     EXPECT_TRUE(dialog->fault().contains(u"gone-wide"_s)) << dialog->fault().toStdString();
     EXPECT_FALSE(QFile::exists(home.filePath(u"a.pptx"_s)));
+    dialog->reject();
+    window->presenting().presentDraft(*window->lessonPanel().lesson(), 0);
+    EXPECT_TRUE(window->banner().text().contains(u"gone-wide"_s));
 }
 
 INSTANTIATE_TEST_SUITE_P(Formats, LessonImage,

@@ -16,7 +16,6 @@
 #include "deck_import/convert.h"
 #include "exporting/exporting.h"
 #include "io/file_kind.h"
-#include "lesson/images.h"
 #include "packs/install.h"
 #include "script/header_warnings.h"
 #include "script/importing.h"
@@ -331,9 +330,6 @@ bool FileActions::open(const QString& path) {
     if (lessons_.lesson()->lesson.meta.isLecture) settings_.addLectureFile(path);
     Q_EMIT opened();
     lessons_.focusTitle();
-    const auto& shown = *lessons_.lesson();
-    if (const auto problem = lesson::firstImageProblem(shown.lesson, shown.file); !problem.empty())
-        banner_.complain(QString::fromStdString(problem));
     return true;
 }
 
