@@ -47,6 +47,7 @@ endfunction()
 
 # Imported targets are visible only in the folder that finds them.
 find_package(nlohmann_json REQUIRED)
+find_package(ZLIB REQUIRED)
 
 # A library that is not listed is compiled by itself.
 lockstep_combine(lockstep retry breaker queue scale)
