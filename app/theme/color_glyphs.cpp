@@ -76,7 +76,7 @@ void paintColorGlyphs(QPainter& painter, const QTextDocument& document, const QR
     for (QTextBlock block = document.begin(); block.isValid(); block = block.next()) {
         const QRectF area = document.documentLayout()->blockBoundingRect(block);
         if (clip.isValid() && !clip.intersects(area)) continue;
-        for (const QGlyphRun& run : block.layout()->glyphRuns())
+        for (const QGlyphRun& run : block.layout()->glyphRuns(0, block.length()))
             if (isColorRun(run)) paintAsImages(painter, area.topLeft(), run);
     }
 }

@@ -4,6 +4,8 @@
 #include <QLibrary>
 #include <QRegularExpression>
 #include <QStringList>
+#include <algorithm>
+#include <cmath>
 #include <cstddef>
 #include <memory>
 
@@ -34,9 +36,12 @@ struct Librsvg {
     using NewHandle = void*(void* stream, void* baseFile, int flags, void* cancel, void** error);
     using SetDpi = void(void* handle, double dpi);
     using GetSize = int(void* handle, double* width, double* height);
+    using GetDimensions = void(void* handle, int* hasWidth, void* width, int* hasHeight,
+                               void* height, int* hasViewBox, RsvgViewport* viewBox);
     using SetStyleSheet = int(void* handle, const char* css, std::size_t length, void** error);
     using Render = int(void* handle, void* context, const RsvgViewport* viewport, void** error);
     using NewSurface = void*(uchar* pixels, int format, int width, int height, int stride);
+    using SetDeviceScale = void(void* surface, double x, double y);
     using NewContext = void*(void* surface);
 
     NewStream* newStream = find<NewStream>("g_memory_input_stream_new_from_data");
@@ -44,9 +49,11 @@ struct Librsvg {
     NewHandle* newHandle = find<NewHandle>("rsvg_handle_new_from_stream_sync");
     SetDpi* setDpi = find<SetDpi>("rsvg_handle_set_dpi");
     GetSize* getSize = find<GetSize>("rsvg_handle_get_intrinsic_size_in_pixels");
+    GetDimensions* getDimensions = find<GetDimensions>("rsvg_handle_get_intrinsic_dimensions");
     SetStyleSheet* setStyleSheet = find<SetStyleSheet>("rsvg_handle_set_stylesheet");
     Render* render = find<Render>("rsvg_handle_render_document");
     NewSurface* newSurface = find<NewSurface>("cairo_image_surface_create_for_data");
+    SetDeviceScale* setDeviceScale = find<SetDeviceScale>("cairo_surface_set_device_scale");
     Release* destroySurface = find<Release>("cairo_surface_destroy");
     NewContext* newContext = find<NewContext>("cairo_create");
     Release* destroyContext = find<Release>("cairo_destroy");
@@ -98,6 +105,18 @@ RsvgObject openSvg(const std::string& markup) {
             rsvg.unref};
 }
 
+// Pango 1.50 multiplies a font's size by the square of the zoom, and drops the text if that exceeds
+// FreeType's limit. It does not see the surface's own scale, which takes over enough of the zoom
+// for letters as tall as the drawing.
+double deviceScaleFor(void* handle, QSize pixels) {
+    constexpr double maxFontSize = 60'000;
+    RsvgViewport viewBox{0, 0, 0, 0};
+    librsvg().getDimensions(handle, nullptr, nullptr, nullptr, nullptr, nullptr, &viewBox);
+    if (viewBox.height <= 0) return 1;
+    const double zoom = pixels.height() / viewBox.height;
+    return std::max(1.0, std::sqrt(pixels.height() * zoom / maxFontSize));
+}
+
 }  // namespace
 
 QSize svgSize(const std::string& markup) {
@@ -123,8 +142,11 @@ QImage renderSvg(const std::string& markup, QSize pixels) {
         rsvg.newSurface(image.bits(), premultipliedArgb, image.width(), image.height(),
                         static_cast<int>(image.bytesPerLine())),
         rsvg.destroySurface);
+    const bool hasText = markup.find("<text") != std::string::npos;
+    const double scale = hasText ? deviceScaleFor(handle.get(), pixels) : 1;
+    rsvg.setDeviceScale(surface.get(), scale, scale);
     const RsvgObject context(rsvg.newContext(surface.get()), rsvg.destroyContext);
-    const QSizeF size = pixels;
+    const QSizeF size = QSizeF(pixels) / scale;
     const RsvgViewport viewport{0, 0, size.width(), size.height()};
     return rsvg.render(handle.get(), context.get(), &viewport, nullptr) ? image : QImage();
 }
