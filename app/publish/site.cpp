@@ -5,12 +5,12 @@
 #include <limits>
 #include <tuple>
 
+#include "base/base64.h"
 #include "base/message.h"
 #include "base/stable_sort.h"
 #include "io/read_file.h"
 #include "publish/site_folder.h"
 #include "script/json.h"
-#include "svg/xml.h"
 
 namespace lockstep::publish {
 namespace {
@@ -28,7 +28,7 @@ void removeNotesElements(std::string& page) {
 }
 
 std::string toBase64(const std::string& bytes) {
-    std::string url = exporting::dataUrl("", bytes);
+    std::string url = text::dataUrl("", bytes);
     url.erase(0, url.find(',') + 1);
     return url;
 }

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/base64.h"
 #include "base/text.h"
 #include "drawing/dashes.h"
 #include "drawing/hatch.h"
@@ -97,7 +98,7 @@ std::string imageElement(const Part& part, const std::string& attributes) {
     const std::string type = "image/" + (format == "svg" ? "svg+xml" : format);
     return "<image" + boxAttributes(std::get<Box>(part.shape).rect) + attributes +
            attribute("xmlns:xlink", "http://www.w3.org/1999/xlink") +
-           attribute("xlink:href", dataUrl(type, part.bitmap->file)) + "/>";
+           attribute("xlink:href", text::dataUrl(type, part.bitmap->file)) + "/>";
 }
 
 std::string fontAttributes(const Text& text) {
@@ -324,7 +325,7 @@ std::string SvgParts::fontFaces() const {
         if (font.empty()) continue;
         faces += std::string("@font-face{font-family:\"") + theme::fontFamily(face) +
                  "\";font-weight:" + std::to_string(theme::weightNumber(weight)) + ";src:url(" +
-                 dataUrl("font/otf", font) + ")}\n";
+                 text::dataUrl("font/otf", font) + ")}\n";
     }
     // The fonts inside join no letters to signs; one that a viewer takes instead may not either.
     if (!faces.empty()) faces += "text{font-variant-ligatures:none}\n";

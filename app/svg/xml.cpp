@@ -38,21 +38,6 @@ std::string escaped(std::string_view words) {
     return result;
 }
 
-std::string dataUrl(const std::string& mediaType, std::string_view bytes) {
-    constexpr std::string_view digits =
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    std::string url = "data:" + mediaType + ";base64,";
-    for (std::size_t at = 0; at < bytes.size(); at += 3) {
-        const std::string_view group = bytes.substr(at, 3);
-        unsigned bits = 0;
-        for (std::size_t i = 0; i < 3; ++i)
-            bits = bits << 8 | (i < group.size() ? static_cast<unsigned char>(group[i]) : 0U);
-        for (std::size_t i = 0; i < 4; ++i)
-            url += i <= group.size() ? digits[(bits >> (18 - 6 * i)) & 63] : '=';
-    }
-    return url;
-}
-
 std::string attribute(std::string_view name, std::string_view value) {
     std::string text(" ");
     text.append(name).append("=\"").append(value).append("\"");

@@ -16,7 +16,4 @@ std::string attribute(std::string_view name, std::string_view value);
 // Invalid bytes become U+FFFD.
 std::u32string decodeUtf8(std::string_view text);
 
-// "data:TYPE;base64,…"
-std::string dataUrl(const std::string& mediaType, std::string_view bytes);
-
 }  // namespace lockstep::exporting

@@ -17,11 +17,13 @@
 #include <utility>
 #include <vector>
 
+#include "base/base64.h"
 #include "base/decimal.h"
 #include "base/message.h"
 #include "base/text.h"
 #include "kernel/characters.h"
 #include "kernel/suggestion.h"
+#include "lesson/image_metadata.h"
 #include "lesson/limits.h"
 #include "lesson/reuse_graph.h"
 
@@ -62,25 +64,6 @@ void appendXmlText(std::string& markup, std::string_view text) {
             default: markup += byte;
         }
     }
-}
-
-// Skips whatever is not a digit, such as line breaks and padding.
-std::string decodedBase64(std::string_view text) {
-    constexpr std::string_view digits =
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    std::string bytes;
-    std::uint32_t bits = 0;
-    int count = 0;
-    for (const char digit : text) {
-        const std::size_t value = digits.find(digit);
-        if (value == std::string_view::npos) continue;
-        bits = bits << 6 | static_cast<std::uint32_t>(value);
-        count += 6;
-        if (count < 8) continue;
-        count -= 8;
-        bytes += static_cast<char>(bits >> count);
-    }
-    return bytes;
 }
 
 // Adds the id of each url(#id) in an attribute's value.
@@ -333,12 +316,12 @@ private:
         if (!address.starts_with("data:") || at == std::string::npos)
             return false;
         const std::string file =
-            decodedBase64(address.substr(at + encoding.size()));
+            text::decodeBase64(address.substr(at + encoding.size()));
         const auto size = looksLikeSvg(file) ? std::nullopt : imageSize(file);
         if (!size) return false;
         // librsvg believes the media type, and browsers do not.
-        address.replace(0, at,
-                        std::string("data:image/") + imageFormatOf(file));
+        address = text::dataUrl(std::string("image/") + imageFormatOf(file),
+                                withoutMetadata(file));
         embeddedMegapixels_ +=
             static_cast<double>(size->width * size->height) / 1e6;
         if (embeddedMegapixels_ > maxImageMegapixels) {

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lesson/images.h"
-#include "lesson/image_metadata.h"
 
 #include <gmock/gmock.h>
 
 #include <cstdlib>
 #include <fstream>
 
+#include "base/base64.h"
 #include "lesson/branding.h"
+#include "lesson/image_metadata.h"
 #include "lesson/pack.h"
 #include "lesson/reader.h"
 #include "lesson/vector_image.h"
@@ -255,6 +256,14 @@ TEST_F(ImageLoading, ALessonGetsItsPacksBrandingAndEachBadValueGetsOneError) {
     ASSERT_TRUE(branding && branding->logo.image);
     EXPECT_EQ(branding->footer, "CS 451");
     EXPECT_EQ(branding->accent, 0x8c1515U);
+}
+
+TEST(SvgImages, APhotoInsideLosesItsMetadata) {
+    const std::string photo = pngOf(2, 2);
+    std::string described = photo;
+    described.insert(photo.find("IDAT") - 4, bigEndianBytes(6, 4) + "tEXtSECRETcrc.");
+    EXPECT_THAT(cleanedSvg("<image href='" + text::dataUrl("image/png", described) + "'/>"),
+                HasSubstr(text::dataUrl("image/png", photo)));
 }
 
 }  // namespace

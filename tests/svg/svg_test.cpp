@@ -2,6 +2,7 @@
 // The SVG writer without Qt. tests/exporting covers it with real fonts.
 #include <gmock/gmock.h>
 
+#include "base/base64.h"
 #include "drawing/shapes.h"
 #include "svg/writer.h"
 #include "svg/xml.h"
@@ -58,9 +59,9 @@ TEST(Xml, EscapesMarkupAndDropsForbiddenCharacters) {
 }
 
 TEST(Xml, PadsBase64) {
-    EXPECT_EQ(dataUrl("a/b", ""), "data:a/b;base64,");
-    EXPECT_EQ(dataUrl("a/b", "foob"), "data:a/b;base64,Zm9vYg==");
-    EXPECT_EQ(dataUrl("a/b", "\xFF\xFE"), "data:a/b;base64,//4=");
+    EXPECT_EQ(text::dataUrl("a/b", ""), "data:a/b;base64,");
+    EXPECT_EQ(text::dataUrl("a/b", "foob"), "data:a/b;base64,Zm9vYg==");
+    EXPECT_EQ(text::dataUrl("a/b", "\xFF\xFE"), "data:a/b;base64,//4=");
 }
 
 }  // namespace

@@ -3,9 +3,9 @@
 
 #include <cstdlib>
 
+#include "base/base64.h"
 #include "drawing/text_direction.h"
 #include "lesson/images.h"
-#include "svg/xml.h"
 #include "web/engine/mathml.h"
 
 namespace lockstep::web {
@@ -31,7 +31,7 @@ std::vector<msg::TextNode> richText(const std::vector<lesson::Node>& nodes) {
         if (node.image) {
             const std::string format = lesson::imageFormatOf(*node.image);
             shown.source =
-                exporting::dataUrl("image/" + (format == "svg" ? "svg+xml" : format), *node.image);
+                text::dataUrl("image/" + (format == "svg" ? "svg+xml" : format), *node.image);
         }
     }
     return list;

@@ -20,6 +20,7 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include "base/base64.h"
 #include "exporting/exporting.h"
 #include "lesson/images.h"
 #include "slides/html.h"
@@ -163,7 +164,7 @@ std::string embeddedImage(const Node& node, int width) {
                            exporting::escaped(node.target));
     }
     return fmt::format(R"(<img src="{}" width="{}" alt="{}">)",
-                       exporting::dataUrl("image/" + bitmap->format, bitmap->file),
+                       text::dataUrl("image/" + bitmap->format, bitmap->file),
                        std::ceil(static_cast<double>(pixels->width) / ratio), description);
 }
 
@@ -177,10 +178,9 @@ std::string formulaImage(const Node& node, const Look& look, double width) {
     options.theme = look.theme().kind;
     options.scale = qGuiApp->devicePixelRatio();
     options.transparent = true;
-    return fmt::format(
-        R"(<img src="{}" width="{}" height="{}" alt="{}">)",
-        exporting::dataUrl("image/png", exporting::toPng(figure, options).toStdString()),
-        figure.size.width, figure.size.height, exporting::escaped(node.text));
+    return fmt::format(R"(<img src="{}" width="{}" height="{}" alt="{}">)",
+                       text::dataUrl("image/png", exporting::toPng(figure, options).toStdString()),
+                       figure.size.width, figure.size.height, exporting::escaped(node.text));
 }
 
 bool hasPicture(const std::vector<Node>& nodes) {
