@@ -608,7 +608,7 @@ situations:
   - id: over-capacity
     after: design.queued
     per: part
-    if: bottleneck = {part} and abandoned < 5 and cached.{part} = no and queue.{part} >= 8
+    if: bottleneck = {part} and abandoned < 5 and cached.{part} = no and count(queue.* >= 8) > 0
     while: demand-ratio.{part} > 1 and (bottleneck = {part} or bottleneck = none)
     tone: trouble
     label: Bottleneck
@@ -646,7 +646,7 @@ situations:
     after: design.dropped
     per: server
     times: 3
-    if: cached.{part} = no and abandoned = 0 and blocked-share.{part} < 0.5 and bottleneck = none
+    if: cached.{part} = no and abandoned = 0 and blocked-share.{part} < 0.5 and (bottleneck = none or bottleneck = {part} and queue.{server} < 6)
     while: failure.rate > 0 and busy.{server} > 0
     since: dial.turned
     tone: trouble

@@ -3,6 +3,7 @@
 # random designs, and the course's challenges.
 
 lockstep_test(test_design
+  bottleneck_test.cpp
   challenges_test.cpp
   coverage_test.cpp
   header_test.cpp

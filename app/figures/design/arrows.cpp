@@ -33,7 +33,7 @@ bool feedsBottleneck(const SystemScene& scene, model::ArrowIndex arrow) {
     const model::PartIndex to = feeding.to;
     if (rateOf(scene, arrow) == 0 || isCutOff(feeding)) return false;
     for (model::ServerNumber i = 0; i < scene.world.parts[to].servers.size(); ++i)
-        if (isBottleneck(scene.world, {to, i})) return true;
+        if (scene.isBottleneck({to, i})) return true;
     return false;
 }
 

@@ -79,7 +79,7 @@ void addWaitingCount(Figure& figure, const SystemScene& scene, model::Target own
     Part plain = mark.label("count", words, {}, size::small,
                             waiting > 0 ? Weight::semibold : Weight::regular,
                             waiting > 0 ? Ink::text : Ink::muted, Anchor::end);
-    if (owner.server != model::noServer && isBottleneck(scene.world, owner)) {
+    if (owner.server != model::noServer && scene.isBottleneck(owner)) {
         Part alert = plain;
         alert.style.fill = bottleneckInk;
         mark.parts.clear();
@@ -139,7 +139,7 @@ void addServerCards(Figure& figure, const SystemScene& scene, model::PartIndex i
         contents.push_back(areas.contents);
         Mark& mark = addServerMark(figure, scene, server);
         addCardBody(mark, cards[i], isCache ? cacheInk(i) : Ink::follower, machine.up,
-                    isBottleneck(scene.world, server));
+                    scene.isBottleneck(server));
         const Ink nameInk = !machine.up ? Ink::muted : isCache ? cacheInk(i) : Ink::text;
         mark.label("name", name, areas.name - mark.place, size::small, Weight::bold, nameInk,
                    Anchor::start);
@@ -182,7 +182,7 @@ void addSummaryCard(Mark& mark, const SystemScene& scene, model::PartIndex index
     const PartPlace& place = scene.layout.parts[index];
     bool hasBottleneck = false;
     for (model::ServerNumber i = 0; i < shown.servers.size(); ++i)
-        hasBottleneck = hasBottleneck || isBottleneck(scene.world, {index, i});
+        hasBottleneck = hasBottleneck || scene.isBottleneck({index, i});
     addCardBody(mark, place.body, Ink::follower, true, hasBottleneck);
     const double nameY = place.body.bottom() - place.status.center().y - place.body.height / 2;
     mark.label("title", scene.labelOf({index}), {0, nameY + 0.5}, size::small, Weight::bold,

@@ -136,7 +136,7 @@ Figure designLegend(Size room) {
           {{"Idle worker", "free for the next request", iconOf(idleWorker({}, cell))},
            {"Working", "the dial fills as its service time passes", working},
            {"Blocked", "the worker waits for a call to end", blocked},
-           {"Bottleneck", "a long queue behind working workers",
+           {"Bottleneck", "asked for more than it can do",
             shapeIcon(Box{around({}, {44, 28}), 7}, outlined(bottleneckFill, bottleneckInk, 2))},
            {"Cached keys", "each cell is a group of keys", keys(0, true, false)},
            {"Keys not cached", "a lookup will miss", keys(0, false, false)},

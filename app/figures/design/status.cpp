@@ -213,8 +213,7 @@ Phrase describeServer(const SystemScene& scene, model::Target server) {
     if (!machine.up) return text + " has crashed.";
     text +=
         machine.slow > 1 ? fmt::format(" takes {} times as long as normal.", machine.slow) : ".";
-    if (isBottleneck(scene.world, server))
-        text += revealing(fact::bottleneck, " It is a bottleneck.");
+    if (scene.isBottleneck(server)) text += revealing(fact::bottleneck, " It is a bottleneck.");
     return text + describeLoad(scene, server);
 }
 
@@ -244,9 +243,9 @@ Phrase describeSystem(const model::World& world) {
     if (!calls.empty()) text += " Requests go from " + text::list(calls) + '.';
     text += revealing(fact::goodput, fmt::format(" Successes in the last second: {}.",
                                                  world.succeeded.lastSecond(world.now())));
-    if (const auto bottleneck = bottleneckOf(world))
+    if (const auto bottleneck = findBottleneck(world))
         text += revealing(fact::bottleneck,
-                          " The bottleneck is " + partLabel(world, *bottleneck) + '.');
+                          " The bottleneck is " + partLabel(world, bottleneck->part) + '.');
     return text;
 }
 

@@ -36,7 +36,8 @@ SystemScene::SystemScene(const Moment& moment, const ViewState& state, SystemLay
       showsButtons(reservesButtons && state.controls),
       hops(movingHops(world, state.animation)),
       running(runningRequests(world)),
-      followed(static_cast<model::RequestNumber>(state.animation.followed.number().value_or(0))) {
+      followed(static_cast<model::RequestNumber>(state.animation.followed.number().value_or(0))),
+      bottleneck(findBottleneck(world)) {
     if (state.controls) edit = {moment.after->clone(), state.controls->canChangeHeader, isSetUp};
 }
 

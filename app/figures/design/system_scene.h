@@ -5,6 +5,7 @@
 #include <initializer_list>
 #include <optional>
 
+#include "design/bottleneck.h"
 #include "design/load.h"
 #include "figures/controls.h"
 #include "figures/design/forms.h"
@@ -56,6 +57,9 @@ struct SystemScene {
     const model::Server& server(model::Target target) const {
         return world.parts[target.part].servers[target.server];
     }
+    bool isBottleneck(model::Target server) const {
+        return bottleneck && bottleneck->part == server.part && bottleneck->servers[server.server];
+    }
     // Of a server, or of a part without one.
     std::string nameOf(model::Target target) const;
     std::string labelOf(model::Target target) const { return world.setup->label(nameOf(target)); }
@@ -78,6 +82,7 @@ struct SystemScene {
     // Oldest first. Empty if there are too many timers to look through.
     std::vector<RunningRequest> running;
     model::RequestNumber followed;  // 0 for none
+    std::optional<model::Bottleneck> bottleneck;
 };
 
 // Whether text fits with any digits in it, so that a changing number keeps its wording.

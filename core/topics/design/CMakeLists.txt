@@ -5,6 +5,7 @@
 lockstep_optimise(2)
 add_library(lockstep_design STATIC
   balancer.cpp
+  bottleneck.cpp
   cache.cpp
   calls.cpp
   facts.cpp

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/text.h"
 #include "breaker/world.h"
+#include "design/bottleneck.h"
 #include "design/load.h"
 #include "design/topic.h"
 #include "requests/fraction.h"
@@ -107,11 +108,12 @@ std::vector<DeclaredFact<World>> systemFacts() {
          text,
          "",
          {"The bottleneck",
-          ": the part with the longest queue of at least six requests behind "
-          "workers that are mostly not blocked."},
+          ": the part that is asked for the most beyond what it can do, once "
+          "six requests have had to wait or been rejected."},
          [](const World& world) {
-             const auto part = bottleneckOf(world);
-             return part ? Value(world.nameOf(world.parts[*part])) : Value();
+             const auto found = findBottleneck(world);
+             return found ? Value(world.nameOf(world.parts[found->part]))
+                          : Value();
          }}};
 }
 
@@ -411,6 +413,16 @@ FactTable<World> facts() {
     table.addOf<Target>(eachTarget, derivedServerFacts());
     table.addOf<Arrow>(eachArrow, derivedArrowFacts());
     requests::addOverallFacts<overallOf>(table);
+    table.addOf<UnfinishedMessages>(
+        [](const World& world, const Glob& glob, auto visit) {
+            // Like the other overall counts, it is left out of *.*.
+            if (!glob.exactPart(0).empty()) visit({}, world.unfinished);
+        },
+        {{"overall.queued", number, "",
+          "The number of messages that wait in a queue or are being processed.",
+          [](const World&, const UnfinishedMessages& messages) -> Value {
+              return messages.count;
+          }}});
     return table;
 }
 

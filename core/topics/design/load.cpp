@@ -48,25 +48,4 @@ std::optional<double> capacityOf(const World& world, Target target) {
     return capacity;
 }
 
-bool isBottleneck(const World& world, Target server) {
-    constexpr std::uint32_t longQueue = 6;
-    const Server& state = world.parts[server.part].servers[server.server];
-    return state.line.waiting >= longQueue && 2 * state.blocked < state.busy;
-}
-
-std::optional<PartIndex> bottleneckOf(const World& world) {
-    std::optional<PartIndex> worst;
-    std::uint64_t most = 0;
-    for (PartIndex part = 0; part < world.parts.size(); ++part) {
-        std::uint64_t waiting = 0;
-        for (ServerNumber i = 0; i < world.parts[part].servers.size(); ++i)
-            if (isBottleneck(world, {part, i}))
-                waiting += waitingAt(world, {part, i});
-        if (waiting <= most) continue;
-        most = waiting;
-        worst = part;
-    }
-    return worst;
-}
-
 }  // namespace lockstep::design

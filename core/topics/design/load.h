@@ -36,9 +36,4 @@ Lookups lookupsInLastSecond(const World& world, Target target);
 // take no time and `slowdown` has no effect. Nothing if there is no limit.
 std::optional<double> capacityOf(const World& world, Target target);
 
-// A long queue behind workers that mostly work, rather than wait for calls.
-bool isBottleneck(const World& world, Target server);
-// The part whose bottleneck servers have the most requests waiting.
-std::optional<PartIndex> bottleneckOf(const World& world);
-
 }  // namespace lockstep::design

@@ -52,6 +52,11 @@ void joinQueue(const Flow& flow, Part& queue, Slot message) {
         deliverMessages(flow, world.arrows[queue.arrows.front()].to);
 }
 
+void deleteMessage(World& world, Slot message) {
+    world.calls.giveBack(message);
+    --world.unfinished.count;
+}
+
 }  // namespace
 
 // [enqueue]
@@ -71,6 +76,7 @@ void arriveAtQueue(const Flow& flow, Slot call) {
         return respond(flow, call, 0, Response::failure);
     }
     ++queue.counts.finished;
+    ++world.unfinished.count;
     flow.say(events.enqueued,
              "The queue {part} accepts the message of request {request}.",
              sender.number, queue.name);
@@ -119,7 +125,7 @@ void deliverMessages(const Flow& flow, PartIndex service) {
 // as many times as `receives` allows.
 void endDelivery(const Flow& flow, Slot message, bool hasSucceeded) {
     World& world = flow.world;
-    if (hasSucceeded) return world.calls.giveBack(message);
+    if (hasSucceeded) return deleteMessage(world, message);
     const Call failed = world.calls[message];
     Part& queue = world.parts[world.arrows[failed.arrow].from];
     const auto& receives = queue.settings.receives;
@@ -130,7 +136,7 @@ void endDelivery(const Flow& flow, Slot message, bool hasSucceeded) {
                  "{request}. Delivery {deliveries} failed, and no more are "
                  "allowed.",
                  failed.number, queue.name, failed.attempts);
-        return world.calls.giveBack(message);
+        return deleteMessage(world, message);
     }
     flow.say(events.requeued,
              "The message of request {request} rejoins the queue {part}. Its "

@@ -188,6 +188,15 @@ struct TimerId {
     }
 };
 
+// Those in queues and at workers. The count follows from World::calls, so it is
+// not state.
+struct UnfinishedMessages {
+    static constexpr bool isDerived = true;
+    std::uint64_t count = 0;
+
+    bool operator==(const UnfinishedMessages&) const { return true; }
+};
+
 struct World {
     // Has a machine for each of the eight servers that a part may come to have.
     Cluster<NoMessage> cluster;
@@ -215,6 +224,8 @@ struct World {
     TimeLog succeeded;
     TimeLog failed;
     requests::LatencyLog latencies;
+
+    UnfinishedMessages unfinished;
 
     Time now() const { return cluster.now; }
     bool isUp(const Server& server) const { return cluster.up(server.id); }
