@@ -14,6 +14,7 @@
 #include "script/header_warnings.h"
 #include "script/player.h"
 #include "script/reader.h"
+#include "script/runaway.h"
 #include "script/setting_id.h"
 #include "script/text.h"
 
@@ -140,6 +141,8 @@ public:
         observe();
         if (++steps_ == limits_.detailedSteps) timeline_.setOptions(needed_);
         if (steps_ > limits_.maxSteps) failAtStepLimit();
+        if (runsByClock_ && guard_.isExceeded(timeline_))
+            fail(guard_.error(timeline_));
         if (!followers_.empty()) hasEnded_ |= run_.endedEarly = mayEndEarly();
         if (limits_.isStopped && *limits_.isStopped) hasEnded_ = true;
     }
@@ -214,6 +217,9 @@ private:
     void playCommand(const script::Command& command) {
         const Step firstStep = steps_;
         const Time start = timeline_.time();
+        runsByClock_ =
+            std::holds_alternative<script::RunCommand>(command.what) ||
+            std::holds_alternative<script::RunUntilCommand>(command.what);
         if (script::Player(timeline_, *this).play(command) ==
             script::Outcome::stopped)
             remainder_ = remainderOf(command, steps_ - firstStep,
@@ -241,9 +247,13 @@ private:
     // Returns the number of steps that it took.
     int runTo(Time time, std::optional<int> maxSteps = {}) {
         int taken = 0;
+        runsByClock_ = true;
         for (; listens() && taken != maxSteps && timeline_.stepClock(time);
              ++taken)
             acted(timeline_);
+        runsByClock_ = false;
+        if (const auto exceeded = timeline_.topic().info().exceededLimit)
+            if (const char* error = exceeded(timeline_.world())) fail(error);
         if (listens()) timeline_.wait(time);
         return taken;
     }
@@ -295,6 +305,9 @@ private:
     Step steps_ = 0;
     Step pauseAt_ = 0;
     bool hasEnded_ = false;
+    // A Player's own guard would start over after every pause.
+    script::RunawayGuard guard_;
+    bool runsByClock_ = false;
 };
 
 VariantPlayer::VariantPlayer(script::Script script, Variant variant,

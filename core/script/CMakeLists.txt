@@ -28,6 +28,7 @@ add_library(lockstep_script STATIC
   reader.cpp
   recording.cpp
   released.cpp
+  runaway.cpp
   servers.cpp
   setting_id.cpp
   states.cpp

@@ -8,6 +8,7 @@
 #include "kernel/override_text.h"
 #include "kernel/parts.h"
 #include "script/action_text.h"
+#include "script/runaway.h"
 #include "script/states.h"
 
 namespace lockstep::script {
@@ -137,11 +138,13 @@ std::vector<std::string> factsApart(const Timeline& left, const Timeline& right,
     return names;
 }
 
-// Actions that are not possible here are left out, and named.
-void replay(const std::vector<UserAction>& actions, Time until,
-            Timeline& timeline, std::vector<std::string>& skipped) {
+// Actions that are not possible here are left out, and named. Returns the
+// error of a run that exceeds a limit.
+std::string replay(const std::vector<UserAction>& actions, Time until,
+                   Timeline& timeline, std::vector<std::string>& skipped) {
     for (const UserAction& action : actions) {
-        timeline.runUntil(action.time - Duration(1));
+        std::string error = runGuarded(timeline, action.time - Duration(1));
+        if (!error.empty()) return error;
         for (int i = 0; i < action.clockSteps; ++i)
             timeline.stepClock(action.time);
         timeline.wait(action.time);
@@ -152,7 +155,7 @@ void replay(const std::vector<UserAction>& actions, Time until,
         if (written) why = timeline.act(written->action);
         if (!why.empty()) skipped.push_back(action.line + ": " + why);
     }
-    timeline.runUntil(until);
+    return runGuarded(timeline, until);
 }
 
 }  // namespace
@@ -168,8 +171,10 @@ std::unique_ptr<Timeline> replayIn(const Timeline& run, Scenario varied,
         if (rewrite) action.line = rewrite(action.line);
     std::erase_if(actions,
                   [](const UserAction& action) { return action.line.empty(); });
-    replay(actions, run.time(), *other, skipped);
-    return other;
+    std::string error = replay(actions, run.time(), *other, skipped);
+    if (error.empty()) return other;
+    faults.push_back({{}, std::move(error)});
+    return nullptr;
 }
 
 std::unique_ptr<Timeline> replayWithoutFlaws(const Timeline& run) {
@@ -184,7 +189,7 @@ std::unique_ptr<Timeline> replayWithoutFlaws(const Timeline& run) {
         return action.verb == Verb::setFlaw;
     });
     std::vector<std::string> skipped;
-    replay(actions, run.time(), *other, skipped);
+    if (!replay(actions, run.time(), *other, skipped).empty()) return nullptr;
     return other;
 }
 

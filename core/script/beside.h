@@ -16,8 +16,8 @@ namespace lockstep::script {
 // built from another scenario of the same topic; in between its own clock
 // runs. It ends at the time at which the run stands. Actions that are not
 // possible there are left out, a line each in `skipped`. Nothing, and the
-// faults, if the scenario cannot be built. `rewrite` can change an action's
-// line, or return an empty string to drop it.
+// faults, if the scenario cannot be built or its run exceeds a limit. `rewrite`
+// can change an action's line, or return an empty string to drop it.
 using LineRewrite = std::function<std::string(const std::string&)>;
 std::unique_ptr<Timeline> replayIn(const Timeline& run, Scenario varied,
                                    std::vector<std::string>& skipped,

@@ -6,6 +6,7 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "script/action_text.h"
+#include "script/runaway.h"
 #include "script/text.h"
 
 namespace lockstep::script {
@@ -177,9 +178,12 @@ Outcome Player::run(const Command&, const NoteCommand& what) {
 }
 
 Outcome Player::runUntil(const Command& command, Time until) {
+    RunawayGuard guard;
     while (timeline_.stepClock(until)) {
         const Outcome outcome = acted(command);
         if (outcome != Outcome::done) return outcome;
+        if (guard.isExceeded(timeline_))
+            return refuse(command, guard.error(timeline_));
     }
     timeline_.wait(until);
     listener_.idled(timeline_);
@@ -193,11 +197,13 @@ Outcome Player::run(const Command& command, const RunCommand& what) {
 // Looks before the first step and after each.
 Outcome Player::run(const Command& command, const RunUntilCommand& what) {
     const Time limit = timeline_.time() + what.within;
-    for (;;) {
+    for (RunawayGuard guard;;) {
         if (what.expression.holds(timeline_)) return Outcome::done;
         if (!timeline_.stepClock(limit)) break;
         const Outcome outcome = acted(command);
         if (outcome != Outcome::done) return outcome;
+        if (guard.isExceeded(timeline_))
+            return refuse(command, guard.error(timeline_));
     }
     timeline_.wait(limit);
     listener_.idled(timeline_);

@@ -175,6 +175,53 @@ TEST(DesignRates, CoverExactlyTheLastSecond) {
             "expect load.web = 0 and goodput.rate = 3\nrun 10 ms\nexpect goodput.rate = 0");
 }
 
+std::string chainOf(int length, const std::string& partSettings, const std::string& arrowSettings) {
+    std::string lines;
+    std::string from = "users";
+    for (int i = 0; i < length; ++i) {
+        const std::string to(1, static_cast<char>('a' + i));
+        lines += "part " + to + " service service=0ms " + partSettings + "\narrow " + from + "->" +
+                 to + ' ' + arrowSettings + '\n';
+        from = to;
+    }
+    return lines;
+}
+
+const std::string poisonedQueue =
+    "part q queue\npart w service service=0ms errors=100%\narrow users->q\narrow q->w\n";
+
+TEST(DesignLimits, WorkOutOfAllProportionStopsEarly) {
+    for (const std::string& system :
+         {chainOf(10, "servers=8 workers=1000", "fan-out=all") + "burst users 1",
+          chainOf(5, "", "attempts=100 base=0ms") + "errors e 100%\nburst users 1",
+          poisonedQueue + "burst users 1", poisonedQueue + "arrivals users 50",
+          poisonedQueue + "burst users 500", poisonedQueue + "service w 100 us\nburst users 1"}) {
+        for (const char* command : {"run 600 s", "run until goodput < 0"}) {
+            auto lab = withClients(system);
+            EXPECT_NE(lab.tries(command).find("than its requests explain"), std::string::npos)
+                << system;
+            EXPECT_LT(lab.timeline().step(), 100'000U) << system;
+        }
+    }
+}
+
+TEST(DesignLimits, HeavyTrafficAndGivenNumbersOfStepsAreNotStopped) {
+    withClients(chainOf(2, "", "") + "arrivals users 100000").plays("run 500 ms");
+    withClients(poisonedQueue + "errors w 0%\nburst users 100000").plays("run 1 s");
+    withClients(chainOf(3, "servers=8", "fan-out=all") + "arrivals users 100").plays("run 1 s");
+    withClients(poisonedQueue + "service w 10 ms\nburst users 8").plays("run 100 s");
+    withClients(poisonedQueue + "burst users 1").plays("step 50000");
+}
+
+TEST(DesignQueues, AMessageIsUnfinishedUntilItSucceedsOrDies) {
+    auto lab = withClients(
+        "part q queue receives=2\npart w service workers=1\narrow users->q\narrow q->w");
+    lab.plays(
+        "burst users 3\nexpect overall.queued = 3 and queue.q = 2 and overall.open = 0\n"
+        "run 10 ms\nexpect overall.queued = 2\ncrash w\nexpect overall.queued = 2\n"
+        "errors w 100%\nrestart w\nrun 1 s\nexpect overall.queued = 0 and dead.q = 2");
+}
+
 TEST(DesignLimits, ARunStopsPastAMillionOpenRequests) {
     testing::Lab lab(
         "topic design\npart users clients\npart web service service=1000s\n"

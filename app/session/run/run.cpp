@@ -382,15 +382,23 @@ void Run::advance(Time until, int maxSteps, bool consultAsker) {
 void Run::advanceWhile(FunctionRef<bool(std::optional<Time>)> isDue, bool consultAsker) {
     const Step count = timeline_->stepCount();
     const Step from = timeline_->step();
-    for (;;) {
+    std::string error;
+    while (error.empty()) {
         const auto next = nextTime();
         if (!isDue(next) || !next || (consultAsker && asker_ && asker_())) break;
-        timeline_->atTip() ? timeline_->stepClock() : timeline_->forward();
+        if (!timeline_->atTip()) {
+            timeline_->forward();
+        } else if (timeline_->stepClock() && runawayGuard_.isExceeded(*timeline_)) {
+            error = runawayGuard_.error(*timeline_);
+        }
     }
     if (timeline_->step() == from) return;
     factsAreCurrent_ = false;
     if (timeline_->stepCount() != count) historyChanged.notify();
     moved.notify(Move::step);
+    if (error.empty()) return;
+    interrupted.notify();
+    message.notify("Paused: " + error + '.');
 }
 
 void Run::goTo(int branch, Step step) {

@@ -11,6 +11,7 @@
 
 #include "catalog/catalog.h"
 #include "kernel/timeline.h"
+#include "script/runaway.h"
 #include "session/run/fact_table.h"
 #include "session/run/notifier.h"
 
@@ -205,6 +206,7 @@ private:
     std::shared_ptr<Story> story_;
     RunFile file_;
     Time shownTime_{};
+    script::RunawayGuard runawayGuard_;
     std::vector<UndoStep> undoSteps_;
     std::optional<DragMove> drag_;  // the latest move; its drag is the last undo step
     bool isEditing_ = false;

@@ -5,6 +5,7 @@
 
 #include "script/action_text.h"
 #include "script/recording.h"
+#include "script/runaway.h"
 #include "session/run/simulation.h"
 #include "session/run/starting_state.h"
 
@@ -20,9 +21,10 @@ std::optional<Duration> waitingTime(std::string_view line) {
 std::string playEditLine(Simulation& simulation, const std::string& line) {
     const auto wait = waitingTime(line);
     if (!wait) return simulation.sandbox.act(line);
+    std::string error;
     simulation.run.changeByHand(
-        [&](Timeline& timeline) { timeline.runUntil(timeline.time() + *wait); });
-    return {};
+        [&](Timeline& timeline) { error = script::runGuarded(timeline, timeline.time() + *wait); });
+    return error;
 }
 
 bool changesMoreThanLabels(const figures::Edit& edit, const Timeline& timeline) {

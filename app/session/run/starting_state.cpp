@@ -10,6 +10,7 @@
 #include "kernel/parts.h"
 #include "script/beside.h"
 #include "script/recording.h"
+#include "script/runaway.h"
 #include "session/run/timed_replay.h"
 
 namespace lockstep::session {
@@ -211,7 +212,7 @@ Step stepAt(const Timeline& run, Time time) {
 }
 
 std::shared_ptr<Timeline> replayedWith(const figures::Edit& edit, Timeline& run, Time now,
-                                       std::vector<std::string>& skipped) {
+                                       std::vector<std::string>& skipped, std::string& error) {
     const Timeline::Savepoint present = run.savepoint();
     std::vector<Step> ahead = run.atTip() ? std::vector<Step>() : manualStepsOf(run);
     std::erase_if(ahead, [&](Step step) { return step <= present.step; });
@@ -223,8 +224,9 @@ std::shared_ptr<Timeline> replayedWith(const figures::Edit& edit, Timeline& run,
         run.seek(present.step);
         run.wait(present.time);
     }
-    if (!result) return nullptr;
-    if (result->time() < now) result->runUntil(now);
+    error = errors.empty() ? "" : errors.front().message;
+    if (result && result->time() < now) error = script::runGuarded(*result, now);
+    if (!result || !error.empty()) return nullptr;
     Step position = stepAt(*result, now);
     // An action that was due at this very time, but had not happened yet, stays ahead.
     std::erase_if(ahead, [&](Step step) { return run.timeAt(step) > now; });

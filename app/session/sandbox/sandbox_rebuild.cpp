@@ -43,8 +43,13 @@ std::string SandboxController::rebuild(const figures::Edit& edit) {
     const bool hasStarted = old->step() > 0;
     const Time now = hasStarted ? std::max(old->time(), run_.shownTime()) : Time();
     std::vector<std::string> skipped;
-    const std::shared_ptr<Timeline> timeline = replayedWith(edit, *old, now, skipped);
-    if (!timeline) return headerError(changedHeader(old->setup().scenario, edit.change, *old));
+    std::string error;
+    const std::shared_ptr<Timeline> timeline = replayedWith(edit, *old, now, skipped, error);
+    if (!timeline) {
+        const std::string invalid =
+            headerError(changedHeader(old->setup().scenario, edit.change, *old));
+        return invalid.empty() ? error : invalid;
+    }
     if (const Origin* origin = originOf(*old)) {
         Origin changed{timeline, origin->scenario,        true,
                        true,     origin->scriptedActions, origin->script};
@@ -62,7 +67,6 @@ std::string SandboxController::rebuild(const figures::Edit& edit) {
     });
     run_.tell(rebuildNotice(edit.summary, hasStarted ? std::optional(now) : std::nullopt,
                             skipped.size()));
-    std::string error;
     for (const std::string& line : edit.actions)
         if (error.empty()) error = run_.act(line);
     return error;
