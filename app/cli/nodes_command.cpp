@@ -250,6 +250,7 @@ private:
             complainOf("nodes", "warning: " + warning);
         if (verdict.kind == Kind::programError) complainOf("nodes", nodes::describeError(verdict));
         if (verdict.kind == Kind::violated) return output.finish(invariantViolated);
+        if (verdict.kind == Kind::unchecked) complainOf("nodes", verdict.message);
         const bool isComplete = verdict.kind == Kind::passed && (isSaved || !arguments_.output);
         return output.finish(isComplete ? succeeded : failed);
     }

@@ -118,8 +118,8 @@ CommandSpec nodesCommand() {
                 "responses. The same seed always gives the same run. Write -- before the program "
                 "if it has options of its own. This needs Linux on x86-64, and it is not a "
                 "security sandbox: the program runs with your permissions.\n\nThe exit code is 0 "
-                "if the invariants hold, 3 if one is violated, and 1 if the program cannot be run "
-                "or breaks the protocol.",
+                "if the invariants hold, 3 if one is violated, and 1 if the program cannot be run, "
+                "breaks the protocol, or never logs a fact that an invariant reads.",
             .rest = {"-- PROGRAM [ARGUMENT...]",
                      0,
                      anyNumber,

@@ -15,8 +15,10 @@ set_source_files_properties("${embeddedStarters}" PROPERTIES
 
 add_library(lockstep_nodes STATIC
     "${embeddedStarters}"
+    empty_checks.cpp
     program.cpp
     random_schedule.cpp
+    reply_chains.cpp
     report.cpp
     saved_run.cpp
     schedule.cpp

@@ -151,6 +151,9 @@ std::string describeVerdict(const Timeline& timeline, const Verdict& verdict) {
                                        : "All invariants hold.";
         case VerdictKind::interrupted: return "The run stopped before the final checks.";
         case VerdictKind::programError: return "The run stopped at " + describeError(verdict) + '.';
+        case VerdictKind::unchecked:
+            return "The result is unknown: " + verdict.message +
+                   (verdict.message.ends_with('?') ? "" : ".");
         case VerdictKind::violated: break;
     }
     const auto& invariant = timeline.invariants()[verdict.invariant];
@@ -178,6 +181,7 @@ std::string toText(const Report& report) {
         lines += name + " = " + value + '\n';
     for (const std::string& line : report.run.skipped)
         lines += "Skipped " + line + '\n';
+    if (verdict.kind == VerdictKind::unchecked) return lines;
     if (report.search) lines += describeSearch(*report.search);
     if (report.search && !hasFailed(verdict)) return lines;
     if (verdict.kind == VerdictKind::programError)
@@ -189,7 +193,7 @@ std::string toText(const Report& report) {
 }
 
 std::string toJson(const Report& report) {
-    constexpr const char* results[] = {"passed", "violated", "error", "interrupted"};
+    constexpr const char* results[] = {"passed", "violated", "error", "interrupted", "error"};
     const Timeline& timeline = *report.run.timeline;
     const auto& world = timeline.world().as<maelstrom::World>();
     const Verdict& verdict = report.run.verdict;

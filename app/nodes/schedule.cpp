@@ -2,21 +2,20 @@
 #include "nodes/schedule.h"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "base/message.h"
 #include "base/text.h"
 #include "kernel/network_dials.h"
 #include "kernel/short_text.h"
-#include "kernel/suggestion.h"
-#include "kernel/user_invariant.h"
 #include "maelstrom/checks.h"
 #include "maelstrom/events.h"
 #include "maelstrom/output_log.h"
 #include "maelstrom/world.h"
+#include "nodes/empty_checks.h"
+#include "nodes/reply_chains.h"
 #include "script/action_text.h"
-#include "script/expression.h"
-#include "script/text.h"
 
 namespace lockstep::nodes {
 namespace {
@@ -55,7 +54,7 @@ public:
 
     bool isCanceled() const { return options_.cancel && *options_.cancel; }
     bool canContinue() const {
-        return !isViolated_ && !worldOf(timeline_).hasFailed() && !isCanceled() &&
+        return !isViolated_ && !loopError_ && !worldOf(timeline_).hasFailed() && !isCanceled() &&
                worldOf(timeline_).clients.phase != Phase::done;
     }
 
@@ -63,7 +62,13 @@ public:
         limitLookahead(timeline_, limit);
         if (!canContinue() || !timeline_.stepClock(limit)) return false;
         isViolated_ = !timeline_.currentBreaks().empty();
+        loopError_ = chains_.observe(timeline_);
         return true;
+    }
+
+    Verdict verdict() const {
+        Verdict found = verdictOf(timeline_);
+        return found.kind == Verdict::Kind::interrupted && loopError_ ? *loopError_ : found;
     }
 
     // Returns why the command is not possible, or an empty string.
@@ -100,6 +105,8 @@ private:
     Timeline& timeline_;
     PlayOptions options_;
     bool isViolated_;
+    ReplyChains chains_;
+    std::optional<Verdict> loopError_;
 };
 
 // Replaying every node doubles the cost of a run. The busiest one, such as a leader, is the most
@@ -123,58 +130,6 @@ void checkRepeatability(const Timeline& timeline, const PlayOptions& options, Ve
         const std::string problem = world.outputs->verify(world.nodes[id.index].position);
         if (!problem.empty())
             return verdict.warnings.push_back(world.setup->name(id) + ' ' + problem);
-    }
-}
-
-// A state fact can have any value, so `role = Leader` would otherwise just be false.
-void warnOfSimilarValues(const UserInvariant& invariant, const script::Expression& condition,
-                         const script::Expression::Node& node, const Timeline& timeline,
-                         Verdict& verdict) {
-    using Kind = script::Expression::Kind;
-    for (const std::size_t part : node.parts)
-        warnOfSimilarValues(invariant, condition, condition.node(part), timeline, verdict);
-    if (node.kind != Kind::count && node.kind != Kind::comparison) return;
-    const Glob& glob = condition.uses()[node.use].glob;
-    const std::string& wanted = (node.kind == Kind::count ? node.innerValue : node.value).text;
-    // Numbers and ids such as n1 and n2 resemble each other without being typos.
-    if (glob.exactPart(1) != "state" || wanted.find_first_of("0123456789") != std::string::npos)
-        return;
-    std::vector<std::string> logged;
-    for (const auto& [name, value] : script::readFacts(timeline, glob))
-        logged.push_back(value);
-    const auto similar = nearest(wanted, logged);
-    if (!similar || std::ranges::count(logged, wanted) > 0) return;
-    verdict.warnings.push_back(
-        text::message("{name} compares {fact} with {value}, but the nodes log {logged}; check the "
-                      "spelling",
-                      {{"name", invariant.name()},
-                       {"fact", glob.pattern()},
-                       {"value", shown(wanted)},
-                       {"logged", shown(*similar)}}));
-}
-
-// Any name is a valid state fact, so a misspelled one would otherwise pass unnoticed.
-void warnOfEmptyChecks(const Timeline& timeline, Verdict& verdict) {
-    const UserInvariants& invariants = timeline.setup().scenario.invariants;
-    if (invariants.empty() && !worldOf(timeline).hasClients())
-        verdict.warnings.emplace_back(
-            "the workload none has no invariants; add your own with --invariant CONDITION");
-    for (const auto& invariant : invariants) {
-        std::vector<Fault> ignored;
-        if (const auto condition = script::readExpression(invariant->condition(), 0, ignored))
-            warnOfSimilarValues(*invariant, *condition, condition->root(), timeline, verdict);
-        for (const Glob& glob : invariant->factsRead()) {
-            if (glob.exactPart(1) != "state") continue;
-            bool isLogged = false;
-            timeline.visitFacts(Glob("*.state.*"), [&](std::string_view name, const Value&) {
-                isLogged = isLogged || glob.matches(name);
-            });
-            if (isLogged) continue;
-            verdict.warnings.push_back(
-                text::message("{name} reads {fact}, which is missing from the nodes' last state "
-                              "lines; check the spelling",
-                              {{"name", invariant->name()}, {"fact", glob.pattern()}}));
-        }
     }
 }
 
@@ -306,7 +261,7 @@ void complete(PlayedRun& run, const Schedule& schedule, const PlayOptions& optio
     while (driver.step(Time::max())) {
     }
     Verdict& verdict = run.verdict;
-    verdict = verdictOf(timeline);
+    verdict = driver.verdict();
     const auto& requests = worldOf(timeline).clients.requests;
     const std::size_t limit = worldOf(timeline).maxRequests();
     if (requests.size() >= limit && !requests[limit - 1].isFinal)
@@ -314,7 +269,7 @@ void complete(PlayedRun& run, const Schedule& schedule, const PlayOptions& optio
             requestLimitWarning(limit, requests[limit - 1].deadline.started));
     if (verdict.kind == Verdict::Kind::violated && timeline.step() != verdict.step)
         timeline.seek(verdict.step);
-    if (verdict.kind == Verdict::Kind::passed) warnOfEmptyChecks(timeline, verdict);
+    if (verdict.kind == Verdict::Kind::passed) findEmptyChecks(timeline, verdict);
     const bool hasResult =
         verdict.kind == Verdict::Kind::passed || verdict.kind == Verdict::Kind::violated;
     if (hasResult && !options.isTrial && !worldOf(timeline).hasFailed())

@@ -40,8 +40,15 @@ struct PlayedCommand {
 // The requests, faults and repairs up to a step. Unlike scheduleOf(), this does not replay the run.
 std::vector<PlayedCommand> commandsUpTo(const Timeline& timeline, Step last);
 
+// A fact or value in an invariant that no node logged.
+struct EmptyCheck {
+    std::string subject;
+    std::string message;
+};
+
 struct Verdict {
-    enum class Kind { passed, violated, programError, interrupted };
+    // A run is `unchecked` if it violated nothing, but has an empty check.
+    enum class Kind { passed, violated, programError, interrupted, unchecked };
     Kind kind = Kind::passed;
     Step step = 0;
     Time time{};
@@ -50,6 +57,7 @@ struct Verdict {
     std::string message;  // a violation's explanation, or an error that starts with the node's name
     bool isUndecided = false;                // a history was too large to check for linearizability
     std::vector<std::string> warnings = {};  // each is one line without a final period
+    std::vector<EmptyCheck> emptyChecks = {};  // `message` is that of the first
 };
 
 std::string requestLimitWarning(std::size_t limit, Time reached);

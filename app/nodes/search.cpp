@@ -12,6 +12,7 @@
 #include "kernel/timeline_copy.h"
 #include "maelstrom/output_log.h"
 #include "maelstrom/world.h"
+#include "nodes/empty_checks.h"
 
 namespace lockstep::nodes {
 namespace {
@@ -73,6 +74,7 @@ public:
         }
         result.runs = progress_.runs;
         if (!isFailure(failure_.verdict)) {
+            keepCommonEmptyChecks(result.run.verdict, failure_.verdict);
             if (isCanceled()) result.run.verdict.kind = Kind::interrupted;
             attach(*result.run.timeline, program_);
             return result;
@@ -130,6 +132,7 @@ private:
                     --trialsLeft_;
                 } else {
                     ++progress_.runs;
+                    keepCommonEmptyChecks(failure_.verdict, verdict);
                 }
                 if (!isShrinking && verdict.kind == Kind::programError && !firstError_)
                     firstError_ = {batch[at].first, trial, progress_.runs};

@@ -87,6 +87,20 @@ def repeat_id_once(request):
     send(request, id=max(os.path.getsize("counter"), 2))
 
 
+def answer_with_error(request):
+    """Starts a conversation with the other node, in which every message gets an error."""
+    other = "n1" if request["dest"] == "n0" else "n0"
+    body = {"type": "error", "code": 10, "msg_id": 1}
+    print(json.dumps({"src": request["dest"], "dest": other, "body": body}), flush=True)
+
+
+def log_briefly(request):
+    """Logs a member that only the first state line has."""
+    number = next(COUNTER)
+    print("state", json.dumps({} if number else {"first": "yes"}), file=sys.stderr, flush=True)
+    send(request, id=[request["dest"], number])
+
+
 def loop(step):
     while True:
         step()
@@ -102,6 +116,8 @@ HANDLERS = {
     "file-on-n1": lambda request: (count_in_file if request["dest"] == "n1" else count)(request),
     "file": count_in_file,
     "fails-once": repeat_id_once,
+    "errors": answer_with_error,
+    "brief-state": log_briefly,
     "raise": lambda request: request["missing"],
     "segfault": lambda request: os.kill(os.getpid(), 11),
     "garbage": lambda request: print("debug output", flush=True),

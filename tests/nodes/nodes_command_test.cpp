@@ -96,9 +96,30 @@ TEST_F(NodesCommand, AUserInvariantFindsTwoLeadersInTheExampleElection) {
     EXPECT_THAT(run("lockstep run bug.lockstep").output, HasSubstr("n0.state.role is leader"));
     EXPECT_EQ(elect("--script bug.lockstep").status, 3);
     EXPECT_EQ(elect("--invariant 'n7.status = down'").status, 2);
-    EXPECT_THAT(elect("--invariant 'n0.state.rol != leader'").errors, HasSubstr("spelling"));
-    EXPECT_THAT(elect("--invariant 'n0.state.role != Follower'").errors, HasSubstr("spelling"));
+    for (const std::string typo :
+         {"'n0.state.rol != leader'", "'n0.state.role != Follower'",
+          "'count(*.state.role = leeder) <= 1'", "'count(*.state.rol = leader) <= 1' --search 3"}) {
+        const Ended ended = elect("--json --invariant " + typo);
+        EXPECT_EQ(ended.status, 1) << typo;
+        EXPECT_THAT(ended.output, HasSubstr(R"("result":"error")")) << typo;
+        EXPECT_THAT(ended.errors, ContainsRegex("did you mean role|spelling")) << typo;
+    }
     EXPECT_THAT(elect("").errors, HasSubstr("--invariant"));
+}
+
+TEST_F(NodesCommand, AFactThatWasLoggedOnlyOnceCanBeChecked) {
+    const Ended ended =
+        nodes("--set rate=50 --invariant 'n0.state.first != no'", node("brief-state"));
+    EXPECT_EQ(ended.status, 0) << ended.errors;
+    EXPECT_EQ(ended.errors, "");
+}
+
+TEST_F(NodesCommand, AnsweringErrorsWithErrorsStopsWithoutLatency) {
+    for (const char* latency : {"--latency 0", "--set latency=0ms"}) {
+        const Ended ended = nodes(latency, node("errors"));
+        EXPECT_EQ(ended.status, 1) << latency;
+        EXPECT_THAT(ended.errors, HasSubstr("message loop")) << latency;
+    }
 }
 
 TEST_F(NodesCommand, WrapperScriptsWork) {

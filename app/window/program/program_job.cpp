@@ -38,6 +38,7 @@ ProgramResult resultOf(const nodes::PlayedRun& run) {
         // The sandbox explains violations by itself.
         case VerdictKind::violated: return {ResultStatus::violated, {}, run.timeline};
         case VerdictKind::programError: return {ResultStatus::error, verdict, run.timeline};
+        case VerdictKind::unchecked: return {ResultStatus::error, verdict};
         case VerdictKind::interrupted: break;
     }
     return {ResultStatus::canceled, verdict};
