@@ -82,6 +82,9 @@ constexpr OptionSpec sweepOptions[] = {
      .value = "TIME",
      .summary = "leave the start of each run out of the measures, such as 30s",
      .alsoCalled = "--warmup"},
+    {.name = "--hash-keys",
+     .summary = "replace hand-placed positions with hashed servers and at least 5,000 "
+                "hashed keys, and print the new script"},
     {.name = "--threads",
      .value = "N",
      .summary = "number of threads (default: one per core); does not affect the result"},

@@ -11,6 +11,7 @@
 #include "experiment/built_in.h"
 #include "experiment/conclusion.h"
 #include "experiment/experiment_file.h"
+#include "experiment/hashed_ring.h"
 #include "explorer/thread_pool.h"
 #include "script/text.h"
 #include "session/compare/sweep_findings.h"
@@ -47,14 +48,16 @@ public:
           catalog_(catalog),
           comparison_(std::move(comparison)),
           options_(comparison_.sweep),
-          topic_(topicOf(comparison_.workload, catalog)->info()) {}
+          topic_(topicOf(comparison_.workload, catalog)->info()),
+          isScript_(comparison_.lanes.size() == 1) {}
 
     bool prepare(ComparisonOutput::Kind kind) {
         constexpr std::uint64_t maxThreads = 64;
         std::uint64_t seeds = options_.seeds;
         if (!readCount(arguments_, "--seeds", experiment::maxSweepRuns, seeds) ||
             !readCount(arguments_, "--threads", maxThreads, threads_) || !readFactors() ||
-            !readMeasures() || !readChart() || !readWarmUp() || !canWriteOutput(arguments_))
+            !readMeasures() || !readChart() || !readWarmUp() || !readHashKeys() ||
+            !canWriteOutput(arguments_))
             return false;
         options_.seeds = seeds;
         series_ = session::sweepSeries(comparison_);
@@ -101,6 +104,18 @@ private:
         return true;
     }
 
+    bool readHashKeys() {
+        if (!arguments_.has("--hash-keys")) return true;
+        if (!hasHandPlacedRing(comparison_))
+            return refuse(
+                "--hash-keys needs a script with positions that were chosen by hand; remove it");
+        hashHandPlacedRings(comparison_);
+        complainOf(arguments_.command(), "measuring this script instead:");
+        for (const std::string_view line : script::linesOf(comparison_.workload.script))
+            if (!line.empty()) complain("  " + std::string(line));
+        return true;
+    }
+
     bool readFactors() {
         for (const std::string& given : arguments_.values("--vary")) {
             const std::size_t equals = given.find('=');
@@ -124,14 +139,23 @@ private:
         }
         options_.setting = factors_.front().setting;
         options_.values = factors_.front().values;
-        for (auto* lanes : {&comparison_.lanes, &options_.extraSeries}) {
-            for (experiment::Lane& lane : *lanes) {
-                for (std::size_t i = 1; i < factors_.size(); ++i)
-                    removeChange(lane.changes, factors_[i].setting);
-                if (factors_.size() > 1 && !lane.workload) lane.name.clear();
-            }
+        if (factors_.size() > 1) {
+            removeOtherFactors(comparison_.lanes);
+            removeOtherFactors(options_.extraSeries);
         }
         return true;
+    }
+
+    // Lanes that differ only in those settings become one.
+    void removeOtherFactors(std::vector<experiment::Lane>& lanes) const {
+        std::vector<experiment::Lane> kept;
+        for (experiment::Lane& lane : lanes) {
+            for (std::size_t i = 1; i < factors_.size(); ++i)
+                removeChange(lane.changes, factors_[i].setting);
+            if (!lane.workload) lane.name.clear();
+            if (std::count(kept.begin(), kept.end(), lane) == 0) kept.push_back(lane);
+        }
+        lanes = std::move(kept);
     }
 
     bool readMeasures() {
@@ -144,8 +168,7 @@ private:
             }
         }
         if (measures_.empty()) {
-            const bool isScript = comparison_.lanes.size() == 1;
-            return !isScript ||
+            return !isScript_ ||
                    refuse(text::message("nothing to measure; add --measure {example}, or see "
                                         "'lockstep topics {topic}'",
                                         {{"example", known.front().id}, {"topic", topic_.id}}));
@@ -261,8 +284,12 @@ private:
             const bool isOnlyAboutWinner =
                 kind == Kind::noValue ||
                 (kind == Kind::tooFewRuns && plan_.seeds < experiment::minDistinctRuns);
-            if (kind != Kind::unfinished && !(isTable && isOnlyAboutWinner))
-                complainOf(arguments_.command(), "warning: " + warning);
+            if (kind == Kind::unfinished || (isTable && isOnlyAboutWinner)) continue;
+            const bool offersEdit = warning == experiment::handPlacedCaution;
+            complainOf(
+                arguments_.command(),
+                "warning: " + warning +
+                    (offersEdit ? "; to replace them with hashed ones, add --hash-keys" : ""));
         }
     }
 
@@ -297,6 +324,7 @@ private:
     experiment::Experiment comparison_;
     experiment::SweepOptions& options_;
     const TopicInfo& topic_;
+    bool isScript_;                            // as opposed to a comparison file
     std::vector<experiment::Factor> factors_;  // these two come from the options
     std::vector<experiment::Measure> measures_;
     std::uint64_t threads_ = 0;

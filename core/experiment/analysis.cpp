@@ -42,12 +42,7 @@ Contrast judgeContrast(const ResultTable& table, Contrast contrast) {
     const ResultCell& ahead = table.cellFor(contrast.ahead, contrast.condition);
     const ResultCell& behind =
         table.cellFor(contrast.behind, contrast.condition);
-    // An interval without width only says that the seeds agree. By the sign
-    // test, five seeds do that by chance in 6% of experiments.
-    const bool isInformative =
-        contrast.difference.low < contrast.difference.high ||
-        table.plan.seeds > minDistinctRuns;
-    if (isInformative && contrast.difference.excludesZero() &&
+    if (contrast.difference.excludesZero() &&
         hasEnoughDistinctRuns(table, ahead, behind))
         contrast.outcome = isFlattered(ahead, behind, table.measure())
                                ? Contrast::Outcome::flattered
@@ -92,15 +87,30 @@ void addIntervals(Analysis& analysis, const ResultTable& table) {
     }
 }
 
-// A score that unfinished work flatters comes last in its place.
-void sortWithinPlaces(Analysis& analysis, const std::vector<double>& scores) {
+// Scores that unfinished work may flatter come last in their place, in order of
+// how much work they leave out.
+void sortWithinPlaces(Analysis& analysis, const ResultTable& table,
+                      const std::vector<double>& scores) {
     std::vector<bool> isSuspect(scores.size());
+    std::vector<double> leftOut(scores.size());
     for (const Contrast& contrast : analysis.contrasts)
         if (contrast.outcome == Contrast::Outcome::flattered)
             isSuspect[contrast.ahead] = true;
+    for (std::size_t i = 0; i < scores.size(); ++i) {
+        for (std::size_t condition = 0; condition < table.conditionCount();
+             ++condition) {
+            const ResultCell& cell = table.cellFor(i, condition);
+            if (!isFlattered(cell, {.center = cell.center}, table.measure()))
+                continue;
+            isSuspect[i] = true;
+            leftOut[i] += std::floor((cell.unanswered + cell.unprocessed()) /
+                                     ResultCell::toleratedShare);
+        }
+    }
     const auto finalOrder = [&](const Rank& rank) {
-        return std::tuple<std::size_t, bool, double>(
-            rank.place, isSuspect[rank.contender], scores[rank.contender]);
+        const std::size_t i = rank.contender;
+        return std::tuple<std::size_t, bool, double, double>(
+            rank.place, isSuspect[i], leftOut[i], scores[i]);
     };
     stableSort(analysis.ranking, [&](const Rank& a, const Rank& b) {
         return finalOrder(a) < finalOrder(b);
@@ -148,7 +158,7 @@ void addRanking(Analysis& analysis, const ResultTable& table) {
         }
         if (isGap) place = i + 2;
     }
-    sortWithinPlaces(analysis, scores);
+    sortWithinPlaces(analysis, table, scores);
 }
 
 // The measures that were asked for come first, and then failures. A better
@@ -161,16 +171,15 @@ std::vector<std::size_t> possibleCosts(const ResultTable& table) {
     for (std::size_t i = hasOtherMean ? 0 : 1; i < plan.measures.size(); ++i) {
         const Measure& measure = plan.measures[i];
         // In a single run, some minor measure is always worse by chance.
-        const bool isMain =
-            !measure.column.empty() || measure.role == Measure::Role::lost;
+        const bool isMain = !measure.column.empty() || measure.countsLosses();
         if (measure.better != Measure::Better::neither &&
             (isMain || plan.seeds > 1))
             indexes.push_back(i);
     }
     std::stable_partition(indexes.begin(), indexes.end(), [&](std::size_t i) {
-        const Measure::Role role = plan.measures[i].role;
-        return role == Measure::Role::lost ||
-               (i < plan.reportedMeasures() && role != Measure::Role::open);
+        const Measure& measure = plan.measures[i];
+        return measure.countsLosses() ||
+               (i < plan.reportedMeasures() && !measure.countsUnfinished());
     });
     return indexes;
 }
@@ -228,7 +237,7 @@ std::optional<Cost> findCost(const ResultTable& table, const Analysis& analysis,
         for (std::size_t i = 0; i < conditions; ++i) {
             const std::size_t condition = (lead.condition + i) % conditions;
             if (index == 0 && condition != lead.condition) continue;
-            const bool isRemote = i > 0 && measure.role != Measure::Role::lost;
+            const bool isRemote = i > 0 && !measure.countsLosses();
             if (isRemote && !ledConditions.contains(condition)) continue;
             const ResultCell& cell = table.cellFor(lead.ahead, condition);
             const ResultCell& rival = table.cellFor(lead.behind, condition);
@@ -237,8 +246,8 @@ std::optional<Cost> findCost(const ResultTable& table, const Analysis& analysis,
                  rival.withoutLatency >
                      cell.withoutLatency + ResultCell::toleratedShare))
                 continue;
-            if (measure.role == Measure::Role::open &&
-                cell.openShare <= ResultCell::toleratedShare)
+            if (measure.countsUnfinished() &&
+                cell.openShare + cell.queuedShare <= ResultCell::toleratedShare)
                 continue;
             const auto own = table.valuesOf(cell, index);
             const auto other = table.valuesOf(rival, index);

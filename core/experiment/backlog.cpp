@@ -29,18 +29,26 @@ double numberIn(const AnyWorld& world, const Glob& fact) {
     return number;
 }
 
+// A design has one for each of its groups of clients.
+std::vector<SettingId> settingsCalled(std::string_view name,
+                                      const Timeline& run) {
+    const TopicInfo& topic = run.topic().info();
+    std::vector<SettingId> all = settingsOf(topic, run.setup().scenario);
+    std::erase_if(all, [&](const SettingId& setting) {
+        return topic.dials[setting.dial].name != name;
+    });
+    return all;
+}
+
 // Whether the topic has the setting, and all of its owners have this value.
 bool isSetTo(std::string_view name, std::string_view value,
              const Timeline& run) {
-    const TopicInfo& topic = run.topic().info();
-    bool isFound = false;
-    for (const SettingId& setting : settingsOf(topic, run.setup().scenario)) {
-        const DialInfo& dial = topic.dials[setting.dial];
-        if (dial.name != name) continue;
-        if (toText(dial, setting.current(run)) != value) return false;
-        isFound = true;
-    }
-    return isFound;
+    const std::vector<SettingId> all = settingsCalled(name, run);
+    return !all.empty() &&
+           std::all_of(all.begin(), all.end(), [&](const SettingId& setting) {
+               return toText(run.topic().info().dials[setting.dial],
+                             setting.current(run)) == value;
+           });
 }
 
 // Only open-loop arrivals can keep a queue growing. A closed loop never has
@@ -50,41 +58,15 @@ bool canKeepGrowing(const Timeline& end) {
            !isSetTo("loop", "closed", end);
 }
 
-// A fault late in a run can lift the queue to a higher level, where it stays.
-// That looks like growth, so a copy of the run continues for two more lengths.
-// Steady growth would lift the second of them by more than the rise so far.
-bool levelsOffLater(const Timeline& end, const Glob& open,
-                    const Backlog& backlog) {
-    constexpr double suddenShare = 0.25;
-    constexpr double continuedShare = 0.25;
-    const double rise = backlog.fourth - backlog.first;
-    if (!keepsRising(backlog, 2) ||
-        backlog.second - backlog.first > suddenShare * rise)
-        return false;
-    const auto world = end.world().clone();
-    const auto nextMean = [&] {
-        double sum = 0;
-        for (std::size_t sample = 0; sample < maxSamples; ++sample) {
-            for (Step step = 0; step <= end.step() / maxSamples; ++step) {
-                const auto due = world->next();
-                if (!due) break;
-                world->setNow(due->time);
-                world->play(due->action, nullptr);
-            }
-            sum += numberIn(*world, open);
-        }
-        return sum / maxSamples;
-    };
-    const double first = nextMean();
-    return std::abs(nextMean() - first) < continuedShare * rise;
-}
-
 // A copy of the run's last state, in which no new requests arrive. Each topic
 // accepts only some of these lines.
 std::unique_ptr<AnyWorld> withoutTraffic(const Timeline& end) {
     auto world = end.world().clone();
-    for (const std::string_view line :
-         {"arrivals none", "loop open", "clients none"}) {
+    std::vector<std::string> lines;
+    for (const SettingId& setting : settingsCalled("arrivals", end))
+        lines.push_back("arrivals " + setting.withOwner("none"));
+    lines.insert(lines.end(), {"loop open", "clients none"});
+    for (const std::string& line : lines) {
         Fault ignored;
         const auto written =
             parseAction(line, end.topic().info(), end.setup(), ignored);
@@ -117,7 +99,7 @@ bool growsOnAverage(const std::vector<Backlog>& runs) {
 
 BacklogTracker::BacklogTracker(const std::vector<Measure>& measures) {
     for (const Measure& measure : measures)
-        if (measure.role == Measure::Role::open) open_.emplace(measure.source);
+        if (measure.countsUnfinished()) open_.emplace_back(measure.source);
 }
 
 void BacklogTracker::addSample(const Timeline& run) {
@@ -131,7 +113,39 @@ void BacklogTracker::addSample(const Timeline& run) {
 }
 
 double BacklogTracker::openIn(const AnyWorld& world) const {
-    return numberIn(world, *open_);
+    double open = 0;
+    for (const Glob& fact : open_)
+        open += numberIn(world, fact);
+    return open;
+}
+
+// A fault late in a run can lift the queue to a higher level, where it stays.
+// That looks like growth, so a copy of the run continues for two more lengths.
+// Steady growth would lift the second of them by more than the rise so far.
+bool BacklogTracker::levelsOffLater(const Timeline& end,
+                                    const Backlog& backlog) const {
+    constexpr double suddenShare = 0.25;
+    constexpr double continuedShare = 0.25;
+    const double rise = backlog.fourth - backlog.first;
+    if (!keepsRising(backlog, 2) ||
+        backlog.second - backlog.first > suddenShare * rise)
+        return false;
+    const auto world = end.world().clone();
+    const auto nextMean = [&] {
+        double sum = 0;
+        for (std::size_t sample = 0; sample < maxSamples; ++sample) {
+            for (Step step = 0; step <= end.step() / maxSamples; ++step) {
+                const auto due = world->next();
+                if (!due) break;
+                world->setNow(due->time);
+                world->play(due->action, nullptr);
+            }
+            sum += openIn(*world);
+        }
+        return sum / maxSamples;
+    };
+    const double first = nextMean();
+    return std::abs(nextMean() - first) < continuedShare * rise;
 }
 
 // Continues a copy of the run to several times its length. The queue must have
@@ -160,11 +174,11 @@ bool BacklogTracker::leavesRequestsStuck(const Timeline& end) const {
     constexpr Step stepsPerCheck = 16;
     constexpr Step extraSteps = 1000;
     constexpr double timesSlowest = 10;
-    if (!open_ || openIn(end.world()) == 0) return false;
+    if (openIn(end.world()) == 0) return false;
     if (!end.world().next()) return true;
     // Calls in other topics always end, and their servers may be a user's
     // program, which must not run past the end.
-    if (!settingNamed("arrivals", end.topic().info())) return false;
+    if (settingsCalled("arrivals", end).empty()) return false;
     const auto isLongWait = [&](Duration wait) {
         if (wait < end.time()) return false;
         const std::chrono::duration<double, std::milli> slowest(
@@ -206,7 +220,7 @@ Backlog BacklogTracker::backlog(const Timeline& end) const {
                         Statistic::mean);
     };
     Backlog result{quarter(0), quarter(1), quarter(2), quarter(3)};
-    if (end.step() <= shortRun && levelsOffLater(end, *open_, result))
+    if (end.step() <= shortRun && levelsOffLater(end, result))
         return {.isStuck = isStuck};
     result.isStuck = isStuck;
     // The rise must also exceed that of a random walk with the same steps.

@@ -27,22 +27,23 @@ bool growsOnAverage(const std::vector<Backlog>& runs);
 
 class BacklogTracker {
 public:
-    // It reads the measure whose role is `open`, if there is one.
+    // It adds up the measures that count unfinished work, if there are any.
     explicit BacklogTracker(const std::vector<Measure>& measures);
 
     // Call after each step.
     void observe(const Timeline& run) {
-        if (open_ && ++sinceSample_ == stride_) addSample(run);
+        if (!open_.empty() && ++sinceSample_ == stride_) addSample(run);
     }
     Backlog backlog(const Timeline& end) const;
 
 private:
     void addSample(const Timeline& run);
     double openIn(const AnyWorld& world) const;
+    bool levelsOffLater(const Timeline& end, const Backlog& backlog) const;
     bool doublesLater(const Timeline& end, double level) const;
     bool leavesRequestsStuck(const Timeline& end) const;
 
-    std::optional<Glob> open_;
+    std::vector<Glob> open_;
     std::vector<double> samples_;
     // The length of a run is not known ahead, so the stride keeps doubling.
     Step stride_ = 4;

@@ -41,7 +41,6 @@ SpecialCase readCase(const lesson::YamlNode& node, lesson::Faults& errors) {
     result.target = fields.textIfAny("target");
     result.notBefore =
         parseDuration(fields.textIfAny("not-before")).value_or(Duration{});
-    result.hashesKeys = fields.textIfAny("keys") == "hashed";
     fields.finish();
     return result;
 }

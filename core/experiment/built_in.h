@@ -22,7 +22,6 @@ struct SpecialCase {
     // action is on that server, which other lanes and seeds look up again.
     std::string target = {};
     Duration notBefore = {};  // for that action, so that the server exists
-    bool hashesKeys = false;  // replaces a hand-placed ring
 };
 
 // builtInMeasures(), and the contents of TOPIC/defaults.yaml.

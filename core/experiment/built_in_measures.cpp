@@ -37,7 +37,8 @@ Measure readMeasure(std::map<std::string, std::string> row,
         .better = enumeratorNamed<Measure::Better>(row["better"],
                                                    {"lower", "higher"}),
         .role = enumeratorNamed<Measure::Role>(
-            row["role"], {"latency", "requests", "open", "lost"}),
+            row["role"], {"latency", "backlog", "requests", "open", "lost",
+                          "queued", "dead"}),
         .column = row["column"],
         .description = row["description"],
         .span =

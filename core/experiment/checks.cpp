@@ -189,9 +189,14 @@ private:
         for (std::size_t lane = 0; lane < lanes.size(); ++lane) {
             const auto [twin, isNew] = seen.emplace(lanes[lane].value(), lane);
             if (isNew) continue;
+            // Single runs have no workloads here, so they can look alike.
+            const bool isCopy =
+                plan_.seeds > 1 &&
+                plan_.variants[lane] == plan_.variants[twin->second];
             warn(Kind::mislabeled,
-                 "the change from “{first}” to “{second}” had no effect on "
-                 "these results",
+                 isCopy ? "the lanes “{first}” and “{second}” are identical"
+                        : "the change from “{first}” to “{second}” had no "
+                          "effect on these results",
                  {{"first", table_.labels.series[twin->second]},
                   {"second", table_.labels.series[lane]}});
             return;
@@ -325,7 +330,7 @@ private:
                                        : text::list(names);
     }
 
-    void addCautions() {
+    void checkUnfinishedWork() {
         const std::string growing = describeCells([](const ResultCell& cell) {
             return cell.isGrowing && !cell.isStuck;
         });
@@ -349,6 +354,16 @@ private:
                  {{"share", text::percent(ResultCell::toleratedShare)},
                   {"state", table_.unansweredLabel()},
                   {"cells", partial}});
+        const std::string dead = describeCells([](const ResultCell& cell) {
+            return cell.deadShare > ResultCell::toleratedShare;
+        });
+        if (!dead.empty())
+            warn(Kind::caution, "messages die in a queue for {cells}",
+                 {{"cells", dead}});
+    }
+
+    void addCautions() {
+        checkUnfinishedWork();
         if (plan_.variants.front().warmUp > Duration{} &&
             !table_.measure().excludesWarmUp())
             warn(Kind::caution, "the warm-up does not apply to {measure}",
@@ -364,11 +379,9 @@ private:
                 plan_.variants.front().workload, table_.measure());
             !caution.empty())
             warnings_.push_back({Kind::caution, std::move(caution)});
-        if (plan_.replacesHandPlacedRing)
-            warn(Kind::caution,
-                 "the sweep replaces the hand-placed ring with hashed servers "
-                 "and, unless you vary them, at least {keys} hashed keys",
-                 {{"keys", text::grouped(minHashedKeys)}});
+        if (std::ranges::any_of(plan_.variants, isHandPlacedRing,
+                                &Variant::workload))
+            warn(Kind::caution, handPlacedCaution, {});
     }
 
     const ResultTable& table_;

@@ -281,13 +281,9 @@ private:
     }
 
     std::string flatteryOf(const Contrast& lead) {
-        const ResultCell& cell = table_.cellFor(lead.ahead, lead.condition);
-        const std::string reason = text::message(
-            cell.isStuck     ? "some of its requests are stuck"
-            : cell.isGrowing ? "its queue is still growing"
-                             : "leaves {share} of requests {state}",
-            {{"share", formatValue(cell.unanswered, Measure::Unit::share)},
-             {"state", table_.unansweredLabel()}});
+        const std::string reason =
+            whyFlattered(table_, table_.cellFor(lead.ahead, lead.condition),
+                         table_.cellFor(lead.behind, lead.condition));
         return noWinner + text::message(
                               "{name} looks better on {measure}{where} ({own} "
                               "against {other}), but {reason}",

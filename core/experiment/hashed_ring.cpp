@@ -21,12 +21,37 @@ std::string withoutPositions(std::string_view line) {
     if (words.size() < 2) return std::string(line);
     const Word& verb = words[0];
     if (verb.is("given") || verb.is("move") ||
-        (verb.is("key-positions") && !words[1].is("none")) ||
-        (verb.is("hash") && words[1].is("number")))
+        (verb.is("key-positions") && !words[1].is("none")))
         return {};
     if ((verb.is("add") || verb.is("add-at")) && words.size() > 2)
         return "add " + std::string(words[1].raw);
     return std::string(line);
+}
+
+void hashIfHandPlaced(Workload& workload) {
+    if (!isHandPlacedRing(workload)) return;
+    Workload hashed;
+    std::uint64_t keys = minHashedKeys;
+    for (const std::string_view line : script::linesOf(workload.script)) {
+        const std::vector<Word> words = wordsOfLine(line);
+        const std::string keyword = words.size() < 2 ? "" : words[0].text;
+        const std::string kept = withoutPositions(line);
+        const bool isReplaced = keyword == "topic" || keyword == "seeded" ||
+                                (keyword == "hash" && words[1].is("number"));
+        if (keyword == "keys") {
+            keys = std::max<std::uint64_t>(
+                keys, script::wholeNumber(words[1].text).value_or(0));
+        } else if (!isReplaced && !kept.empty()) {
+            hashed.script += kept + '\n';
+        }
+    }
+    for (ScheduledAction action : workload.actions) {
+        action.line = withoutPositions(action.line);
+        if (!action.line.empty()) hashed.actions.push_back(action);
+    }
+    hashed.script.insert(
+        0, "topic ring\nseeded on\nkeys " + std::to_string(keys) + '\n');
+    workload = std::move(hashed);
 }
 
 }  // namespace
@@ -40,35 +65,30 @@ bool isHashRing(const Workload& workload) {
     return false;
 }
 
-bool hashHandPlacedRing(Workload& workload) {
-    if (!isHashRing(workload)) return false;
-    Workload hashed;
+bool isHandPlacedRing(const Workload& workload) {
+    const auto places = [](std::string_view line) {
+        return withoutPositions(line) != line;
+    };
+    return isHashRing(workload) &&
+           (std::ranges::any_of(script::linesOf(workload.script), places) ||
+            std::ranges::any_of(workload.actions, places,
+                                &ScheduledAction::line));
+}
 
-    bool isHandPlaced = false;
-    std::uint64_t keys = minHashedKeys;
-    for (const std::string_view line : script::linesOf(workload.script)) {
-        const std::vector<Word> words = wordsOfLine(line);
-        const std::string keyword = words.size() < 2 ? "" : words[0].text;
-        const std::string kept = withoutPositions(line);
-        isHandPlaced |= kept != line;
-        if (keyword == "keys") {
-            keys = std::max<std::uint64_t>(
-                keys, script::wholeNumber(words[1].text).value_or(0));
-        } else if (keyword != "topic" && keyword != "seeded" && !kept.empty()) {
-            hashed.script += kept + '\n';
-        }
-    }
+bool hasHandPlacedRing(const Experiment& comparison) {
+    const auto hasOwn = [](const Lane& lane) {
+        return lane.workload && isHandPlacedRing(*lane.workload);
+    };
+    return isHandPlacedRing(comparison.workload) ||
+           std::ranges::any_of(comparison.lanes, hasOwn) ||
+           std::ranges::any_of(comparison.sweep.extraSeries, hasOwn);
+}
 
-    for (ScheduledAction action : workload.actions) {
-        const std::string kept = withoutPositions(action.line);
-        isHandPlaced |= std::exchange(action.line, kept) != kept;
-        if (!kept.empty()) hashed.actions.push_back(action);
-    }
-    if (!isHandPlaced) return false;
-    hashed.script.insert(
-        0, "topic ring\nseeded on\nkeys " + std::to_string(keys) + '\n');
-    workload = std::move(hashed);
-    return true;
+void hashHandPlacedRings(Experiment& comparison) {
+    hashIfHandPlaced(comparison.workload);
+    for (auto* lanes : {&comparison.lanes, &comparison.sweep.extraSeries})
+        for (Lane& lane : *lanes)
+            if (lane.workload) hashIfHandPlaced(*lane.workload);
 }
 
 }  // namespace lockstep::experiment

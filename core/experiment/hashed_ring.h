@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A ring that was placed by hand illustrates one case. Its few, evenly spread
-// keys would make every other setting look worse, so a sweep hashes instead.
+// keys would make every other setting look worse, so the user can ask to
+// replace it with a hashed ring.
 #pragma once
 
 #include "experiment/experiment.h"
@@ -9,11 +10,16 @@ namespace lockstep::experiment {
 
 inline constexpr std::size_t minHashedKeys = 5000;
 
-bool isHashRing(const Workload& workload);
+inline constexpr const char* handPlacedCaution =
+    "the positions were chosen by hand, so these results may not be typical";
 
-// Removes all positions, and hashes at least minHashedKeys keys onto a ring
-// that differs by seed. Returns false, and changes nothing, for any other
-// workload.
-bool hashHandPlacedRing(Workload& workload);
+bool isHashRing(const Workload& workload);
+bool isHandPlacedRing(const Workload& workload);
+// In the shared workload, or in that of a lane.
+bool hasHandPlacedRing(const Experiment& comparison);
+
+// Removes all positions from each hand-placed ring, and hashes at least
+// minHashedKeys keys onto a ring that differs by seed.
+void hashHandPlacedRings(Experiment& comparison);
 
 }  // namespace lockstep::experiment

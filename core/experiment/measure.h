@@ -27,9 +27,20 @@ struct Measure {
     };
     enum class Unit { number, time, share };  // times are in ms
     enum class Better { neither, lower, higher };
-    // A latency covers only answered requests, so a verdict checks it against
-    // the requests that are open or lost.
-    enum class Role { none, latency, requests, open, lost };
+    // A verdict checks a measure against the work that it leaves out.
+    enum class Role {
+        none,
+        latency,  // covers only answered requests
+        backlog,  // some of the open requests
+        // The others count the work.
+        requests,
+        open,
+        lost,
+        // A queue has answered the senders of these messages, so their
+        // requests look successful.
+        queued,
+        dead,
+    };
 
     std::string id;
     std::string label = {};  // as in a sentence: "p95 latency"
@@ -52,6 +63,13 @@ struct Measure {
     // Whether it must look at every step, which makes a run much slower.
     bool followsSteps() const;
     bool excludesWarmUp() const;
+    bool countsWork() const { return role >= Role::requests; }
+    bool countsUnfinished() const {
+        return role == Role::open || role == Role::queued;
+    }
+    bool countsLosses() const {
+        return role == Role::lost || role == Role::dead;
+    }
     // 0.95 for a fact such as overall.p95.
     std::optional<double> percentile() const;
 

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <span>
 
+#include "base/message.h"
 #include "base/stable_sort.h"
 #include "base/text.h"
 #include "table/csv.h"
@@ -14,9 +15,11 @@ namespace {
 
 using CellRuns = std::span<const RunResult* const>;
 
-bool gainsFromOpenRequests(const Measure& measure) {
-    return measure.better == Measure::Better::lower &&
-           measure.role != Measure::Role::open;
+constexpr double negligibleShare = 0.01;
+
+// Dropping requests is the easiest way to shorten a queue.
+bool measuresBacklog(const Measure& measure) {
+    return measure.countsUnfinished() || measure.role == Measure::Role::backlog;
 }
 
 void countUnanswered(ResultCell& cell, CellRuns runs,
@@ -30,13 +33,24 @@ void countUnanswered(ResultCell& cell, CellRuns runs,
     const double requests = total(Measure::Role::requests);
     if (requests == 0) return;
     cell.requests = requests;
+    cell.requestsPerRun = requests / static_cast<double>(runs.size());
     cell.openShare = total(Measure::Role::open) / requests;
-    cell.withoutLatency =
-        cell.openShare + total(Measure::Role::lost) / requests;
-    if (gainsFromOpenRequests(measures.front()))
-        cell.unanswered = measures.front().role == Measure::Role::latency
-                              ? cell.withoutLatency
-                              : cell.openShare;
+    const double lostShare = total(Measure::Role::lost) / requests;
+    cell.withoutLatency = cell.openShare + lostShare;
+    const Measure& measure = measures.front();
+    if (measure.better == Measure::Better::neither) return;
+    if (measure.role != Measure::Role::queued)
+        cell.queuedShare = total(Measure::Role::queued) / requests;
+    cell.deadShare = total(Measure::Role::dead) / requests;
+    if (measure.role == Measure::Role::dead)
+        for (const RunResult* run : runs)
+            cell.deadShare -=
+                run->readings.front().number().value_or(0) / requests;
+    if (measure.better == Measure::Better::higher) return;
+    cell.unanswered = measure.role == Measure::Role::latency
+                          ? cell.withoutLatency
+                      : measuresBacklog(measure) ? lostShare
+                                                 : cell.openShare;
 }
 
 // Some overloads start in only a few seeds, which the average would hide.
@@ -123,6 +137,26 @@ bool owesMeanToFailures(const ResultCell& cell, const ResultCell& other,
            clearlyExceeds(cell, lost, other, otherLost);
 }
 
+// A queue answers its callers at once, so it hides what happens to their work.
+bool isFlatteredByQueue(const ResultCell& cell, const ResultCell& other,
+                        const Measure& measure) {
+    double excess = cell.unprocessed() - other.unprocessed();
+    // The other's latency may leave out the same work, as open or failed calls.
+    if (measure.role == Measure::Role::latency)
+        excess -= std::max(other.withoutLatency - cell.withoutLatency, 0.0);
+    if (excess <= 0) return false;
+    if (excess > negligibleShare &&
+        (cell.unprocessed() > ResultCell::toleratedShare || cell.isGrowing ||
+         cell.isStuck))
+        return true;
+    // A few messages are enough if they make up half of a lead in a count.
+    const double lead = std::abs(cell.center - other.center);
+    if (lead == 0) return false;
+    if (measure.better == Measure::Better::higher)
+        return 2 * excess * cell.center >= lead;
+    return measure.countsWork() && 2 * excess * cell.requestsPerRun >= lead;
+}
+
 std::size_t runsPerValue(const SweepPlan& plan) {
     return plan.runCount() /
            (plan.factors.empty() ? 1 : plan.factors.front().values.size());
@@ -132,15 +166,15 @@ std::size_t runsPerValue(const SweepPlan& plan) {
 
 bool isFlattered(const ResultCell& cell, const ResultCell& other,
                  const Measure& measure) {
-    constexpr double negligibleShare = 0.01;
     // Failing the slowest 1% of requests is enough to hide a p99.
     const double tolerated = std::min(ResultCell::toleratedShare,
                                       1 - measure.percentile().value_or(0));
-    const bool dependsOnLength = measure.role == Measure::Role::latency ||
-                                 measure.role == Measure::Role::lost;
+    const bool dependsOnLength =
+        measure.role == Measure::Role::latency || measure.countsLosses();
     const bool isFaster =
         measure.role == Measure::Role::latency && cell.center < other.center;
     return ((cell.isGrowing || cell.isStuck) && dependsOnLength) ||
+           isFlatteredByQueue(cell, other, measure) ||
            (isFaster && (hidesStuckRequests(cell, other, measure) ||
                          owesMeanToFailures(cell, other, measure))) ||
            (cell.unanswered > tolerated &&
@@ -171,6 +205,11 @@ bool ResultTable::isComplete() const {
 const ResultCell& ResultTable::cellOf(std::size_t run) const {
     const std::size_t index = run / plan.seeds;
     return cells[index % cells.size()][index / cells.size()];
+}
+
+const char* ResultTable::unansweredLabel() const {
+    if (measure().role == Measure::Role::latency) return "open or failed";
+    return measuresBacklog(measure()) ? "failed" : "still open";
 }
 
 std::string ResultTable::cellName(std::size_t series, std::size_t value) const {
@@ -215,6 +254,27 @@ ResultTable tabulate(const Sweep& sweep, Statistic statistic,
                     std::move(labels));
 }
 
+std::string whyFlattered(const ResultTable& table, const ResultCell& cell,
+                         const ResultCell& other) {
+    const bool isQueue = isFlatteredByQueue(cell, other, table.measure());
+    const bool isDead = isQueue && cell.deadShare > cell.queuedShare;
+    if (!isDead && cell.isStuck) return "some of its requests are stuck";
+    if (!isDead && cell.isGrowing) return "its queue is still growing";
+    if (!isQueue)
+        return text::message(
+            "leaves {share} of requests {state}",
+            {{"share", formatValue(cell.unanswered, Measure::Unit::share)},
+             {"state", table.unansweredLabel()}});
+    const double messages =
+        cell.requestsPerRun * (isDead ? cell.deadShare : cell.queuedShare);
+    return text::message(
+        isDead ? "loses {messages} that a queue had accepted"
+               : "leaves {messages} unfinished in a queue",
+        {{"messages",
+          text::count(std::max<long long>(std::llround(messages), 1),
+                      "message")}});
+}
+
 std::string flagsOf(const ResultTable& table, std::size_t run) {
     const RunNotes& notes = table.runs[run]->notes;
     const ResultCell& cell = table.cellOf(run);
@@ -224,6 +284,12 @@ std::string flagsOf(const ResultTable& table, std::size_t run) {
     if (!notes.unreached.empty()) flags.emplace_back("action never reached");
     if (cell.growsInEveryRun || (cell.isGrowing && notes.backlog.isGrowing))
         flags.emplace_back("queue still growing");
+    const auto total = [&](Measure::Role role) {
+        return totalOf(role, table.runs[run]->readings, table.plan.measures);
+    };
+    if (total(Measure::Role::dead) >
+        ResultCell::toleratedShare * total(Measure::Role::requests))
+        flags.emplace_back("messages dead");
     if (notes.backlog.isStuck) flags.emplace_back("requests stuck");
     return text::join(flags, "; ");
 }

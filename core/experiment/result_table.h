@@ -27,7 +27,11 @@ struct ResultCell {
     double unanswered = 0;
     double withoutLatency = 0;  // the share that are open or lost
     double requests = 0;        // in all its runs together
+    double requestsPerRun = 0;
     double openShare = 0;
+    // Messages for each request, unless the measure itself counts them.
+    double queuedShare = 0;
+    double deadShare = 0;
     bool isGrowing = false;  // its queue, when its runs end
     bool growsInEveryRun = false;
     bool isStuck = false;  // in some run; see Backlog
@@ -35,8 +39,10 @@ struct ResultCell {
     // A few requests are always in progress, even in a healthy system.
     static constexpr double toleratedShare = 0.05;
     bool leavesOutRequests() const { return unanswered > toleratedShare; }
+    double unprocessed() const { return queuedShare + deadShare; }
     bool isIncomplete() const {
-        return unfinished > 0 || isGrowing || isStuck || leavesOutRequests();
+        return unfinished > 0 || isGrowing || isStuck || leavesOutRequests() ||
+               unprocessed() > toleratedShare;
     }
 };
 
@@ -93,10 +99,7 @@ struct ResultTable {
         return formatValue(value, measure().unit);
     }
     // What ResultCell::unanswered counts.
-    const char* unansweredLabel() const {
-        return measure().role == Measure::Role::latency ? "open or failed"
-                                                        : "still open";
-    }
+    const char* unansweredLabel() const;
 };
 
 // The plan and the runs must outlive the table.
@@ -104,6 +107,10 @@ ResultTable tabulate(const SweepPlan& plan, std::vector<const RunResult*> runs,
                      Statistic statistic, ResultLabels labels);
 ResultTable tabulate(const Sweep& sweep, Statistic statistic,
                      ResultLabels labels);
+
+// Why isFlattered() holds, as the words after "but".
+std::string whyFlattered(const ResultTable& table, const ResultCell& cell,
+                         const ResultCell& other);
 
 // Why a finished run's numbers need care, in a few words. Empty if they do not.
 std::string flagsOf(const ResultTable& table, std::size_t run);

@@ -7,7 +7,6 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "experiment/built_in_measures.h"
-#include "experiment/hashed_ring.h"
 #include "script/text.h"
 
 namespace lockstep::experiment {
@@ -105,9 +104,7 @@ bool mayViolateInvariants(const SweepPlan& plan, const TopicInfo& topic,
 }
 
 bool supports(const Measure& measure, SweepPurpose purpose) {
-    if (measure.role != Measure::Role::none &&
-        measure.role != Measure::Role::latency)
-        return true;
+    if (measure.countsWork()) return true;
     if (purpose == SweepPurpose::data) return false;
 
     const bool isMainTimer =
@@ -151,12 +148,6 @@ void completePlan(SweepPlan& plan, SweepPurpose purpose,
     const TopicInfo& topic =
         topicOf(plan.variants.front().workload, catalog)->info();
     const std::vector<Measure>& known = builtInMeasures(topic);
-    // A fact such as one key's owner asks about the ring as it was placed.
-    const bool measuresLoad =
-        std::count(known.begin(), known.end(), plan.measures.front()) > 0;
-    for (Variant& variant : plan.variants)
-        if (measuresLoad && hashHandPlacedRing(variant.workload))
-            plan.replacesHandPlacedRing = true;
     for (const Measure& measure : known) {
         if (!supports(measure, purpose) ||
             std::count(plan.measures.begin(), plan.measures.end(), measure) > 0)

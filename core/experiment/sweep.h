@@ -30,7 +30,6 @@ struct SweepPlan {
     std::vector<Measure> measures = {};
     // So many of the last measures only support the verdict.
     std::size_t supporting = 0;
-    bool replacesHandPlacedRing = false;
 
     std::size_t reportedMeasures() const {
         return measures.size() - supporting;
@@ -51,8 +50,8 @@ struct SweepPlan {
 enum class SweepPurpose { data, verdict };
 
 // Adds the measures that the checks need and, for a verdict, those that can
-// show a cost. It also replaces a hand-placed ring. Call it once, on a plan
-// whose scripts are valid and that has a measure.
+// show a cost. Call it once, on a plan whose scripts are valid and that has a
+// measure.
 void completePlan(SweepPlan& plan, SweepPurpose purpose,
                   const Catalog& catalog);
 

@@ -157,6 +157,20 @@ TEST_F(SweepCommand, JsonHasTheWinnerItsIntervalsAndWarnings) {
     }
 }
 
+TEST_F(SweepCommand, AHandPlacedRingIsReplacedOnlyOnRequest) {
+    folder.write("ring.lockstep",
+                 "topic ring\nservers a b\ngiven a at=10\ngiven b at=20\nkeys x y z\n"
+                 "key-positions x=15 y=16 z=19\nadd c 18\n");
+    const std::string sweep = "sweep ring.lockstep --vary replicas=1 --seeds 1 --measure moved";
+    const auto placed = run(sweep);
+    EXPECT_THAT(placed.output, HasSubstr("\n1,1,2\n"));
+    EXPECT_THAT(placed.errors, HasSubstr("add --hash-keys"));
+    const auto hashed = run(sweep + " --hash-keys");
+    EXPECT_NE(hashed.output, placed.output);
+    EXPECT_THAT(hashed.errors, HasSubstr("  keys 5000\n"));
+    EXPECT_EQ(run("sweep elect.lockstep --vary loss=0% --measure time --hash-keys").status, 2);
+}
+
 TEST_F(SweepCommand, ALessonBlockReadsBackAndItsSourceReproducesIt) {
     for (const std::string& command : {sizes, sizes + " --vary loss=0%,100% --chart distribution",
                                        sizes + ",step --chart trade-off",

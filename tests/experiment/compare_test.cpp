@@ -272,15 +272,42 @@ TEST_F(CompareModel, LongLanesAreSimulatedInTheBackgroundAndCanBeStopped) {
     EXPECT_EQ(controls.status().sweepButton, "Run again");
 }
 
-TEST_F(CompareModel, ASweepOfTheHandPlacedRingShowsThatVirtualNodesHelp) {
+TEST_F(CompareModel, AHandPlacedRingIsHashedOnlyOnRequest) {
     start("ring");
     compare();
     controller.edit([](Experiment& next) { next.measure = "deviation"; });
+    const experiment::Workload placed = controller.comparison().workload;
+    finishSweep();
+    EXPECT_EQ(controller.sweep()->plan().variants.front().workload, placed);
+    EXPECT_THAT(controller.verdict().detail, HasSubstr("chosen by hand"));
+    ASSERT_EQ(controls.layout().sharedButtons.front().id, "hashKeys");
+
+    controls.press("hashKeys");
+    EXPECT_NE(controls.layout().sharedButtons.front().id, "hashKeys");
+    EXPECT_THAT(controller.text(), HasSubstr("keys 5000"));
+    controller.undo();
+    EXPECT_EQ(controller.comparison().workload, placed);
+    controller.redo();
+    controller.edit(
+        [this](Experiment& next) { sweepOver(next, "vnodes", controller.startOf(0), catalog); });
     finishSweep(30);
-    ASSERT_EQ(controller.comparison().sweep.setting, "vnodes");
     const auto& points = controller.plot().series[1].points;
     EXPECT_GT(points.front().y, 4 * points.back().y);
-    EXPECT_THAT(controller.verdict().detail, HasSubstr("hashed keys"));
+    EXPECT_THAT(controller.verdict().detail, Not(HasSubstr("by hand")));
+}
+
+TEST_F(CompareModel, PlaybackOfARunawayRunPausesAndSaysWhy) {
+    start("design");
+    for (const char* line : {"errors db 100%", "attempts web->db 100", "base web->db 0 ms",
+                             "service db 0 ms", "attempts lb->web 100", "base lb->web 0 ms",
+                             "service web 0 ms", "attempts users->lb 100", "base users->lb 0 ms"})
+        ASSERT_EQ(simulation.run.act(line), "");
+    std::string told;
+    Lifetime lifetime;
+    simulation.run.message.subscribe(lifetime, [&](const std::string& text) { told = text; });
+    simulation.run.advance(Time::max(), 200'000);
+    EXPECT_THAT(told, HasSubstr("than its requests explain"));
+    EXPECT_LT(simulation.run.timeline().step(), 200'000U);
 }
 
 TEST_F(CompareModel, AScenariosComparisonAgreesWithItsLesson) {

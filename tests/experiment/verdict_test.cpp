@@ -116,7 +116,8 @@ TEST(Verdicts, AGrowingQueueIsMarkedAndCannotWin) {
 // The three servers can handle 7.8 requests per second.
 TEST(Verdicts, ASlightOverloadIsMarked) {
     const Judged judged = judgeLoad(
-        "set: [b.slow=3, policy=least-connections]\nlanes: [{name: A}, {name: B}]\nvary: "
+        "set: [b.slow=3, policy=least-connections]\nlanes: [{set: arrivals=6}, {set: "
+        "arrivals=8}]\nvary: "
         "arrivals\nvalues: [6, 8]");
     EXPECT_THAT(judged.detail, HasSubstr("still growing for “Request rate (per second) = 8”;"));
 }
@@ -223,6 +224,105 @@ TEST(Verdicts, DroppingTheSlowestRequestsDoesNotWinOnTheMean) {
     EXPECT_THAT(judged.headline, HasSubstr("of requests open or failed"));
 }
 
+// Two lanes of a design whose clients send 20 requests per second to web.
+Judged judgeDesigns(const std::string& first, const std::string& second,
+                    const std::string& measure) {
+    const auto lane = [](const std::string& name, const std::string& rest) {
+        return "- name: " + name +
+               "\n  script: \"topic design\\npart users clients arrivals=20\\npart web "
+               "service\\narrow users->web\\n" +
+               rest + "\"\n";
+    };
+    return judgeFile("script: topic design\nvary: seed\nduration: 15 s\nmeasure: " + measure +
+                     "\nlanes:\n" + lane("A", first) + lane("B", second));
+}
+
+std::string directWorker(const std::string& worker) {
+    return "part work service " + worker + "\\narrow web->work";
+}
+
+std::string queuedWorker(const std::string& queue, const std::string& worker) {
+    return "part q queue " + queue + "\\npart work service " + worker +
+           "\\narrow web->q\\narrow q->work";
+}
+
+TEST(Verdicts, WorkThatWaitsOrDiesInAQueueDoesNotWin) {
+    const std::string slow = "workers=1 service=100ms";
+    const std::string chain =
+        "\\npart r queue\\npart last service " + slow + "\\narrow work->r\\narrow r->last";
+    const std::array<std::string, 4> cases[] = {
+        {queuedWorker("", slow), queuedWorker("limit=20", slow), "goodput", "still growing"},
+        {queuedWorker("", slow), queuedWorker("limit=20", slow), "goodput.rate", "still growing"},
+        {queuedWorker("", slow), queuedWorker("limit=20", slow), "overall.failed", "still growing"},
+        {queuedWorker("limit=100", slow), queuedWorker("limit=5", slow), "goodput", "queue"},
+        {queuedWorker("", slow), directWorker(slow), "overall.open", "still growing"},
+        {queuedWorker("", "") + chain, directWorker(""), "overall.mean", "still growing"},
+        {queuedWorker("", "") + "\\ncrash work", directWorker(""), "overall.p99", "stuck"},
+        {queuedWorker("receives=1", "errors=100%"), directWorker(""), "overall.p99", "loses"},
+        {queuedWorker("receives=1", "errors=3%"), directWorker("errors=3%"), "goodput", "loses"},
+        {queuedWorker("receives=1", "errors=3%"), directWorker("errors=3%"), "overall.failed",
+         "loses"},
+        {queuedWorker("receives=1", "errors=100%"), queuedWorker("", "errors=100%"),
+         "overall.queued", "loses"},
+        {queuedWorker("", "errors=100%"), queuedWorker("receives=1", "errors=100%"),
+         "dead-messages", "stuck|growing"},
+        {queuedWorker("limit=5", slow), queuedWorker("", slow), "overall.queued", "failed"},
+    };
+    for (const auto& [first, second, measure, reason] : cases) {
+        const Judged judged = judgeDesigns(first, second, measure);
+        EXPECT_EQ(judged.winner, "") << first << " on " << measure;
+        EXPECT_THAT(judged.headline, ::testing::ContainsRegex("“A” looks better.*(" + reason + ")"))
+            << first << " on " << measure;
+    }
+}
+
+TEST(Verdicts, AQueueThatKeepsUpCanWin) {
+    for (const std::string worker : {"service=50..100ms", "service=2s workers=100"})
+        EXPECT_EQ(
+            judgeDesigns(queuedWorker("", worker), directWorker(worker), "overall.p99").winner, "A")
+            << worker;
+    EXPECT_EQ(
+        judgeDesigns(queuedWorker("", "errors=20%"), directWorker("errors=20%"), "goodput").winner,
+        "A");
+}
+
+TEST(Verdicts, OrdersThatPileUpBehindAQueueDoNotWin) {
+    const Judged judged = judgeFile(
+        "vary: seed\nscript: |\n topic system\n shards 1\n service 10 ms\n consumers 1\n arrivals "
+        "20\n crash "
+        "W1\nduration: 10 "
+        "s\nlanes: [{name: A, set: limit=none}, {name: B, set: limit=10}]\nmeasure: goodput");
+    EXPECT_EQ(judged.winner, "");
+    EXPECT_THAT(judged.headline, HasSubstr("“A” looks better"));
+}
+
+TEST(Verdicts, RejectingMessagesDoesNotWinOnTheBacklog) {
+    const Judged judged = judgeFile(
+        "vary: seed\nscript: |\n topic queue\n style queue\n arrivals 40\nduration: 10 s\nlanes: "
+        "[{name: A, "
+        "set: limit=5}, {name: B, set: limit=none}]\nmeasure: waiting");
+    EXPECT_EQ(judged.winner, "");
+    EXPECT_THAT(judged.headline, HasSubstr("of requests failed"));
+}
+
+TEST(Verdicts, ARunawayLaneDoesNotFinish) {
+    EXPECT_THAT(
+        judgeDesigns(queuedWorker("", "service=0ms errors=100%"), directWorker(""), "goodput")
+            .headline,
+        HasSubstr("than its requests explain"));
+}
+
+TEST(Verdicts, ASweepMeasuresTheScriptsOwnRing) {
+    const Judged judged = judgeFile(
+        "vary: seed\nscript: |\n topic ring\n servers a b\n given a at=10\n given b at=20\n "
+        "key-positions x=15 "
+        "y=16 z=19\n keys x y z\n add c 18\nlanes: [{set: replicas=1}, {set: "
+        "replicas=2}]\nmeasure: "
+        "moved");
+    ASSERT_FALSE(judged.estimates.empty()) << judged.headline;
+    EXPECT_EQ(judged.estimates.front().interval.estimate, 2);
+}
+
 TEST(Verdicts, AFailedLookupDoesNotWinOnHopsOrTime) {
     for (const std::string measure : {"hops", "lookup-time"}) {
         const Judged judged = judgeFile(
@@ -296,6 +396,30 @@ TEST(Verdicts, LanesThatCrossHaveNoWinner) {
         "overall.mean\nvary: arrivals\nvalues: [1, 28]");
     EXPECT_EQ(judged.winner, "");
     EXPECT_THAT(judged.headline, HasSubstr("but trails"));
+}
+
+TEST(Verdicts, IdenticalLanesAreComparedWithEachOther) {
+    const Judged judged = judgeLoad(
+        "lanes: [{set: policy=random}, {set: policy=random}]\nvary: arrivals\nvalues: [1, 4, 8]");
+    EXPECT_EQ(judged.winner, "");
+    EXPECT_THAT(judged.headline, HasSubstr("are identical"));
+    EXPECT_THAT(judged.detail, Not(HasSubstr("best to worst")));
+}
+
+TEST(Verdicts, OverloadedValuesAreListedFromBestToWorst) {
+    const Judged judged = judgeLoad(
+        "lanes: [{set: arrivals=1}, {set: arrivals=2}]\nvary: arrivals\nvalues: [1, 30, 12, 20]");
+    EXPECT_THAT(judged.detail, HasSubstr("From best to worst: 1; 12, 20 and 30"));
+}
+
+TEST(Verdicts, TheSameDifferenceInFiveSeedsIsClear) {
+    for (const std::string average : {"median", "mean"}) {
+        const Judged judged = judgeLoad(
+            "set: [workers=50, arrivals=2]\nlanes: [{name: Fast, set: service=10 ms}, {name: Slow, "
+            "set: service=20 ms}]\nvary: seed\nseeds: 5\naverage: " +
+            average);
+        EXPECT_EQ(judged.winner, "Fast") << judged.headline;
+    }
 }
 
 TEST(Verdicts, BothRaftReproductionsAreCloseToThePaper) {

@@ -6,6 +6,7 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "experiment/hashed_ring.h"
 #include "session/compare/compare_forms.h"
 #include "session/compare/experiment_edits.h"
 #include "session/compare/variables.h"
@@ -67,6 +68,8 @@ void CompareControls::press(const std::string& id) {
         toggleWork();
     } else if (id == "sweep.repeat") {
         report(controller_.edit(repeatOverSeeds));
+    } else if (id == "hashKeys") {
+        report(controller_.edit(experiment::hashHandPlacedRings));
     } else if (id == "addLane" && layout_.lanes.size() < experiment::maxLanes) {
         report(controller_.edit([this](Experiment& next) {
             addLane(next, controller_.startOf(0), controller_.catalog());
@@ -223,6 +226,12 @@ void CompareControls::rebuild() {
     for (const std::string& setting :
          sharedSettings(comparison, controller_.startOf(0), controller_.startOf(1)))
         layout_.shared.push_back(valueControl(setting, std::nullopt));
+    if (hasHandPlacedRing(comparison))
+        layout_.sharedButtons.push_back(
+            {"hashKeys", ControlKind::button, "Hash the keys",
+             text::message("Replace the positions that were chosen by hand with hashed servers and "
+                           "at least {keys} hashed keys",
+                           {{"keys", text::grouped(experiment::minHashedKeys)}})});
     if (comparison.lanes.size() < experiment::maxLanes)
         layout_.sharedButtons.push_back(
             {"addLane", ControlKind::button, "Add a lane", "Compare a third value"});

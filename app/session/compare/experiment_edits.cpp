@@ -6,7 +6,6 @@
 
 #include "base/message.h"
 #include "experiment/built_in.h"
-#include "experiment/hashed_ring.h"
 #include "kernel/short_text.h"
 #include "script/player.h"
 #include "script/reader.h"
@@ -128,7 +127,6 @@ bool applyCase(const experiment::SpecialCase& special, Experiment& comparison,
                const Timeline& start, const Catalog& catalog) {
     comparison.measure = special.measure;
     comparison.settings = special.shared;
-    if (special.hashesKeys) hashHandPlacedRing(comparison.workload);
     const Change other{defaultVariable(special.setting, comparison.workload, start), special.value};
     if (other.setting.empty() || !canStartWith(comparison, {}, other, catalog)) return false;
     std::erase_if(comparison.workload.actions, [&](const auto& action) {
@@ -465,11 +463,6 @@ std::size_t loadRun(Experiment& comparison, const std::vector<experiment::Lane>&
         const bool isOwn = lanesDifferIn(comparison, change.setting);
         setChange(isOwn ? lane->changes : comparison.settings, change);
         if (isOwn && !lane->workload) lane->name.clear();
-    }
-    if (plan.replacesHandPlacedRing) {
-        hashHandPlacedRing(comparison.workload);
-        for (experiment::Lane& each : comparison.lanes)
-            if (each.workload) hashHandPlacedRing(*each.workload);
     }
     return static_cast<std::size_t>(comparison.lanes.rend() - lane) - 1;
 }

@@ -26,7 +26,8 @@ experiment::Plot plotOverTime(Lanes& lanes, const experiment::Experiment& compar
         const std::vector<experiment::Reading> readings = lane.run.readings();
         experiment::PlotSeries series{experiment::SeriesKind::line, plot.series.size(), lane.name,
                                       formatReading(readings[chosen], measure)};
-        const double open = totalOf(Measure::Role::open, readings, lanes.measures());
+        const double open = totalOf(Measure::Role::open, readings, lanes.measures()) +
+                            totalOf(Measure::Role::queued, readings, lanes.measures());
         if (measure.role == Measure::Role::latency && open > 0)
             series.endValue += text::message(", {count} open",
                                              {{"count", formatValue(open, Measure::Unit::number)}});
@@ -69,9 +70,7 @@ RunComparison runsAtCursor(const Lanes& lanes, const experiment::Experiment& com
         // Lanes that differ only later must not look identical at the cursor.
         result.runs.back().result.notes.timing = static_cast<std::uint32_t>(lane.fingerprint);
     }
-    if (experiment::Workload copy = comparison.workload; hashHandPlacedRing(copy))
-        result.cautions.emplace_back(
-            "the positions were chosen by hand, so these results may not be typical");
+    if (hasHandPlacedRing(comparison)) result.cautions.emplace_back(experiment::handPlacedCaution);
     // The table shows the main times even if another metric is chosen.
     for (const Measure& measure : result.measures) {
         if (measure.column.empty() && measure != result.measures[result.chosen]) continue;

@@ -33,16 +33,23 @@ void labelValues(experiment::ResultLabels& labels, const experiment::Factor& swe
 
 std::vector<experiment::Lane> sweepSeries(const experiment::Experiment& comparison) {
     std::vector<experiment::Lane> all;
+    std::vector<experiment::Lane> untouched;
     for (const auto* lanes : {&comparison.lanes, &comparison.sweep.extraSeries}) {
         for (experiment::Lane lane : *lanes) {
             const std::size_t before = lane.changes.size();
             removeChange(lane.changes, comparison.sweep.setting);
             removeChange(lane.changes, "seed");
-            if (lane.changes.size() < before && !lane.workload) lane.name.clear();
+            const bool isUntouched = lane.changes.size() == before;
+            if (!isUntouched && !lane.workload) lane.name.clear();
             const auto isSame = [&](const experiment::Lane& other) {
                 return other.changes == lane.changes && other.workload == lane.workload;
             };
-            if (std::none_of(all.begin(), all.end(), isSame)) all.push_back(std::move(lane));
+            // Lanes that differ only in what the sweep varies become one series. Identical lanes
+            // stay apart, so that the verdict compares them and not the values.
+            const bool isCopy = isUntouched && lanes == &comparison.lanes &&
+                                std::any_of(untouched.begin(), untouched.end(), isSame);
+            if (isCopy || std::none_of(all.begin(), all.end(), isSame)) all.push_back(lane);
+            if (isUntouched) untouched.push_back(lane);
         }
     }
     return all;
@@ -66,9 +73,8 @@ experiment::SweepPlan draftSweep(const experiment::Experiment& comparison, const
         plan.measures.push_back(measureNamed(options.against, known, topic));
     // Unanswered requests can make any measure look good, so the CSV has them too.
     for (const Measure& measure : known) {
-        const bool counts =
-            measure.role != Measure::Role::none && measure.role != Measure::Role::latency;
-        if (counts && std::count(plan.measures.begin(), plan.measures.end(), measure) == 0)
+        if (measure.countsWork() &&
+            std::count(plan.measures.begin(), plan.measures.end(), measure) == 0)
             plan.measures.push_back(measure);
     }
     return plan;

@@ -19,8 +19,9 @@ experiment::Verdict measureTable(const std::vector<Contender>& runs,
         const auto hasAny = [i](const Contender& run) {
             return run.result.readings[i].number() > 0.0;
         };
-        const bool showsLosses = measures[i].role == Measure::Role::lost &&
-                                 std::any_of(runs.begin(), runs.end(), hasAny);
+        const bool showsLosses =
+            (measures[i].countsLosses() || measures[i].role == Measure::Role::queued) &&
+            std::any_of(runs.begin(), runs.end(), hasAny);
         if (measures[i].column.empty() && i != chosen && !showsLosses) continue;
         verdict.columns.push_back(measures[i].column.empty() ? capitalizedLabel(measures[i])
                                                              : measures[i].column);

@@ -7,7 +7,7 @@ ready-made: [ring-and-mod, virtual-nodes, keys-moved]
 cases:
   - {action: vnodes, compare: vnodes, value: 200, measure: deviation}
   - {when: dial.scheme = bounded, compare: scheme, value: ring, measure: spread}
-  - {when: dial.hash = number, keys: hashed}
+  - {when: dial.hash = number, set: [hash=xxhash64, keys=5000]}
   - {action: add}
   - {action: add-at}
   - {action: remove}
