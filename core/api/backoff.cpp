@@ -28,12 +28,26 @@ const char* whyNoWaits(const BackoffOptions& options) {
 // Why growth and factor do not change the waits, or null.
 const char* whyNoGrowth(const BackoffOptions& options) {
     if (const char* reason = whyNoWaits(options)) return reason;
-    if (options.jitter == Jitter::decorrelated)
-        return "with Jitter::decorrelated; use another jitter";
     if (options.maxAttempts == 2) return "with one retry; raise maxAttempts";
     if (options.base >= options.cap)
         return "because the first delay already reaches cap; raise cap";
     return nullptr;
+}
+
+std::vector<std::string> unusedBy(const BackoffOptions& options) {
+    using Options = BackoffOptions;
+    IgnoredOptions ignored(options);
+    if (options.jitter == Jitter::decorrelated) {
+        const char* reason = "with Jitter::decorrelated; use another jitter";
+        ignored.add("growth", &Options::growth, reason);
+        ignored.add("factor", &Options::factor, reason);
+    }
+    if (options.growth != BackoffGrowth::exponential)
+        ignored.add("factor", &Options::factor,
+                    "with this growth; use BackoffGrowth::exponential");
+    if (options.base > options.cap)
+        ignored.add("base", &Options::base, "above cap; raise cap");
+    return ignored.lines();
 }
 
 }  // namespace
@@ -50,6 +64,7 @@ Result<Backoff> Backoff::create(const BackoffOptions& options,
     check.range("cap", options.cap, {}, oneDay);
     check.enumerator("jitter", options.jitter, Jitter::fifth);
     check.range("maxAttempts", options.maxAttempts, 1, 10'000);
+    check.refuse(unusedBy(options));
     if (check.failed()) return check.error();
     return Backoff(options, seed);
 }
@@ -76,9 +91,6 @@ std::vector<std::string> Backoff::warnings() const {
         ignored.add("growth", &Options::growth, reason);
         ignored.add("factor", &Options::factor, reason);
     }
-    if (options_.growth != BackoffGrowth::exponential)
-        ignored.add("factor", &Options::factor,
-                    "with this growth; use BackoffGrowth::exponential");
     if (const char* reason = whyNoWaits(options_)) {
         const bool retries = options_.maxAttempts > 1;
         ignored.add("jitter", &Options::jitter, reason);
@@ -86,8 +98,6 @@ std::vector<std::string> Backoff::warnings() const {
         if (!retries || options_.cap > Duration())
             ignored.add("cap", &Options::cap, reason);
     }
-    if (options_.base > options_.cap)
-        ignored.add("base", &Options::base, "above cap; raise cap");
     return ignored.lines();
 }
 

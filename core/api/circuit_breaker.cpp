@@ -29,6 +29,33 @@ breaker::Rules rulesFor(const CircuitBreakerOptions& options) {
     return rules;
 }
 
+std::vector<std::string> unusedBy(const CircuitBreakerOptions& options) {
+    using Options = CircuitBreakerOptions;
+    IgnoredOptions ignored(options);
+    if (options.trip == TripRule::consecutive) {
+        const char* reason =
+            "with TripRule::consecutive; set trip to countWindow or timeWindow";
+        ignored.add("minimumCalls", &Options::minimumCalls, reason);
+        ignored.add("failureRate", &Options::failureRate, reason);
+        ignored.add("slowRate", &Options::slowRate, reason);
+        ignored.add("slowCall", &Options::slowCall, reason);
+    } else {
+        ignored.add("failures", &Options::failures,
+                    "with this trip rule; use TripRule::consecutive");
+    }
+    if (options.trip != TripRule::countWindow)
+        ignored.add("windowSize", &Options::windowSize,
+                    "with this trip rule; use TripRule::countWindow");
+    else if (options.minimumCalls >
+             std::max(options.windowSize, options.probes))
+        ignored.add("minimumCalls", &Options::minimumCalls,
+                    "above windowSize; lower it, or raise windowSize");
+    if (options.trip != TripRule::timeWindow)
+        ignored.add("windowDuration", &Options::windowDuration,
+                    "with this trip rule; use TripRule::timeWindow");
+    return ignored.lines();
+}
+
 }  // namespace
 
 struct CircuitBreaker::Impl {
@@ -80,6 +107,7 @@ Result<CircuitBreaker> CircuitBreaker::create(
     check.range("probes", options.probes, 1, 1e6);
     if (options.probeTimeout)
         check.range("probeTimeout", *options.probeTimeout, Duration(1), oneDay);
+    check.refuse(unusedBy(options));
     if (check.failed()) return check.error();
 
     auto impl = std::make_unique<Impl>();
@@ -128,27 +156,6 @@ std::vector<std::string> CircuitBreaker::warnings() const {
     using Options = CircuitBreakerOptions;
     const Options& options = impl_->options;
     IgnoredOptions ignored(options);
-    if (options.trip == TripRule::consecutive) {
-        const char* reason =
-            "with TripRule::consecutive; set trip to countWindow or timeWindow";
-        ignored.add("minimumCalls", &Options::minimumCalls, reason);
-        ignored.add("failureRate", &Options::failureRate, reason);
-        ignored.add("slowRate", &Options::slowRate, reason);
-        ignored.add("slowCall", &Options::slowCall, reason);
-    } else {
-        ignored.add("failures", &Options::failures,
-                    "with this trip rule; use TripRule::consecutive");
-    }
-    if (options.trip != TripRule::countWindow)
-        ignored.add("windowSize", &Options::windowSize,
-                    "with this trip rule; use TripRule::countWindow");
-    else if (options.minimumCalls >
-             std::max(options.windowSize, options.probes))
-        ignored.add("minimumCalls", &Options::minimumCalls,
-                    "above windowSize; lower it, or raise windowSize");
-    if (options.trip != TripRule::timeWindow)
-        ignored.add("windowDuration", &Options::windowDuration,
-                    "with this trip rule; use TripRule::timeWindow");
     if (options.wait == Duration()) {
         const char* reason = "while wait is 0; raise wait";
         ignored.add("waitJitter", &Options::waitJitter, reason);

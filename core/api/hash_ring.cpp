@@ -38,6 +38,24 @@ void checkScheme(const ring::Plan& plan,
                       "or use a larger table");
 }
 
+bool isDefaultScheme(const HashRingOptions& options) {
+    return options.scheme == HashScheme::ring &&
+           options.hash == HashFunction::xxhash64;
+}
+
+std::vector<std::string> unusedBy(const HashRingOptions& options) {
+    using Options = HashRingOptions;
+    IgnoredOptions ignored(options);
+    if (!isDefaultScheme(options))
+        ignored.add("virtualNodes", &Options::virtualNodes,
+                    "with this scheme and hash; use HashScheme::ring and "
+                    "HashFunction::xxhash64");
+    if (options.scheme != HashScheme::maglev)
+        ignored.add("tableSize", &Options::tableSize,
+                    "with this scheme; use HashScheme::maglev");
+    return ignored.lines();
+}
+
 }  // namespace
 
 struct HashRing::Impl {
@@ -63,6 +81,7 @@ Result<HashRing> HashRing::create(const HashRingOptions& options) {
     check.enumerator("hash", options.hash, HashFunction::crc32);
     check.range("virtualNodes", options.virtualNodes, 1, 10'000);
     check.tableSize(options.tableSize);
+    check.refuse(unusedBy(options));
     if (check.failed()) return check.error();
 
     ring::Plan plan;
@@ -81,8 +100,7 @@ Result<HashRing> HashRing::create(const HashRingOptions& options) {
     noKeys->hash = plan.points.hash;
     return HashRing(std::make_shared<const Impl>(
         Impl{options, ring::place(plan, std::move(members), noKeys),
-             options.scheme == HashScheme::ring &&
-                 options.hash == HashFunction::xxhash64}));
+             isDefaultScheme(options)}));
 }
 
 Result<HashRing> HashRing::withServer(const Server& server) const {
@@ -139,17 +157,6 @@ const std::vector<Server>& HashRing::servers() const {
     return impl_->options.servers;
 }
 
-std::vector<std::string> HashRing::warnings() const {
-    using Options = HashRingOptions;
-    IgnoredOptions ignored(impl_->options);
-    if (!impl_->isDefaultScheme)
-        ignored.add("virtualNodes", &Options::virtualNodes,
-                    "with this scheme and hash; use HashScheme::ring and "
-                    "HashFunction::xxhash64");
-    if (impl_->options.scheme != HashScheme::maglev)
-        ignored.add("tableSize", &Options::tableSize,
-                    "with this scheme; use HashScheme::maglev");
-    return ignored.lines();
-}
+std::vector<std::string> HashRing::warnings() const { return {}; }
 
 }  // namespace lockstep::api

@@ -20,8 +20,8 @@ bool hasUnequalWeights(const Servers& servers) {
     });
 }
 
-// Collects warnings about a struct of options, which must outlive it. An option
-// counts as set if it differs from its default.
+// Lists the options that have no effect, in a struct that must outlive it. An
+// option counts as set if it differs from its default.
 template <class Options>
 class IgnoredOptions {
 public:

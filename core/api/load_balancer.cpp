@@ -22,6 +22,36 @@ bool usesWeights(BalancingPolicy policy) {
            policy == BalancingPolicy::maglev;
 }
 
+std::vector<std::string> unusedBy(const LoadBalancerOptions& options) {
+    using Options = LoadBalancerOptions;
+    const BalancingPolicy policy = options.policy;
+    IgnoredOptions ignored(options);
+    if (!usesWeights(policy) && hasUnequalWeights(options.servers))
+        ignored.add("weight",
+                    "with this policy; make the weights equal, or use a policy "
+                    "such as weightedLeastConnections");
+    if (policy != BalancingPolicy::twoChoices &&
+        policy != BalancingPolicy::peakEwma)
+        ignored.add("choices", &Options::choices,
+                    "with this policy; use twoChoices or peakEwma");
+    if (policy != BalancingPolicy::peakEwma)
+        ignored.add("decay", &Options::decay, "with this policy; use peakEwma");
+    if (options.choices == 1)
+        ignored.add("decay", &Options::decay,
+                    "on a sample of one server; raise choices");
+    if (policy != BalancingPolicy::ringHash &&
+        policy != BalancingPolicy::boundedHash)
+        ignored.add("virtualNodes", &Options::virtualNodes,
+                    "with this policy; use ringHash or boundedHash");
+    if (policy != BalancingPolicy::boundedHash)
+        ignored.add("bound", &Options::bound,
+                    "with this policy; use boundedHash");
+    if (policy != BalancingPolicy::maglev)
+        ignored.add("tableSize", &Options::tableSize,
+                    "with this policy; use maglev");
+    return ignored.lines();
+}
+
 }  // namespace
 
 // The policies keep their state in a world, whose timers never run here.
@@ -49,6 +79,7 @@ Result<LoadBalancer> LoadBalancer::create(const LoadBalancerOptions& options,
     check.range("virtualNodes", options.virtualNodes, 1, 10'000);
     check.range("bound", options.bound, 1, 10);
     check.tableSize(options.tableSize);
+    check.refuse(unusedBy(options));
     if (check.failed()) return check.error();
 
     auto impl = std::make_unique<Impl>();
@@ -129,34 +160,10 @@ Status LoadBalancer::setAvailable(std::string_view server, bool isAvailable) {
 std::vector<std::string> LoadBalancer::warnings() const {
     using Options = LoadBalancerOptions;
     const Options& options = impl_->options;
-    const BalancingPolicy policy = options.policy;
     IgnoredOptions ignored(options);
-    if (!usesWeights(policy) && hasUnequalWeights(options.servers))
-        ignored.add("weight",
-                    "with this policy; make the weights equal, or use a policy "
-                    "such as weightedLeastConnections");
-    if (policy != BalancingPolicy::twoChoices &&
-        policy != BalancingPolicy::peakEwma)
-        ignored.add("choices", &Options::choices,
-                    "with this policy; use twoChoices or peakEwma");
     if (options.choices > std::ssize(options.servers))
         ignored.add("choices", &Options::choices,
                     "above the number of servers; lower it");
-    if (policy != BalancingPolicy::peakEwma)
-        ignored.add("decay", &Options::decay, "with this policy; use peakEwma");
-    if (options.choices == 1)
-        ignored.add("decay", &Options::decay,
-                    "on a sample of one server; raise choices");
-    if (policy != BalancingPolicy::ringHash &&
-        policy != BalancingPolicy::boundedHash)
-        ignored.add("virtualNodes", &Options::virtualNodes,
-                    "with this policy; use ringHash or boundedHash");
-    if (policy != BalancingPolicy::boundedHash)
-        ignored.add("bound", &Options::bound,
-                    "with this policy; use boundedHash");
-    if (policy != BalancingPolicy::maglev)
-        ignored.add("tableSize", &Options::tableSize,
-                    "with this policy; use maglev");
     return ignored.lines();
 }
 

@@ -1,11 +1,37 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lockstep/search.h"
+#include "api/ignored_options.h"
 #include "api/simulation_impl.h"
 #include "api/validation.h"
 #include "explorer/report.h"
 
 namespace lockstep::api {
 namespace {
+
+std::vector<std::string> unusedBy(const SearchOptions& options) {
+    IgnoredOptions ignored(options);
+    if (options.order == SearchOrder::randomWalks) {
+        const char* reason =
+            "on random walks, which store no states; use another order";
+        ignored.add("maxStates", &SearchOptions::maxStates, reason);
+        ignored.add("maxMegabytes", &SearchOptions::maxMegabytes, reason);
+        ignored.add("symmetry", &SearchOptions::symmetry, reason);
+    } else {
+        const char* reason = "with this order; use SearchOrder::randomWalks";
+        ignored.add("walks", &SearchOptions::walks, reason);
+        ignored.add("seed", &SearchOptions::seed, reason);
+    }
+    for (const Setting& setting : options.settings) {
+        const std::string& name = setting.name;
+        if (name == "loss" || name == "duplicate")
+            ignored.add(name.c_str(), "on a search; set its budget instead");
+        if (name == "latency" || name == "election-timeout" ||
+            name == "heartbeat")
+            ignored.add(name.c_str(),
+                        "on a search, which has no clock; remove it");
+    }
+    return ignored.lines();
+}
 
 Status checkSearch(const SearchOptions& options) {
     Validator check;
@@ -24,6 +50,7 @@ Status checkSearch(const SearchOptions& options) {
         check.singleLine(name + ' ' + value);
     for (const std::string& flaw : options.flaws)
         check.singleLine(flaw);
+    check.refuse(unusedBy(options));
     return check.failed() ? check.error() : Status();
 }
 

@@ -3,6 +3,7 @@
 
 #include <cmath>
 #include <cstdint>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -26,6 +27,10 @@ public:
     void singleLine(std::string_view value);
     void servers(const std::vector<Server>& members, int max);
     void tableSize(int size);
+    // Fails with the first of these errors, if there are any.
+    void refuse(const std::vector<std::string>& errors) {
+        if (!errors.empty()) require(false, errors.front());
+    }
 
     template <class Enum>
     void enumerator(const char* name, Enum value, Enum last) {

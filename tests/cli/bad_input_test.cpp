@@ -161,7 +161,7 @@ INSTANTIATE_TEST_SUITE_P(
                      "invalid value '0' for --depth"},
         BadArguments{{"explore", "--topic", "raft", "--states", "many"}, "' for --states;"},
         BadArguments{{"explore", "--topic", "raft", "--set", "latency"}, "--set SETTING=VALUE"},
-        BadArguments{{"explore", "--topic", "raft", "--set", "latency=x"}, "' for latency;"},
+        BadArguments{{"explore", "--topic", "raft", "--set", "noop=x"}, "' for noop;"},
         BadArguments{{"explore", "--topic", "raft", "--flaw", "none"}, "unknown flaw"},
         BadArguments{{"explore", "--topic", "raft", "--budget", "crash"}, "crash"},
         BadArguments{{"explore", "--topic", "raft", "--random", "5", "--depth-first"},

@@ -21,16 +21,26 @@ std::string ignoredBy(Result<T> created) {
     return namesIn(take(std::move(created)).warnings());
 }
 
-TEST(LibraryWarnings, NameWhatATripRuleIgnores) {
+template <class T>
+std::string refusedBy(const Result<T>& created) {
+    return created ? "" : namesIn({created.error().message});
+}
+
+TEST(LibraryWarnings, ABreakerRefusesWhatItsTripRuleDoesNotUse) {
+    const auto refused = [](const CircuitBreakerOptions& options) {
+        return refusedBy(CircuitBreaker::create(options));
+    };
+    EXPECT_EQ(refused({.slowCall = seconds(1)}), "slowCall");
+    EXPECT_EQ(refused({.slowRate = 0.2}), "slowRate");
+    EXPECT_EQ(refused({.failureRate = 0.1}), "failureRate");
+    EXPECT_EQ(refused({.minimumCalls = 2}), "minimumCalls");
+    EXPECT_EQ(refused({.windowSize = 20}), "windowSize");
+    EXPECT_EQ(refused({.trip = TripRule::countWindow, .windowDuration = seconds(1)}),
+              "windowDuration");
+    EXPECT_EQ(refused({.trip = TripRule::countWindow, .minimumCalls = 101}), "minimumCalls");
+    EXPECT_EQ(refused({.trip = TripRule::timeWindow, .failures = 3}), "failures");
+    EXPECT_EQ(refused({.trip = TripRule::timeWindow, .slowCall = seconds(1)}), "");
     EXPECT_EQ(ignoredBy(CircuitBreaker::create()), "");
-    CircuitBreakerOptions options{
-        TripRule::consecutive, 3, 20, seconds(1), 2, 0.1, 0.2, seconds(1)};
-    EXPECT_EQ(ignoredBy(CircuitBreaker::create(options)),
-              "minimumCalls failureRate slowRate slowCall windowSize windowDuration");
-    options.trip = TripRule::countWindow;
-    EXPECT_EQ(ignoredBy(CircuitBreaker::create(options)), "failures windowDuration");
-    options.trip = TripRule::timeWindow;
-    EXPECT_EQ(ignoredBy(CircuitBreaker::create(options)), "failures windowSize");
     EXPECT_EQ(ignoredBy(CircuitBreaker::create({.seed = 2})), "seed");
     EXPECT_EQ(ignoredBy(CircuitBreaker::create({.waitJitter = 0.1, .seed = 2})), "");
 }
@@ -46,7 +56,7 @@ std::string picksWith(const LoadBalancerOptions& options) {
     return servers;
 }
 
-TEST(LibraryWarnings, NameABalancerOptionExactlyIfItChangesNoPick) {
+TEST(LibraryWarnings, ABalancerOptionChangesThePicksOrIsRefused) {
     const std::vector<Server> equal{{"a"}, {"b"}, {"c"}};
     const std::map<std::string, LoadBalancerOptions> changes{
         {"weight", {.servers = {{"a", 5}, {"b"}, {"c"}}}},
@@ -58,41 +68,48 @@ TEST(LibraryWarnings, NameABalancerOptionExactlyIfItChangesNoPick) {
     for (int policy = 0; policy <= static_cast<int>(BalancingPolicy::maglev); ++policy) {
         for (auto [name, options] : changes) {
             options.policy = static_cast<BalancingPolicy>(policy);
-            const bool isIgnored = picksWith(options) == picksWith({equal, options.policy});
-            EXPECT_EQ(ignoredBy(LoadBalancer::create(options, 1)), isIgnored ? name : "") << policy;
+            if (const auto created = LoadBalancer::create(options, 1)) {
+                EXPECT_NE(picksWith(options), picksWith({equal, options.policy})) << name << policy;
+            } else {
+                EXPECT_EQ(refusedBy(created), name) << policy;
+            }
         }
     }
 }
 
-TEST(LibraryWarnings, NameWhatAHashSchemeIgnores) {
+TEST(LibraryWarnings, AHashSchemeRefusesWhatItDoesNotUse) {
     HashRingOptions options{.servers = {{"a"}, {"b"}}, .virtualNodes = 3, .tableSize = 7};
-    EXPECT_EQ(ignoredBy(HashRing::create(options)), "tableSize");
+    EXPECT_EQ(refusedBy(HashRing::create(options)), "tableSize");
     options.scheme = HashScheme::maglev;
-    EXPECT_EQ(ignoredBy(HashRing::create(options)), "virtualNodes");
+    EXPECT_EQ(refusedBy(HashRing::create(options)), "virtualNodes");
     options.scheme = HashScheme::ring;
     options.hash = HashFunction::ketama;
-    EXPECT_EQ(ignoredBy(HashRing::create(options)), "virtualNodes tableSize");
+    EXPECT_EQ(refusedBy(HashRing::create(options)), "virtualNodes");
 }
 
-TEST(LibraryWarnings, NameWhatABackoffIgnores) {
-    const auto ignored = [](const BackoffOptions& options) {
-        return ignoredBy(Backoff::create(options, 1));
+TEST(LibraryWarnings, ABackoffRefusesWhatItsScheduleDoesNotUse) {
+    const auto refused = [](const BackoffOptions& options) {
+        return refusedBy(Backoff::create(options, 1));
     };
-    EXPECT_EQ(ignored({.base = seconds(1), .factor = 3, .cap = seconds(5)}), "");
-    EXPECT_EQ(ignored({.growth = BackoffGrowth::linear, .factor = 3}), "factor");
-    EXPECT_EQ(ignored({.growth = BackoffGrowth::linear, .jitter = Jitter::decorrelated}), "growth");
-    EXPECT_EQ(ignored({.base = seconds(60), .factor = 3}), "factor base");
-    EXPECT_EQ(ignored({.cap = seconds(1), .jitter = Jitter::none, .maxAttempts = 1}), "jitter cap");
+    EXPECT_EQ(refused({.base = seconds(1), .factor = 3, .cap = seconds(5)}), "");
+    EXPECT_EQ(refused({.growth = BackoffGrowth::linear, .factor = 3}), "factor");
+    EXPECT_EQ(refused({.growth = BackoffGrowth::linear, .jitter = Jitter::decorrelated}), "growth");
+    EXPECT_EQ(refused({.base = seconds(60)}), "base");
+    EXPECT_EQ(ignoredBy(Backoff::create(
+                  {.cap = seconds(1), .jitter = Jitter::none, .maxAttempts = 1}, 1)),
+              "jitter cap");
 }
 
-TEST(LibraryWarnings, NameWhatASearchIgnores) {
-    SearchOptions options{.topic = "raft", .maxStates = 9, .walks = 9, .seed = 9, .threads = 2};
-    EXPECT_EQ(namesIn(options.warnings()), "walks seed");
-    options.order = SearchOrder::depthFirst;
-    EXPECT_EQ(namesIn(options.warnings()), "walks seed threads");
+TEST(LibraryWarnings, ASearchRefusesWhatItsOrderDoesNotUse) {
+    SearchOptions options{.topic = "raft", .maxStates = 9, .walks = 9, .threads = 2};
+    EXPECT_EQ(refusedBy(findCounterexample(options)), "walks");
     options.order = SearchOrder::randomWalks;
-    options.settings = {{"loss", "10%"}};
-    EXPECT_EQ(namesIn(options.warnings()), "maxStates loss");
+    EXPECT_EQ(refusedBy(findCounterexample(options)), "maxStates");
+    EXPECT_EQ(refusedBy(findCounterexample(
+                  {.topic = "raft", .settings = {{"loss", "10%"}}, .maxStates = 9})),
+              "loss");
+    options.order = SearchOrder::depthFirst;
+    EXPECT_EQ(namesIn(options.warnings()), "threads");
 }
 
 TEST(LibraryWarnings, NameASimulationSettingUntilItTakesEffect) {

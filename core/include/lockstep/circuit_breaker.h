@@ -34,7 +34,8 @@ enum class CallOutcome {
     ignored,  ///< Neither, such as a bad request. A probe's permit is reused.
 };
 
-/// The rules. Counts go up to a million, and durations up to a day.
+/// The rules. Counts go up to a million, and durations up to a day. create()
+/// refuses an option that the trip rule does not use.
 struct CircuitBreakerOptions {
     TripRule trip = TripRule::consecutive;               ///< See TripRule.
     int failures = 5;                                    ///< For `consecutive`.

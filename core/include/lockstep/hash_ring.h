@@ -74,7 +74,7 @@ public:
         const std::vector<std::string>& keys, double bound = 1.25) const;
     /// Returns the members, in the order in which they were added.
     const std::vector<Server>& servers() const;
-    /// Returns one line for each option that was set but has no effect.
+    /// Returns no lines, because create() refuses options without an effect.
     std::vector<std::string> warnings() const;
 
     /// \cond

@@ -17,8 +17,8 @@ namespace lockstep::api {
 
 /// How a server is picked.
 enum class BalancingPolicy {
-    random,                     ///< Uniformly, ignoring weights.
-    roundRobin,                 ///< In turn, ignoring weights.
+    random,                     ///< Uniformly.
+    roundRobin,                 ///< In turn.
     weightedRoundRobin,         ///< As many turns in a row as its weight.
     smoothWeightedRoundRobin,   ///< nginx's interleaving of those turns.
     dynamicWeightedRoundRobin,  ///< Weights come from the last 3 latencies.
@@ -26,13 +26,14 @@ enum class BalancingPolicy {
     weightedLeastConnections,   ///< The fewest per unit of weight.
     twoChoices,                 ///< The least busy of a random sample.
     peakEwma,                   ///< The sample's lowest latency times load.
-    sourceHash,   ///< Mod N of its own hash function, ignoring weights.
-    ringHash,     ///< Consistent hashing of the key.
-    boundedHash,  ///< The same, skipping overloaded servers.
-    maglev,       ///< The key's entry in a Maglev table.
+    sourceHash,                 ///< Mod N of its own hash function.
+    ringHash,                   ///< Consistent hashing of the key.
+    boundedHash,                ///< The same, skipping overloaded servers.
+    maglev,                     ///< The key's entry in a Maglev table.
 };
 
-/// The pool and the policy. Only the servers are required.
+/// The pool and the policy. Only the servers are required. create() refuses
+/// options and unequal weights that the policy does not use.
 struct LoadBalancerOptions {
     std::vector<Server> servers;                           ///< From 1 to 1,000.
     BalancingPolicy policy = BalancingPolicy::roundRobin;  ///< How to pick.
