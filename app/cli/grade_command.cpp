@@ -135,6 +135,7 @@ int gradeResults(const Words& words) {
     error = pipeline.prepare();
     if (!error.empty()) return refuseGrading(error);
     error = grades::chooseColumn(pipeline.result(), options);
+    if (error.empty()) error = grades::checkMaximum(pipeline.result(), options);
     if (!error.empty()) return refuseGrading(request.roster.value_or("") + ": " + error);
     // Nothing is printed until every file is read, because a zip restarts the command.
     error = pipeline.grade();

@@ -77,8 +77,12 @@ void GradeController::setOptions(Options options) {
     columnError_ = chooseColumn(graded_, options_);
 }
 
+std::string GradeController::optionsError() const {
+    return columnError_.empty() ? checkMaximum(graded_, options_) : columnError_;
+}
+
 std::string GradeController::save(const std::string& path) {
-    if (!columnError_.empty()) return columnError_;
+    if (std::string error = optionsError(); !error.empty()) return error;
     if (std::string error = checkOutput(graded_.request, path); !error.empty()) return error;
     if (isUpload(graded_, path)) {
         return text::message(graded_.request.wording == Wording::window
@@ -187,14 +191,7 @@ std::string GradeController::pointsWarning() const {
                                       : "the column is worth {listed} points, but --points is {n}",
                              {{"listed", text::decimal(*listed)}, {"n", text::decimal(points())}});
     }
-    const bool statesPoints = roster.addsColumn() && roster.platform() == grading::Platform::canvas;
-    if (listed || options_.points || statesPoints) return {};
-    return text::message(
-        isWindow ? "the roster gives no maximum grade; if the assignment is not out of {n}, enter "
-                   "its points"
-                 : "the roster gives no maximum grade, so a perfect score is written as {n}; if "
-                   "the assignment is out of 100 (Moodle's default), add --points 100",
-        {{"n", text::decimal(points())}});
+    return {};
 }
 
 std::map<std::size_t, double> GradeController::grades() const {

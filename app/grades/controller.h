@@ -47,8 +47,9 @@ public:
     // Includes the unmatched files, but not those that were left out.
     grading::ClassSummary summary() const;
 
-    // Nothing can be saved unless this is empty.
     const std::string& columnError() const { return columnError_; }
+    // That, or a missing maximum grade. Nothing can be saved unless this is empty.
+    std::string optionsError() const;
     // What a perfect score is worth.
     double points() const;
     // Why the platform may disagree with points(), or an empty string.

@@ -220,4 +220,15 @@ std::string chooseColumn(GradedClass& graded, const Options& options) {
                           : graded.roster->chooseDefaultColumn(graded.title);
 }
 
+std::string checkMaximum(const GradedClass& graded, const Options& options) {
+    if (!graded.roster || options.points || graded.roster->pointsPossible() ||
+        graded.roster->writesMaximum())
+        return {};
+    return graded.request.wording == Wording::window
+               ? "the roster gives no maximum grade. What is a perfect score worth? Enter it under "
+                 "Points"
+               : "the roster gives no maximum grade; say what a perfect score is worth, as in "
+                 "--points 100";
+}
+
 }  // namespace lockstep::grades

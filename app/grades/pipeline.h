@@ -78,4 +78,7 @@ private:
 // string.
 std::string chooseColumn(GradedClass& graded, const Options& options);
 
+// Returns an error unless the options or the chosen column say what a perfect score is worth.
+std::string checkMaximum(const GradedClass& graded, const Options& options);
+
 }  // namespace lockstep::grades

@@ -144,6 +144,7 @@ Table studentTable(const GradeController& controller) {
     }
     const std::map<std::size_t, double> grades = controller.grades();
     const std::set<std::string> rejected = rejectedAccounts(graded);
+    const bool canBeSaved = controller.optionsError().empty();
     for (std::size_t at = 0; at < graded.students.size(); ++at) {
         const grading::RosterStudent& student = graded.students[at];
         const grading::GradebookEntry* entry = controller.entryOf(at);
@@ -158,7 +159,7 @@ Table studentTable(const GradeController& controller) {
             row.key = entry->files().front().index;
             addScoreCells(entry->total(graded.lessons), row);
         }
-        if (grades.contains(at) && controller.columnError().empty())
+        if (grades.contains(at) && canBeSaved)
             row.cells.push_back({text::decimal(grades.at(at)), grades.at(at)});
         table.rows.push_back(std::move(row));
     }
@@ -321,8 +322,8 @@ std::string describeTotals(const GradeController& controller) {
 }
 
 Cell describeOutput(const GradeController& controller) {
-    if (!controller.columnError().empty())
-        return {capitalized(controller.columnError()) + '.', 0, Tone::attention};
+    if (const std::string error = controller.optionsError(); !error.empty())
+        return {capitalized(error) + '.', 0, Tone::attention};
     const auto& roster = controller.graded().roster;
     if (!roster)
         return {"Saves a CSV file with a row for each student and a score for each lesson."};

@@ -61,6 +61,8 @@ public:
     // From Canvas's Points Possible row, a worksheet's maximum grade, or the
     // column's header.
     std::optional<double> pointsPossible() const;
+    // Whether filled() states the maximum of the column that it adds.
+    bool writesMaximum() const { return addsColumn() && layout_.pointsRecord; }
     bool isExcused(std::size_t student) const;
     bool hasGrade(std::size_t student) const;
 

@@ -88,7 +88,7 @@ TEST_F(GradeCommand, AMistypedIdDoesNotChangeAClassmatesGrade) {
     handIn("0.txt", {"Alex Kim", "1002"}, "1");
     handIn("1.txt", {"Jordan Kim", "1002"});
     const std::string roster = "First name,Last name,ID,Week 1\nAlex,Kim,1001,\nJordan,Kim,1002,";
-    const Ended ended = grade({"--roster", folder.write("roster.csv", roster)});
+    const Ended ended = grade({"--roster", folder.write("roster.csv", roster), "--points", "3"});
     EXPECT_EQ(ended.status, 1);
     EXPECT_EQ(contentOf(output), roster + '1');
     EXPECT_THAT(ended.errors, HasSubstr("the ID belongs to Jordan Kim"));
@@ -126,13 +126,24 @@ TEST_F(GradeCommand, FillsMoodlesWorksheetFromItsDownloadAndNamesOtherUploads) {
 TEST_F(GradeCommand, ReplacesGradesOnlyInAColumnThatIsNamedExactly) {
     const std::string column = "Quiz: Week 1 (Real)";
     const std::string roster = folder.write("roster.csv", "Name," + column + "\nAda Lovelace,9\n");
-    EXPECT_EQ(grade({"--roster", roster}).status, 2);
-    EXPECT_EQ(grade({"--roster", roster, "--column", "Week 1"}).status, 2);
+    EXPECT_EQ(grade({"--roster", roster, "--points", "10"}).status, 2);
+    EXPECT_EQ(grade({"--roster", roster, "--points", "10", "--column", "Week 1"}).status, 2);
     EXPECT_FALSE(std::filesystem::exists(output));
-    const Ended ended = grade({"--roster", roster, "--column", column});
+    const Ended ended = grade({"--roster", roster, "--points", "10", "--column", column});
     EXPECT_THAT(ended.output, HasSubstr("Replaced 1 earlier grade."));
-    EXPECT_THAT(ended.errors, HasSubstr("add --points"));
-    EXPECT_EQ(grade({"--roster", roster, "--column", column, "--points", "10"}).errors, "");
+    EXPECT_EQ(ended.errors, "");
+}
+
+TEST_F(GradeCommand, RefusesARosterWithoutAMaximum) {
+    for (const char* rows :
+         {"Name,ID\nAda Lovelace,1\n", "Name,ID,Week 1\nAda Lovelace,1,\n",
+          "Student,ID,SIS User ID,Section\nAda Lovelace,1,,A\n",
+          "Student,ID,Section,Week 1 (7)\nPoints Possible,,,0\nAda Lovelace,1,A,\n"}) {
+        const Ended ended = grade({"--roster", folder.write("roster.csv", rows)});
+        EXPECT_EQ(ended.status, 2) << rows;
+        EXPECT_THAT(ended.errors, HasSubstr("--points"));
+        EXPECT_FALSE(std::filesystem::exists(output));
+    }
 }
 
 TEST_F(GradeCommand, NeverReplacesAnUploadThatCouldNotBeGraded) {
@@ -143,7 +154,7 @@ TEST_F(GradeCommand, NeverReplacesAnUploadThatCouldNotBeGraded) {
                              "in/Ada Lovelace_12_assignsubmission_file_/answers"}) {
         for (const char* upload : {"term,leader\n1,S2\n", "Name,ID,Answer\nAda Lovelace,1,S2\n"}) {
             output = folder.write(name, upload);
-            for (const Ended& ended : {grade(), grade({"--roster", roster})}) {
+            for (const Ended& ended : {grade(), grade({"--roster", roster, "--points", "3"})}) {
                 EXPECT_EQ(ended.status, 2) << name;
                 EXPECT_THAT(ended.errors, HasSubstr("would overwrite an input"));
             }
@@ -158,7 +169,7 @@ TEST_F(GradeCommand, ReplacesItsOwnOutputAfterTheRosterChanges) {
     std::string rows = "Name,ID\nAda Lovelace,1\n";
     for (const char* student : {"Bo Berg,2", "Cy Diaz,3"}) {
         rows.append(student).append("\n");
-        EXPECT_EQ(grade({"--roster", folder.write("roster.csv", rows)}).status, 0);
+        EXPECT_EQ(grade({"--roster", folder.write("roster.csv", rows), "--points", "3"}).status, 0);
         EXPECT_THAT(contentOf(output), HasSubstr(student));
     }
 }

@@ -84,6 +84,8 @@ TEST_F(GradeDecisions, DecisionsFollowTheirFilesAndStudentsIntoANewDownload) {
     EXPECT_EQ(second.keepDecisionsOf(first), 1U);
     EXPECT_EQ(second.unresolvedCount(), 1U);
     EXPECT_TRUE(second.hasUnsavedDecisions());
+    EXPECT_THAT(second.save(output), HasSubstr("no maximum grade"));
+    second.setOptions({{}, 3});
     EXPECT_EQ(
         saved(second),
         "Name,ID,Week 1\nWei Chen,1003,1\nBo Berg,1005,1\nWei Chen,1002,\nAda Lovelace,1001,1\n");

@@ -124,6 +124,13 @@ TEST_F(GradingWindow, SavesTheSameBytesAsTheCommand) {
     EXPECT_EQ(contentOf(roster), rosterWith("", "", ""));
 }
 
+TEST_F(GradingWindow, AsksForTheMaximumThatARosterLacks) {
+    grade({course, download, folder.write("plain.csv", "Name,ID\nAda Lovelace,1001\n")});
+    EXPECT_FALSE(button(u"Save grades…"_s)->isEnabled());
+    named<QLineEdit>(u"Points"_s)->setText(u"100"_s);
+    EXPECT_TRUE(button(u"Save grades…"_s)->isEnabled());
+}
+
 TEST_F(GradingWindow, ResolvingUpdatesTheTotalsTheChartAndTheFile) {
     grade({course, download, roster});
     show(Tab::summary);

@@ -164,8 +164,10 @@ void GradeResults::refresh() {
     const std::size_t unresolved = controller_.unresolvedCount();
     tabs_->setTabText(tabs_->indexOf(resolver_),
                       unresolved == 0 ? tr("Resolve") : tr("Resolve (%1)").arg(unresolved));
-    points_->setPlaceholderText(QString::fromStdString(text::decimal(controller_.points())));
-    save_->setEnabled(hasValidPoints_ && controller_.columnError().empty());
+    const bool hasMaximum = grades::checkMaximum(controller_.graded(), {}).empty();
+    points_->setPlaceholderText(
+        hasMaximum ? QString::fromStdString(text::decimal(controller_.points())) : tr("Required"));
+    save_->setEnabled(hasValidPoints_ && controller_.optionsError().empty());
     const grades::Cell output = grades::describeOutput(controller_);
     status_->setText(hasValidPoints_
                          ? QString::fromStdString(output.text)
