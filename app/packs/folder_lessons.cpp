@@ -66,9 +66,7 @@ FolderLessons findLessons(const fs::path& folder) {
         const auto skip = [&](std::string_view reason) {
             found.skipped.push_back(text::message(reason, {{"file", file.pathInPack}}));
         };
-        if (fs::is_symlink(file.name, ignored)) {
-            skip("Skipped {file}, which is a symbolic link.");
-        } else if (!looksLikeLesson(file)) {
+        if (!looksLikeLesson(file)) {
             skip("Skipped {file}, which is not a lesson.");
         } else if (std::any_of(opened.courses.begin(), opened.courses.end(), encloses)) {
             skip("Skipped {file}, which belongs to another course.");
@@ -76,8 +74,19 @@ FolderLessons findLessons(const fs::path& folder) {
             found.lessons.push_back(std::move(file));
         }
     }
+    for (const std::string& error : fileErrorsIn(opened, folder))
+        found.skipped.push_back(text::message("Skipped {error}.", {{"error", error}}));
     sortForTeaching(found.lessons);
     return found;
+}
+
+std::vector<std::string> fileErrorsIn(const lesson::OpenedPaths& opened, const fs::path& folder) {
+    const std::string prefix = (folder / "").string();
+    std::vector<std::string> errors;
+    for (const std::string& line : opened.unreadable)
+        if (line.starts_with(prefix) && !line.starts_with(prefix + ':'))
+            errors.push_back(line.substr(prefix.size()));
+    return errors;
 }
 
 std::vector<std::string> FolderLessons::entries() const {

@@ -23,6 +23,10 @@ struct FolderLessons {
 };
 FolderLessons findLessons(const std::filesystem::path& folder);
 
+// Why files in the folder were not opened, as "week1.md: reason".
+std::vector<std::string> fileErrorsIn(const lesson::OpenedPaths& opened,
+                                      const std::filesystem::path& folder);
+
 // Tells a lesson, even one with errors, from other Markdown files.
 bool looksLikeLesson(const lesson::LessonFile& file);
 

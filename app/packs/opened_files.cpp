@@ -3,14 +3,15 @@
 
 #include <set>
 #include <system_error>
+#include <utility>
 
 #include "base/message.h"
 #include "base/text.h"
 #include "deck_import/convert.h"
-#include "io/read_file.h"
 #include "kernel/hash.h"
 #include "lesson/images.h"
 #include "lesson/limits.h"
+#include "lesson/referenced_file.h"
 #include "packs/install.h"
 #include "packs/selection.h"
 #include "packs/templates.h"
@@ -32,9 +33,12 @@ std::vector<ArchiveFile> filesOfLesson(const lesson::LessonFile& file, const fs:
              at.increment(code)) {
             const std::string path = at->path().lexically_relative(folder).generic_string();
             const bool isUsed = path == "glossary.md" || isImageNamedIn(source, path);
-            if (isUsed && taken.insert(path).second)
-                files.push_back(
-                    {path, io::readFile(at->path().string(), lesson::maxImageBytes).bytes});
+            if (!isUsed || taken.contains(path)) continue;
+            lesson::ReferencedFile used =
+                lesson::readReferencedFile(folder, path, lesson::maxImageBytes);
+            if (!used.isRead()) continue;
+            taken.insert(path);
+            files.push_back({path, std::move(used.bytes)});
         }
     }
     return files;

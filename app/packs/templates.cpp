@@ -37,7 +37,7 @@ using NewFiles = std::vector<ArchiveFile>;
 
 constexpr std::string_view templateHeader = R"(---
 # Lines that start with # are comments. Only the title is required.
-title: My {kind} on {name}
+title: {title}
 kind: {kind}
 topic: {topic}
 # Up to three takeaways, shown at the end:
@@ -46,19 +46,20 @@ topic: {topic}
 ---
 )";
 
-constexpr std::string_view templateLastPages = R"(## Your next page
+// Advice for the author is in comments and notes, so that students can be given the file as it is.
+constexpr std::string_view templateLastPages = R"(<!--
+Each ## heading starts a page, which continues the simulation from the page before it. Add a do
+block to run commands, or an ask block to ask a question. A page needs text or a question to become
+a slide. The next two pages show a question with a fixed answer and a text-only slide.
+-->
 
-Each `##` heading starts a page, which continues the simulation from the page before it. Add a `do`
-block to run commands, or an `ask` block to ask a question. A page needs text or a question to
-become a slide.
+## Majorities
 
 ```notes
 Speaker notes appear in the presenter view, and anyone with this file can read them. After you edit
 this file, open it in Lockstep to see any errors and warnings. In the browser version,
 Teach > Write a lecture… lists each topic's actions and facts.
 ```
-
-## Your own question
 
 ```ask
 kind: one
@@ -75,14 +76,16 @@ choices:
     feedback: Two separate majorities would need more servers than the cluster has.
 ```
 
-## A text-only slide
+## Tolerating crashes
+
+<!-- This view block leaves out the diagram. -->
 
 ```view
 layout: text
 ```
 
-- A `view` block with `layout: text` leaves out the diagram.
-- You can use lists, **bold**, `code`, images, and math such as $2f + 1$, but not tables.
+- A **majority quorum** is more than half of the servers.
+- A cluster of $2f + 1$ servers still has a majority after $f$ of them crash.
 )";
 
 constexpr std::string_view templateCourse = R"(---
@@ -97,10 +100,11 @@ lessons:
 
 constexpr std::string_view templateGlossary = R"(# Glossary
 
+<!-- Add your own terms, and link to them from a lesson as [text](term:course pack). -->
+
 ## course pack
 
-A folder or zip file with a teacher's lessons. Replace this entry with your own terms, and link to
-them from a lesson as `[text](term:course pack)`.
+A folder or zip file with a teacher's lessons.
 )";
 
 // The pages of a lesson up to and including its first computed prediction.
@@ -189,10 +193,10 @@ void addStarter(NewFiles& files, const lesson::Pack& course, bool isLecture, std
         body = bodyOf(file, lesson.meta.title, opening->endLine);
     }
     const std::string& title = course.course.title;
-    const std::string header =
-        text::message(templateHeader, {{"kind", isLecture ? "lecture" : "lesson"},
-                                       {"name", title.substr(0, title.find(':'))},
-                                       {"topic", topicOfLessonFile(*source)}});
+    const std::string header = text::message(
+        templateHeader, {{"kind", isLecture ? "lecture" : "lesson"},
+                         {"title", authoring::yamlScalar(title.substr(0, title.find(':')))},
+                         {"topic", topicOfLessonFile(*source)}});
     addLesson(files, *source, std::move(name),
               header + '\n' + body + std::string(templateLastPages));
 }

@@ -8,6 +8,7 @@
 
 #include "base/text.h"
 #include "kernel/hash.h"
+#include "lesson/enclosing_pack.h"
 #include "lesson/images.h"
 #include "lesson/markdown.h"
 #include "lesson/reader.h"
@@ -19,7 +20,8 @@ namespace {
 namespace fs = std::filesystem;
 
 // The files whose questions can name this lesson.
-std::vector<lesson::LessonFile> practiceFilesFor(const lesson::LessonFile& file) {
+std::vector<lesson::LessonFile> practiceFilesFor(const lesson::LessonFile& file,
+                                                 std::vector<lesson::FileFault>& errors) {
     if (file.embedded) {
         std::vector<lesson::LessonFile> files = lesson::embeddedPracticeFiles();
         std::erase_if(files, [&](const auto& practice) { return practice.folder != file.folder; });
@@ -30,20 +32,16 @@ std::vector<lesson::LessonFile> practiceFilesFor(const lesson::LessonFile& file)
         for (auto depth = std::count(file.pathInPack.begin(), file.pathInPack.end(), '/');
              depth > 0; --depth)
             folder /= "..";
+        for (std::string& reason : lesson::openPaths({folder.string()}).unreadable)
+            errors.push_back({file.name, {{}, std::move(reason)}});
         std::vector<lesson::LessonFile> files = lesson::readPack(folder).pack.practice;
         std::erase_if(files, [](const auto& practice) { return practice.embedded; });
         return files;
     }
-    std::vector<std::string> paths;
-    std::error_code error;
-    for (fs::directory_iterator entry(folder, error), end; !error && entry != end;
-         entry.increment(error)) {
-        const fs::path& path = entry->path();
-        if (lesson::isPracticeFile(path) && !path.filename().string().starts_with('.'))
-            paths.push_back(path.lexically_normal().string());
-    }
-    std::sort(paths.begin(), paths.end());
-    return lesson::openPaths(paths).practice;
+    lesson::OpenedPaths opened = lesson::openNeighbors(folder, lesson::isPracticeFile);
+    for (std::string& reason : opened.unreadable)
+        errors.push_back({file.name, {{}, std::move(reason)}});
+    return std::move(opened.practice);
 }
 
 void addNewQuestions(const lesson::LessonFile& file,
@@ -62,7 +60,7 @@ void Selection::addLesson(const lesson::LessonFile& file) {
     const lesson::Meta meta = addFixedQuestions(file).meta;
     addTitle(meta.title);
     if (meta.id.empty()) return;
-    for (const lesson::LessonFile& practice : practiceFilesFor(file))
+    for (const lesson::LessonFile& practice : practiceFilesFor(file, errors_))
         addVariableQuestions(practice, meta.id);
 }
 

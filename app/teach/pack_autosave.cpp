@@ -6,10 +6,10 @@
 #include <system_error>
 #include <utility>
 
-#include "io/read_file.h"
 #include "io/record_file.h"
 #include "kernel/hash.h"
 #include "lesson/limits.h"
+#include "lesson/referenced_file.h"
 
 namespace lockstep::teach {
 
@@ -52,10 +52,10 @@ CourseSettings settingsOfRecord(io::Record record) {
 std::vector<lesson::LessonFile> readAddedFiles(const io::Record& record) {
     std::vector<lesson::LessonFile> files;
     for (std::size_t at = 0; at + 1 < record.size(); at += 2) {
-        io::ReadResult file = io::readFile(record[at], lesson::maxLessonBytes + 1);
+        const std::filesystem::path folder = std::filesystem::path(record[at]).parent_path();
+        auto file = lesson::readReferencedFile(folder, record[at], lesson::maxLessonBytes);
         if (!file.error.empty() && at == 0) break;  // the pack's list then shows "Not found"
         if (!file.error.empty()) continue;
-        const std::filesystem::path folder = std::filesystem::path(record[at]).parent_path();
         files.push_back({record[at], std::move(file.bytes), false, folder, {}, record[at + 1]});
     }
     return files;

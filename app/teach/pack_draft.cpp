@@ -13,6 +13,7 @@
 #include "lesson/ids.h"
 #include "lesson/limits.h"
 #include "lesson/reader.h"
+#include "lesson/referenced_file.h"
 #include "packs/folder_lessons.h"
 #include "packs/templates.h"
 #include "publish/site_lessons.h"
@@ -73,16 +74,13 @@ PackDraft::OwnFile PackDraft::describe(LessonFile file) {
 void PackDraft::readFolder() {
     if (folder_.empty()) return;
     std::erase_if(own_, [](const auto& entry) { return !entry.second.isPending; });
-    links_.clear();
     lesson::OpenedPaths opened = lesson::openPaths({folder_.string()});
+    refused_ = packs::fileErrorsIn(opened, folder_);
     for (auto* files : {&opened.lessons, &opened.practice, &opened.glossaries}) {
         for (LessonFile& file : *files) {
             file.pathInPack = fs::path(file.name).lexically_relative(folder_).generic_string();
-            if (std::error_code ignored; fs::is_symlink(file.name, ignored)) {
-                links_.push_back(file.pathInPack);
-            } else if (!file.pathInPack.starts_with("../")) {
+            if (!file.pathInPack.starts_with("../"))
                 own_.try_emplace(file.pathInPack, describe(file));
-            }
         }
     }
 }
@@ -98,7 +96,7 @@ std::string PackDraft::openFolder(const fs::path& path) {
     draft.location_ = draft.folder_.string();
     const fs::path course = draft.folder_ / "course.md";
     if (fs::is_regular_file(course, ignored)) {
-        const io::ReadResult file = io::readFile(course.string(), lesson::maxLessonBytes + 1);
+        const auto file = lesson::readReferencedFile(draft.folder_, course, lesson::maxLessonBytes);
         if (!file.error.empty()) return course.string() + ": " + file.error;
         Fault error{{1, 1}, "the course file exceeds the limit of 128 KiB; shorten it"};
         const auto read = file.bytes.size() > lesson::maxLessonBytes
@@ -142,8 +140,8 @@ void PackDraft::reload() {
     if (hasFolder() && !isModified() && openFolder(folder_).empty()) return;
     readFolder();
     const auto reread = [](LessonFile& file) {
-        io::ReadResult result = io::readFile(file.name, lesson::maxLessonBytes + 1);
-        if (result.error.empty()) file.text = std::move(result.bytes);
+        auto result = lesson::readReferencedFile(file.folder, file.name, lesson::maxLessonBytes);
+        if (result.isRead()) file.text = std::move(result.bytes);
     };
     for (auto& [path, own] : own_) {
         if (!own.isPending) continue;
@@ -384,9 +382,8 @@ lesson::CheckResult PackDraft::check(const CheckProgress& progress) const {
         for (lesson::FileFault& problem : *problems)
             problem.file = fs::path(problem.file).lexically_normal().generic_string();
     }
-    for (const std::string& link : links_)
-        result.faults.push_back(
-            {link, {{}, "this is a symbolic link; replace it with the file itself"}});
+    for (const std::string& reason : refused_)
+        result.faults.push_back({"course.md", {{}, reason}});
     for (const auto& [path, own] : own_) {
         if (!own.isPending && !files.contains(path) && packs::looksLikeLesson(own.file))
             result.warnings.push_back(
@@ -436,9 +433,8 @@ std::string PackDraft::saveAsFolder(fs::path folder) {
         for (fs::recursive_directory_iterator at(folder_, code), end; !code && at != end;
              at.increment(code)) {
             const std::string path = at->path().lexically_relative(folder_).generic_string();
-            if (at->is_regular_file(code) && path != "course.md")
-                files[path] =
-                    io::readFile(at->path().string(), packs::maxArchiveMegabytes << 20).bytes;
+            auto file = lesson::readReferencedFile(folder_, path, packs::maxArchiveMegabytes << 20);
+            if (file.isRead() && path != "course.md") files[path] = std::move(file.bytes);
         }
     }
     return writeFolder(folder, files);

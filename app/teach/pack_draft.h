@@ -97,7 +97,7 @@ private:
     std::string text_;           // course.md, as it was opened
     CourseSettings saved_;
     std::map<std::string, OwnFile> own_;  // by path in the pack
-    std::vector<std::string> links_;      // symbolic links, which a pack cannot have
+    std::vector<std::string> refused_;    // why files in the folder were not opened
 };
 
 }  // namespace lockstep::teach

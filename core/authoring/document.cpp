@@ -11,6 +11,7 @@
 #include "kernel/characters.h"
 #include "lesson/images.h"
 #include "lesson/link.h"
+#include "lesson/placeholders.h"
 #include "lesson/slide_figure.h"
 #include "script/text.h"
 #include "table/encoding.h"
@@ -134,8 +135,8 @@ bool Stop::Question::canChooseAnswer() const {
 }
 
 std::string Document::emptyLecture(const std::string& topic) {
-    return "---\nkind: lecture\ntitle: Untitled lecture\ntopic: " + topic +
-           "\n---\n";
+    return std::string("---\nkind: lecture\ntitle: ") +
+           lesson::placeholder::lecture + "\ntopic: " + topic + "\n---\n";
 }
 
 std::optional<Fault> Document::refusal(std::string_view bytes) {
@@ -307,7 +308,8 @@ Document::Error Document::editTyped(
 // --- The lesson -------------------------------------------------------------
 
 Document::Error Document::setTitle(std::string_view title) {
-    const std::string line = isBlank(title) ? "Untitled" : singleLine(title);
+    const std::string line =
+        isBlank(title) ? lesson::placeholder::title : singleLine(title);
     Splices splices{
         YamlEditor(source(), *source().frontMatter()).setText("title", line)};
     // A first-level heading above the pages must repeat the title.
@@ -362,7 +364,8 @@ Document::Error Document::setStopTitle(std::string_view title) {
     const std::string line = escapedLiteral(title, true);
     const std::string id = page().id.empty() ? "" : " {#" + page().id + '}';
     return edit(
-        {{heading, "## " + (line.empty() ? "Untitled stop" : line) + id}},
+        {{heading,
+          "## " + (line.empty() ? lesson::placeholder::stop : line) + id}},
         "heading");
 }
 

@@ -6,6 +6,7 @@
 #include "authoring/sheet_proposals.h"
 #include "authoring/yaml_editor.h"
 #include "lesson/markdown.h"
+#include "lesson/placeholders.h"
 
 namespace lockstep::authoring {
 
@@ -62,12 +63,13 @@ Document::Error Document::addQuestion(const Proposal& proposal) {
 Document::Error Document::addOwnQuestion() {
     if (page().leadIn() < page().fences.size())
         return "This stop already has a question or goal.";
-    std::string body =
-        "id: " + unusedId() + "\nkind: one\ntext: Your question\nchoices:\n";
-    for (const int number : {1, 2, 3}) {
-        Entries entries{{"text", "Answer " + std::to_string(number)},
-                        {"feedback", ""}};
-        if (number == 1) entries.emplace_back("right", "yes");
+    std::string body = "id: " + unusedId() +
+                       "\nkind: one\ntext: " + lesson::placeholder::question +
+                       "\nchoices:\n";
+    const auto& choices = lesson::placeholder::choices;
+    for (std::size_t at = 0; at < choices.size(); ++at) {
+        Entries entries{{"text", choices[at]}, {"feedback", ""}};
+        if (at == 0) entries.emplace_back("right", "yes");
         body += yamlItem(entries, 2) + '\n';
     }
     const std::size_t end =
@@ -155,9 +157,10 @@ Document::Error Document::setGiven(std::size_t question, std::size_t item,
 Document::Error Document::addWrongChoice(std::size_t question) {
     const YamlNode ask = page().named("ask")[question]->yaml();
     if (ask.fields.empty()) return invalidYaml;
-    return edit({YamlEditor(source(), ask)
-                     .appendItem("choices", {{"text", "Another answer"},
-                                             {"feedback", ""}})});
+    return edit(
+        {YamlEditor(source(), ask)
+             .appendItem("choices", {{"text", lesson::placeholder::addedChoice},
+                                     {"feedback", ""}})});
 }
 
 Document::Error Document::removeChoice(std::size_t question,

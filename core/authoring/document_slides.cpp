@@ -7,6 +7,7 @@
 #include "base/message.h"
 #include "lesson/images.h"
 #include "lesson/limits.h"
+#include "lesson/placeholders.h"
 
 namespace lockstep::authoring {
 namespace {
@@ -89,7 +90,8 @@ Document::Error Document::setMinutes(int minutes) {
 Document::Error Document::setSlideTitle(std::size_t view,
                                         std::string_view title) {
     const lesson::YamlNode map = page().named("view")[view]->yaml();
-    const std::string line = isBlank(title) ? "Untitled" : singleLine(title);
+    const std::string line =
+        isBlank(title) ? lesson::placeholder::title : singleLine(title);
     return edit({YamlEditor(source(), map).setText("title", line)},
                 "slide" + std::to_string(view));
 }

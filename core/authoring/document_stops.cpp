@@ -9,6 +9,7 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "kernel/step_words.h"
+#include "lesson/placeholders.h"
 
 namespace lockstep::authoring {
 namespace {
@@ -57,7 +58,8 @@ std::string newPage(const NewSlide& slide) {
     const std::string title = escapedLiteral(slide.title);
     const std::string& layout =
         lesson::layoutNames()[static_cast<std::size_t>(slide.layout)];
-    return "## " + (title.empty() ? "Untitled slide" : title) + "\n\n" +
+    return "## " + (title.empty() ? lesson::placeholder::slide : title) +
+           "\n\n" +
            fenced("view", slide.figure.empty()
                               ? "layout: " + layout + '\n'
                               : "figure: " + slide.figure + '\n') +

@@ -10,6 +10,7 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "kernel/step_words.h"
+#include "lesson/front_matter.h"
 #include "script/action_text.h"
 
 namespace lockstep::authoring {
@@ -122,9 +123,11 @@ std::string lectureOfRun(const Timeline& run, const Catalog& catalog,
         return {};
     }
     const TopicInfo& topic = run.topic().info();
-    std::string file = Document::emptyLecture(topic.id) +
-                       runPage("The initial state",
-                               fenced("lockstep", whole.header), topic.summary);
+    std::string file =
+        lesson::withFrontMatterField(Document::emptyLecture(topic.id), "title",
+                                     yamlScalar(topic.title)) +
+        runPage("The initial state", fenced("lockstep", whole.header),
+                topic.summary);
     RunPath shown = whole.start();
     for (const RunSlide& slide : splitAtKeyEvents(*copy, whole)) {
         copy->seek(slide.end);

@@ -42,10 +42,10 @@ add_library(lockstep_lesson STATIC
   next_question.cpp next_question.h
   node.cpp node.h
   outline.cpp outline.h
-  pack.cpp pack.h
+  pack.cpp pack.h placeholders.cpp placeholders.h
   page_player.cpp page_player.h
   progress.cpp progress.h quantity.cpp quantity.h
-  reader.cpp reader.h
+  reader.cpp reader.h referenced_file.cpp referenced_file.h
   rehearsal.cpp rehearsal.h
   results.cpp results.h
   review.cpp review.h

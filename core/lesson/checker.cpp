@@ -5,7 +5,6 @@
 #include <filesystem>
 #include <iterator>
 #include <map>
-#include <system_error>
 #include <utility>
 
 #include "base/message.h"
@@ -13,11 +12,13 @@
 #include "lesson/branding.h"
 #include "lesson/course_checker.h"
 #include "lesson/distractors.h"
+#include "lesson/enclosing_pack.h"
 #include "lesson/excellence.h"
 #include "lesson/goal_margin.h"
 #include "lesson/images.h"
 #include "lesson/markdown_source.h"
 #include "lesson/pack.h"
+#include "lesson/placeholders.h"
 #include "lesson/reader.h"
 #include "lesson/rehearsal.h"
 #include "lesson/run.h"
@@ -209,23 +210,17 @@ OpenedPaths openForChecking(const std::vector<std::string>& paths,
 // A file that is checked alone may refer to the lessons in its pack or folder.
 void addNeighborIds(const LessonFile& file, Surroundings& around) {
     namespace fs = std::filesystem;
-    std::vector<std::string> paths;
-    if (file.packId.empty()) {
-        std::error_code error;
-        for (fs::directory_iterator entry(file.folder, error);
-             !error && entry != fs::directory_iterator();
-             entry.increment(error)) {
-            if (hasLessonEnding(entry->path().string()))
-                paths.push_back(entry->path().string());
-        }
-    } else {
-        fs::path folder = file.folder;
-        for (const char letter : file.pathInPack) {
-            if (letter == '/') folder /= "..";
-        }
-        paths.push_back(folder.string());
+    fs::path folder = file.folder;
+    for (const char letter : file.pathInPack) {
+        if (letter == '/') folder /= "..";
     }
-    for (const LessonFile& neighbor : openPaths(paths).lessons)
+    const auto isMarkdown = [](const fs::path& path) {
+        return hasLessonEnding(path.string());
+    };
+    const OpenedPaths neighbors = file.packId.empty()
+                                      ? openNeighbors(folder, isMarkdown)
+                                      : openPaths({folder.string()});
+    for (const LessonFile& neighbor : neighbors.lessons)
         around.lessonIds.insert(readLesson(neighbor).lesson.meta.id);
 }
 
@@ -315,6 +310,11 @@ CheckResult check(const std::vector<std::string>& paths,
         opened.practice = embeddedPracticeFiles();
     } else {
         opened = openForChecking(paths, catalog, result);
+        // diagnoseLesson allows these, because its lesson is being written.
+        for (const LessonFile& file : opened.lessons) {
+            for (Fault& error : findPlaceholders(readLesson(file).lesson))
+                result.faults.push_back({file.name, std::move(error)});
+        }
     }
     checkFiles(std::move(opened), options, catalog, result);
     return result;

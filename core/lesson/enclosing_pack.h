@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Finds the course pack that a folder belongs to. Defined in files.cpp.
+// Finds the course pack that a folder belongs to, and the files beside a
+// lesson. Defined in files.cpp.
 #pragma once
 
 #include <filesystem>
 #include <string>
+
+#include "lesson/files.h"
 
 namespace lockstep::lesson {
 
@@ -13,8 +16,13 @@ struct EnclosingPack {
     // From the pack's folder to where the search started.
     std::filesystem::path subfolder;
     std::string courseText;
+    std::string error = {};  // if course.md is a link out of its folder
 };
 
 EnclosingPack findEnclosingPack(const std::filesystem::path& folder);
+
+// The Markdown files directly in `folder` whose paths pass the test.
+OpenedPaths openNeighbors(const std::filesystem::path& folder,
+                          bool (*isWanted)(const std::filesystem::path&));
 
 }  // namespace lockstep::lesson

@@ -2,19 +2,20 @@
 #include "lesson/files.h"
 
 #include <algorithm>
-#include <fstream>
 #include <map>
+#include <set>
 #include <system_error>
+#include <utility>
 
 #include "base/message.h"
 #include "catalog/embedded.h"
-#include "io/input_guard.h"
+#include "io/read_file.h"
 #include "kernel/suggestion.h"
-#include "kernel/unicode.h"
 #include "lesson/enclosing_pack.h"
 #include "lesson/ids.h"
 #include "lesson/limits.h"
 #include "lesson/pack.h"
+#include "lesson/referenced_file.h"
 
 namespace lockstep::lesson {
 
@@ -47,45 +48,32 @@ bool isClutter(const fs::path& path) {
     return name.starts_with('.') || name == "__MACOSX";
 }
 
-// Reads a regular file, but never a pipe or a device, which could be endless.
-// It stops one byte past `most`, which is enough for the caller to refuse it.
-std::optional<std::string> readAll(const fs::path& path, std::uintmax_t most,
-                                   std::string& why) {
-    std::error_code error;
-    const fs::file_status status = fs::status(path, error);
-    if (!fs::exists(status)) {
-        why = "no such file";
-        return {};
-    }
-    if (!fs::is_regular_file(status)) {
-        why = "not a regular file";
-        return {};
-    }
-    const std::uintmax_t size = std::min(fs::file_size(path, error), most + 1);
-    io::noteInput(path.string());
-    std::ifstream stream(path, std::ios::binary);
-    std::string text;
-    text.resize(error ? 0 : static_cast<std::size_t>(size));
-    stream.read(text.data(), static_cast<std::streamsize>(text.size()));
-    if (error || !stream) {
-        why = "the file cannot be read";
-        return {};
-    }
-    return text;
+fs::path folderOfFile(const fs::path& path) {
+    return path.has_parent_path() ? path.parent_path() : fs::path(".");
 }
 
-void openOne(const fs::path& path, OpenedPaths& opened) {
-    std::string why;
-    auto text = readAll(path, maxLessonBytes, why);
-    if (!text) {
-        opened.unreadable.push_back(text::message(
-            "{path}: {reason}; specify a lesson file or a folder of lessons",
-            {{"path", path.string()}, {"reason", why}}));
-        return;
+std::string whyUnopened(const fs::path& path, const ReferencedFile& file) {
+    return text::message(
+        file.status == ReferencedFile::Status::outside
+            ? "{path}: this link leads outside the folder; replace it with a "
+              "copy of the file"
+            : "{path}: {reason}; specify a lesson file or a folder of lessons",
+        {{"path", path.string()}, {"reason", file.error}});
+}
+
+// A symbolic link must stay in its pack, or in `boundary` if it has no pack.
+void openOne(const fs::path& path, fs::path boundary, OpenedPaths& opened) {
+    std::error_code error;
+    if (fs::is_symlink(path, error)) {
+        const EnclosingPack pack = findEnclosingPack(folderOfFile(path));
+        if (!pack.id.empty()) boundary = pack.folder;
     }
-    LessonFile file{
-        path.string(), std::move(*text), false,
-        path.has_parent_path() ? path.parent_path() : fs::path(".")};
+    ReferencedFile read =
+        readReferencedFile(boundary, fs::absolute(path, error), maxLessonBytes);
+    if (!read.isRead())
+        return opened.unreadable.push_back(whyUnopened(path, read));
+    LessonFile file{path.string(), std::move(read.bytes), false,
+                    folderOfFile(path)};
     auto& list = isGlossary(path)       ? opened.glossaries
                  : isCourse(path)       ? opened.courses
                  : isSandbox(path)      ? opened.sandboxes
@@ -136,7 +124,7 @@ void openFolder(const fs::path& folder, OpenedPaths& opened) {
                           {{"folder", folder.string()}}));
     }
     for (const fs::path& path : found)
-        openOne(path, opened);
+        openOne(path, folder, opened);
 }
 
 void openGlossaryIn(const fs::path& folder, OpenedPaths& opened) {
@@ -147,7 +135,21 @@ void openGlossaryIn(const fs::path& folder, OpenedPaths& opened) {
                         return fs::equivalent(file.folder, folder, error);
                     });
     const fs::path path = folder / "glossary.md";
-    if (!isOpen && fs::is_regular_file(path, error)) openOne(path, opened);
+    if (!isOpen && fs::exists(path, error)) openOne(path, folder, opened);
+}
+
+// A file can be reached by several paths, but its error is listed once.
+void removeRepeatedErrors(std::vector<std::string>& errors) {
+    std::set<std::pair<fs::path, std::string>> seen;
+    std::erase_if(errors, [&](const std::string& line) {
+        const std::size_t colon = std::min(line.rfind(": "), line.size());
+        const fs::path path = line.substr(0, colon);
+        std::error_code ignored;
+        const fs::path folder = fs::weakly_canonical(
+            fs::absolute(folderOfFile(path), ignored), ignored);
+        return !seen.emplace(folder / path.filename(), line.substr(colon))
+                    .second;
+    });
 }
 
 // Gives the files their pack's id, and opens the glossaries that they can use.
@@ -159,6 +161,8 @@ void addContext(OpenedPaths& opened) {
             EnclosingPack& pack = entry->second;
             if (isNew) {
                 pack = findEnclosingPack(file.folder);
+                if (!pack.error.empty())
+                    opened.unreadable.push_back(pack.error);
                 if (!pack.id.empty()) openGlossaryIn(pack.folder, opened);
                 openGlossaryIn(file.folder, opened);
             }
@@ -169,32 +173,15 @@ void addContext(OpenedPaths& opened) {
                                   .generic_string();
         }
     }
-}
-
-// Appends `relative`, with its accents composed or decomposed as on the disk.
-fs::path storedPath(fs::path path, const fs::path& relative) {
-    for (fs::path name : relative) {
-        std::error_code error;
-        if (!fs::exists(path / name, error)) {
-            const std::string wanted = unicode::composed(name.string());
-            for (fs::directory_iterator at(path, error), end;
-                 !error && at != end; at.increment(error)) {
-                const fs::path stored = at->path().filename();
-                if (unicode::composed(stored.string()) == wanted) name = stored;
-            }
-        }
-        path /= name;
-    }
-    return path;
+    removeRepeatedErrors(opened.unreadable);
 }
 
 std::string builtInText(const EmbeddedFile& file) {
 #ifdef __EMSCRIPTEN__
     // Until the page has downloaded a lesson, it has only its front matter.
-    std::string why;
-    if (auto text =
-            readAll(fs::path("/built-in") / file.path, maxImageBytes, why))
-        return std::move(*text);
+    io::ReadResult downloaded = io::readFile(
+        (fs::path("/built-in") / file.path).string(), maxImageBytes);
+    if (downloaded.error.empty()) return std::move(downloaded.bytes);
 #endif
     return std::string(file.bytes);
 }
@@ -218,11 +205,14 @@ EnclosingPack findEnclosingPack(const fs::path& folder) {
     const fs::path start = fs::weakly_canonical(folder, error);
     fs::path above = start;
     for (int depth = 0; depth <= maxDepth && !error; ++depth) {
-        std::string why;
-        if (auto text = readAll(above / "course.md", maxLessonBytes, why)) {
-            return {packIdOf({"course.md", *text, false, above}),
+        const ReferencedFile course =
+            readReferencedFile(above, "course.md", maxLessonBytes);
+        if (course.status == ReferencedFile::Status::outside)
+            return {{}, {}, {}, {}, whyUnopened(above / "course.md", course)};
+        if (course.isRead()) {
+            return {packIdOf({"course.md", course.bytes, false, above}),
                     depth == 0 ? folder : above,
-                    start.lexically_relative(above), *text};
+                    start.lexically_relative(above), course.bytes};
         }
         above = above.parent_path();
     }
@@ -283,9 +273,26 @@ OpenedPaths openPaths(const std::vector<std::string>& paths) {
         if (fs::is_directory(path, error)) {
             openFolder(path, opened);
         } else {
-            openOne(path, opened);
+            // The user chose this file, so it can be anywhere.
+            openOne(path, fs::absolute(path, error).root_path(), opened);
         }
     }
+    addContext(opened);
+    return opened;
+}
+
+OpenedPaths openNeighbors(const fs::path& folder,
+                          bool (*isWanted)(const fs::path&)) {
+    std::set<fs::path> paths;
+    std::error_code error;
+    for (fs::directory_iterator at(folder, error), end; !error && at != end;
+         at.increment(error)) {
+        if (!isClutter(at->path()) && isWanted(at->path()))
+            paths.insert(at->path());
+    }
+    OpenedPaths opened;
+    for (const fs::path& path : paths)
+        openOne(path, folder, opened);
     addContext(opened);
     return opened;
 }
@@ -314,20 +321,16 @@ std::optional<std::string> readImage(const LessonFile& lesson,
         !fs::exists(lesson.folder / path, error) &&
         fs::exists(lesson.draftFolder / path, error))
         return readImage({{}, {}, false, lesson.draftFolder}, path, why);
-    const fs::path folder = fs::weakly_canonical(lesson.folder, error);
-    const fs::path whole =
-        fs::weakly_canonical(storedPath(lesson.folder, path), error);
-    const auto [end, rest] =
-        std::mismatch(folder.begin(), folder.end(), whole.begin(), whole.end());
-    if (error || end != folder.end() || rest == whole.end()) {
-        why = "the file is outside the lesson's folder; move it there";
-        return {};
-    }
-    auto bytes = readAll(whole, maxImageBytes, why);
-    if (bytes && bytes->size() <= maxImageBytes) return bytes;
-    why = bytes ? "the file exceeds the limit of 32 MB; scale it down"
-                : text::message("{reason}; put the file in the lesson's folder",
-                                {{"reason", why}});
+    ReferencedFile file =
+        readReferencedFile(lesson.folder, path, maxImageBytes);
+    if (file.isRead() && file.bytes.size() <= maxImageBytes)
+        return std::move(file.bytes);
+    why = text::message(
+        file.isRead() ? "the file exceeds the limit of 32 MB; scale it down"
+        : file.status == ReferencedFile::Status::outside
+            ? "the file is outside the lesson's folder; move it there"
+            : "{reason}; put the file in the lesson's folder",
+        {{"reason", file.error}});
     return {};
 }
 

@@ -8,6 +8,7 @@
 #include "base/message.h"
 #include "catalog/embedded.h"
 #include "kernel/suggestion.h"
+#include "lesson/pack.h"
 #include "script/action_text.h"
 #include "script/text.h"
 #include "script/words.h"
@@ -126,17 +127,10 @@ std::optional<Link> readLink(const std::string& url, Place place,
 }
 
 bool checkImagePath(const std::string& path, Place place, Faults& faults) {
-    const bool isRemote =
-        path.find(':') != std::string::npos || path.compare(0, 2, "//") == 0;
-    const bool isAbsolute = !path.empty() && path.front() == '/';
-    const bool climbs = path == ".." || path.compare(0, 3, "../") == 0 ||
-                        path.find("/../") != std::string::npos ||
-                        path.ends_with("/..");
     const bool isStrange = path.empty() ||
-                           path.find('\\') != std::string::npos ||
                            path.find('%') != std::string::npos ||
                            path.find('\0') != std::string::npos;
-    if (isRemote || isAbsolute || climbs || isStrange) {
+    if (isUnsafeEntry(path) || isStrange) {
         faults.add(
             place,
             text::message(

@@ -11,7 +11,6 @@
 #include "base/message.h"
 #include "base/stable_sort.h"
 #include "catalog/embedded.h"
-#include "io/read_file.h"
 #include "kernel/unicode.h"
 #include "lesson/branding.h"
 #include "lesson/front_matter.h"
@@ -19,6 +18,7 @@
 #include "lesson/limits.h"
 #include "lesson/markdown.h"
 #include "lesson/reader.h"
+#include "lesson/referenced_file.h"
 #include "script/text.h"
 
 namespace lockstep::lesson {
@@ -136,6 +136,8 @@ public:
         OpenedPaths opened = openPaths({folder_.string()});
         for (std::string& reason : opened.unreadable)
             addError(pack.file.name, std::move(reason));
+        if (readReferencedFile(folder_, "course.md", 0).isRefused())
+            return std::move(reading_);
         for (LessonFile& course : adopt(std::move(opened.courses))) {
             if (course.pathInPack == "course.md") pack.file = std::move(course);
         }
@@ -169,24 +171,15 @@ private:
         reading_.errors.push_back({std::move(file), {{}, std::move(message)}});
     }
 
-    // A link could make a published pack include any file on the machine.
-    std::vector<LessonFile> adopt(std::vector<LessonFile> files) {
-        std::vector<LessonFile> adopted;
+    std::vector<LessonFile> adopt(std::vector<LessonFile> files) const {
         for (LessonFile& file : files) {
-            std::error_code error;
-            const fs::path path(file.name);
             file.packId = reading_.pack.id;
-            file.pathInPack = path.lexically_relative(folder_).generic_string();
+            file.pathInPack = fs::path(file.name)
+                                  .lexically_relative(folder_)
+                                  .generic_string();
             file.name = nameOf(file.pathInPack);
-            if (fs::is_symlink(path, error)) {
-                addError(file.name,
-                         "a course pack cannot contain symbolic links; replace "
-                         "the link with the file itself");
-            } else {
-                adopted.push_back(std::move(file));
-            }
         }
-        return adopted;
+        return files;
     }
 
     void addAll() {
@@ -273,6 +266,16 @@ private:
     }
 
     void reportUnknown(const YamlNode& entry) {
+        if (readReferencedFile(folder_, entry.text, 0).status ==
+            ReferencedFile::Status::outside) {
+            // Opening the folder has reported a link that is itself a lesson.
+            std::error_code error;
+            return faults_.require(
+                fs::is_symlink(folder_ / entry.text, error), entry.place,
+                text::message("{name} is outside the pack's folder; copy it "
+                              "into the folder instead of linking to it",
+                              {{"name", script::shown(entry.text)}}));
+        }
         std::vector<std::string> names = embeddedLessonIds();
         for (const PackLesson& lesson : own_)
             names.push_back(lesson.file.pathInPack);
@@ -390,9 +393,10 @@ std::optional<fs::path> packFolderOf(const fs::path& path) {
     const fs::path name = folder / "course.md";
     std::error_code error;
     if (path.empty() || !fs::is_regular_file(name, error)) return std::nullopt;
-    const LessonFile file{name.string(),
-                          io::readFile(name.string(), maxLessonBytes).bytes,
-                          false, folder};
+    const LessonFile file{
+        name.string(),
+        readReferencedFile(folder, "course.md", maxLessonBytes).bytes, false,
+        folder};
     Faults ignored;
     if (readManifest(file, ignored).isTopicCourse) return std::nullopt;
     return folder;

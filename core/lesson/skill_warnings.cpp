@@ -7,11 +7,11 @@
 #include <vector>
 
 #include "base/message.h"
-#include "io/read_file.h"
 #include "lesson/course.h"
 #include "lesson/front_matter.h"
 #include "lesson/ids.h"
 #include "lesson/limits.h"
+#include "lesson/referenced_file.h"
 #include "lesson/yaml.h"
 #include "script/text.h"
 
@@ -27,7 +27,7 @@ std::vector<Skill> skillsOfEnclosingCourse(const LessonFile& file) {
     Fault unreadable;
     const std::string contents =
         script::cleanText(
-            io::readFile((folder / "course.md").string(), maxLessonBytes).bytes,
+            readReferencedFile(folder, "course.md", maxLessonBytes).bytes,
             unreadable)
             .value_or("");
     std::string_view rest = contents;

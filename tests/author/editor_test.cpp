@@ -351,6 +351,7 @@ TEST_F(LessonEditor, SaveAsCopiesImagesWithoutReplacingFiles) {
 
 TEST_F(LessonEditor, APastedImageSurvivesACrashBeforeTheFirstSave) {
     startLecture();
+    typeInto(u"lessonTitle"_s, u"Week 4"_s);
     QImage image(40, 30, QImage::Format_RGB32);
     for (const QString& target : {u"text"_s, u"stops"_s}) {
         image.fill(target == u"text"_s ? Qt::red : Qt::blue);

@@ -157,7 +157,7 @@ TEST_F(Packs, ABadListIsReported) {
         EXPECT_THAT(check("p"), ElementsAre(HasSubstr(message)));
     }
     fs::create_symlink(path("outside.md"), path("p/link.md"));
-    EXPECT_THAT(check("p"), Contains(HasSubstr("symbolic links")));
+    EXPECT_THAT(check("p"), Contains(HasSubstr("link.md: this link leads outside")));
 }
 
 TEST_F(Packs, APackNamedLikeATopicDoesNotReplaceIt) {

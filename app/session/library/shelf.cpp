@@ -243,7 +243,7 @@ ShelfLessons LessonShelf::startedLessons() const {
 
 std::shared_ptr<const ShelfLesson> LessonShelf::open(const std::string& path, std::string& error) {
     lesson::OpenedPaths opened = lesson::openPaths({path});
-    if (opened.lessons.size() != 1) {
+    if (opened.lessons.size() != 1 || !opened.unreadable.empty()) {
         error = opened.unreadable.empty()
                     ? text::message("{path} is not a lesson file.", {{"path", path}})
                     : opened.unreadable.front();

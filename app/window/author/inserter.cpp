@@ -10,6 +10,7 @@
 #include <QLineEdit>
 #include <QUrl>
 
+#include "lesson/placeholders.h"
 #include "lesson/vector_image.h"
 #include "window/author/editor.h"
 #include "window/author/files.h"
@@ -68,7 +69,7 @@ void Inserter::fill(QMenu& menu) {
     };
     add(tr("Title slide"), [this] { addTitleSlide(); });
     add(tr("Text slide"), [this] {
-        addAfterSelection({{SlideLayout::text, tr("New slide").toStdString()}});
+        addAfterSelection({{SlideLayout::text, lesson::placeholder::newSlide}});
     });
     add(tr("Image from a file…"),
         [this] { chooseFiles(tr("Insert images"), tr("Images (%1)").arg(imagePatterns())); });
@@ -83,7 +84,7 @@ void Inserter::addTitleSlide() {
     const Document& document = editor_.document();
     const SlideLayout first = editor_.hasStops() ? document.stop(0).layout : SlideLayout::automatic;
     if (first == SlideLayout::title || first == SlideLayout::image)
-        return addAfterSelection({{SlideLayout::title, tr("New section").toStdString()}});
+        return addAfterSelection({{SlideLayout::title, lesson::placeholder::newSection}});
     editor_.addSlides({{SlideLayout::title, document.lesson().meta.title}}, 0);
 }
 
