@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deck_import/convert.h"
 
-#include <charconv>
 #include <system_error>
 #include <utility>
 
@@ -14,10 +13,12 @@
 #include "io/file_kind.h"
 #include "io/read_file.h"
 #include "kernel/suggestion.h"
+#include "kernel/unicode.h"
 #include "lesson/ids.h"
 #include "lesson/images.h"
 #include "lesson/limits.h"
 #include "lesson/reader.h"
+#include "lesson/referenced_file.h"
 #include "lesson/vector_image.h"
 #include "script/text.h"
 #include "table/encoding.h"
@@ -27,14 +28,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-io::ReadResult readRegularFile(const fs::path& path, std::size_t maxBytes) {
-    std::error_code code;
-    if (!fs::is_regular_file(path, code)) return {{}, "no such file"};
-    io::ReadResult file = io::readFile(path.string(), maxBytes + 1);
-    if (file.bytes.size() > maxBytes)
-        file.error =
-            text::message("the file is larger than {limit} MB", {{"limit", maxBytes >> 20}});
-    return file;
+std::string tooLarge(std::size_t maxBytes) {
+    return text::message("the file is larger than {limit} MB", {{"limit", maxBytes >> 20}});
 }
 
 // The data of an embedded image would count as the slide's text.
@@ -57,13 +52,12 @@ std::size_t countLines(std::string_view deck) {
 }
 
 // In UTF-8, with line feeds, and without tabs or other control characters.
-io::ReadResult readDeckText(const fs::path& path) {
-    io::ReadResult file = readRegularFile(path, maxDeckBytes);
-    const auto kind = io::recognizeWrongFile(file.bytes, io::FileFormat::deck);
+io::ReadResult deckTextOf(const std::string& bytes) {
+    if (bytes.size() > maxDeckBytes) return {{}, tooLarge(maxDeckBytes) + "; split the deck"};
+    const auto kind = io::recognizeWrongFile(bytes, io::FileFormat::deck);
     if (kind && kind->certainty == io::Certainty::certain && kind->format != io::FileFormat::lesson)
-        file.error = kind->message();
-    if (!file.error.empty()) return file;
-    const table::DecodedText decoded = table::decodeText(file.bytes);
+        return {{}, kind->message()};
+    const table::DecodedText decoded = table::decodeText(bytes);
     if (decoded.error) return {{}, "the file's encoding is unknown; save it as UTF-8"};
     std::string clean;
     char previous = 0;
@@ -78,16 +72,31 @@ io::ReadResult readDeckText(const fs::path& path) {
     return {withoutImageData(clean), {}};
 }
 
-std::string pathOfAddress(std::string address) {
+io::ReadResult readDeckText(const fs::path& path) {
+    std::error_code code;
+    if (!fs::is_regular_file(path, code)) return {{}, "no such file"};
+    const io::ReadResult file = io::readFile(path.string(), maxDeckBytes + 1);
+    return file.error.empty() ? deckTextOf(file.bytes) : file;
+}
+
+bool isFileUrl(const std::string& address) {
+    return inSmallLetters(address.substr(0, address.find(':') + 1)) == "file:";
+}
+
+bool isRemoteAddress(const std::string& address) {
+    const std::string_view start = std::string_view(address).substr(0, address.find('/'));
+    return address.starts_with("//") || (hasPart(start, ":") && !isFileUrl(address));
+}
+
+fs::path pathOfAddress(std::string address) {
     constexpr std::size_t maxPathBytes = 4096;
     address.resize(std::min({address.find_first_of("?#"), address.size(), maxPathBytes}));
-    for (std::size_t at = 0; at + 2 < address.size(); ++at) {
-        unsigned byte = 0;
-        const char* digits = &address[at + 1];
-        if (address[at] == '%' && std::from_chars(digits, digits + 2, byte, 16).ptr == digits + 2)
-            address.replace(at, 3, 1, static_cast<char>(byte));
+    if (isFileUrl(address)) {
+        address.erase(0, address.find(':') + 1);
+        // The host, as in file://localhost/a.png.
+        if (address.starts_with("//")) address.erase(0, address.find('/', 2));
     }
-    return replacedAll(address, "\\", "/");
+    return replacedAll(lesson::percentDecoded(address), "\\", "/");
 }
 
 bool isHiddenSlide(const SourceSlide& slide) {
@@ -96,59 +105,6 @@ bool isHiddenSlide(const SourceSlide& slide) {
         if (!value.empty() && !isOneOf(value, "false 0 null")) return true;
     }
     return false;
-}
-
-bool hasHeading(const SourceSlide& slide) {
-    std::string fence;
-    return std::any_of(slide.body.begin(), slide.body.end(), [&](const Line& line) {
-        return !isFenced(line.text, fence) && line.text.starts_with('#');
-    });
-}
-
-// Adds the images and text that the slide's settings name, and reports the settings that change
-// its look.
-void applySettings(SourceSlide& slide, Tool tool, const Report& report) {
-    const std::string layout = slide.setting("layout");
-    const auto append = [&](const std::string& markdown, int line) {
-        slide.body.push_back({"", line});
-        slide.body.push_back({markdown, line});
-    };
-    for (const auto& [name, value] : slide.settings) {
-        std::string_view address = stripped(value.text);
-        if (address.starts_with("url(")) address = stripped(address.substr(3), "()'\" ");
-        const bool isSideImage = name == "image" && tool == Tool::slidev;
-        const bool namesImage = isSideImage || isOneOf(name, "background _backgroundImage");
-        if (namesImage && hasPart(address, ".") && !address.ends_with(')')) {
-            const std::string side = !isSideImage || layout == "image" ? ""
-                                     : layout.ends_with("left")        ? " left"
-                                                                       : " right";
-            append("![bg" + side + "](<" + std::string(address) + ">)", value.number);
-        } else if (name == "url" && tool == Tool::slidev) {
-            report(value.number, "left a placeholder for the web page " + shown(address));
-            append(placeholderMarkdown("Web page: " + std::string(address)), value.number);
-        } else if (!address.empty() && !hasHeading(slide) && tool == Tool::marp &&
-                   (name == "_header" || (name == "header" && slide.firstLine > 1))) {
-            // Some themes draw the header as the title.
-            report(value.number, "used the slide's header as its title");
-            const std::string heading = "## " + authoring::singleLine(std::string(address));
-            slide.body.insert(slide.body.begin(), {heading, value.number});
-        } else if (isOneOf(name, "_header _footer") && !address.empty()) {
-            // A footer for one slide usually cites its source.
-            report(value.number, "moved the slide's own " + name.substr(1) + " below its text");
-            append(std::string(address), value.number);
-        } else if (!address.empty() && address != "default" &&
-                   isOneOf(stripped(name, "_"),
-                           "theme header footer transition color background backgroundColor "
-                           "backgroundImage cite caption links license")) {
-            report(value.number, "left out the setting " + shown(name));
-        } else if (tool == Tool::marp && isOneOf(name, "_class class") && slide.columnsLine == 0 &&
-                   !address.empty() && address != "lead") {
-            // The theme may use it to arrange the slide.
-            report(value.number, "left out the slide's class " + shown(address));
-        } else if (name == "style") {
-            report(value.number, "left out the style sheet");
-        }
-    }
 }
 
 std::string lectureHeader(const std::string& title, const std::string& topic) {
@@ -179,11 +135,7 @@ public:
             chooseTool(file.bytes, tool);
             addFile(deck_, file.bytes, {});
             if (!result_.error.empty()) return {.error = result_.error, .tool = result_.tool};
-            if (pages_.empty())
-                file.error =
-                    isFull_
-                        ? "the first slide has more text than a lecture holds (128 KiB); split it"
-                        : "found no slides with text or images to convert";
+            if (pages_.empty()) file.error = "found no slides with text or images to convert";
         }
         if (!file.error.empty()) {
             result_.error = deck_.string() + ": " + file.error;
@@ -232,7 +184,7 @@ private:
         file.options.report = report;
         file.options.copyImage = [&](const SourceImage& image, bool leavesPlaceholder) {
             std::string reason;
-            std::string copy = copyImage(image.address, path, reason);
+            std::string copy = copyImage(image, path, reason);
             if (copy.empty())
                 report(image.line, (leavesPlaceholder ? "left a placeholder for the image "
                                                       : "left out the image ") +
@@ -249,14 +201,15 @@ private:
         const std::vector<bool> isChosen = slidesInRange(range, slides.size());
         for (const SourceSlide& slide : slides)
             file.styles.addSheetsOf(slide, result_.tool, false);
-        for (std::size_t at = 0; at < slides.size() && !isFull_ && result_.error.empty(); ++at)
+        for (std::size_t at = 0; at < slides.size() && result_.error.empty(); ++at)
             if (isChosen[at]) takeSlide(std::move(slides[at]), file);
         including_.pop_back();
     }
 
-    void refuse(const fs::path& file, int line, const char* reason) {
+    void refuse(const fs::path& file, int line, const std::string& reason) {
+        if (!result_.error.empty()) return;
         result_.error =
-            text::message("{file}:{line}: {reason}; split the deck",
+            text::message("{file}:{line}: {reason}",
                           {{"file", file.string()}, {"line", line}, {"reason", reason}});
     }
 
@@ -274,63 +227,94 @@ private:
         if (isHiddenSlide(slide)) return report(slide.firstLine, "left out a hidden slide");
         for (const Line& remark : remarks)
             report(remark.number, remark.text);
-        if (title_.empty() && pages_.empty())
-            title_ = authoring::singleLine(slide.setting("title"));
-        if (slide.settings.contains("src"))
-            return include(slide.settings["src"], file.path, report);
-        applySettings(slide, result_.tool, report);
+        const bool isFirst = title_.empty() && pages_.empty();
+        if (isFirst) title_ = authoring::singleLine(slide.setting("title"));
+        applySettings(slide, result_.tool, isFirst, report);
+        if (slide.settings.contains("src")) {
+            if (!stripped(joinedLines(slide.body) + joinedLines(slide.notes)).empty())
+                report(slide.firstLine, "left out the text of a slide that 'src' replaces");
+            return include(slide.settings["src"], file.path);
+        }
+        arrangeSlots(slide);
         addSlide(slide, file);
     }
 
-    // A leading slash means the deck's folder, or Slidev's public folder in it.
+    // A leading slash means the deck's folder, or Slidev's public folder in it, before it means
+    // the root of the disk.
     fs::path locate(const std::string& address, const fs::path& from) const {
-        const fs::path relative = fs::path(pathOfAddress(address)).relative_path();
-        for (const fs::path& folder : {from.parent_path(), deck_.parent_path() / "public"}) {
+        const fs::path path = pathOfAddress(address);
+        if (isFileUrl(address) && path.is_absolute()) return path;
+        const auto within = [&](const fs::path& folder) {
+            return (folder / path.relative_path()).lexically_normal();
+        };
+        const fs::path root = deck_.parent_path();
+        for (const fs::path& candidate : {within(from.parent_path()), within(root / "public"),
+                                          within(root), path.is_absolute() ? path : fs::path()}) {
             std::error_code ignored;
-            if (fs::exists(folder / relative, ignored))
-                return (folder / relative).lexically_normal();
+            if (fs::exists(candidate, ignored)) return candidate;
         }
-        return (deck_.parent_path() / relative).lexically_normal();
+        return within(path.is_absolute() ? root : from.parent_path());
     }
 
-    void include(const Line& address, const fs::path& from, const Report& report) {
+    // Refuses the whole deck if the address leads where it must not.
+    lesson::ReferencedFile open(const fs::path& path, const Line& address, const fs::path& from,
+                                std::size_t maxBytes) {
+        std::error_code ignored;
+        lesson::ReferencedFile file =
+            lesson::readReferencedFile(deck_.parent_path(), fs::absolute(path, ignored), maxBytes);
+        if (file.isRefused())
+            refuse(from, address.number,
+                   text::message(file.status == lesson::ReferencedFile::Status::outside
+                                     ? "{name} is outside the deck's folder; copy the file into "
+                                       "the folder, and refer to the copy"
+                                     : "{name} is not a regular file; refer to a file instead",
+                                 {{"name", shown(address.text)}}));
+        return file;
+    }
+
+    void include(const Line& address, const fs::path& from) {
         constexpr int maxIncludes = 200;
         if (++includes_ > maxIncludes)
-            return report(address.number, "left out " + shown(address.text) +
-                                              ": the deck includes more than 200 files");
-        const fs::path path = locate(address.text, from);
-        io::ReadResult file{{}, "it is not a Markdown file"};
-        bool isTooLong = false;
-        if (std::count(including_.begin(), including_.end(), path) > 0) {
-            file.error = "it includes itself";
-        } else if (lesson::hasLessonEnding(path.string())) {
-            file = readDeckText(path);
-            isTooLong = bytesRead_ + file.bytes.size() > maxDeckBytes ||
-                        linesRead_ + countLines(file.bytes) > maxDeckLines;
-        }
-        if (isTooLong)
             return refuse(from, address.number,
-                          "with this file, the deck exceeds 4 MB or 200,000 lines");
+                          "the deck includes more than 200 files; split the deck");
+        const fs::path path = locate(address.text, from);
+        const lesson::ReferencedFile read = open(path, address, from, maxDeckBytes);
+        io::ReadResult file{{}, read.error + "; put it in the deck's folder, or remove 'src'"};
+        if (read.isRead()) file = deckTextOf(read.bytes);
+        if (!lesson::hasLessonEnding(path.string()))
+            file.error = "it is not a Markdown file; name one, or remove 'src'";
+        if (std::count(including_.begin(), including_.end(), path) > 0)
+            file.error = "it includes itself; remove 'src'";
+        if (bytesRead_ + file.bytes.size() > maxDeckBytes ||
+            linesRead_ + countLines(file.bytes) > maxDeckLines)
+            return refuse(from, address.number,
+                          "with this file, the deck exceeds 4 MB or 200,000 lines; split the deck");
         if (!file.error.empty())
-            return report(address.number,
-                          "left out the slides of " + shown(address.text) + ": " + file.error);
+            return refuse(from, address.number,
+                          "cannot include " + shown(address.text) + ": " + file.error);
         const std::size_t hash = address.text.find('#');
         addFile(path, file.bytes, hash == std::string::npos ? "" : address.text.substr(hash + 1));
     }
 
-    std::string copyImage(const std::string& address, const fs::path& from, std::string& reason) {
+    std::string copyImage(const SourceImage& image, const fs::path& from, std::string& reason) {
         constexpr std::size_t maxNameLength = 40;
-        if (hasPart(address, ":") || address.starts_with("//")) {
+        if (isRemoteAddress(image.address) || pathOfAddress(image.address).empty()) {
             reason = "it is not a file beside the deck; save it there as PNG, JPEG or SVG";
             return {};
         }
-        const fs::path path = locate(address, from);
+        const fs::path path = locate(image.address, from);
         if (copies_.contains(path)) return copies_[path];
         if (rejected_.contains(path)) {
             reason = rejected_[path];
             return {};
         }
-        io::ReadResult file = readRegularFile(path, lesson::maxImageBytes);
+        lesson::ReferencedFile file =
+            open(path, {image.address, image.line}, from, lesson::maxImageBytes);
+        if (file.bytes.size() > lesson::maxImageBytes) file.error = tooLarge(lesson::maxImageBytes);
+        // A browser does not copy other formats, so "no such file" could be false.
+        if (!file.isRead() &&
+            !isOneOf(inSmallLetters(path.extension().string()), ".png .jpg .jpeg .svg"))
+            file.error = "save it as PNG, JPEG or SVG";
         const lesson::PixelSize size = lesson::imageSize(file.bytes).value_or(lesson::PixelSize());
         reason = file.error;
         const bool isSvg = lesson::looksLikeSvg(file.bytes);
@@ -362,12 +346,9 @@ private:
                 .blocks);
     }
 
-    // Released versions convert the start of a long deck, so this is not an error.
-    void reportFull(const SourceSlide& slide, const Report& report) {
-        isFull_ = true;
-        report(slide.firstLine,
-               "left out the slides from here on, because a lecture holds 128 KiB of text; split "
-               "the deck");
+    void refuseLongDeck(const SourceSlide& slide, const SourceFile& file) {
+        refuse(file.path, slide.firstLine,
+               "with this slide, the lecture exceeds the limit of 120 KB of text; split the deck");
     }
 
     // Counts the text that cmark will read. Markup that disappears makes it longer than the result.
@@ -386,9 +367,12 @@ private:
         SourceSlide notesSource;
         notesSource.body = std::move(slide.notes);
         reduceMarkup(notesSource, result_.tool, file.styles, report);
+        // Notes can contain a notes element.
+        notesSource.body.insert(notesSource.body.end(), notesSource.notes.begin(),
+                                notesSource.notes.end());
         if (!fitsBudget(slide.body, file.references) ||
             !fitsBudget(notesSource.body, file.references))
-            return reportFull(slide, report);
+            return refuseLongDeck(slide, file);
         file.references.numberFootnotes(slide.body, report);
         file.references.numberFootnotes(notesSource.body, report);
         const SlidePage content = arrangeSlide(slide, count_ == 0, file.references, file.options);
@@ -403,8 +387,12 @@ private:
                 slide.firstLine,
                 "the first slide is not a cover, so one with the deck's title is shown before it");
         std::string title = content.title;
-        if (content.isUntitled && slide.settings.contains("title"))
-            title = authoring::singleLine(slide.setting("title"));
+        const std::string name = authoring::singleLine(slide.setting("title"));
+        if (!name.empty() && (result_.tool == Tool::slidev || count_ == 1)) {
+            if (content.isUntitled) title = name;
+            if (name != title && name != title_)
+                report(slide.settings["title"].number, "left out the setting 'title'");
+        }
         if (title.empty()) title = "Slide " + std::to_string(count_);
         std::string page = "\n## " + authoring::escapedLiteral(title, true) + "\n\n" +
                            fencedBlock("view", "layout: " + content.layout +
@@ -412,9 +400,10 @@ private:
                            '\n';
         if (!content.markdown.empty()) page += '\n' + content.markdown + '\n';
         if (!notes.empty()) page += '\n' + fencedBlock("notes", notes) + '\n';
-        if (pages_.size() + page.size() > maxBytes) return reportFull(slide, report);
+        if (pages_.size() + page.size() > maxBytes) return refuseLongDeck(slide, file);
         if (!isValidPage(page))
-            return report(slide.firstLine, "left out a slide whose text cannot be converted");
+            return refuse(file.path, slide.firstLine,
+                          "this slide cannot be converted; simplify its markup");
         pages_ += page;
         result_.origins.push_back({file.path.string(), slide.firstLine});
         vocabulary_ += content.title + ' ' + content.markdown + ' ' + notes + ' ';
@@ -427,7 +416,6 @@ private:
     std::string pages_;
     std::string vocabulary_;  // the pages' text, without their view blocks
     int count_ = 0;
-    bool isFull_ = false;
     std::size_t bytesRead_ = 0;
     std::size_t linesRead_ = 0;
     std::size_t parsedBytes_ = 0;
@@ -459,6 +447,16 @@ bool isDeckFile(const std::string& path) {
 Tool toolOfDeck(const fs::path& deck) {
     const io::ReadResult file = readDeckText(deck);
     return guessTool(file.error.empty() ? file.bytes : "").tool;
+}
+
+std::string withDecodedAddresses(const std::string& deckBytes) {
+    std::string words = replacedAll(table::decodeText(deckBytes).text, "&amp;", "&");
+    std::erase(words, '\\');
+    std::string decoded;
+    // A stray "%ff" makes text invalid, which would keep all the rest from being composed.
+    for (const std::string_view line : script::linesOf(words))
+        decoded += unicode::composed(lesson::percentDecoded(line)) + '\n';
+    return decoded;
 }
 
 Conversion convertDeck(const fs::path& deck, const std::string& topic,

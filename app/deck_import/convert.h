@@ -39,6 +39,11 @@ bool isDeckFile(const std::string& path);
 // The tool that a deck seems to be written for.
 Tool toolOfDeck(const std::filesystem::path& deck);
 
+// The deck's text with its escapes decoded, so that it contains the name of each file that the deck
+// refers to.
+std::string withDecodedAddresses(const std::string& deckBytes);
+
+// Converts the whole deck or none of it, and reads no file outside the deck's folder.
 // Guesses the topic if it is empty, and the tool if there is none.
 Conversion convertDeck(const std::filesystem::path& deck, const std::string& topic,
                        const std::string& imageFolder, std::optional<Tool> tool = {});

@@ -40,11 +40,12 @@ std::string inlineMarkdown(InlineStyle style, const std::string& content, const 
         case InlineStyle::code: return codeSpanOf(preformattedText(content));
         case InlineStyle::link:
             return '[' + content + "](<" + attributeIn(tag.attributes(), "href") + ">)";
-        default: break;
+        default: return content;
     }
-    // Longer text in <sub> and <sup> is small print.
-    if (content.find_first_of(" [\\$&<") != std::string::npos) return content;
-    return (style == InlineStyle::subscript ? "\\({}_{" : "\\({}^{") + content + "}\\)";
+}
+
+bool isScript(InlineStyle style) {
+    return style == InlineStyle::subscript || style == InlineStyle::superscript;
 }
 
 }  // namespace
@@ -139,25 +140,24 @@ void MarkupReducer::leaveOut(const HtmlTag& tag, bool isContent, int number) {
                               (address.empty() ? "" : ": " + address)));
 }
 
-// Slidev's layouts have named slots. In two-cols, the text above ::right:: is the left column.
+// Slidev's layouts have named slots. So do components, but only their columns mean anything here.
 bool MarkupReducer::takeSlot(const HtmlTag& tag, const HtmlAttributes& attributes) {
     if (tag.name != "template" || attributes.empty()) return false;
     const std::string& key = attributes.begin()->first;
     if (!key.starts_with('#') && !key.starts_with("v-slot:")) return false;
-    const LinePlace slot = hasPart(key, "left")                             ? leftSlot
-                           : hasPart(key, "right") || key.ends_with("col2") ? rightSlot
-                                                                            : LinePlace();
-    if (slot == rightSlot && !hasSlots_ && !hasPart(source_, "v-slot:left") &&
-        !hasPart(source_, "#left")) {
-        for (Line& line : slide_.body)
-            line.place = leftSlot;
+    const std::string name = key.substr(key.find_first_of("#:") + 1);
+    const std::optional<Slot> known = slotNamed(name);
+    const Slot slot = known.value_or(hasColumnSlots_ ? Slot::below : Slot::main);
+    const LinePlace place = placeOfSlot(slot);
+    if (open_.size() > 1 && !isOneOf(open_.back().tag.name, blockTags)) {
+        if (!place.isColumn()) return false;
+        restSlot_ = Slot::below;
     }
-    if (!slot.isColumn() && !key.ends_with("default"))
-        report_(lineNumber(), "kept the slot " + shown(key.substr(key.find_first_of("#:") + 1)) +
-                                  " in the order of the source");
-    hasSlots_ = hasSlots_ || slot.isColumn();
+    if (!known)
+        report_(lineNumber(), "kept the slot " + shown(name) + " in the order of the source");
+    hasColumnSlots_ = hasColumnSlots_ || place.isColumn();
     open_.resize(1);
-    open_[0].context = {.place = slot, .isInGrid = slot.isColumn()};
+    open_[0].context = {.place = place, .isInGrid = place.isColumn(), .slot = slot};
     margin_ = 0;
     write("\n\n");
     return true;
@@ -218,10 +218,11 @@ MarkupReducer::OpenTag MarkupReducer::elementOf(const HtmlTag& tag,
         style = InlineStyle::bold;
         report_(lineNumber(), "made colored or marked text bold");
     }
-    if (style != InlineStyle::none &&
-        std::none_of(open_.begin(), open_.end(),
-                     [&](const OpenTag& one) { return one.style == style; }))
+    const auto hasStyle = [&](const OpenTag& one) { return one.style == style; };
+    if (isScript(style) || std::none_of(open_.begin(), open_.end(), hasStyle))
         element.style = style;
+    element.followsText = !isLineEmpty();
+    inner.joinsLines = inner.joinsLines || (isScript(style) && element.followsText);
     return element;
 }
 
@@ -318,10 +319,22 @@ void MarkupReducer::finishTable() {
     columns_.clear();
 }
 
+std::string MarkupReducer::styled(const OpenTag& element, const std::string& content) const {
+    if (!isScript(element.style)) return inlineMarkdown(element.style, content, element.tag);
+    // Several words that have nothing to their left are small print, such as a source.
+    const bool isSmallPrint = !element.followsText && hasPart(content, " ") &&
+                              (endsInputLine() || partsOf(content, " ").size() > 3);
+    if (auto formula = isSmallPrint ? std::nullopt : scriptFormula(element.style, content))
+        return *formula;
+    report_(lineNumber(), "made the text in <" + element.tag.name + "> ordinary text");
+    return content;
+}
+
 // Markdown's emphasis cannot span blocks, so each line gets its own.
 void MarkupReducer::applyStyle(const OpenTag& element) {
     const bool isOneLine = element.line + 1 == slide_.body.size();
-    if (!isOneLine && element.style > InlineStyle::struck) return;
+    if (!isOneLine && element.style > InlineStyle::struck)
+        return report_(lineNumber(), "made the text in <" + element.tag.name + "> ordinary text");
     std::string fence;
     for (std::size_t at = element.line; at < slide_.body.size(); ++at) {
         std::string& line = slide_.body[at].text;
@@ -334,7 +347,7 @@ void MarkupReducer::applyStyle(const OpenTag& element) {
         start = line.find_first_not_of(' ', start);
         if (start == std::string::npos) continue;
         const std::string content(stripped(std::string_view(line).substr(start)));
-        line.replace(start, content.size(), inlineMarkdown(element.style, content, element.tag));
+        line.replace(start, content.size(), styled(element, content));
     }
 }
 
@@ -342,7 +355,10 @@ void MarkupReducer::closeElement(const std::string& name) {
     std::size_t depth = open_.size() - 1;
     while (depth > 0 && open_[depth].tag.name != name)
         --depth;
-    if (depth == 0 && name == "template") open_[0].context = {};
+    if (depth == 0 && name == "template") {
+        open_[0].context = {.slot = restSlot_};
+        write("\n\n");
+    }
     if (depth == 0) return;
     if (open_[depth].style != InlineStyle::none) applyStyle(open_[depth]);
     if (name == "table") finishTable();

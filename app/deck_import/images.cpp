@@ -11,7 +11,8 @@ namespace lockstep::deck_import {
 namespace {
 
 // Marp puts an image's size, position and filters into its description.
-std::string withoutImageKeywords(const std::string& description) {
+std::string withoutImageKeywords(const std::string& description, Tool tool) {
+    const bool startsWithOptions = tool == Tool::marp || description.starts_with("bg ");
     std::vector<std::string> kept;
     for (const std::string_view word : partsOf(description, " []")) {
         const bool isKeyword = word.ends_with('%') ||
@@ -19,7 +20,8 @@ std::string withoutImageKeywords(const std::string& description) {
                                        "bg w h width height left right center fit contain cover "
                                        "auto vertical blur brightness contrast drop-shadow "
                                        "grayscale hue-rotate invert opacity saturate sepia");
-        const bool isOption = kept.empty() || hasPart(word, ":") || word == "bg";
+        const bool isOption =
+            (kept.empty() && startsWithOptions) || hasPart(word, ":") || word == "bg";
         if (!isKeyword || !isOption) kept.emplace_back(word);
     }
     return text::join(kept, " ");
@@ -52,12 +54,13 @@ std::string imageMarkdown(const SourceImage& image, bool leavesPlaceholder,
                           const TextOptions& options) {
     if (image.address == "placeholder") return placeholderMarkdown(image.description);
     const std::string path = options.copyImage(image, leavesPlaceholder);
-    std::string description = withoutImageKeywords(image.description);
+    std::string description = withoutImageKeywords(image.description, options.tool);
     if (path.empty()) {
         const std::string address = image.address.substr(0, image.address.find_first_of("?#;"));
         std::string name = address.substr(address.rfind('/') + 1);
         if (!hasPart(name, ".")) name = address;
         if (!name.empty()) description += description.empty() ? name : " (" + name + ')';
+        if (options.isNotes) return escapedWords("Image: " + description);
         return leavesPlaceholder ? placeholderMarkdown("Image: " + description) : "";
     }
     if (description.empty()) description = std::filesystem::path(path).stem().string();

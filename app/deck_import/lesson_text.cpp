@@ -176,6 +176,8 @@ private:
             options_.report(line_, "left out the structure of deeply nested text");
             return paragraphOf(escapedWords(wordsWithin(node)));
         }
+        if (cmark_node_get_type(node) == CMARK_NODE_THEMATIC_BREAK && !options_.isNotes)
+            options_.report(line_, "left out a ruler that does not start a slide");
         const std::string literal = lesson::sourceText(cmark_node_get_literal(node));
         switch (lesson::nodeKindOf(node)) {
             case NodeKind::paragraph:

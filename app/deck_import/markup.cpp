@@ -9,10 +9,18 @@
 namespace lockstep::deck_import {
 namespace {
 
-constexpr std::string_view marpDirectives =
-    "marp theme style headingDivider lang size math title author description keywords url image "
-    "paginate header footer class color transition backgroundColor backgroundImage "
+constexpr std::string_view marpSwitches = "marp theme lang size math paginate";
+constexpr std::string_view marpMetadata = "title author description keywords url image";
+constexpr std::string_view marpStyles =
+    "style headingDivider header footer class color transition backgroundColor backgroundImage "
     "backgroundPosition backgroundRepeat backgroundSize";
+
+// A remark such as "math: go slowly" only looks like a directive.
+bool isMarpDirective(std::string_view name, const std::string& value, bool isFirstSlide) {
+    name = stripped(name, "_");
+    return isOneOf(name, marpStyles) || (isOneOf(name, marpSwitches) && !hasPart(value, " ")) ||
+           (isOneOf(name, marpMetadata) && isFirstSlide);
+}
 
 }  // namespace
 
@@ -88,7 +96,7 @@ bool MarkupReducer::isInMarkdownLine() const {
 void MarkupReducer::write(std::string_view words) {
     for (const char c : words) {
         if (c == '\n') {
-            slide_.body.push_back({"", lineNumber()});
+            slide_.body.push_back({.text = "", .number = lineNumber(), .slot = context().slot});
             textStart_ = std::string::npos;
             continue;
         }
@@ -307,17 +315,27 @@ bool MarkupReducer::takeComment() {
     return true;
 }
 
+// Marp reads directives only from a comment that is YAML as a whole. If such a comment says
+// anything else too, Marp drops that, but here the comment is also kept as a note.
 void MarkupReducer::takeNotesOrDirectives(const Lines& lines) {
-    Settings directives;
-    if (tool_ == Tool::marp) directives = readSettings(lines);
-    std::erase_if(directives, [](const auto& one) {
-        return !isOneOf(stripped(one.first, "_"), marpDirectives);
-    });
-    if (!directives.empty()) {
-        const bool setsClass = directives.contains("_class") || directives.contains("class");
-        slide_.settings.merge(directives);
-        if (setsClass) takeSlideClass(lines.front().number);
-        return;
+    Lines fields = lines;
+    // A block value that starts on the comment's first line has lost its indentation.
+    if (stripped(lines.front().text).ends_with(": |")) {
+        for (std::size_t at = 1; at < fields.size(); ++at)
+            fields[at].text.insert(0, " ");
+    }
+    if (tool_ == Tool::marp && isYamlMap(fields)) {
+        bool isNote = std::ranges::any_of(
+            fields, [](const Line& line) { return line.text.starts_with('#'); });
+        for (auto& [name, value] : readSettings(fields, tool_)) {
+            if (!isMarpDirective(name, value.text, slide_.firstLine == 1)) {
+                isNote = true;
+                continue;
+            }
+            slide_.settings[name] = value;
+            if (isOneOf(name, "_class class")) takeSlideClass(lines.front().number);
+        }
+        if (!isNote) return;
     }
     report_(lines.front().number, "moved a comment to the speaker notes");
     addNotes(lines);

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -20,6 +21,8 @@ enum class InlineStyle { none, bold, italic, struck, code, link, subscript, supe
 std::size_t codeSpanSize(std::string_view rest);
 // Keeps the indentation of nested lists and code.
 Lines unindentedLines(std::string_view content, int number);
+// The formula for a subscript or superscript with this content, if it can be one.
+std::optional<std::string> scriptFormula(InlineStyle style, const std::string& markdown);
 
 class MarkupReducer {
 public:
@@ -37,6 +40,7 @@ private:
         bool isInGrid = false;
         bool isInTable = false;
         bool joinsLines = false;  // Markdown needs the content on one line
+        Slot slot = Slot::main;
     };
 
     struct OpenTag {
@@ -46,6 +50,7 @@ private:
         InlineStyle style = InlineStyle::none;
         std::size_t line = 0;  // where its content starts in the output
         std::size_t offset = 0;
+        bool followsText = false;  // on its line
     };
 
     std::string_view rest() const { return std::string_view(source_).substr(at_); }
@@ -89,6 +94,7 @@ private:
                      int number);
     void leaveElements(std::size_t depth);
     void finishTable();
+    std::string styled(const OpenTag& element, const std::string& content) const;
     void applyStyle(const OpenTag& element);
     void closeElement(const std::string& name);
 
@@ -111,9 +117,10 @@ private:
     std::size_t itemStart_ = 0;       // the same, or that of the latest list item
     std::size_t dollarsCounted_ = 0;  // the position up to which hasOddDollars_ holds
     bool hasOddDollars_ = false;
-    bool hasSlots_ = false;
+    bool hasColumnSlots_ = false;
+    Slot restSlot_ = Slot::main;  // for the text after a slot's end tag
     bool followsHeading_ = false;
-    int lastPlace_ = rightSlot.column;  // the highest number of a row or column
+    int lastPlace_ = maxSlotColumns;  // the highest number of a row or column
     int lastStep_ = 0;
     std::string fence_;
     std::string formulaIndent_;

@@ -29,10 +29,6 @@ std::vector<Lines> linesByColumn(const Lines& body) {
             parts.emplace_back();
         if (!parts.empty()) parts.back().push_back(line);
     }
-    for (std::size_t at = 1; at < parts.size(); ++at) {
-        if (parts[at - 1].front().place == rightSlot && parts[at].front().place == leftSlot)
-            std::swap(parts[at - 1], parts[at]);
-    }
     return parts;
 }
 
@@ -132,7 +128,7 @@ private:
                                            : region->place.isColumn() || !place->place.isColumn()))
                 names.push_back(block->isFragment ? "…" : block->words);
         }
-        if (!first->canBeTitle || first->isFragment || names.size() > 1) {
+        if (!first->canBeTitle || first->isFragment || (names.size() > 1 && !slide_.hasTitleSlot)) {
             if (!first->isFragment) page_.title = openingWords(text::join(names, " / "));
             return;
         }

@@ -3,6 +3,8 @@
 #include <set>
 #include <utility>
 
+#include "authoring/markup.h"
+#include "deck_import/outer_blocks.h"
 #include "deck_import/stages.h"
 #include "kernel/characters.h"
 #include "kernel/suggestion.h"
@@ -11,11 +13,6 @@
 
 namespace lockstep::deck_import {
 namespace {
-
-std::size_t headingLevelOf(std::string_view line) {
-    const std::size_t level = line.find_first_not_of('#');
-    return level < line.size() && line[level] == ' ' ? level : 0;
-}
 
 // "2" means the levels 1 and 2, and "[1, 3]" only those that it lists.
 std::set<std::size_t> dividingLevels(std::string_view value) {
@@ -117,8 +114,9 @@ private:
             const std::string& words = found->second.text;
             const int number = found->second.number;
             cover.body.push_back(
-                {(name == "title" ? "# " : "") + replacedAll(stripped(words), "\n", " "), number});
+                {(name == "title" ? "# " : "") + authoring::singleLine(words), number});
             cover.body.push_back({"", number});
+            if (name != "title") cover.settings.erase(found);
         }
         report_(cover.body.front().number, "made a cover from the front matter");
         startSlide(static_cast<int>(next_) + 1);
@@ -183,7 +181,8 @@ private:
         std::string fence;
         for (const std::string& line : lines_) {
             if (isFenced(line, fence) || !hasPart(line, "headingDivider")) continue;
-            Settings found = readSettings({{std::string(stripped(line, "<!-> "))}});
+            Settings found = readSettings(
+                {{std::string(stripped(line.substr(0, line.find(" #")), "<!-> "))}}, tool_);
             if (found.contains("headingDivider"))
                 levels_ = dividingLevels(found["headingDivider"].text);
         }
@@ -196,14 +195,17 @@ private:
         for (std::size_t at = next_; at < lines_.size(); ++at) {
             const std::string line = lesson::withPlainSpaces(lines_[at]);
             if (line.starts_with("---")) {
-                slides_.back().settings = readSettings(fields);
-                if (!slides_.back().settings.empty()) next_ = at + 1;
+                const auto isSetting = [](const Line& one) {
+                    return !settingNameOf(one.text).empty();
+                };
+                if (std::ranges::none_of(fields, isSetting)) return;
+                setSettings(fields);
+                next_ = at + 1;
                 return;
             }
             const bool continues =
                 !fields.empty() && (line.empty() || line[0] == ' ' || line[0] == '-');
-            if (!isFirst && !line.starts_with('#') && !continues && settingNameOf(line).empty())
-                return;
+            if (!isFirst && !line.starts_with('#') && !continues && keyOf(line).empty()) return;
             fields.push_back({line, static_cast<int>(at) + 1});
         }
     }
@@ -218,24 +220,29 @@ private:
         for (++next_; next_ < lines_.size() && !lines_[next_].starts_with("```"); ++next_)
             fields.push_back({lines_[next_], static_cast<int>(next_) + 1});
         next_ = std::min(next_ + 1, lines_.size());
-        slides_.back().settings = readSettings(fields);
+        setSettings(fields);
+    }
+
+    void setSettings(const Lines& fields) {
+        slides_.back().settings = readSettings(fields, tool_);
+        for (const Line& line : fields) {
+            if (!line.text.empty() && !hasPart(" -#", line.text.substr(0, 1)) &&
+                keyOf(line.text).empty())
+                report_(line.number, "left out a line of front matter that is not a setting");
+        }
     }
 
     bool isSeparator(std::string_view line) const {
         const std::string_view mark = stripped(line);
         if (mark.empty()) return blankLines_ == blankSeparator_;
-        if (line.starts_with("  ")) return false;
         const bool isDashes = stripped(mark, "-").empty();
-        if (tool_ == Tool::marp) {
-            const bool isRuler = hasPart("-*_", mark.substr(0, 1)) &&
-                                 stripped(mark, std::string{mark[0], ' '}).empty() &&
-                                 std::count(mark.begin(), mark.end(), mark[0]) >= 3;
-            // Dashes directly below a paragraph make it a heading.
-            return isRuler && !(isDashes && isInParagraph_);
-        }
+        if (tool_ == Tool::marp)
+            return isRuler(mark) && !blocks_.isNested(line) &&
+                   !(isDashes && blocks_.isInParagraph());
         if (tool_ == Tool::slidev) return line.starts_with("---") && !hasPart(line, "|");
+        if (line.starts_with("  ")) return false;
         if (separators_.contains(mark)) return true;
-        const bool canUnderline = isInParagraph_ && !isInNotes_;
+        const bool canUnderline = blocks_.isInParagraph() && !isInNotes_;
         const bool isGuess = isDashes
                                  ? mark.size() >= 2 && !canUnderline
                                  : guessed_.contains(mark) && !(mark[0] == '=' && canUnderline);
@@ -246,7 +253,8 @@ private:
 
     void startSlide(int line) {
         slides_.emplace_back().firstLine = line;
-        isInNotes_ = isInParagraph_ = isInOtherBlock_ = hasContent_ = isInBox_ = false;
+        isInNotes_ = hasContent_ = isInBox_ = false;
+        blocks_ = {};
     }
 
     // Whether the line starts inside a comment.
@@ -299,25 +307,25 @@ private:
     void take(Line line) {
         blankLines_ = stripped(line.text).empty() ? blankLines_ + 1 : 0;
         if ((fence_.empty() && isInComment(line.text)) || isFenced(line.text, fence_)) {
-            isInParagraph_ = false;
+            blocks_.take(line.text, true);
             hasContent_ = hasContent_ || !fence_.empty();
             if (next_ == unclosedFence_) fence_.clear();
         } else if (isSeparator(line.text)) {
+            if (tool_ == Tool::slidev && !stripped(line.text, "- ").empty())
+                report_(line.number, "left out the text after the slide's dashes");
             startSlide(line.number + 1);
             if (tool_ == Tool::slidev) takeFrontMatter();
             return takeYamlBlock();
         } else {
-            const std::size_t level = headingLevelOf(line.text);
+            const bool isOuter = tool_ == Tool::marp && !blocks_.isNested(line.text);
+            const std::size_t level = headingLevelOf(isOuter ? stripped(line.text) : line.text);
             if (level > 0) takeHeading(line, level);
             cutNotesMarker(line);
             if (line.text.starts_with(":::")) isInBox_ = !stripped(line.text, ": ").empty();
             if (hasPart(line.text, "class=\"notes\"")) isInBox_ = true;
             if (hasPart(line.text, "</aside>") || hasPart(line.text, "</div>")) isInBox_ = false;
             const std::string_view words = stripped(line.text, " =");
-            const bool isText = !words.empty() && level == 0;
-            isInOtherBlock_ = isText && (isInOtherBlock_ || hasPart("<>|$!", words.substr(0, 1)) ||
-                                         !listMarkerOf(words).empty());
-            isInParagraph_ = isText && !isInOtherBlock_;
+            blocks_.take(line.text, false);
             hasContent_ = hasContent_ || (!words.empty() && !words.starts_with("<!--"));
         }
         // More blank lines than this mean nothing, and would only cost time.
@@ -336,6 +344,7 @@ private:
     std::vector<std::string> lines_;
     std::size_t next_ = 0;
     std::vector<SourceSlide> slides_ = std::vector<SourceSlide>(1);
+    OuterBlocks blocks_;
     std::string fence_;
     std::size_t unclosedFence_ = 0;  // its line
     std::size_t commentEnd_ = 0;     // the last line of the latest comment
@@ -343,19 +352,10 @@ private:
     bool hasNoCommentEnd_ = false;  // in the rest of the deck
     bool isInBox_ = false;          // such as "::: notes", whose headings start no slide
     bool isInNotes_ = false;
-    bool isInParagraph_ = false;
-    bool isInOtherBlock_ = false;
     bool hasContent_ = false;
 };
 
 }  // namespace
-
-std::string_view settingNameOf(std::string_view line) {
-    const std::string_view name = line.substr(0, line.find_first_of(": "));
-    const std::string_view rest = line.substr(name.size());
-    const bool isName = !name.empty() && ((name[0] >= 'a' && name[0] <= 'z') || name[0] == '_');
-    return isName && (rest == ":" || rest.starts_with(": ")) ? name : "";
-}
 
 std::string_view listMarkerOf(std::string_view line) {
     line = stripped(line);
@@ -382,38 +382,20 @@ bool isFenced(std::string_view line, std::string& fence) {
     return !fence.empty();
 }
 
-Settings readSettings(const Lines& lines) {
-    Settings settings;
-    std::string* block = nullptr;  // a value that continues on indented lines
-    for (const Line& line : lines) {
-        if (block && line.text.starts_with(' ')) block->append(line.text) += '\n';
-        const std::string name(settingNameOf(line.text));
-        if (name.empty()) continue;
-        std::string_view value = stripped(std::string_view(line.text).substr(name.size() + 1));
-        const bool isQuoted = value.starts_with('"') || value.starts_with('\'');
-        value = isQuoted ? value.substr(1, value.rfind(value[0]) - 1)
-                         : stripped(value.substr(0, value.find(" #")));
-        const bool isBlock = isOneOf(value, "| > |- >-");
-        Line& setting = settings[name] = {isBlock ? "" : std::string(value), line.number};
-        block = isBlock ? &setting.text : nullptr;
-    }
-    return settings;
-}
-
 std::vector<bool> slidesInRange(std::string_view range, std::size_t count) {
-    constexpr std::size_t maxParts = 100;
     std::vector<bool> isChosen(count, range.empty() || range == "all" || range == "*");
-    std::vector<std::string_view> parts = partsOf(range, ",;");
-    parts.resize(std::min(parts.size(), maxParts));
-    for (const std::string_view view : parts) {
+    std::vector<std::size_t> lastByFirst(count + 1);
+    for (const std::string_view view : partsOf(range, ",;")) {
         const std::string part(view);
-        const std::size_t first = std::strtoul(part.c_str(), nullptr, 10);
+        const std::size_t first = std::max(std::strtoul(part.c_str(), nullptr, 10), 1UL);
         const std::size_t last =
             part.ends_with('-') ? count
                                 : std::strtoul(part.c_str() + (part.find('-') + 1), nullptr, 10);
-        for (std::size_t number = std::max<std::size_t>(first, 1); number <= std::min(last, count);
-             ++number)
-            isChosen[number - 1] = true;
+        if (first <= count) lastByFirst[first] = std::max(lastByFirst[first], last);
+    }
+    for (std::size_t number = 1, last = 0; number <= count; ++number) {
+        last = std::max(last, lastByFirst[number]);
+        if (number <= last) isChosen[number - 1] = true;
     }
     return isChosen;
 }

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -34,8 +35,10 @@ struct LinePlace {
 };
 // The row of columns that have no element around them, such as Slidev's slots.
 inline constexpr int impliedRow = 1;
-inline constexpr LinePlace leftSlot{impliedRow, 1};
-inline constexpr LinePlace rightSlot{impliedRow, 2};
+inline constexpr int maxSlotColumns = 4;
+
+// The parts of a slide, in reading order. Those from `left` to `third` are columns.
+enum class Slot { title, subtitle, header, main, left, middle, right, third, below, footer };
 
 struct Line {
     std::string text;
@@ -43,6 +46,7 @@ struct Line {
     LinePlace place = {};
     bool isFragment = false;      // some of it appears on a click
     bool hasStaticWords = false;  // some of it is there from the start
+    Slot slot = Slot::main;
 };
 using Lines = std::vector<Line>;
 using Settings = std::map<std::string, Line, std::less<>>;
@@ -53,6 +57,7 @@ struct SourceSlide {
     Lines body;
     Lines notes;
     int columnsLine = 0;  // of the class or style that gives the whole slide columns, if any
+    bool hasTitleSlot = false;
 
     std::string setting(std::string_view name) const {
         const auto found = settings.find(name);
@@ -84,14 +89,32 @@ std::string guessTopic(std::string_view lecture);
 std::vector<SourceSlide> splitSlides(std::string_view deck, Tool tool, const Report& report);
 // Slidev's "2,5-7" selects slides by number.
 std::vector<bool> slidesInRange(std::string_view range, std::size_t count);
-// Reads the "name: value" lines. Marp allows values that are not valid YAML.
-Settings readSettings(const Lines& lines);
-// Empty unless the line is such a setting.
-std::string_view settingNameOf(std::string_view line);
 // Whether the line is part of a fenced block. `fence` holds the open block's mark between calls.
 bool isFenced(std::string_view line, std::string& fence);
 // Such as "-" or "2)". Empty unless the line starts a list item.
 std::string_view listMarkerOf(std::string_view line);
+
+// --- settings.cpp ---
+
+// The name in a "name: value" line, or else nothing.
+std::string_view keyOf(std::string_view line);
+// The same, but not for a capitalized name, which more likely starts a sentence.
+std::string_view settingNameOf(std::string_view line);
+// Whether there are only such lines, their continuations, and comments.
+bool isYamlMap(const Lines& lines);
+// Marp allows values that are not valid YAML.
+Settings readSettings(const Lines& lines, Tool tool);
+// Adds the images and text in a reduced slide's settings to it, and reports what is left out.
+void applySettings(SourceSlide& slide, Tool tool, bool isFirst, const Report& report);
+
+// --- slots.cpp ---
+
+// For the lowercase name of a layout's slot or field.
+std::optional<Slot> slotNamed(std::string_view name);
+LinePlace placeOfSlot(Slot slot);
+bool hasHeading(const Lines& lines);
+// Puts a reduced slide's lines in the order of their slots.
+void arrangeSlots(SourceSlide& slide);
 
 // --- shorthand.cpp ---
 

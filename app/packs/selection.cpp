@@ -21,8 +21,9 @@ std::string copiedText(const std::vector<SelectedFile>& selection, const fs::pat
     std::string all;
     for (const SelectedFile& file : selection) {
         if (!lesson::hasLessonEnding(file.path)) continue;
-        all += searchableText(
-            io::readFile((folder / file.path).string(), deck_import::maxDeckBytes).bytes);
+        const std::string bytes =
+            io::readFile((folder / file.path).string(), deck_import::maxDeckBytes).bytes;
+        all += searchableText(bytes) + deck_import::withDecodedAddresses(bytes);
     }
     return all;
 }

@@ -104,7 +104,7 @@ TEST_F(DeckImport, Reveal) {
 
 TEST_F(DeckImport, Slidev) {
     writeImage("public/a.png");
-    write("more.md", "# Three\n---\nsrc: deck.md\n---\n");
+    write("more.md", "# Three\n");
     EXPECT_THAT(
         convert("# One\n---\nlayout: center\n---\n# Two\n<v-clicks>\n\n- a\n\n</v-clicks>\n"
                 "<div>\n    <img alt=\"A\"\n src=\"/a.png\"> <b>B</b>\n</div>\n<Tweet/>\n"
@@ -114,8 +114,7 @@ TEST_F(DeckImport, Slidev) {
                                    "![Embedded Tweet](placeholder)\n\n```notes\nHello."));
     EXPECT_THAT(notices,
                 ElementsAre(HasSubstr("assumed Slidev"), HasSubstr(":15: left a placeholder"),
-                            HasSubstr(":16: moved a comment"), HasSubstr("hidden"),
-                            HasSubstr("more.md:3:")));
+                            HasSubstr(":16: moved a comment"), HasSubstr("hidden")));
 }
 
 TEST_F(DeckImport, TablesAndMath) {
@@ -266,9 +265,7 @@ TEST_F(DeckImport, ADeckPastALimitIsRefused) {
     EXPECT_THAT(refusal(longest + "b"), HasSubstr("more than 200,000 lines"));
     write("more.md", longest);
     EXPECT_THAT(refusal("# B\n---\nsrc: more.md\n---\n"), HasSubstr("deck.md:3: with this file"));
-}
 
-TEST_F(DeckImport, ADeckThatOutgrowsALectureKeepsItsStartAndSaysSo) {
     write("more.md", "# C\n");
     std::string includes;
     std::string slides;
@@ -276,10 +273,10 @@ TEST_F(DeckImport, ADeckThatOutgrowsALectureKeepsItsStartAndSaysSo) {
         includes += "---\nsrc: more.md\n---\n\n";
         slides += "# A\n\n" + std::string(1000, 'a') + "\n\n---\n\n";
     }
-    EXPECT_EQ(convert(includes, deck_import::Tool::slidev).size(), 200U);
-    EXPECT_THAT(notices, Contains(HasSubstr("more than 200 files")));
-    EXPECT_GT(convert(slides, deck_import::Tool::slidev).size(), 100U);
-    EXPECT_THAT(notices, Contains(HasSubstr("left out the slides from here on")));
+    EXPECT_THAT(refusal(includes), HasSubstr("more than 200 files"));
+    EXPECT_THAT(refusal(slides), HasSubstr("limit of 120 KB"));
+    EXPECT_THAT(refusal("# B\n---\nsrc: none.md\n---\n"), HasSubstr("deck.md:3: cannot include"));
+    EXPECT_THAT(refusal("# B\n---\nsrc: deck.md\n---\n"), HasSubstr("includes itself"));
 }
 
 TEST_F(DeckImport, ASlideClassOrAGridMakesColumnsOfMarkdown) {
@@ -327,9 +324,9 @@ TEST_F(DeckImport, OnlyTheFirstSlideNamesTheDeck) {
 }
 
 TEST_F(DeckImport, AThemesOwnSlotsMakeColumnsOrAreReported) {
-    convert("---\nlayout: cols\n---\n# A\nb\n\n::col2::\nc\n\n::footer::\nd\n");
+    convert("---\nlayout: cols\n---\n# A\nb\n\n::col2::\nc\n\n::extra::\nd\n");
     EXPECT_THAT(lecture, HasSubstr("b\n\n***\n\nc\n"));
-    EXPECT_THAT(notices, Contains(HasSubstr("kept the slot 'footer'")));
+    EXPECT_THAT(notices, Contains(HasSubstr("kept the slot 'extra'")));
     convert("# A\n{{ count }}\n", deck_import::Tool::slidev);
     EXPECT_THAT(notices, Contains(HasSubstr(":2: kept a Vue expression as text")));
 }

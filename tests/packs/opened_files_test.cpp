@@ -69,6 +69,20 @@ TEST_F(Opening, CopiesOnlyTextsAndTheImagesThatTheyName) {
     EXPECT_EQ(files_.byKey().size(), 1U);
 }
 
+TEST_F(Opening, CopiesADecksImagesHoweverTheirNamesAreWritten) {
+    std::map<std::string, std::string> chosen{
+        {"d/deck.md",
+         "---\nmarp: true\n---\n# Caf\xe9 cr\xe8me\n\n![](my%20rack.svg) ![](caf%C3%A9.svg) "
+         "![](a\\_b.svg) <img src=\"q&amp;a.svg\">\n"}};
+    for (const std::string name : {"my rack", "cafe\u0301", "a_b", "q&a"})
+        chosen["d/" + name + ".svg"] =
+            R"(<svg xmlns="http://www.w3.org/2000/svg" width="2" height="1"/>)";
+    const OpenResult result = open(chosen);
+    ASSERT_EQ(result.opened.size(), 1U);
+    EXPECT_EQ(copied_.size(), chosen.size());
+    EXPECT_THAT(result.opened[0].warning, ::testing::Not(HasSubstr("placeholder")));
+}
+
 TEST_F(Opening, RefusesOversizedFilesByTheirSize) {
     constexpr std::uint64_t huge = std::uint64_t{5} << 30;
     EXPECT_EQ(filesToCopy({{"a.md", huge}}, selection_, error_).at(0).size,
