@@ -2,6 +2,7 @@
 #include "nodes/reply_chains.h"
 
 #include <chrono>
+#include <string>
 
 #include "base/message.h"
 #include "base/text.h"
@@ -25,7 +26,10 @@ std::optional<Verdict> ReplyChains::observe(const Timeline& timeline) {
     const Chain fresh{0, timeline.time(), after.clients.requests.size()};
     const auto known = chains_.extract(action.n);
     Chain chain = known ? known.mapped() : fresh;
-    if (++chain.length == maxLength) {
+    // Passing a token around forever is a valid protocol, so only replies count.
+    const bool isReply = after.text(packet.body.type) == "error" ||
+                         after.text(packet.body.line).find("\"in_reply_to\"") != std::string::npos;
+    if (isReply && ++chain.length == maxLength) {
         if (fresh.start - chain.start < shortTime &&
             (fresh.requests - chain.requests) * messagesPerRequest < maxLength) {
             const std::string& node = after.setup->name(packet.to);
@@ -35,7 +39,7 @@ std::optional<Verdict> ReplyChains::observe(const Timeline& timeline) {
                 timeline.time(),
                 -1,
                 node,
-                text::message("{node} is in a message loop: {count} messages in a row each caused "
+                text::message("{node} is in a message loop: {count} replies in a row each caused "
                               "the next, and the last is '{type}'; do not reply to a reply, or "
                               "wait before sending again",
                               {{"node", node},

@@ -20,7 +20,7 @@ public:
 private:
     // Messages between nodes, each sent on the delivery of the one before.
     struct Chain {
-        std::size_t length = 0;
+        std::size_t length = 0;  // in replies
         Time start{};
         std::size_t requests = 0;  // that the clients had sent at the start
     };

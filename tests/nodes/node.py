@@ -94,6 +94,20 @@ def answer_with_error(request):
     print(json.dumps({"src": request["dest"], "dest": other, "body": body}), flush=True)
 
 
+def pass_token(request):
+    """Answers a client, and passes a token back and forth 1,500 times."""
+    if request["src"].startswith("c"):
+        number = next(COUNTER)
+        send(request, id=[request["dest"], number])
+        if number > 0:
+            return
+    hops = request["body"].get("hops", 0)
+    if hops < 1500:
+        other = "n1" if request["dest"] == "n0" else "n0"
+        body = {"type": "token", "hops": hops + 1}
+        print(json.dumps({"src": request["dest"], "dest": other, "body": body}), flush=True)
+
+
 def log_briefly(request):
     """Logs a member that only the first state line has."""
     number = next(COUNTER)
@@ -117,6 +131,7 @@ HANDLERS = {
     "file": count_in_file,
     "fails-once": repeat_id_once,
     "errors": answer_with_error,
+    "token": pass_token,
     "brief-state": log_briefly,
     "raise": lambda request: request["missing"],
     "segfault": lambda request: os.kill(os.getpid(), 11),

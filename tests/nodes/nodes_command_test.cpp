@@ -122,6 +122,11 @@ TEST_F(NodesCommand, AnsweringErrorsWithErrorsStopsWithoutLatency) {
     }
 }
 
+TEST_F(NodesCommand, ATokenMayCirculateWithoutLatency) {
+    const Ended ended = nodes("--latency 0 --set rate=20", node("token"));
+    EXPECT_EQ(ended.status, 0) << ended.errors;
+}
+
 TEST_F(NodesCommand, WrapperScriptsWork) {
     const std::string wrappers[] = {
         "cd \"$(dirname \"$0\")\" && sleep 1 && " + node("threads") + " | cat",
