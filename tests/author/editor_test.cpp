@@ -21,6 +21,8 @@
 #include <stdexcept>
 
 #include "../window/opened_window.h"
+#include "io/atomic_write.h"
+#include "io/read_file.h"
 #include "lesson/checker.h"
 #include "session/sandbox/sandbox_visibility.h"
 #include "window/author/author.h"
@@ -347,6 +349,20 @@ TEST_F(LessonEditor, SaveAsCopiesImagesWithoutReplacingFiles) {
     EXPECT_EQ(QImage(folder.filePath(u"copy/art/rack.png"_s)).width(), 4);
     EXPECT_EQ(QImage(folder.filePath(u"copy/logo.png"_s)).width(), 9);
     EXPECT_THAT(window->banner().text().toStdString(), HasSubstr("logo.png already exists"));
+}
+
+TEST_F(LessonEditor, SaveAsCopiesTheGlossaryThatTheLessonUses) {
+    const QDir folder(home.path());
+    ASSERT_TRUE(folder.mkdir(u"copy"_s));
+    const std::string terms = "## witness\n\nA server that votes but stores no data.\n";
+    ASSERT_FALSE(io::writeFile(folder.filePath(u"glossary.md"_s).toStdString(), terms));
+    startLecture();
+    ASSERT_TRUE(author().files().saveAs(path()));
+    ASSERT_EQ(document().setText(document().stop(2).texts[0].slot, "A [witness](term:witness)."),
+              "");
+    ASSERT_TRUE(author().files().saveAs(folder.filePath(u"copy/week4.md"_s)));
+    EXPECT_EQ(io::readFile(folder.filePath(u"copy/glossary.md"_s).toStdString(), 1000).bytes,
+              terms);
 }
 
 TEST_F(LessonEditor, APastedImageSurvivesACrashBeforeTheFirstSave) {

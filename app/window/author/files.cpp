@@ -261,10 +261,12 @@ bool Files::saveAs(const QString& path) {
     const QString oldPath = path_;
     if (!write(path)) return false;
     if (oldPath.isEmpty()) return true;
-    const QString error =
-        copyImages(editor_.document(), QFileInfo(oldPath).path(), QFileInfo(path_).path());
-    if (!error.isEmpty())
-        editor_.parts().banner.complain(tr("Saved, but an image was not copied. %1").arg(error));
+    for (const QString& error :
+         {copyGlossary(editor_.document(), oldPath, path_),
+          copyImages(editor_.document(), QFileInfo(oldPath).path(), QFileInfo(path_).path())}) {
+        if (!error.isEmpty())
+            editor_.parts().banner.complain(tr("Saved, but a file was not copied. %1").arg(error));
+    }
     return true;
 }
 

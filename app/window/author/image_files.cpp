@@ -34,6 +34,28 @@ bool isOpaque(const QImage& image) {
     return true;
 }
 
+QString writeCopy(const QString& path, const std::string& bytes, const QString& originalFolder) {
+    const QFileInfo copy(path);
+    if (!copy.exists() && !copy.isSymLink()) {
+        QDir().mkpath(copy.path());
+        const auto error = io::writeFile(path.toStdString(), bytes);
+        return error ? QString::fromStdString(error->message()) : QString();
+    }
+    if (copy.isFile() && io::readFile(path.toStdString(), bytes.size() + 1).bytes == bytes)
+        return {};
+    return QObject::
+        tr("%1 already exists and is a different file. Rename it and copy the original from %2.")
+            .arg(QDir::toNativeSeparators(path), QDir::toNativeSeparators(originalFolder));
+}
+
+// The glossaries of a lesson's folder and pack, as one.
+std::string glossaryAround(const QString& lessonPath) {
+    std::string terms;
+    for (const lesson::LessonFile& file : lesson::openPaths({lessonPath.toStdString()}).glossaries)
+        terms += (terms.empty() ? "" : "\n") + file.text;
+    return terms;
+}
+
 }  // namespace
 
 std::string encodeImage(QImage image) {
@@ -101,26 +123,22 @@ std::string storeImage(const QString& folder, const QString& name, const std::st
 
 QString copyImages(const authoring::Document& document, const QString& from, const QString& to) {
     const lesson::LessonFile original{{}, {}, false, from.toStdString()};
-    QStringList errors;
+    QString firstError;
     for (const std::string& image : document.images()) {
         std::string ignored;  // a missing image is already among the problems
         const auto bytes = lesson::readImage(original, image, ignored);
         if (!bytes) continue;
-        const QFileInfo copy(to + u'/' + QString::fromStdString(image));
-        const std::string path = copy.filePath().toStdString();
-        if (!copy.exists() && !copy.isSymLink()) {
-            QDir().mkpath(copy.path());
-            if (const auto error = io::writeFile(path, *bytes))
-                errors << QString::fromStdString(error->message());
-        } else if (!copy.isFile() || io::readFile(path, bytes->size() + 1).bytes != *bytes) {
-            errors << QObject::tr(
-                          "%1 already exists and is a different file. Rename it and copy the "
-                          "image from %2.")
-                          .arg(QDir::toNativeSeparators(copy.filePath()),
-                               QDir::toNativeSeparators(from));
-        }
+        const QString error = writeCopy(to + u'/' + QString::fromStdString(image), *bytes, from);
+        if (firstError.isEmpty()) firstError = error;
     }
-    return errors.value(0);
+    return firstError;
+}
+
+QString copyGlossary(const authoring::Document& document, const QString& from, const QString& to) {
+    if (document.bytes().find("term:") == std::string::npos) return {};
+    const std::string terms = glossaryAround(from);
+    if (glossaryAround(to).find(terms) != std::string::npos) return {};
+    return writeCopy(QFileInfo(to).path() + u"/glossary.md"_s, terms, QFileInfo(from).path());
 }
 
 }  // namespace lockstep::window::author

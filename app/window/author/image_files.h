@@ -23,5 +23,7 @@ std::string storeImage(const QString& folder, const QString& name, const std::st
 // Copies the document's images that are in `from`, but never replaces a file. Returns the first
 // error, or an empty string.
 QString copyImages(const authoring::Document& document, const QString& from, const QString& to);
+// The same for the glossary, if the document links to a term. Both paths are lesson files.
+QString copyGlossary(const authoring::Document& document, const QString& from, const QString& to);
 
 }  // namespace lockstep::window::author
