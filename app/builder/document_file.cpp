@@ -51,11 +51,9 @@ public:
     Document read(std::string_view text, const Catalog& catalog) {
         return readWith(text, [&](std::string_view script) { play(script, catalog); });
     }
-    // Takes the run that the text was written from, to save the time of replaying it.
-    void check(std::string_view text, const std::shared_ptr<Timeline>& run) {
-        const lesson::RunPosition position = lesson::positionOf(*run);
-        readWith(text, [&](std::string_view) { document_.run = run_.timeline = run; });
-        lesson::moveTo(*run, position);
+    // Reads only the front matter.
+    void check(std::string_view text) {
+        readWith(text, [](std::string_view) {});
     }
 
 private:
@@ -158,9 +156,17 @@ private:
                 limit_->count()));
     }
 
+    // check() has no run. The positions that writeDocument() writes are always valid.
+    lesson::RunPosition readPosition(lesson::Fields& frame) {
+        if (run_.timeline) return run_.readPosition(frame);
+        for (const char* name : {"step", "branch", "wait"})
+            frame.textIfAny(name);
+        return {};
+    }
+
     Frame readFrame(const lesson::YamlNode& node) {
         lesson::Fields fields(node, "a frame", errors_);
-        Frame frame{run_.readPosition(fields)};
+        Frame frame{readPosition(fields)};
         if (fields.has("first-step")) {
             frame.firstStep = static_cast<Step>(
                 fields.number("first-step", 0, static_cast<int>(script::mostSteps)));
@@ -278,24 +284,6 @@ std::string frameYaml(const Frame& frame, const Timeline& run) {
     return yaml;
 }
 
-// The same text wherever drawing has left the run. It has no digest, which would keep the figure
-// from opening after a correction to its topic.
-std::function<std::string()> snapshotFigureScript(Timeline& run) {
-    const lesson::RunPosition position = lesson::positionOf(run);
-    const std::vector<BranchInfo> branches = run.branches();
-    lesson::moveTo(
-        run, {static_cast<int>(branches.size()) - 1, branches.back().tip, branches.back().tipTime});
-    const auto write = script::snapshotSession(run);
-    lesson::moveTo(run, position);
-    return [write] {
-        std::string text = write();
-        const std::string_view last = script::linesOf(text).back();
-        if (script::isDigestCheck(last))
-            text.resize(static_cast<std::size_t>(last.data() - text.data()));
-        return text;
-    };
-}
-
 std::string figureFrontMatter(const Document& document) {
     std::string text = fmt::format("---\nformat: {}\n", figureFormat);
     if (!document.title.empty()) text += "title: " + yamlQuoted(document.title) + '\n';
@@ -355,28 +343,18 @@ std::optional<Document> readDocument(const std::string& source, const Catalog& c
     return document;
 }
 
-std::function<std::string()> snapshotDocument(const Document& document) {
-    return [header = figureFrontMatter(document), run = snapshotFigureScript(*document.run)] {
-        return header + run();
-    };
+std::string writeDocument(const Document& document) {
+    // A digest would keep the figure from opening after a correction to its topic.
+    return figureFrontMatter(document) + script::writeAllBranches(*document.run);
 }
 
-std::string writeDocument(const Document& document) { return snapshotDocument(document)(); }
-
-std::string checkFrontMatter(const Document& document) {
-    // A chart's results are most of the text, and are not the author's.
-    Document edited = document;
-    edited.findings = nullptr;
-    return checkSavedDocument(edited, figureFrontMatter(edited));
-}
-
-std::string checkSavedDocument(const Document& document, const std::string& text) {
+std::string checkSavedDocument(const std::string& text) {
     if (const std::string limit = script::exceededLimit(text); !limit.empty())
         return "the figure " + limit + "; shorten its run or its text";
     Fault error;
     if (script::cleanText(text, error)) {
         lesson::Faults errors;
-        DocumentReader(errors, {}).check(text, document.run);
+        DocumentReader(errors, {}).check(text);
         if (errors.none()) return {};
         error = errors.list().front();
     }
@@ -388,7 +366,7 @@ std::shared_ptr<Timeline> copyOfRun(const Timeline& run) {
     std::shared_ptr<Timeline> copy = Timeline::start(run.topic(), run.setup().scenario, errors);
     if (!copy) return nullptr;
     // The header, which holds a program's outputs, ends at the first empty line.
-    const std::string text = script::snapshotSession(run)();
+    const std::string text = script::writeSession(run);
     const std::string_view body = std::string_view(text).substr(text.find("\n\n"));
     script::Listener listener;
     if (const auto commands = script::readCommands(body, *copy, errors))

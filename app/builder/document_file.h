@@ -3,7 +3,6 @@
 #pragma once
 
 #include <chrono>
-#include <functional>
 
 #include "builder/document.h"
 #include "catalog/catalog.h"
@@ -24,12 +23,9 @@ using ReplayLimit = std::optional<std::chrono::seconds>;
 std::optional<Document> readDocument(const std::string& source, const Catalog& catalog,
                                      std::vector<Fault>& errors, ReplayLimit limit = {});
 std::string writeDocument(const Document& document);
-// Returns a function that writes the same on any thread. Writing the run replays it, which is slow.
-std::function<std::string()> snapshotDocument(const Document& document);
-// Why the document's front matter could not be read again. Empty if it can be.
-std::string checkFrontMatter(const Document& document);
-// Why the text that writeDocument() returned could not be opened again. Empty if it can be.
-std::string checkSavedDocument(const Document& document, const std::string& text);
+// Why the text that writeDocument() returned could not be opened again. Empty if it can be. Any
+// thread can call this.
+std::string checkSavedDocument(const std::string& text);
 
 // A copy with all branches and the same position. It replays what the run has recorded, so it never
 // executes a user's program.

@@ -16,8 +16,6 @@
 namespace lockstep::grades {
 namespace {
 
-constexpr std::size_t maxSavedDecisions = 20'000;
-
 // Finds a file or student by an exact key, or else by a loose one that has always been unique.
 class DecisionIndex {
 public:
@@ -120,7 +118,6 @@ std::string recordDecisions(const std::string& saved, const GradeController& con
         if (!decision || !(decision->isApplicable || controller.isDecided(decision->file)))
             records.push_back(std::move(record));
     }
-    records.resize(std::min(records.size(), maxSavedDecisions));
     return io::encodeRecords(records);
 }
 

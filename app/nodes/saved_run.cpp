@@ -45,8 +45,7 @@ SavedRun savedRun(const Timeline& timeline) {
     SavedRun saved;
     std::size_t bytes = recordedBytes(timeline);
     if (bytes <= script::longestText) {
-        // The snapshot replays the run from its recorded outputs alone.
-        saved.text = script::snapshotSession(timeline)();
+        saved.text = script::writeSession(timeline);
         bytes = saved.text.size();
     }
     for (double share = 1; bytes > script::longestText; bytes = saved.text.size()) {

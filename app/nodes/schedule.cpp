@@ -81,6 +81,8 @@ public:
         while (isAnyNodeStarting() && step(Time::max())) {
         }
         if (!canContinue()) return {};
+        // The saved script must say whether a step was due at this very time.
+        limitLookahead(timeline_, command.time);
         timeline_.wait(command.time);
         Fault fault;
         const auto written =

@@ -134,7 +134,7 @@ exporting::Result saveDocument(const builder::Document& document,
     if (isDocumentPath(output.path)) {
         std::string text = writeDocument(document);
         if (output.isGenerated) text = io::withOutputMark(text, "# ");
-        const std::string error = builder::checkSavedDocument(document, text);
+        const std::string error = builder::checkSavedDocument(text);
         if (error.empty())
             return exporting::writeFile(output.path, QByteArray::fromStdString(text));
         return {u"%1: not saved, because it could not be opened again: %2"_s.arg(

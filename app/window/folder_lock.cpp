@@ -2,6 +2,7 @@
 #include "window/folder_lock.h"
 
 #include <QDir>
+#include <QTemporaryFile>
 
 namespace lockstep::window {
 
@@ -21,7 +22,9 @@ QString lockIn(const QString& folder) {
 
 FolderLock::FolderLock(const QString& folder) : lock_(lockIn(folder)) {
     lock_.setStaleLockTime(staleLockMilliseconds);
-    lock_.tryLock(longestWaitMilliseconds);
+    if (!lock_.tryLock(0) && canWriteIn(folder)) lock_.tryLock(longestWaitMilliseconds);
 }
+
+bool canWriteIn(const QString& folder) { return QTemporaryFile(folder + u"/.probe"_s).open(); }
 
 }  // namespace lockstep::window

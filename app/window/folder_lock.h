@@ -27,6 +27,10 @@ private:
     QLockFile lock_;
 };
 
+// In a folder that cannot be written, a lock can be neither taken nor removed, so it does not show
+// whether its window is still running.
+bool canWriteIn(const QString& folder);
+
 // The age from which a lock counts as left behind, if nobody holds it: the system knows that better
 // than the number of a process, which may have gone to another one since.
 inline constexpr int staleLockMilliseconds = 1000;

@@ -12,7 +12,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int mostRecentFiles = 10;
-constexpr int maxLectureFiles = 40;
 
 }  // namespace
 
@@ -96,14 +95,14 @@ QStringList Settings::lectureFiles() const {
     if (store_.contains("files/lectures")) return store_.value("files/lectures").toStringList();
     // Versions up to 0.5.0 recorded only the files that the editor saved.
     const QSettings editor(dataFolder() + u"/editor.ini"_s, QSettings::IniFormat);
-    return editor.value("files/authored").toStringList().mid(0, maxLectureFiles);
+    return editor.value("files/authored").toStringList();
 }
 
 void Settings::addLectureFile(const QString& path) {
     if (!QFileInfo(path).isFile()) return;
     const QString full = QFileInfo(path).absoluteFilePath();
     removeLectureFile(full);
-    set(u"files/lectures"_s, QStringList(full) + lectureFiles().mid(0, maxLectureFiles - 1));
+    set(u"files/lectures"_s, QStringList(full) + lectureFiles());
 }
 
 void Settings::removeLectureFile(const QString& path) {

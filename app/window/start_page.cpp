@@ -25,7 +25,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int mostRecent = 3;
 constexpr int doorHeight = 58;
 
 // Replaces a list's rows. `add` fills the row of one entry.
@@ -37,7 +36,7 @@ void fillList(QWidget* list, const QString& heading, const Entries& entries, Add
     QLabel* label = makeLabel(heading, "caps", list);
     label->setContentsMargins(6, 6, 0, 2);
     list->layout()->addWidget(label);
-    int room = mostRecent;
+    int room = StartPage::maxRows;
     for (const auto& entry : entries) {
         if (room-- == 0) break;
         auto* row = new QWidget(list);

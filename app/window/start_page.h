@@ -54,6 +54,8 @@ class StartPage final : public QWidget {
     Q_OBJECT
 
 public:
+    static constexpr int maxRows = 3;  // of each list
+
     StartPage(const Catalog& catalog, const figures::FigureCatalog& figures, const Look& look,
               QWidget* parent = nullptr);
 

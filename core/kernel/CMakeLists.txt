@@ -28,6 +28,7 @@ add_library(lockstep_kernel STATIC
   timeline.cpp
   timeline_copy.cpp
   timeline_edits.cpp
+  timeline_notes.cpp
   timeline_facts.cpp
   timeline_invariants.cpp
   topic.cpp

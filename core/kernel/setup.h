@@ -32,6 +32,9 @@ public:
     std::size_t serverCount() const { return scenario.servers.size(); }
 
     Scenario scenario;
+    // A topic that records a program's output appends to `scenario.givens`.
+    // Whenever it changes or removes one of them, it adds the index here.
+    std::vector<std::size_t> changedGivens;
     mutable Symbols symbols;
 };
 

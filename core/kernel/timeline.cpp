@@ -67,6 +67,7 @@ std::string Timeline::act(const Action& action) {
     std::string why = world_->refusal(action);
     if (!why.empty()) return why;
     record(action, world_->now());
+    branches_[at(branch_)].manualSteps.push_back(step_);
     return {};
 }
 
@@ -81,6 +82,11 @@ bool Timeline::stepClock(Time limit) {
 
 void Timeline::wait(Time until) {
     if (until <= world_->now()) return;
+    if (const auto due = world_->next(); due && due->time <= until) {
+        const auto holder = &owner(step_) - branches_.data();
+        branches_[static_cast<std::size_t>(holder)].reachedDueTimes[step_] =
+            due->time;
+    }
     world_->setNow(until);
     if (!atTip()) return;
     Time& tipTime = branches_[at(branch_)].info.tipTime;
@@ -417,23 +423,6 @@ std::size_t Timeline::memory() const {
         }
     }
     return bytes;
-}
-
-std::vector<Note> Timeline::notesOn(int branch, Step step, bool onPath) const {
-    const Branch& own = branches_[at(branch)];
-    std::vector<Note> notes;
-    if (onPath && own.info.parent >= 0 && step <= own.info.fork) {
-        notes = notesOn(own.info.parent, step, true);
-        // Where the branches part, time may have gone on without this one.
-        const auto later = [&](const Note& note) {
-            return step == own.info.fork && note.time > own.info.forkTime;
-        };
-        std::erase_if(notes, later);
-    }
-    if (const auto found = own.notes.find(step); found != own.notes.end()) {
-        notes.insert(notes.end(), found->second.begin(), found->second.end());
-    }
-    return notes;
 }
 
 }  // namespace lockstep

@@ -163,6 +163,15 @@ public:
             visit) const override;
     // The same of any branch, for recordings. Requires 1 <= step <= its tip.
     TimedAction recordedOn(int branch, Step step) const;
+    // A branch's own steps that act() took, in order. The clock took the rest.
+    std::span<const Step> manualStepsOn(int branch) const {
+        return branches_[at(branch)].manualSteps;
+    }
+    // The steps after which a branch has notes of its own, in order.
+    std::vector<Step> notedStepsOn(int branch) const;
+    // The time of what was due after a step, if wait() has ever reached that
+    // time without playing it. Otherwise Time::max().
+    Time reachedDueTime(int branch, Step step) const;
     const AnyWorld& start() const { return *branches_[0].checkpoints[0].world; }
     std::vector<BranchInfo> branches() const;
     std::vector<Mark> marks() const;  // milestones, in order
@@ -212,6 +221,8 @@ private:
     struct Branch {
         BranchInfo info;
         ActionList actions;  // of steps fork+1, fork+2, …
+        std::vector<Step> manualSteps;
+        std::map<Step, Time> reachedDueTimes;
         std::vector<Checkpoint> checkpoints;
         std::vector<Mark> marks;
         std::vector<Mark> flawMarks;

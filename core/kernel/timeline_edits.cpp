@@ -65,6 +65,10 @@ void Timeline::rollBack(const Savepoint& savepoint) {
         branch.waits.pop_back();
     std::erase_if(branch.firstBreaks,
                   [tip](const auto& first) { return first.second > tip; });
+    while (!branch.manualSteps.empty() && branch.manualSteps.back() > tip)
+        branch.manualSteps.pop_back();
+    branch.reachedDueTimes.erase(branch.reachedDueTimes.upper_bound(tip),
+                                 branch.reachedDueTimes.end());
     branch.notes.erase(branch.notes.upper_bound(tip), branch.notes.end());
     replay_.world.reset();
     ++revision_;

@@ -2,7 +2,11 @@
 #include "script/recording.h"
 
 #include <algorithm>
-#include <map>
+#include <limits>
+#include <optional>
+#include <set>
+#include <span>
+#include <utility>
 
 #include "kernel/user_invariant.h"
 #include "script/action_text.h"
@@ -22,57 +26,47 @@ std::string branchWord(const std::string& name) {
     return isDigits(name) ? '"' + name + '"' : script::quoted(name);
 }
 
-// Writes the steps of a branch as commands while a world goes along: what the
-// clock does next anyway is a step, all else was done by hand.
+// What a script must say about a stretch of one branch. Both lists are sorted.
+struct Stretch {
+    int branch = 0;
+    Step first = 0;  // the step after which it begins
+    Step last = 0;
+    Time end{};
+    std::vector<Step> manualSteps = {};
+    std::vector<Step> notedSteps = {};
+    bool hasInheritedNotes = false;
+};
+
+// Writes commands without playing them. The steps that the clock took are only
+// counted, so the cost does not depend on their number.
 class Recorder {
 public:
-    Recorder(const TopicInfo& topic, std::unique_ptr<AnyWorld> start)
-        : topic_(topic), world_(std::move(start)) {}
+    explicit Recorder(const Timeline& timeline) : timeline_(timeline) {}
 
-    void step(const TimedAction& timed) {
-        const auto due = world_->next();
-        if (due && due->action == timed.action && due->time == timed.time) {
-            ++steps_;
-        } else {
-            passTime(timed.time);
-            byHand(timed.action);
+    // `now` is where the clock stands at the start of the stretch.
+    void write(const Stretch& stretch, Time now) {
+        branch_ = stretch.branch;
+        step_ = stretch.first;
+        now_ = now;
+        auto manual = stretch.manualSteps.begin();
+        const auto playTo = [&](Step step) {
+            while (manual != stretch.manualSteps.end() && *manual <= step)
+                writeAction(*manual++);
+            countStepsTo(step);
+        };
+        for (const Step step : stretch.notedSteps) {
+            playTo(step);
+            writeNotes(stretch);
         }
-        world_->setNow(timed.time);
-        world_->play(timed.action, nullptr);
-    }
-
-    // In the order of the clock, which may have moved on between them. Whoever
-    // goes back to a step turns the clock back as well: no note stands after
-    // what came next.
-    void notes(const std::vector<Note>& notes, Time latest) {
-        for (const Note& note : notes) {
-            passTime(std::min(note.time, latest));
-            line("note " + inQuotes(note.text));
-        }
-    }
-
-    // What is due at that very moment is still to come: idle waits for it and
-    // does not play it.
-    void passTime(Time until) {
-        writeSteps();
-        while (world_->now() < until) {
-            const auto due = world_->next();
-            const Duration passed =
-                std::min<Duration>(until - world_->now(), longestDuration);
-            const bool pending = due && due->time <= world_->now() + passed;
-            line((pending ? "idle " : "run ") + toText(passed));
-            world_->setNow(world_->now() + passed);
-        }
+        playTo(stretch.last);
+        passTime(stretch.end);
     }
 
     void line(const std::string& text) {
         writeSteps();
-        text_ += text + '\n';
-        anyCommand_ = true;
+        text_ += text;
+        text_ += '\n';
     }
-
-    void moveTo(std::unique_ptr<AnyWorld> world) { world_ = std::move(world); }
-    const AnyWorld& world() const { return *world_; }
 
     std::string result() {
         writeSteps();
@@ -80,27 +74,63 @@ public:
     }
 
 private:
+    void countStepsTo(Step step) {
+        if (step == step_) return;
+        clockSteps_ += step - step_;
+        step_ = step;
+        now_ = timeline_.recordedOn(branch_, step).time;
+    }
+
     void writeSteps() {
-        if (steps_ == 0) return;
-        text_ +=
-            steps_ == 1 ? "step\n" : "step " + std::to_string(steps_) + '\n';
-        steps_ = 0;
-        anyCommand_ = true;
+        const Step count = std::exchange(clockSteps_, 0);
+        if (count == 0) return;
+        text_ += count == 1 ? "step\n" : "step " + std::to_string(count) + '\n';
     }
 
-    void byHand(const Action& action) {
-        const bool headWord =
-            action.verb == Verb::setDial || action.verb == Verb::setFlaw;
-        // As the first line, a dial would belong to the head.
-        if (headWord && !anyCommand_) line("go 0");
-        line(toText(action, topic_, world_->setup()));
+    void writeAction(Step step) {
+        countStepsTo(step - 1);
+        const TimedAction timed = timeline_.recordedOn(branch_, step);
+        passTime(timed.time);
+        const bool isHeaderWord = timed.action.verb == Verb::setDial ||
+                                  timed.action.verb == Verb::setFlaw;
+        // As the first line, a setting would belong to the header.
+        if (isHeaderWord && text_.empty()) line("go 0");
+        line(toText(timed.action, timeline_.topic().info(), timeline_.setup()));
+        step_ = step;
+        now_ = timed.time;
     }
 
-    const TopicInfo& topic_;
-    std::unique_ptr<AnyWorld> world_;
+    // Going back to a step turns the clock back too, so a note can be later
+    // than the step that follows it. It is written no later than that step.
+    void writeNotes(const Stretch& stretch) {
+        const Time latest = step_ == stretch.last
+                                ? stretch.end
+                                : timeline_.recordedOn(branch_, step_ + 1).time;
+        for (const Note& note :
+             timeline_.notesOn(branch_, step_, stretch.hasInheritedNotes)) {
+            passTime(std::min(note.time, latest));
+            line("note " + inQuotes(note.text));
+        }
+    }
+
+    // `run` would play what is due at that very moment, and `idle` does not.
+    void passTime(Time until) {
+        writeSteps();
+        while (now_ < until) {
+            const auto passed =
+                std::min<Duration>(until - now_, longestDuration);
+            now_ += passed;
+            const bool isDue = timeline_.reachedDueTime(branch_, step_) <= now_;
+            line((isDue ? "idle " : "run ") + toText(passed));
+        }
+    }
+
+    const Timeline& timeline_;
     std::string text_;
-    Step steps_ = 0;
-    bool anyCommand_ = false;
+    int branch_ = 0;
+    Step step_ = 0;
+    Time now_{};
+    Step clockSteps_ = 0;  // not written yet
 };
 
 std::string lastLine(const Timeline& timeline) {
@@ -111,9 +141,11 @@ std::string lastLine(const Timeline& timeline) {
     return line;
 }
 
+constexpr const char* versionLine =
+    "# Recorded by Lockstep " LOCKSTEP_VERSION ".\n";
+
 std::string opening(const Timeline& timeline) {
-    return "# Recorded by Lockstep " LOCKSTEP_VERSION ".\n" +
-           writeHead(timeline.setup().scenario) + '\n';
+    return versionLine + writeHead(timeline.setup().scenario) + '\n';
 }
 
 // Names that tell the branches apart: a window may have given one twice.
@@ -131,115 +163,84 @@ std::vector<std::string> branchNames(const std::vector<BranchInfo>& branches) {
     return names;
 }
 
-void openBranch(Recorder& recorder, const std::string& parent, Step fork,
-                const std::string& name) {
-    recorder.line("go " + branchWord(parent));
-    recorder.line("go " + std::to_string(fork));
-    recorder.line("branch " + branchWord(name));
+Time timeOfStep(const Timeline& timeline, int branch, Step step) {
+    return step == 0 ? Time{} : timeline.recordedOn(branch, step).time;
 }
 
-// A copy of everything that a saved session needs from a timeline.
-class SessionWriter {
-public:
-    explicit SessionWriter(const Timeline& timeline);
-    std::string write(std::unique_ptr<AnyWorld> start) const;
-
-private:
-    void goToPresentStep(Recorder& recorder) const {
-        recorder.line("go " + std::to_string(step_));
-        if (time_ > stepTime_)
-            recorder.line("idle " + toText(time_ - stepTime_));
-    }
-
-    const TopicInfo& topic_;
-    std::string opening_;
-    std::string lastLine_;
-    std::vector<BranchInfo> branches_;
-    std::vector<ActionList> actions_;  // by branch, from its fork on
-    std::map<std::pair<int, Step>, std::vector<Note>> notes_;
-    std::size_t current_;
-    Step step_;
-    Time stepTime_;
-    Time time_;
-    bool atTip_;
-};
-
-SessionWriter::SessionWriter(const Timeline& timeline)
-    : topic_(timeline.topic().info()),
-      opening_(opening(timeline)),
-      lastLine_(lastLine(timeline)),
-      branches_(timeline.branches()),
-      actions_(branches_.size()),
-      current_(static_cast<std::size_t>(timeline.branch())),
-      step_(timeline.step()),
-      stepTime_(timeline.timeAt(step_)),
-      time_(timeline.time()),
-      atTip_(timeline.atTip()) {
-    for (std::size_t i = 0; i < branches_.size(); ++i) {
+// Writes every branch up to its tip. The clock of the current one stops at
+// `currentEnd`, if that is given.
+void writeBranches(const Timeline& timeline, std::optional<Time> currentEnd,
+                   Recorder& recorder) {
+    const std::vector<BranchInfo> branches = timeline.branches();
+    const auto names = branchNames(branches);
+    for (std::size_t i = 0; i < branches.size(); ++i) {
+        const BranchInfo& branch = branches[i];
         const int number = static_cast<int>(i);
-        for (Step step = branches_[i].fork; step <= branches_[i].tip; ++step) {
-            auto notes = timeline.notesOn(number, step);
-            if (!notes.empty()) notes_[{number, step}] = std::move(notes);
-            if (step == branches_[i].fork) continue;
-            const TimedAction timed = timeline.recordedOn(number, step);
-            actions_[i].add(timed.action, timed.time);
-        }
-    }
-}
-
-std::string SessionWriter::write(std::unique_ptr<AnyWorld> start) const {
-    const auto names = branchNames(branches_);
-    Recorder recorder(topic_, std::move(start));
-    // The worlds at which later branches begin.
-    std::vector<std::unique_ptr<AnyWorld>> starts(branches_.size());
-    std::multimap<std::pair<int, Step>, std::size_t> forks;
-    for (std::size_t i = 1; i < branches_.size(); ++i) {
-        forks.emplace(std::pair(branches_[i].parent, branches_[i].fork), i);
-    }
-    for (std::size_t i = 0; i < branches_.size(); ++i) {
-        const BranchInfo& branch = branches_[i];
-        const int number = static_cast<int>(i);
-        const Time end = i == current_ && atTip_ ? time_ : branch.tipTime;
-        const auto notesAfter = [&](Step step) {
-            const auto found = notes_.find({number, step});
-            if (found == notes_.end()) return;
-            const bool isLast = step == branch.tip;
-            recorder.notes(found->second,
-                           isLast ? end : actions_[i][step - branch.fork].time);
-        };
+        Time start = timeOfStep(timeline, number, branch.fork);
         if (i > 0) {
             const auto parent = static_cast<std::size_t>(branch.parent);
-            openBranch(recorder, names[parent], branch.fork, names[i]);
+            recorder.line("go " + branchWord(names[parent]));
+            recorder.line("go " + std::to_string(branch.fork));
+            recorder.line("branch " + branchWord(names[i]));
             // At a tip, `go` finds the clock where it was left.
-            if (branch.fork == branches_[parent].tip) {
-                starts[i]->setNow(branches_[parent].tipTime);
-            }
-            recorder.moveTo(std::move(starts[i]));
-            notesAfter(branch.fork);
+            if (branch.fork == branches[parent].tip)
+                start = branches[parent].tipTime;
         }
-        for (Step step = i == 0 ? 0 : branch.fork + 1; step <= branch.tip;
-             ++step) {
-            if (step > 0) recorder.step(actions_[i][step - branch.fork - 1]);
-            const auto [from, to] = forks.equal_range({number, step});
-            for (auto fork = from; fork != to; ++fork) {
-                starts[fork->second] = recorder.world().clone();
-            }
-            notesAfter(step);
-        }
-        recorder.passTime(end);
+        const std::span<const Step> manual = timeline.manualStepsOn(number);
+        const bool endsEarly = currentEnd && number == timeline.branch();
+        recorder.write({.branch = number,
+                        .first = branch.fork,
+                        .last = branch.tip,
+                        .end = endsEarly ? *currentEnd : branch.tipTime,
+                        .manualSteps = {manual.begin(), manual.end()},
+                        .notedSteps = timeline.notedStepsOn(number)},
+                       start);
     }
-    if (current_ + 1 != branches_.size()) {
-        recorder.line("go " + branchWord(names[current_]));
-    }
-    if (!atTip_) goToPresentStep(recorder);
-    return opening_ + recorder.result() + lastLine_;
 }
 
-}  // namespace
+// Everything after the header and its empty line.
+std::string sessionCommands(const Timeline& timeline) {
+    Recorder recorder(timeline);
+    const Time now = timeline.time();
+    writeBranches(timeline,
+                  timeline.atTip() ? std::optional(now) : std::nullopt,
+                  recorder);
+    const auto names = branchNames(timeline.branches());
+    const auto current = static_cast<std::size_t>(timeline.branch());
+    if (current + 1 != names.size())
+        recorder.line("go " + branchWord(names[current]));
+    if (!timeline.atTip()) {
+        recorder.line("go " + std::to_string(timeline.step()));
+        const Time stepTime = timeline.timeAt(timeline.step());
+        if (now > stepTime) recorder.line("idle " + toText(now - stepTime));
+    }
+    return recorder.result() + lastLine(timeline);
+}
 
-const char* programVersion() { return LOCKSTEP_VERSION; }
+// From the start to the current step, through the current branch's ancestors.
+Stretch pathOf(const Timeline& timeline) {
+    Stretch path{.branch = timeline.branch(),
+                 .last = timeline.step(),
+                 .end = timeline.time(),
+                 .hasInheritedNotes = true};
+    const std::vector<BranchInfo> branches = timeline.branches();
+    std::set<Step> noted;
+    Step last = path.last;
+    for (int number = path.branch; number >= 0;) {
+        const std::span<const Step> manual = timeline.manualStepsOn(number);
+        path.manualSteps.insert(path.manualSteps.begin(), manual.begin(),
+                                std::ranges::upper_bound(manual, last));
+        for (const Step step : timeline.notedStepsOn(number))
+            if (step <= last) noted.insert(step);
+        const BranchInfo& branch = branches[static_cast<std::size_t>(number)];
+        last = std::min(last, branch.fork);
+        number = branch.parent;
+    }
+    path.notedSteps.assign(noted.begin(), noted.end());
+    return path;
+}
 
-std::string writeHead(const Scenario& scenario) {
+std::string headBeforeGivens(const Scenario& scenario) {
     std::string text = "topic " + scenario.topic + '\n';
     const auto& servers = scenario.servers;
     // Servers that the topic named follow from its dials.
@@ -263,7 +264,12 @@ std::string writeHead(const Scenario& scenario) {
     }
     for (const auto& one : scenario.invariants)
         text += "invariant " + one->name() + ' ' + one->condition() + '\n';
-    for (const Given& given : scenario.givens) {
+    return text;
+}
+
+std::string givenLines(std::span<const Given> givens) {
+    std::string text;
+    for (const Given& given : givens) {
         text += "given " + quotedWord(given.server);
         for (const Setting& setting : given.settings) {
             text += ' ' + asWord(setting.name) + '=' +
@@ -274,40 +280,70 @@ std::string writeHead(const Scenario& scenario) {
     return text;
 }
 
+constexpr std::size_t givensPerBlock = 32;
+
+}  // namespace
+
+const char* programVersion() { return LOCKSTEP_VERSION; }
+
+std::string writeHead(const Scenario& scenario) {
+    return headBeforeGivens(scenario) + givenLines(scenario.givens);
+}
+
 std::string writeRecording(const Timeline& timeline) {
-    const int branch = timeline.branch();
-    Recorder recorder(timeline.topic().info(), timeline.start().clone());
-    for (Step step = 0; step <= timeline.step(); ++step) {
-        if (step > 0) recorder.step(timeline.recordedOn(branch, step));
-        const Time next = step == timeline.step()
-                              ? timeline.time()
-                              : timeline.recordedOn(branch, step + 1).time;
-        recorder.notes(timeline.notesOn(branch, step, true), next);
-    }
-    recorder.passTime(timeline.time());
+    Recorder recorder(timeline);
+    recorder.write(pathOf(timeline), {});
     return opening(timeline) + recorder.result() + lastLine(timeline);
 }
 
 std::string writeSession(const Timeline& timeline) {
-    return SessionWriter(timeline).write(timeline.start().clone());
+    return opening(timeline) + sessionCommands(timeline);
 }
 
-std::function<std::string()> snapshotSession(const Timeline& timeline) {
-    // Replaying adds to the symbol table, which is not thread-safe. The
-    // snapshot therefore builds its own world, with the same symbol numbers.
-    const Symbols& symbols = timeline.setup().symbols;
-    std::vector<std::string> texts;
-    texts.reserve(symbols.size());
-    for (std::size_t i = 0; i < symbols.size(); ++i)
-        texts.emplace_back(symbols.text(static_cast<Symbol>(i)));
-    return [writer = std::make_shared<const SessionWriter>(timeline),
-            topic = &timeline.topic(), scenario = timeline.setup().scenario,
-            texts = std::move(texts)] {
-        std::vector<Fault> faults;  // none: this scenario has started before
-        auto start = topic->start(scenario, faults);
-        for (const std::string& text : texts)
-            start->setup().symbols.intern(text);
-        return writer->write(std::move(start));
+std::string writeAllBranches(const Timeline& timeline) {
+    Recorder recorder(timeline);
+    writeBranches(timeline, std::nullopt, recorder);
+    return opening(timeline) + recorder.result();
+}
+
+bool SessionSnapshots::prepare(const Timeline& timeline, std::size_t maxBytes) {
+    const Setup& setup = timeline.setup();
+    if (setup_.lock().get() != &setup) {
+        setup_ = timeline.world().sharedSetup();
+        blocks_.clear();
+        knownGivens_ = 0;
+        knownChanges_ = setup.changedGivens.size();
+    }
+    const std::span<const Given> givens = setup.scenario.givens;
+    blocks_.resize((givens.size() + givensPerBlock - 1) / givensPerBlock);
+    const auto invalidate = [this](std::size_t given) {
+        if (given / givensPerBlock < blocks_.size())
+            blocks_[given / givensPerBlock].reset();
+    };
+    if (givens.size() != knownGivens_) invalidate(knownGivens_);
+    knownGivens_ = givens.size();
+    for (; knownChanges_ < setup.changedGivens.size(); ++knownChanges_)
+        invalidate(setup.changedGivens[knownChanges_]);
+    std::size_t bytes = 0;
+    for (std::size_t block = 0; block < blocks_.size(); ++block) {
+        if (blocks_[block]) continue;
+        if (bytes > maxBytes) return false;
+        const auto rest = givens.subspan(block * givensPerBlock);
+        blocks_[block] = std::make_shared<const std::string>(
+            givenLines(rest.first(std::min(rest.size(), givensPerBlock))));
+        bytes += blocks_[block]->size();
+    }
+    return true;
+}
+
+std::function<std::string()> SessionSnapshots::take(const Timeline& timeline) {
+    prepare(timeline, std::numeric_limits<std::size_t>::max());
+    return [head = versionLine + headBeforeGivens(timeline.setup().scenario),
+            blocks = blocks_, commands = sessionCommands(timeline)] {
+        std::string text = head;
+        for (const auto& block : blocks)
+            text += *block;
+        return std::move(text) + '\n' + commands;
     };
 }
 

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "autosave_measures.h"
 
+#include <fmt/format.h>
+
 #include <QElapsedTimer>
 #include <QTemporaryDir>
 #include <algorithm>
+#include <ctime>
 
 #include "builder/gallery.h"
 #include "session/compare/compare_controller.h"
@@ -22,6 +25,13 @@
 namespace lockstep::bench {
 namespace {
 
+// Leaves out the thread that writes.
+double threadMilliseconds() {
+    timespec now{};
+    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &now);
+    return static_cast<double>(now.tv_sec) * 1e3 + static_cast<double>(now.tv_nsec) / 1e6;
+}
+
 // Elapsed time, because waiting for the disk or a lock would delay a frame too.
 class AutosaveTimer {
 public:
@@ -31,7 +41,9 @@ public:
         files_.finish();
         QElapsedTimer elapsed;
         elapsed.start();
+        const double began = threadMilliseconds();
         autosave();
+        mostProcessorMs_ = std::max(mostProcessorMs_, threadMilliseconds() - began);
         slowestMs_ = std::max(slowestMs_, static_cast<double>(elapsed.nsecsElapsed()) / 1e6);
         ++count_;
     }
@@ -45,7 +57,9 @@ public:
     void addRow(const std::string& what) {
         constexpr double targetMs = 4;
         rows.push_back({"Autosave: " + what, std::exchange(slowestMs_, 0), Wanted::below, targetMs,
-                        "ms", "the slowest of " + std::to_string(std::exchange(count_, 0))});
+                        "ms",
+                        fmt::format("the slowest of {}; {:.2f} ms of processor time",
+                                    std::exchange(count_, 0), std::exchange(mostProcessorMs_, 0))});
     }
 
     std::vector<Row> rows;
@@ -53,6 +67,7 @@ public:
 private:
     io::SavedFiles& files_;
     double slowestMs_ = 0;
+    double mostProcessorMs_ = 0;
     int count_ = 0;
 };
 
@@ -63,6 +78,14 @@ void timeDocuments(window::MainWindow& window, AutosaveTimer& timer) {
     run.change([](Timeline& timeline) { timeline.runUntil(std::chrono::minutes(5)); });
     timer.repeat([&](int) { run.step(); }, [&] { window.lastRuns().keeper().keep(); });
     timer.addRow("a Raft run of five minutes");
+
+    window.startTopic(*window.catalog().find("design"), false);
+    for (int action = 0; action < 100; ++action) {
+        run.advance(Time::max(), 20'000);
+        run.act(action % 2 == 0 ? "crash web1" : "restart web1");
+    }
+    timer.repeat([&](int) { run.step(); }, [&] { window.lastRuns().keeper().keep(); });
+    timer.addRow(fmt::format("a system after {} steps", run.timeline().stepCount()));
 
     window.author().edit(lesson::embeddedLessonFile("raft/full-lecture").value(), 0);
     timer.repeat(
@@ -125,6 +148,31 @@ void timeProgress(window::MainWindow& window, AutosaveTimer& timer) {
     timer.addRow("an exam or practice set");
 }
 
+// The start page reads only the runs that it shows or that a topic resumes.
+Row startPageWithManyRuns(window::MainWindow& window) {
+    constexpr int runCount = 1000;
+    window::AutosaveStore store(window.session().savedFiles(),
+                                window::Settings::dataFolder() + QStringLiteral("/runs"));
+    const auto& topics = window.catalog().topics();
+    for (int seed = 0; seed < runCount; ++seed) {
+        const std::string topic = topics[static_cast<std::size_t>(seed) % topics.size()]->info().id;
+        window::AutosavedRun run;
+        run.topic = QString::fromStdString(topic);
+        run.seed = static_cast<qulonglong>(seed);
+        run.when = QDateTime::currentDateTimeUtc().addSecs(-seed);
+        store.add(run, [=] { return fmt::format("topic {}\nseed {}\n\n", topic, seed); });
+    }
+    store.finish();
+    const double began = threadMilliseconds();
+    window.lastRuns().showOnStartPage();
+    return {"Autosave: the start page's lists with 1,000 runs",
+            threadMilliseconds() - began,
+            Wanted::below,
+            30,
+            "ms",
+            "processor time"};
+}
+
 }  // namespace
 
 std::vector<Row> autosaveDelays(const Catalog& catalog, const figures::FigureCatalog& figures) {
@@ -133,6 +181,7 @@ std::vector<Row> autosaveDelays(const Catalog& catalog, const figures::FigureCat
     AutosaveTimer timer(window);
     timeDocuments(window, timer);
     timeProgress(window, timer);
+    timer.rows.push_back(startPageWithManyRuns(window));
     return timer.rows;
 }
 

@@ -176,7 +176,7 @@ TEST(Compose, EveryGalleryFigureIsLegibleAtItsSizeAndHasAltText) {
     for (const GalleryEntry& entry : gallery()) {
         SCOPED_TRACE(entry.id);
         const Document document = parse(entry.text);
-        EXPECT_EQ(checkFrontMatter(document), "") << "it could not be autosaved";
+        EXPECT_EQ(checkSavedDocument(writeDocument(document)), "") << "it could not be autosaved";
         const SizePreset preset = presetFor(document.size);
         for (const bool isSolution : {document.isWorksheet, false}) {
             const Composition result = draw(document, {isSolution});

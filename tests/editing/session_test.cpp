@@ -62,6 +62,22 @@ TEST_F(SavedDrafts, OfTwoWindowsAreBothKept) {
     EXPECT_EQ(next.header(), right.header());
 }
 
+TEST_F(SavedDrafts, ThatWereNeverRunAreAllKept) {
+    Driver user("topic raft\nservers 3");
+    open(user);
+    constexpr std::size_t count = 7;
+    for (std::size_t seed = 0; seed < count; ++seed) {
+        ASSERT_EQ(user.setUp.apply({{}, [&](Scenario& header) { header.seed = 100 + seed; }}), "");
+        ASSERT_EQ(user.run.restart([&](Scenario& header) { header.seed = 10 + seed; }), "");
+        user.openSetUp();
+    }
+    Driver next("topic raft\nservers 5");
+    open(next);
+    EXPECT_EQ(next.setUp.storage->load("raft").size(), count);
+    next.setUp.startFrom(next.setUp.view().examples.size() - 1);
+    EXPECT_EQ(next.timeline().setup().scenario.seed, 100U);
+}
+
 TEST_F(SavedDrafts, OfEarlierReleasesSurviveANewDraft) {
     for (const std::string comments : {"", "# draft 7\n", "# kept seed 0\n# draft 7\n"}) {
         putOnDisk(comments + "topic raft\nservers 4\n");

@@ -118,6 +118,24 @@ TEST(MaelstromOwnProgram, AProgramThatDoesNotRepeatItselfIsReported) {
     EXPECT_THAT(lab.refusal("crash n1"), HasSubstr("the run has stopped"));
 }
 
+// Silent timers change lines of the header that earlier snapshots have written.
+TEST(MaelstromOwnProgram, EachSnapshotOfARunningProgramOpensWithoutIt) {
+    OwnProgram lab("echo", echo);
+    script::SessionSnapshots snapshots;
+    std::vector<std::pair<std::function<std::string()>, std::string>> taken;
+    for (int round = 0; round < 60; ++round) {
+        lab.plays(round % 3 == 0 ? "echo n0 a\nsettle" : "run 70 ms");
+        if (round % 20 == 19) lab.plays("back 4");
+        taken.emplace_back(snapshots.take(lab.timeline()), script::writeSession(lab.timeline()));
+    }
+    for (const auto& [snapshot, expected] : taken) {
+        ASSERT_EQ(snapshot(), expected);
+        const Lab opened(expected);  // which also checks the digest
+    }
+    EXPECT_TRUE(snapshots.prepare(lab.timeline(), 0));
+    EXPECT_FALSE(script::SessionSnapshots().prepare(lab.timeline(), 0));
+}
+
 TEST(MaelstromOwnProgram, ASavedRunOpensWithoutTheProgram) {
     const std::string odd = "\x1b[31m\"quoted\" \\ \t\xff\x01 # \u201c\n";
     OwnProgram lab("echo", [&](const Json& request, Json& response, Reaction& reaction) {
@@ -127,7 +145,7 @@ TEST(MaelstromOwnProgram, ASavedRunOpensWithoutTheProgram) {
     });
     lab.plays("echo n0 a\nrun 250 ms\ncrash n1\nrun 50 ms\nrestart n1\necho n1 b\nrun 200 ms");
     lab.plays("go 5\necho n1 c\nsettle");
-    const std::string saved = script::snapshotSession(lab.timeline())();
+    const std::string saved = script::writeSession(lab.timeline());
     Lab opened(saved);  // which also checks the digest
     EXPECT_EQ(opened.fact("n1.response"), "c");
     EXPECT_TRUE(opened.happened("maelstrom.logged"));

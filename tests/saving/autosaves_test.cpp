@@ -4,6 +4,7 @@
 #include <QFileDialog>
 
 #include "experiment/built_in.h"
+#include "session/compare/compare_forms.h"
 #include "window/author/author.h"
 #include "window/author/editor.h"
 #include "window/builder/builder_page.h"
@@ -113,6 +114,27 @@ TEST_F(Autosaves, AnEditedComparisonOfAnEarlierRunStaysInTheList) {
     comparison().undo();
     EXPECT_TRUE(hasDuration(8));
     EXPECT_EQ(comparison().drafts().size(), 2U);
+}
+
+TEST_F(Autosaves, OnlyTheUserDeletesAComparison) {
+    compare("breaker");
+    const experiment::Experiment unedited = comparison().comparison();
+    for (int number = 1; number <= 55; ++number) {
+        ASSERT_EQ(comparison().open(unedited), "");
+        ASSERT_EQ(comparison().edit([&](auto& next) { next.title = std::to_string(number); }), "");
+    }
+    session().savedFiles()->finish();
+    ASSERT_EQ(comparison().drafts().size(), 55U);
+    const std::string oldest = comparison().drafts().back().title;
+    figures::Form menu = session::readyMadeMenu(comparison());
+    for (const std::string& label : std::vector<std::string>{
+             "Your comparisons…", "Delete…", "Older…", "Older…", oldest, "Delete"}) {
+        const auto button = std::ranges::find(menu.buttons, label, &figures::Form::Button::label);
+        ASSERT_NE(button, menu.buttons.end()) << label;
+        if (const auto next = button->press().form) menu = *next;
+    }
+    EXPECT_EQ(comparison().drafts().size(), 54U);
+    EXPECT_NE(comparison().drafts().back().title, oldest);
 }
 
 TEST_F(Autosaves, SaveWritesToTheComparisonsOwnFileAndACrashLosesNoEdit) {

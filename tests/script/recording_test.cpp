@@ -153,6 +153,18 @@ void actAtRandom(Timeline& timeline, Random& random) {
     }
 }
 
+TEST(Session, ForgetsActionsThatWereRolledBack) {
+    const auto timeline = played("topic raft\nstep 4\ncrash S1\nstep 3\n");
+    const std::string before = writeSession(*timeline);
+    const Timeline::Savepoint savepoint = timeline->savepoint();
+    timeline->wait(timeline->world().next()->time);
+    ASSERT_EQ(timeline->act({Verb::crash, timeline->setup().find("S2").value(), {}}), "");
+    timeline->rollBack(savepoint);
+    EXPECT_EQ(writeSession(*timeline), before);
+    timeline->stepClock();
+    EXPECT_THAT(writeSession(*timeline), HasSubstr("\ncrash S1\nstep 4\nexpect"));
+}
+
 TEST(Session, HoldsWhateverAHandHasDone) {
     for (std::uint64_t seed = 1; seed <= 40; ++seed) {
         SCOPED_TRACE(seed);

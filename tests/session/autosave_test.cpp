@@ -6,6 +6,8 @@
 #include <future>
 
 #include "kernel/offers.h"
+#include "script/player.h"
+#include "script/reader.h"
 #include "script/recording.h"
 #include "session/running.h"
 
@@ -37,21 +39,20 @@ TEST_F(AutosaveTest, OnlyTheLastRunThatWasLeftStaysInMemory) {
     EXPECT_FALSE(autosave.find("second"));
 }
 
-TEST(AutosaveRetention, DeletesOldRunsUntilTheRestFitButNeverTheNewest) {
-    constexpr auto half = Autosave::maxBytes / 2;
-    EXPECT_THAT(Autosave::keysToDelete({{"c", half, 1}, {"b", half, 1}, {"a", 1, 1}}),
-                ::testing::ElementsAre("a"));
-    EXPECT_THAT(Autosave::keysToDelete({{"b", half * 3, 0}, {"a", 1, 1}}),
-                ::testing::ElementsAre("a"));
-}
-
-TEST(AutosaveRetention, SmallEditsDoNotPushOutRealWork) {
-    std::vector<Autosave::StoredRun> runs(Autosave::maxRuns, {"small edit", 1, 1});
-    runs.push_back({"real work", 1, 3});
-    EXPECT_THAT(Autosave::keysToDelete(runs), ::testing::ElementsAre("small edit"));
+TEST_F(AutosaveTest, ARunWithoutStepsIsKeptIfItsHeaderHoldsWork) {
+    const auto isKept = [&](const std::string& header) {
+        std::vector<Fault> errors;
+        const auto source = script::readScript("topic raft\n" + header, catalog, errors);
+        return Autosave::isWorthKeeping({script::open(source.value()), {}});
+    };
+    EXPECT_FALSE(isKept(""));
+    EXPECT_TRUE(isKept("servers paris london rome\n"));
+    EXPECT_TRUE(isKept("label S1 Paris\n"));
+    EXPECT_TRUE(isKept("invariant early count(*.term > 1) = 0\n"));
 }
 
 TEST_F(AutosaveTest, ASnapshotOfAnyTopicIsUnaffectedByLaterChanges) {
+    script::SessionSnapshots snapshots;
     for (const auto& topic : catalog.topics()) {
         Scenario scenario;
         scenario.topic = topic->info().id;
@@ -72,7 +73,7 @@ TEST_F(AutosaveTest, ASnapshotOfAnyTopicIsUnaffectedByLaterChanges) {
         play();
         run.back();
         const std::string expected = script::writeSession(run.timeline());
-        auto written = std::async(std::launch::async, script::snapshotSession(run.timeline()));
+        auto written = std::async(std::launch::async, snapshots.take(run.timeline()));
         play();
         EXPECT_EQ(written.get(), expected) << scenario.topic;
     }

@@ -314,14 +314,16 @@ TEST_F(SavedSets, TheMistakesOfAPracticeSetCanBeReopened) {
     EXPECT_TRUE(later.study.problem()) << "Keep practicing starts a new set";
 }
 
-TEST_F(SavedSets, PracticeDoesNotFillTheFolder) {
+TEST_F(SavedSets, EveryPracticeResultIsKeptButNoUntouchedSet) {
     for (std::uint64_t seed = 0; seed < 14; ++seed) {
         first.study.start({Kind::practice, "ring"}, seed);
         first.study.start({Kind::practice, "ring"}, seed + 100);
         answer(first);
         first.study.stop();
     }
-    EXPECT_THAT(listSets(first.shelf), SizeIs(11));
+    const std::vector<ProblemSet> sets = listSets(first.shelf);
+    ASSERT_THAT(sets, SizeIs(14));
+    EXPECT_EQ(countCorrect(sets.back()), 1);
     EXPECT_EQ(countAnswers(launch()), 14U);
 }
 

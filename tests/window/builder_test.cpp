@@ -192,6 +192,30 @@ TEST_F(MakingAFigure, ClocksAreEditedInSetUpAndCloseToTheGallery) {
     EXPECT_TRUE(screens().galleryPage() && screens().galleryPage()->isVisible());
 }
 
+TEST_F(MakingAFigure, SetUpKeepsUndoAcrossVisitsToTheFigure) {
+    ASSERT_TRUE(screens().open({"clocks/vector-timestamps"}));
+    settle();
+    session::SetUpController& setUp = session().setUp();
+    const auto seed = [&] { return setUp.draft()->setup().scenario.seed; };
+    press(u"Edit the run"_s);
+    const std::uint64_t first = seed();
+    for (const std::uint64_t next : {71U, 72U}) {
+        ASSERT_EQ(setUp.apply({{}, [next](Scenario& header) { header.seed = next; }}), "");
+        press(u"Back to figure"_s);
+        press(u"Edit the run"_s);
+        ASSERT_TRUE(setUp.isOpen());
+        EXPECT_EQ(seed(), next);
+    }
+    setUp.undo();
+    EXPECT_EQ(seed(), 71U);
+    setUp.undo();
+    press(u"Back to figure"_s);
+    press(u"Edit the run"_s);
+    EXPECT_EQ(seed(), first);
+    setUp.redo();
+    EXPECT_EQ(seed(), 71U);
+}
+
 TEST_F(MakingAFigure, AWorksheetComesWithItsSolution) {
     ASSERT_TRUE(screens().open({"raft/figure-8-logs"}));
     page().controller().edit([](builder::Document& next) { next.isWorksheet = true; });

@@ -8,7 +8,9 @@
 #include <QTemporaryDir>
 #include <QTest>
 #include <QTimeZone>
+#include <filesystem>
 
+#include "support/unprivileged.h"
 #include "window/runs/last_runs.h"
 #include "window/runs/run_files.h"
 
@@ -158,13 +160,13 @@ TEST_F(AutosaveStoreTest, TinkeringWithScenariosDoesNotPushOutRealWork) {
     place->start(3);
     for (const QString& line : {u"crash S2"_s, u"timeout S1"_s})
         ASSERT_EQ(place->session.act(line), QString());
-    for (std::size_t i = 0; i < session::Autosave::maxRuns + 2; ++i) {
+    for (std::size_t i = 0; i < 25; ++i) {
         ASSERT_EQ(place->session.sandbox().openTopic(*catalog.find("paxos")), "");
         place->session.run().goToTip();
         ASSERT_EQ(place->session.act(u"latency %1 ms"_s.arg(i + 1)), QString());
     }
     const auto runs = place->keeper.runs();
-    ASSERT_EQ(runs.size(), session::Autosave::maxRuns);
+    ASSERT_EQ(runs.size(), 25U);
     EXPECT_EQ(runs.back().topic, u"raft"_s);
 }
 
@@ -264,30 +266,130 @@ TEST_F(AutosaveStoreTest, WhatOpensInPartStaysKept) {
     EXPECT_TRUE(QFile::exists(kept));
 }
 
-TEST_F(AutosaveStoreTest, OfTooManyTheWorkOfHandsStaysLongest) {
+TEST_F(AutosaveStoreTest, NoRunIsDeletedToMakeRoom) {
     AutosaveStore runs(window::makeBackgroundFiles(), folder());
     const QDateTime now = QDateTime::currentDateTimeUtc();
-    const auto add = [&](int number, bool byHand) {
+    for (int number = 0; number < 60; ++number) {
+        AutosavedRun run;
+        run.topic = number == 0 ? u"paxos"_s : u"raft"_s;
+        run.seed = static_cast<qulonglong>(number);
+        run.inLesson = number > 55;
+        run.when = now.addSecs(number);
+        const std::string text = "topic " + run.topic.toStdString() + "\nseed " +
+                                 std::to_string(number) + "\n\nstep 3\n";
+        runs.add(run, [text] { return text; });
+    }
+    const std::vector<AutosavedRun> left = runs.list();
+    ASSERT_EQ(left.size(), 60U);
+    EXPECT_EQ(left.front().seed, 59U);
+    EXPECT_EQ(runs.list(1, AutosaveStore::Kind::resumable).at(0).seed, 55U);
+    EXPECT_EQ(runs.latestOfTopics().at("raft").seed, 55U);
+    EXPECT_EQ(runs.latestOfTopics().at("paxos").kept, left.back().kept);
+}
+
+TEST_F(AutosaveStoreTest, RunsThatDifferOnlyAtTheEndOfALongHeaderAreBothKept) {
+    AutosaveStore runs(window::makeBackgroundFiles(), folder());
+    for (const char* last : {"1", "2", "2"}) {
         AutosavedRun run;
         run.topic = u"raft"_s;
-        run.seed = static_cast<qulonglong>(number);
-        run.when = now.addSecs(number);
-        const std::string text = "topic raft\nseed " + std::to_string(number) + "\n\n" +
-                                 (byHand ? "crash S1\n" : "step 3\n");
-        runs.add(run, [text] { return text; });
+        run.when = QDateTime::currentDateTimeUtc();
+        std::string text = "topic raft\n";
+        while (text.size() < 100'000)
+            text += "given S1 term=1\n";
+        runs.add(run, [text = text + "given S2 term=" + last + "\n\n"] { return text; });
+    }
+    EXPECT_EQ(runs.list().size(), 2U);
+}
+
+TEST_F(AutosaveStoreTest, OfTooMuchOutputTheBeginningAndEveryActionAreKept) {
+    AutosaveStore runs(window::makeBackgroundFiles(), folder());
+    std::string text = "topic maelstrom\nprogram own\n";
+    for (int line = 0; text.size() < 17'000'000; ++line)
+        text += "given n0 id=" + std::to_string(line / 7) + " out=" + std::string(9000, 'x') + '\n';
+    AutosavedRun run;
+    run.topic = u"maelstrom"_s;
+    run.hasProgramOutput = true;
+    const QString kept = runs.add(run, [&] { return text + "\nstep 9\ncrash n1\n"; });
+    const QByteArray saved = runs.load(kept).value().recording;
+    EXPECT_LE(saved.size(), 16 << 20);
+    EXPECT_GT(saved.size(), 15 << 20);
+    EXPECT_EQ(saved.count("\ngiven ") % 7, 0);
+    EXPECT_TRUE(saved.endsWith("x\n\nstep 9\ncrash n1\n"));
+}
+
+TEST_F(AutosaveStoreTest, AnActionWhilePlayingIsSavedWithoutWaitingForTheInterval) {
+    auto place = open();
+    place->start(3);
+    place->session.run().advance(std::chrono::hours(9), 100'000);
+    place->session.playback().play();
+    place->keeper.keepNow();
+    for (QTimer* timer : place->keeper.findChildren<QTimer*>())
+        if (!timer->isSingleShot()) timer->stop();
+    ASSERT_EQ(place->session.act(u"crash S2"_s), QString());
+    EXPECT_TRUE(QTest::qWaitFor(
+        [&] {
+            // Further edits must not postpone the save.
+            place->session.run().relabel("S1", "Paris");
+            QString ignored;
+            return window::readRunFile(folder() + u"/open-1.lockstep"_s, ignored)
+                .contains("\ncrash S2\n");
+        },
+        10'000));
+}
+
+TEST_F(AutosaveStoreTest, AChangedScenarioKeepsItsNameAndChart) {
+    auto place = open();
+    session::SandboxController* sandbox = &place->session.sandbox();
+    ASSERT_EQ(sandbox->openTopic(*catalog.find("balance")), "");
+    ASSERT_EQ(sandbox->openScenario(2), "");
+    place->session.run().step();
+    ASSERT_EQ(place->session.act(u"crash b"_s), QString());
+    const lesson::Sandbox::Example* scenario = sandbox->example();
+    const auto panels = sandbox->panels();
+    for (int launch = 0; launch < 2; ++launch) {
+        place->keeper.keepNow();
+        place.reset();
+        place = openAgain();
+        sandbox = &place->session.sandbox();
+        EXPECT_EQ(sandbox->example(), scenario);
+        EXPECT_EQ(sandbox->panels(), panels);
+        EXPECT_FALSE(sandbox->isUnchangedScenario(place->session.timeline()));
+    }
+}
+
+TEST_F(AutosaveStoreTest, AReadOnlyFolderRestoresItsRunsAndReportsThatItCannotSave) {
+    auto place = open();
+    place->start(2);
+    ASSERT_EQ(place->session.act(u"crash S1"_s), QString());
+    place->start(3);
+    ASSERT_EQ(place->session.act(u"crash S2"_s), QString());
+    const std::uint64_t digest = place->digest();
+    place->keeper.keepNow();
+    // A window that is killed leaves its lock behind.
+    const QString lock = folder() + u"/open-1.lock"_s;
+    ASSERT_TRUE(QFile::copy(lock, lock + u".copy"_s));
+    place.reset();
+    ASSERT_TRUE(QFile::rename(lock + u".copy"_s, lock));
+    namespace fs = std::filesystem;
+    const auto setPermissions = [&](fs::perms permissions) {
+        fs::permissions(home.path().toStdString(), permissions);
+        for (const auto& entry : fs::recursive_directory_iterator(home.path().toStdString()))
+            fs::permissions(entry.path(), permissions);
     };
-    for (int number = 0; number < 40; ++number)
-        add(number, number % 8 == 0);
-    const std::vector<AutosavedRun> left = runs.list();
-    EXPECT_EQ(left.size(), session::Autosave::maxRuns);
-    EXPECT_EQ(left.front().seed, 39u);
-    EXPECT_EQ(left.back().seed, 0u);
-    EXPECT_EQ(
-        std::count_if(left.begin(), left.end(), [](const AutosavedRun& run) { return run.byHand; }),
-        5);
-    // The latest few are there whatever they are.
-    for (std::size_t i = 0; i < session::Autosave::protectedRuns; ++i)
-        EXPECT_EQ(left[i].seed, 39 - i);
+    setPermissions(fs::perms{0555});
+    {
+        const Unprivileged user;
+        place = openAgain();
+        EXPECT_TRUE(place->session.hasRun() && place->digest() == digest);
+        place->keeper.keepNow();
+        EXPECT_THAT(place->session.retrySaving().toStdString(),
+                    ::testing::HasSubstr("Permission denied"));
+        // A run that is left meanwhile stays in the list, although it is only in memory.
+        place->start(4);
+        EXPECT_EQ(place->keeper.runs().size(), 2U);
+    }
+    setPermissions(fs::perms{0755});
+    EXPECT_EQ(place->session.retrySaving(), QString());
 }
 
 TEST_F(AutosaveStoreTest, TheSameRunByTheClockIsKeptOnce) {
@@ -335,6 +437,7 @@ TEST(AutosavedRunText, ARunSaysWhatItIs) {
     const QDateTime now(QDate(2026, 3, 5), QTime(14, 30));
     EXPECT_EQ(window::whenInWords(now.addSecs(-3600), now), u"1:30 PM"_s);
     EXPECT_EQ(window::whenInWords(now.addDays(-2), now), u"Mar 3, 2:30 PM"_s);
+    EXPECT_EQ(window::whenInWords(now.addYears(-1), now), u"Mar 5, 2025, 2:30 PM"_s);
 }
 
 TEST(AutosavedRunText, WhatIsWrittenIsReadAgain) {

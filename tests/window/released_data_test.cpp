@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The settings, runs and progress that released versions saved are restored in full.
 #include <QDir>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <filesystem>
 #include <fstream>
 
@@ -13,6 +16,7 @@
 #include "window/opened_window.h"
 #include "window/runs/bookmarks.h"
 #include "window/runs/last_runs.h"
+#include "window/runs/run_files.h"
 
 namespace lockstep::testing {
 namespace {
@@ -280,9 +284,11 @@ TEST_F(ReleasedData, AnOldBookmarkResumesTheRunThatItSaved) {
         std::ofstream(bookmarkOf(id))
             << "# kept topic " << id << "\n# kept step " << saved
             << "\n# kept scenario 0\n# kept when 2027-01-01T23:00:00.000Z\n";
-        const auto released = window::playReleasedScenario(catalog, id, 1);
+        const auto released =
+            window::playBookmark(
+                window::readKept(QByteArray::fromStdString(readFile(bookmarkOf(id)))), catalog)
+                .timeline;
         ASSERT_TRUE(released) << id;
-        window::goToBookmark(*released, saved);
         window->startTopic(*topic, false);
         EXPECT_EQ(session().timeline().world().digest(), released->world().digest()) << id;
         if (!session().sandbox().isUnchangedScenario(session().timeline())) ++rewritten;
@@ -290,6 +296,127 @@ TEST_F(ReleasedData, AnOldBookmarkResumesTheRunThatItSaved) {
     EXPECT_GT(rewritten, 0U);
     EXPECT_LT(rewritten, topics);
     EXPECT_EQ(topics, 20U);
+}
+
+TEST_F(ReleasedData, Version070KeepsItsSettingsAndRuns) {
+    startWithHomeOf("0.7.0");
+    EXPECT_EQ(window->look().theme().kind, theme::Kind::dark);
+    EXPECT_TRUE(window->look().reducedMotion());
+    EXPECT_EQ(workspace().sidePanel().chosenTab(), window::Workspace::Tab::log);
+    EXPECT_EQ(session().topic().id, "balance");
+    EXPECT_EQ(session().timeline().setup().scenario.seed, 6U);
+    EXPECT_EQ(step(), 21U);
+    EXPECT_FALSE(session().timeline().world().up(session().timeline().setup().find("c").value()));
+
+    window::RunKeeper& keeper = window->lastRuns().keeper();
+    QObject::connect(&keeper, &window::RunKeeper::failed, window.get(),
+                     [](const QString& error) { ADD_FAILURE() << error.toStdString(); });
+    std::vector<std::string> names;
+    for (const window::AutosavedRun& run : keeper.runs()) {
+        keeper.bringBack(run.kept);
+        const auto name = std::filesystem::path(run.file.path).filename();
+        const std::string saved = readFile(sourceFolder() / "tests/compat/0.7.0" / name);
+        const std::string restored = window::sessionOf(session().timeline()).toStdString();
+        // The first line names the version.
+        EXPECT_EQ(restored.substr(restored.find('\n')), saved.substr(saved.find('\n')));
+        names.push_back(name.string());
+    }
+    EXPECT_THAT(names, ::testing::ElementsAre("paxos.session.lockstep", "invariant.lockstep",
+                                              "design.session.lockstep"));
+}
+
+TEST_F(ReleasedData, Version070ListsItsFilesIfTheyExist) {
+    openHomeOf("0.7.0");
+    EXPECT_THAT(window->settings().recentFiles(), ::testing::IsEmpty());
+    const std::filesystem::path saved = sourceFolder() / "tests/compat/0.7.0";
+    openHomeOf("0.7.0", QString::fromStdString(readFile(saved / "home/lockstep.ini"))
+                            .replace(u"/student"_s, QString::fromStdString(saved.string()))
+                            .toStdString());
+    EXPECT_EQ(window->settings().recentFiles().size(), 3);
+}
+
+TEST_F(ReleasedData, Version070ResumesEachTopic) {
+    startWithHomeOf("0.7.0");
+    const auto resume = [this](const char* topic, const char* scenario, Step saved, double speed) {
+        window->startTopic(*catalog.find(topic), false);
+        EXPECT_EQ(scenarioId(), scenario);
+        EXPECT_EQ(step(), saved) << topic;
+        EXPECT_DOUBLE_EQ(session().playback().speed(), speed) << topic;
+    };
+    resume("raft", "first-election", 7, 0.01);
+    EXPECT_EQ(fact("S3.role"), "leader");
+    resume("paxos", "a-chosen-value-is-final", 17, 0.01);
+    EXPECT_EQ(fact("A2.promised"), "1.P2");
+    resume("ring", "a-server-joins", 2, 0.02);
+    EXPECT_EQ(fact("moved"), "3");
+}
+
+TEST_F(ReleasedData, ABookmarkResumesItsStateAfterItsScenarioIsRewrittenOrDeleted) {
+    for (const bool isOld : {true, false}) {
+        for (const bool isDeleted : {false, true}) {
+            SCOPED_TRACE(std::to_string(isOld) + std::to_string(isDeleted));
+            openHomeOf("0.7.0");
+            window->startTopic(*catalog.find("raft"), false);
+            if (!isOld) {
+                ASSERT_EQ(session().sandbox().openScenario(0), "");
+                while (step() < 9)
+                    session().run().step();
+                window->close();
+                EXPECT_THAT(readFile(bookmarkOf("raft")), ::testing::HasSubstr("\ntopic raft\n"));
+            }
+            const std::uint64_t saved = digest();
+            window.reset();
+            if (!isOld && isDeleted) {
+                const QString text = QString::fromStdString(readFile(bookmarkOf("raft")))
+                                         .replace(u"scenario-id "_s, u"scenario-id deleted-"_s);
+                std::ofstream(bookmarkOf("raft")) << text.toStdString();
+            }
+            open();
+            lesson::Sandbox rewritten = lesson::builtInSandbox("raft");
+            for (lesson::Sandbox::Example& scenario : rewritten.scenarios)
+                scenario.script.text = "topic raft\nservers 3\nseed 99\n";
+            if (isDeleted) rewritten.scenarios.clear();
+            session().sandbox().define("raft", rewritten);
+            window->startTopic(*catalog.find("raft"), false);
+            EXPECT_EQ(digest(), saved);
+        }
+    }
+}
+
+TEST(ReleasedScenarios, EveryBookmarkOfAReleaseHasItsScriptAndId) {
+    const Catalog catalog = allTopics();
+    QFile file(u":/released_scenarios.json"_s);
+    ASSERT_TRUE(file.open(QIODevice::ReadOnly));
+    const QJsonObject archive = QJsonDocument::fromJson(file.readAll()).object();
+    int numbered = 0;
+    int named = 0;
+    for (const QString& topic : archive.keys()) {
+        const QJsonArray entries = archive[topic].toArray();
+        for (const QJsonValue entry : entries) {
+            const auto expected =
+                window::openRun(entry[u"script"].toString().toUtf8(), {}, catalog);
+            ASSERT_EQ(expected.fault.toStdString(), "") << topic.toStdString();
+            window::goToBookmark(*expected.timeline, 10);
+            const auto expectResumes = [&](const QString& line, const QJsonValue& id) {
+                const QString text =
+                    u"# kept topic %1\n# kept step 10\n# kept %2\n"_s.arg(topic, line);
+                const auto run = window::playBookmark(window::readKept(text.toUtf8()), catalog);
+                ASSERT_TRUE(run.timeline) << text.toStdString();
+                EXPECT_EQ(run.scenario, id.toString().toStdString());
+                EXPECT_EQ(run.timeline->world().digest(), expected.timeline->world().digest());
+            };
+            if (const QJsonValue old = entry[u"0.6.0"]; old.isArray()) {
+                expectResumes(u"scenario %1"_s.arg(old[0].toInt() - 1), old[1]);
+                ++numbered;
+            }
+            if (const QJsonValue id = entry[u"0.7.0"]; id.isString()) {
+                expectResumes(u"scenario-id "_s + id.toString(), id);
+                ++named;
+            }
+        }
+    }
+    EXPECT_EQ(numbered, 129);
+    EXPECT_EQ(named, 137);
 }
 
 TEST_F(ReleasedData, ABookmarkOfAnUnknownScenarioIsReported) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <QFile>
+#include <QMessageBox>
 #include <csignal>
 #include <filesystem>
 
@@ -11,6 +12,7 @@
 #include "window/panels/header_bar.h"
 #include "window/runs/last_runs.h"
 #include "window/runs/run_files.h"
+#include "window/runs/runs_dialog.h"
 #include "window/sections/sections.h"
 #include "window/settings.h"
 #include "window/start_page.h"
@@ -286,6 +288,30 @@ TEST_F(Starting, TheMenuListsTheLastRuns) {
     raft->trigger();
     runs->close();
     EXPECT_EQ(digest(), place);
+}
+
+TEST_F(Starting, EveryAutosavedRunCanBeFoundOpenedAndDeleted) {
+    enter("ring");
+    ASSERT_EQ(session().act(u"add x"_s), QString());
+    const std::uint64_t oldest = digest();
+    for (int run = 1; run <= 30; ++run) {
+        enter();
+        ASSERT_EQ(session().act(u"slow S1 x%1"_s.arg(run + 1)), QString());
+    }
+    entry(barMenu(u"File"_s, u"Recent runs"_s), u"All autosaved runs"_s)->trigger();
+    auto* dialog = window->findChild<window::RunsDialog*>();
+    ASSERT_NE(dialog, nullptr);
+    auto* list = dialog->findChild<QTreeWidget*>();
+    ASSERT_EQ(list->topLevelItemCount(), 30);
+    list->selectAll();
+    dialog->findChild<QLineEdit*>()->setText(u"raft"_s);
+    click(buttonIn(dialog, u"Delete…"_s));
+    click(buttonIn(dialog->findChild<QMessageBox*>(), u"Delete"_s));
+    EXPECT_EQ(window->lastRuns().keeper().runs().size(), 1U);
+    dialog->findChild<QLineEdit*>()->clear();
+    list->setCurrentItem(list->topLevelItem(0));
+    click(buttonIn(dialog, u"Open"_s));
+    EXPECT_EQ(digest(), oldest);
 }
 
 TEST_F(Starting, ALessonAndTheRunBeforeItAreThereAgain) {

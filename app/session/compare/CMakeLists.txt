@@ -12,6 +12,7 @@ add_library(lockstep_compare STATIC
     lane_diagram.cpp
     lane_findings.cpp
     lanes.cpp
+    ready_made_menu.cpp
     sweep_plot.cpp
     sweep_table.cpp
     sweep_verdict.cpp

@@ -132,6 +132,13 @@ std::string CompareController::openDraft(const Draft& draft) {
     return {};
 }
 
+void CompareController::deleteDraft(const Draft& draft) {
+    // If it is open, it stays on screen, and its next edit is autosaved again.
+    if (isOpen() && current_.document->draft->file() == draft.file)
+        return current_.document->draft->discard();
+    drafts_->files->remove(draft.file, *drafts_->format);
+}
+
 // The unedited comparison stays in the history, so that Undo discards the restored edits.
 bool CompareController::restoreDraft() {
     const auto draft = drafts_ ? drafts_->findLatest(current_.document->origin) : std::nullopt;
@@ -158,10 +165,8 @@ void CompareController::autosave() {
     Document& document = *current_.document;
     if (!document.draft || isDragging_) return;
     if (!current_.isEdited) return document.draft->discard();
-    const bool isFirstSave = document.draft->file().empty();
     document.draft->save(comparisonTitle(comparison_, *lanes_), document.origin,
                          [text = fileText()] { return text; });
-    if (isFirstSave) trimComparisonDrafts(*drafts_);
 }
 
 void CompareController::markSaved(File file) {

@@ -39,6 +39,7 @@ public:
                          const std::string& path = {});
     std::string open(const experiment::Experiment& comparison) { return open(comparison, {}); }
     std::string openDraft(const Draft& draft);
+    void deleteDraft(const Draft& draft);
     // With the cursor. fileText() also has the format version, for a file.
     std::string text() const;
     std::string fileText() const;

@@ -7,10 +7,9 @@
 #include "base/decimal.h"
 #include "base/message.h"
 #include "base/text.h"
-#include "experiment/built_in.h"
-#include "experiment/experiment_file.h"
 #include "script/action_text.h"
 #include "session/compare/experiment_edits.h"
+#include "session/compare/menu_parts.h"
 #include "session/compare/sweep_table.h"
 #include "session/compare/variables.h"
 #include "session/diagram/action_form.h"
@@ -27,19 +26,6 @@ using figures::FormValues;
 using figures::rejected;
 using figures::Response;
 using figures::showForm;
-
-// A menu has no place for an error, so a second one shows it.
-Response outcomeOf(const std::string& error) {
-    if (error.empty()) return {};
-    return showForm({.title = "That change is not possible",
-                     .buttons = {{"OK", [] { return Response{}; }}},
-                     .details = {{"Reason", error}}});
-}
-
-Form::Button submenu(const std::string& label, const std::function<Form()>& make,
-                     bool startsGroup = false) {
-    return {label + "…", [make] { return showForm(make()); }, {}, startsGroup};
-}
 
 // Lists what has an effect in any lane. The flaws, and each part and arrow, have a menu of their
 // own.
@@ -221,45 +207,7 @@ std::optional<double> targetIn(std::string typed, experiment::Measure::Unit unit
     return unit == experiment::Measure::Unit::share ? *value / 100 : *value;
 }
 
-Form draftMenu(CompareController& controller) {
-    Form menu;
-    for (const Draft& draft : controller.drafts()) {
-        menu.buttons.push_back(
-            {draft.title, [&controller, draft] { return outcomeOf(controller.openDraft(draft)); }});
-    }
-    return menu;
-}
-
 }  // namespace
-
-Form readyMadeMenu(CompareController& controller) {
-    Form menu;
-    const auto add = [&](const std::string& label, const Experiment& comparison, bool startsGroup) {
-        menu.buttons.push_back(
-            {label,
-             [&controller, comparison] { return outcomeOf(controller.open(comparison)); },
-             {},
-             startsGroup});
-    };
-    if (controller.sandboxRun()) add("Your run in the sandbox", *controller.sandboxRun(), false);
-    if (!controller.drafts().empty())
-        menu.buttons.push_back(
-            submenu("Your comparisons", [&controller] { return draftMenu(controller); }));
-    for (const bool isOwnTopic : {true, false}) {
-        bool isFirst = true;
-        for (const auto& topic : controller.catalog().topics()) {
-            if ((&topic->info() == &controller.lanes().topic()) != isOwnTopic) continue;
-            for (const std::string& id : experiment::measuresOf(topic->info()).readyMade) {
-                lesson::Faults ignored;  // the tests check the built-in files
-                if (const auto read = experiment::readExperiment(experiment::readyMadeSource(id),
-                                                                 controller.catalog(), ignored))
-                    add(isOwnTopic ? read->title : topic->info().title + ": " + read->title, *read,
-                        std::exchange(isFirst, false));
-            }
-        }
-    }
-    return menu;
-}
 
 Form differenceMenu(CompareController& controller, std::size_t lane,
                     const std::function<void()>& askForFile) {

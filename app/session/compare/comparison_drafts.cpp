@@ -20,12 +20,6 @@ DraftFolder comparisonDrafts(io::SavedFiles& files, const std::filesystem::path&
     return {&files, folder, &comparisonDraftFormat, std::string(experiment::fileExtension)};
 }
 
-void trimComparisonDrafts(const DraftFolder& drafts) {
-    const std::vector<std::filesystem::path> files = drafts.listFiles();
-    for (std::size_t at = maxComparisonDrafts; at < files.size(); ++at)
-        drafts.files->remove(files[at], *drafts.format);
-}
-
 std::string comparisonTitle(const experiment::Experiment& comparison, const Lanes& lanes) {
     std::vector<std::string> names;
     for (const Lanes::Lane& lane : lanes.all())

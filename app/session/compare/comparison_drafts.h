@@ -7,11 +7,7 @@
 
 namespace lockstep::session {
 
-inline constexpr std::size_t maxComparisonDrafts = 50;
-
 DraftFolder comparisonDrafts(io::SavedFiles& files, const std::filesystem::path& folder);
-// Deletes the oldest drafts beyond the limit.
-void trimComparisonDrafts(const DraftFolder& drafts);
 // "Raft: 3 servers vs. 5 servers"
 std::string comparisonTitle(const experiment::Experiment& comparison, const Lanes& lanes);
 

@@ -290,7 +290,7 @@ Experiment chooseLanes(const Timeline& run, const std::vector<experiment::Lane>&
 std::vector<experiment::Lane> branchLanes(const Timeline& run, const Catalog& catalog) {
     // A saved session replays a user's program from its recorded output, and never starts it.
     std::vector<Fault> ignored;
-    const auto saved = script::readScript(script::snapshotSession(run)(), catalog, ignored);
+    const auto saved = script::readScript(script::writeSession(run), catalog, ignored);
     if (!saved) return {};
     const auto copy = script::open(*saved, {false, false});
     script::Listener listener;

@@ -6,6 +6,22 @@
 
 namespace lockstep::session {
 
+namespace {
+
+bool hasOwnHeader(const Timeline& timeline) {
+    const Scenario& header = timeline.setup().scenario;
+    if (!header.dials.empty() || !header.flaws.empty() || !header.givens.empty() ||
+        !header.parts.empty() || !header.labels.empty() || !header.invariants.empty())
+        return true;
+    Scenario defaults;
+    defaults.topic = header.topic;
+    std::vector<Fault> errors;
+    const auto world = timeline.topic().start(std::move(defaults), errors);
+    return !world || world->setup().scenario.servers != header.servers;
+}
+
+}  // namespace
+
 bool Autosave::beginSave(const Context& context) {
     if (!std::exchange(changed_, false) && context == savedContext_) return false;
     savedContext_ = context;
@@ -16,10 +32,8 @@ bool Autosave::isWorthKeeping(const LeftRun& left) {
     const Timeline& timeline = *left.timeline;
     if (timeline.stepCount() > 0 || timeline.branches().size() > 1) return true;
     if (!timeline.notesOn(0, 0).empty()) return true;
-    const Scenario& scenario = timeline.setup().scenario;
-    const bool isDefault = scenario.dials.empty() && scenario.flaws.empty() &&
-                           scenario.givens.empty() && scenario.parts.empty();
-    return !isDefault && left.why != LeftRun::Why::restarted;
+    // A restart continues the same header.
+    return left.why != LeftRun::Why::restarted && hasOwnHeader(timeline);
 }
 
 void Autosave::remember(const LoadedRun& run, const std::string& key) {
@@ -55,26 +69,6 @@ std::string Autosave::previousKey() const {
         return timeline && timeline != run_.sharedTimeline();
     });
     return last == entries_.rend() ? std::string() : last->key;
-}
-
-std::vector<std::string> Autosave::keysToDelete(std::vector<StoredRun> runs) {
-    std::int64_t bytes = 0;
-    for (const StoredRun& run : runs)
-        bytes += run.bytes;
-    std::vector<std::string> keys;
-    while (runs.size() > 1 && (runs.size() > maxRuns || bytes > maxBytes)) {
-        const auto end =
-            runs.rend() - static_cast<std::ptrdiff_t>(std::min(protectedRuns, runs.size() - 1));
-        const auto victim =
-            std::min_element(runs.rbegin(), end, [](const StoredRun& a, const StoredRun& b) {
-                return std::min(a.userActions, substantialActions) <
-                       std::min(b.userActions, substantialActions);
-            });
-        bytes -= victim->bytes;
-        keys.push_back(victim->key);
-        runs.erase(std::prev(victim.base()));
-    }
-    return keys;
 }
 
 }  // namespace lockstep::session

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Decides when to autosave and which runs to keep, and tracks where each run is stored. The front
+// Decides when to autosave and which runs hold work, and tracks where each run is stored. The front
 // end supplies the timers and the storage, in which a key (such as a path) names each saved run.
 #pragma once
 
 #include <chrono>
-#include <cstdint>
 #include <memory>
 #include <optional>
 #include <string>
@@ -16,8 +15,10 @@ namespace lockstep::session {
 
 class Autosave {
 public:
-    static constexpr std::chrono::seconds interval{15};
-    static constexpr std::chrono::seconds delayAfterNewRun{1};
+    // From the first unsaved edit to its save. Later edits must not restart this delay.
+    static constexpr std::chrono::milliseconds delayAfterEdit{400};
+    // Between saves of a run that only plays, which the clock can repeat.
+    static constexpr std::chrono::seconds interval{5};
 
     // What is open besides the run.
     struct Context {
@@ -49,21 +50,6 @@ public:
     std::optional<LoadedRun> find(const std::string& key) const;
     // The key of the latest run in memory that is not on screen, or an empty string.
     std::string previousKey() const;
-
-    // --- Retention.
-    static constexpr std::size_t maxRuns = 20;
-    static constexpr std::size_t protectedRuns = 5;
-    static constexpr int substantialActions = 5;
-    static constexpr std::int64_t maxBytes = std::int64_t{64} << 20;
-    struct StoredRun {
-        std::string key;
-        std::int64_t bytes = 0;
-        int userActions = 0;
-    };
-    // Given the stored runs, newest first, returns the keys to delete to stay within the limits.
-    // The runs with the fewest user actions go first, unless they are among the `protectedRuns`
-    // newest. Among those with `substantialActions` or more, the oldest goes first.
-    static std::vector<std::string> keysToDelete(std::vector<StoredRun> runs);
 
 private:
     struct Entry {

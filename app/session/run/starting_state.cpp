@@ -158,10 +158,7 @@ std::vector<Step> manualStepsOf(const Timeline& run) {
 }
 
 bool hasBranchesOrNotes(const Timeline& run) {
-    if (run.branches().size() > 1) return true;
-    for (Step step = 0; step <= run.stepCount(); ++step)
-        if (!run.notesOn(0, step).empty()) return true;
-    return false;
+    return run.branches().size() > 1 || !run.notedStepsOn(0).empty();
 }
 
 std::shared_ptr<Timeline> withSameActionsAhead(Timeline& run, const Scenario& header,

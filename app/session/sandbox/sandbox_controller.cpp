@@ -167,8 +167,7 @@ std::string SandboxController::editStart(const HeaderChange& change) {
     if (origin && !origin->hasUserActions) {
         std::vector<Fault> errors;
         timeline = Timeline::start(old.topic(), header, errors);
-        Origin changed{timeline, origin->scenario,        true,
-                       false,    origin->scriptedActions, origin->script};
+        Origin changed{timeline, origin->scenario, true, false, origin->script};
         recordScenario(changed, *timeline);
         timeline->seek(0);
         addOrigin(std::move(changed));
@@ -190,8 +189,8 @@ std::string SandboxController::editStart(const HeaderChange& change) {
 
 void SandboxController::replaceRun(const std::shared_ptr<Timeline>& timeline, bool keepsAllWork) {
     if (const Origin* origin = originOf(run_.timeline()); origin && !originOf(*timeline))
-        addOrigin({timeline, origin->scenario, true, origin->hasUserActions,
-                   origin->scriptedActions, origin->script, origin->outline});
+        addOrigin({timeline, origin->scenario, true, origin->hasUserActions, origin->script,
+                   origin->outline});
     // Saving must not replace a file's steps with different ones.
     const bool keepsFile = run_.timeline().stepCount() == 0 || timeline->step() > 0;
     const Time shown = run_.shownTime();
@@ -218,8 +217,7 @@ std::string SandboxController::restart(const HeaderChange& change) {
         const std::shared_ptr<Timeline> timeline =
             Timeline::start(run_.timeline().topic(), header, errors);
         if (!timeline) return headerError(header);
-        Origin changed{timeline, source->scenario,        true,
-                       false,    source->scriptedActions, source->script};
+        Origin changed{timeline, source->scenario, true, false, source->script};
         recordScenario(changed, *timeline);
         addOrigin(std::move(changed));
         run_.adopt(timeline, {}, LeftRun::Why::restarted);

@@ -67,8 +67,9 @@ public:
     std::string openScenario(std::size_t index, bool plays = false);
     // Continues a run that the user left for another topic.
     void resume(std::shared_ptr<Timeline> timeline, const RunFile& file);
-    // Opens a run of an earlier version of this scenario. It is saved like the user's own work.
-    void openEarlierVersion(std::size_t scenario, std::shared_ptr<Timeline> timeline);
+    // Says which scenario a saved run began with, before that run is opened. It then has that
+    // scenario's name and screen, and counts as the user's own work. An unknown id has no effect.
+    void restoreScenario(const std::shared_ptr<Timeline>& timeline, const std::string& id);
     // Like Run::restart(), but also replays the current scenario's script as far as it still can.
     // A run that was playing keeps playing. This does not ask first.
     std::string restart(const HeaderChange& change);
@@ -129,9 +130,8 @@ public:
     // True for a scenario that the user has only watched, so it does not need to be autosaved.
     // The same goes for a run that is being replaced by one that has all of its work.
     bool isUnchangedScenario(const Timeline& timeline) const;
-    // How many of a run's actions come from its scenario's script, and not from the user. Nothing
-    // if it did not start from a scenario.
-    std::optional<std::size_t> scriptedActions(const Timeline& timeline) const;
+    // The id of the scenario that a run began with, for restoreScenario(). Empty if there is none.
+    std::string scenarioIdOf(const Timeline& timeline) const;
 
     // An edit that is possible only by starting over.
     Notifier<SandboxController, const figures::Edit&> restartProposed;
@@ -142,7 +142,6 @@ private:
         std::size_t scenario = 0;
         bool isChanged = false;
         bool hasUserActions = false;
-        std::size_t scriptedActions = 0;
         ScenarioScript script = ScenarioScript();
         std::shared_ptr<const ScenarioOutline> outline = {};
         bool isAsWritten = false;  // so that its result is true

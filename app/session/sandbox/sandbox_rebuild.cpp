@@ -51,8 +51,7 @@ std::string SandboxController::rebuild(const figures::Edit& edit) {
         return invalid.empty() ? error : invalid;
     }
     if (const Origin* origin = originOf(*old)) {
-        Origin changed{timeline, origin->scenario,        true,
-                       true,     origin->scriptedActions, origin->script};
+        Origin changed{timeline, origin->scenario, true, true, origin->script};
         changed.script.moveTo(*timeline, *old, edit.rewrite);
         if (origin->outline) changed.outline = outlineIn(*timeline, *origin->outline);
         addOrigin(std::move(changed));

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "figures/catalog.h"
+#include "lesson/link_ids.h"
 #include "script/reader.h"
 #include "session/sandbox/first_run.h"
 #include "session/sandbox/sandbox_controller.h"
@@ -31,6 +32,13 @@ bool keepsHeaderChoices(const std::string& source, const Catalog& catalog, const
         return !isHeaderChoice(dial) ||
                valueIn(original->scenario, dial) == valueIn(run.setup().scenario, dial);
     });
+}
+
+ScenarioScript scenarioScriptOf(const script::Script& source) {
+    std::vector<std::string> commands;
+    for (const script::Command& command : source.commands)
+        commands.push_back(command.text);
+    return ScenarioScript(std::move(commands));
 }
 
 }  // namespace
@@ -144,15 +152,11 @@ std::string SandboxController::open(const TopicInterface& topic, std::size_t ind
         source ? Timeline::start(topic, source->scenario, faults) : nullptr;
     if (!source || !timeline)
         return faults.empty() ? "Could not start the scenario." : faults.front().message;
-    std::vector<std::string> commands;
-    for (const script::Command& command : source->commands)
-        commands.push_back(command.text);
     Origin origin{.timeline = timeline,
                   .scenario = index,
-                  .script = ScenarioScript(std::move(commands)),
+                  .script = scenarioScriptOf(*source),
                   .isAsWritten = true};
     if (std::string error = recordScenario(origin, *timeline); !error.empty()) return error;
-    origin.scriptedActions = manualStepsOf(*timeline).size();
     addOrigin(std::move(origin));
     run_.adopt(std::move(timeline), {});
     return {};
@@ -163,11 +167,20 @@ void SandboxController::resume(std::shared_ptr<Timeline> timeline, const RunFile
     run_.tell("This is where you left off. To start over, choose a scenario.");
 }
 
-void SandboxController::openEarlierVersion(std::size_t scenario,
-                                           std::shared_ptr<Timeline> timeline) {
-    addOrigin(
-        {.timeline = timeline, .scenario = scenario, .isChanged = true, .hasUserActions = true});
-    run_.adopt(std::move(timeline), {});
+void SandboxController::restoreScenario(const std::shared_ptr<Timeline>& timeline,
+                                        const std::string& id) {
+    if (id.empty()) return;
+    const lesson::LinkTarget found = lesson::findScenario(timeline->topic().info().id, id);
+    const auto& scenarios = contentOf(timeline->topic()).scenarios;
+    if (!found.error.empty() || found.index >= scenarios.size()) return;
+    std::vector<Fault> errors;
+    const auto source =
+        script::readScript(scenarios[found.index].script.text, run_.catalog(), errors);
+    addOrigin({.timeline = timeline,
+               .scenario = found.index,
+               .isChanged = true,
+               .hasUserActions = true,
+               .script = source ? scenarioScriptOf(*source) : ScenarioScript()});
 }
 
 void SandboxController::addOrigin(Origin origin) {
@@ -175,9 +188,10 @@ void SandboxController::addOrigin(Origin origin) {
     origins_.push_back(std::move(origin));
 }
 
-std::optional<std::size_t> SandboxController::scriptedActions(const Timeline& timeline) const {
+std::string SandboxController::scenarioIdOf(const Timeline& timeline) const {
     const Origin* origin = originOf(timeline);
-    return origin ? std::optional(origin->scriptedActions) : std::nullopt;
+    const auto& scenarios = contentOf(timeline.topic()).scenarios;
+    return origin && origin->scenario < scenarios.size() ? scenarios[origin->scenario].id : "";
 }
 
 const SandboxController::Origin* SandboxController::originOf(const Timeline& timeline) const {

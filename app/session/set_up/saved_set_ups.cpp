@@ -53,7 +53,7 @@ void SavedSetUps::save(const std::string& topic, const std::string& draft) {
     files_->update(fileOf(topic), setUpFormat, [replaced, draft](const std::string& contents) {
         std::vector<std::string> drafts{draft};
         for (const std::string& other : draftsIn(contents)) {
-            if (other == replaced || other == draft || drafts.size() == maxDrafts) continue;
+            if (other == replaced || other == draft) continue;
             // 0.5.0 wrote no mark.
             drafts.push_back(other.starts_with(draftMark) ? other
                                                           : std::string(draftMark) + "0\n" + other);

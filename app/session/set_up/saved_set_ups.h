@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Keeps each topic's latest Set up drafts from one launch to the next. A window replaces only the
+// Keeps each topic's Set up drafts from one launch to the next. A window replaces only the
 // draft that it saved or resumed, so two windows keep each other's work.
 #pragma once
 
-#include <cstddef>
 #include <filesystem>
 #include <map>
 #include <string>
@@ -16,7 +15,6 @@ namespace lockstep::session {
 
 class SavedSetUps {
 public:
-    static constexpr std::size_t maxDrafts = 4;  // of one topic
     // Every draft is a script that begins with this.
     static constexpr std::string_view draftMark = "# draft ";
 
@@ -25,7 +23,7 @@ public:
 
     // The newest comes first.
     std::vector<std::string> load(const std::string& topic) const;
-    // The next save replaces this draft.
+    // The next save replaces this draft. If it is empty, the next save adds one.
     void resume(const std::string& topic, std::string draft);
     void save(const std::string& topic, const std::string& draft);
 

@@ -28,10 +28,11 @@ struct DraftHistory {
     // The draft that started the run. It may order and spell its settings unlike runHeader.
     std::string startedHeader;
 
-    bool differsFromRun() const {
-        const std::string source = script::writeHead(versions[current]);
-        return versions.size() > 1 && source != runHeader && source != startedHeader;
+    bool isOfRun(std::size_t version) const {
+        const std::string source = script::writeHead(versions[version]);
+        return source == runHeader || source == startedHeader;
     }
+    bool differsFromRun() const { return versions.size() > 1 && !isOfRun(current); }
 };
 
 struct DraftExample {
@@ -155,7 +156,6 @@ void SetUpController::resume(const figures::TopicFigures& topic) { openHistory(t
 
 void SetUpController::openHistory(const figures::TopicFigures& topic, bool resumes) {
     if (isOpen() || !canOpen(topic)) return;
-    const Run& run = simulation_.run;
     // Returning to the lesson then keeps the learner's work on a goal.
     if (simulation_.flow.isOnPage() && simulation_.flow.isOwnWork())
         simulation_.flow.holdPosition();
@@ -165,31 +165,50 @@ void SetUpController::openHistory(const figures::TopicFigures& topic, bool resum
     state_->editor = topic.editor;
     DraftHistory& history = state_->histories[topic.topic];
     state_->history = &history;
-    const Scenario header = run.presentScenario();
-    if (std::exchange(history.runHeader, script::writeHead(header)) != script::writeHead(header)) {
-        history.startedHeader.clear();
-        std::optional<Scenario> resumed;
-        if (history.versions.empty()) resumed = loadDrafts(topic.topic, resumes);
-        bool hasOtherDraft = history.versions.empty() && !history.previous.empty();
-        if (history.current > 0 &&
-            script::writeHead(history.versions[history.current]) != history.runHeader) {
-            const Scenario& latest = history.versions[history.current];
-            hasOtherDraft = !resumes;
-            if (resumes) resumed = latest;
-            if (!resumes) history.previous.insert(history.previous.begin(), latest);
-            if (history.previous.size() > SavedSetUps::maxDrafts) history.previous.pop_back();
-        }
-        // A setting that was changed during the run may not be valid at its start.
-        std::string error;
-        history.versions.assign(
-            1, startDraft(run, header, error) ? header : run.timeline().setup().scenario);
-        if (resumed && script::writeHead(*resumed) != history.runHeader)
-            history.versions.push_back(*resumed);
-        if (hasOtherDraft && !resumed)
-            run.tell("To continue your last setup, start from the example “Previous draft”.");
-        history.current = history.versions.size() - 1;
-    }
+    if (history.runHeader != script::writeHead(simulation_.run.presentScenario()))
+        followRun(topic.topic, resumes);
     showVersion(history.current);
+}
+
+// The run is not the one that the history belongs to.
+void SetUpController::followRun(const std::string& topic, bool resumes) {
+    const Run& run = simulation_.run;
+    DraftHistory& history = *state_->history;
+    const bool wasUnused = !history.versions.empty() && history.differsFromRun();
+    const std::string latest =
+        history.versions.size() > 1 ? script::writeHead(history.versions[history.current]) : "";
+    const Scenario& start = run.timeline().setup().scenario;
+    const Scenario present = run.presentScenario();
+    history.runHeader = script::writeHead(present);
+    history.startedHeader.clear();
+    // A setting that was changed during the run may not be valid at its start.
+    std::string error;
+    const Scenario& header = startDraft(run, present, error) ? present : start;
+    // A run that was made from the draft, such as a figure's, continues the undo history.
+    if (latest == script::writeHead(start)) {
+        history.startedHeader = latest;
+        if (run.timeline().stepCount() == 0 || script::writeHead(header) == latest) return;
+        history.versions.resize(++history.current);
+        history.versions.push_back(header);
+        return;
+    }
+    std::optional<Scenario> resumed;
+    if (history.versions.empty()) resumed = loadDrafts(topic, resumes);
+    bool hasOtherDraft = history.versions.empty() && !history.previous.empty();
+    if (history.current > 0 && latest != history.runHeader) {
+        const Scenario& draft = history.versions[history.current];
+        hasOtherDraft = !resumes;
+        if (resumes) resumed = draft;
+        if (!resumes) history.previous.insert(history.previous.begin(), draft);
+        // No run holds this work, so the next draft must not replace it on disk.
+        if (!resumes && wasUnused && storage) storage->resume(topic, {});
+    }
+    history.versions.assign(1, header);
+    if (resumed && script::writeHead(*resumed) != history.runHeader)
+        history.versions.push_back(*resumed);
+    if (hasOtherDraft && !resumed)
+        run.tell("To continue your last setup, start from the example “Previous draft”.");
+    history.current = history.versions.size() - 1;
 }
 
 // Returns the draft to continue: the newest if `resumes`, and otherwise the one of this run.
@@ -314,6 +333,17 @@ void SetUpController::startFrom(std::size_t example) {
     if (!isOpen()) return;
     const std::vector<DraftExample> examples = state_->examples(simulation_);
     if (example < examples.size()) simulation_.run.tell(apply({{}, examples[example].change}));
+}
+
+void SetUpController::showRun() {
+    if (!isOpen()) return;
+    const DraftHistory& history = *state_->history;
+    if (history.isOfRun(history.current)) return;
+    std::size_t index = history.versions.size() - 1;
+    while (index > 0 && !history.isOfRun(index))
+        --index;
+    if (history.isOfRun(index)) return showVersion(index);
+    apply({{}, [this](Scenario& header) { header = simulation_.run.timeline().setup().scenario; }});
 }
 
 void SetUpController::undo() {

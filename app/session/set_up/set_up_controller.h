@@ -48,6 +48,8 @@ public:
     // The draft at step 0, for saving, sharing and exporting.
     const std::shared_ptr<Timeline>& draft() const;
     void startFrom(std::size_t example);
+    // Shows the state that the run starts from. Undo or Redo leads to the other versions.
+    void showRun();
     void undo();
     void redo();
     // Opening Set up again restores the draft, or offers it as an example if the run has changed.
@@ -81,6 +83,7 @@ private:
     struct State;
 
     void openHistory(const figures::TopicFigures& topic, bool resumes);
+    void followRun(const std::string& topic, bool resumes);
     std::optional<Scenario> loadDrafts(const std::string& topic, bool resumes);
     void saveDraft();
     void show(std::shared_ptr<Timeline> timeline);

@@ -20,7 +20,7 @@ namespace lockstep::session {
 namespace {
 
 constexpr std::string_view oldExamFile = "exam.txt";
-constexpr std::size_t maxPracticeResults = 10;
+constexpr std::size_t maxResultsWithProblems = 10;
 constexpr std::uint32_t setsPerDay = 1000;
 
 // A line of a problems file is its key, a hash of the rest, and the problem's record.
@@ -113,7 +113,11 @@ public:
                       [condition, isExam = isExam_](const std::string& contents) {
                           return condition(decodeSet(contents, isExam)) ? std::string() : contents;
                       });
-        files_.remove(problems_, problemsFormat_);
+        removeProblems();
+    }
+
+    void removeProblems() const {
+        if (files_.exists(problems_)) files_.remove(problems_, problemsFormat_);
     }
 
     std::string problems() const { return files_.read(problems_, problemsFormat_); }
@@ -272,8 +276,8 @@ void prunePractice(const LessonShelf& shelf, const ProblemSet& next) {
     std::size_t results = 0;
     for (const ProblemSet& set : listSets(shelf)) {
         if (set.isExam) continue;
-        if (set.isFinished && ++results > maxPracticeResults)
-            SetFiles(shelf, set).removeIf([](const ProblemSet&) { return true; });
+        if (set.isFinished && ++results > maxResultsWithProblems)
+            SetFiles(shelf, set).removeProblems();
         if (hasSameScope(set, next.action()))
             SetFiles(shelf, set).removeIf([](const ProblemSet& one) { return !one.hasWork(); });
     }

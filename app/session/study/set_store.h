@@ -57,7 +57,8 @@ private:
 void discardExam(const LessonShelf& shelf, const std::string& id);
 // Has no effect once the set has a submitted answer.
 void discardPractice(const LessonShelf& shelf, const std::string& id);
-// Deletes the oldest results, and the untouched sets that `next` replaces. Exams always stay.
+// Deletes the untouched sets that `next` replaces, and the problem text of older results, which
+// their seeds generate again. Answers and exams always stay.
 void prunePractice(const LessonShelf& shelf, const ProblemSet& next);
 
 // For practice::storeProblem(). The record is empty if the problem was not saved.

@@ -15,8 +15,6 @@ namespace {
 constexpr std::size_t draftTask = 0;
 constexpr std::size_t draftContext = 1;
 constexpr std::size_t textField = 2;
-// The drafts of deleted tasks are never removed by name.
-constexpr std::size_t maxDraftsPerLesson = 50;
 
 std::string draftHash(const Digest& digest) {
     return std::to_string(static_cast<std::uint32_t>(digest.value()));
@@ -78,7 +76,6 @@ void TaskDrafts::write(const std::optional<std::string>& draft) {
         std::vector<io::Record> records = decodeTaskDrafts(text);
         std::erase_if(records, [&](const io::Record& record) { return record[draftTask] == task; });
         if (draft) records.insert(records.begin(), {task, context, *draft});
-        records.resize(std::min(records.size(), maxDraftsPerLesson));
         return io::encodeRecords(records);
     };
     if (shelf_) {

@@ -205,7 +205,7 @@ std::variant<msg::Exported, msg::Failure> exportLectureWith(
         file.text);
 
     const std::string text = writeDocument(figure);
-    std::string error = builder::checkSavedDocument(figure, text);
+    std::string error = builder::checkSavedDocument(text);
     if (!error.empty())
         return msg::Failure{"Not added, because it could not be opened again: " + error + '.'};
     const std::string title = builder::slideTitle(figure);

@@ -156,7 +156,7 @@ void Author::fillFigureMenu(QMenu& menu, const builder::Document& figure) {
 
 void Author::addFigure(const builder::Document& figure, std::size_t index) {
     const std::string text = writeDocument(figure);
-    if (const std::string error = builder::checkSavedDocument(figure, text); !error.empty()) {
+    if (const std::string error = builder::checkSavedDocument(text); !error.empty()) {
         return parts_.banner.complain(tr("Not added, because it could not be opened again: %1.")
                                           .arg(QString::fromStdString(error)));
     }

@@ -18,10 +18,12 @@
 #include "lesson/files.h"
 #include "lesson/images.h"
 #include "lesson/limits.h"
+#include "session/run/autosave.h"
 #include "slides/diagram_check.h"
 #include "window/author/editor.h"
 #include "window/author/image_files.h"
 #include "window/author/lesson_buttons.h"
+#include "window/folder_lock.h"
 #include "window/session.h"
 #include "window/settings.h"
 #include "window/widgets/banner.h"
@@ -92,7 +94,7 @@ std::optional<Draft> findAbandonedDraft(io::SavedFiles& files) {
     for (const QFileInfo& entry :
          draftFolder().entryInfoList({u"*.json"_s}, QDir::Files, QDir::Time)) {
         auto lock = lockDraft(entry.filePath());
-        if (!lock) continue;
+        if (!lock && canWriteIn(draftFolder().path())) continue;
         const QJsonObject fields =
             draftFields(files.read(entry.filePath().toStdWString(), lectureDraftFormat));
         if (fields.isEmpty()) continue;
@@ -140,7 +142,7 @@ Files::Files(Editor& editor) : editor_(editor), savedFiles_(editor.parts().sessi
         timer.setInterval(milliseconds);
         connect(&timer, &QTimer::timeout, this, work);
     };
-    setUp(draftTimer_, 1000, [this] { writeDraft(); });
+    setUp(draftTimer_, session::Autosave::delayAfterEdit.count(), [this] { writeDraft(); });
     setUp(diskTimer_, 200, [this] { checkDisk(); });
     setUp(checkTimer_, 1200, [this] { findProblems(); });
     for (const auto signal :

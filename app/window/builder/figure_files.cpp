@@ -13,7 +13,7 @@
 #include "io/output_guard.h"
 #include "publish/save.h"
 #include "publish/save_document.h"
-#include "script/saved_text.h"
+#include "session/run/autosave.h"
 #include "window/call_later.h"
 #include "window/runs/run_files.h"
 #include "window/widgets/banner.h"
@@ -108,7 +108,6 @@ FigureFiles::FigureFiles(builder::BuilderController& controller, const FigureOri
       savedFiles_(origin.files),
       draft_(figureDrafts(origin.files)),
       isOnlyAutosaved_(origin.draft.has_value()) {
-    constexpr int autosaveMilliseconds = 1500;
     if (origin.draft) {
         draft_.continueFrom(*origin.draft);
         origin_ = origin.draft->origin;
@@ -119,10 +118,10 @@ FigureFiles::FigureFiles(builder::BuilderController& controller, const FigureOri
         file_ = KnownFile::read(origin.path);
         if (!origin.isFileReplaceable) file_.bytes.clear();
     }
-    setUpDelay(delay_, autosaveMilliseconds, this, [this] { autosave(); });
+    setUpDelay(delay_, session::Autosave::delayAfterEdit.count(), this, [this] { autosave(); });
     controller.changed.subscribe(lifetime_, [this] {
         needsAutosave_ = true;
-        delay_.start();
+        if (!delay_.isActive()) delay_.start();
     });
 }
 
@@ -137,24 +136,20 @@ void FigureFiles::autosave() {
     clearAutosaveError();
     if (!controller_.isModified() && !isOnlyAutosaved_) return draft_.discard();
     const builder::Document& document = controller_.document();
-    // The last autosave that can be opened must stay.
-    autosaveError_ = QString::fromStdString(builder::checkFrontMatter(document));
-    if (!autosaveError_.isEmpty()) return;
+    // Reading the text again takes too long for a frame, so the worker does it.
     draft_.save(fileTitle(document), origin_,
-                [write = builder::snapshotDocument(document), isTooLarge = isTooLarge_] {
-                    std::string text = write();
-                    *isTooLarge = !script::exceededLimit(text).empty();
-                    return *isTooLarge ? std::string() : text;
+                [text = builder::writeDocument(document), check = lastCheck_] {
+                    check->error = builder::checkSavedDocument(text);
+                    check->isDone = true;
+                    // The last autosave that can be opened must stay.
+                    return check->error.empty() ? text : std::string();
                 });
 }
 
-void FigureFiles::clearAutosaveError() {
-    autosaveError_.clear();
-    isTooLarge_ = std::make_shared<std::atomic<bool>>(false);
-}
+void FigureFiles::clearAutosaveError() { lastCheck_ = std::make_shared<Check>(); }
 
 QString FigureFiles::autosaveError() const {
-    return *isTooLarge_ ? tr("the figure is too large; shorten its run") : autosaveError_;
+    return lastCheck_->isDone ? QString::fromStdString(lastCheck_->error) : QString();
 }
 
 void FigureFiles::discardAutosave() {

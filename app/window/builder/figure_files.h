@@ -87,6 +87,12 @@ private:
         bool isUnchanged() const;
     };
 
+    // Whether an autosave can be opened again. The thread that writes it sets this.
+    struct Check {
+        std::string error;
+        std::atomic<bool> isDone = false;
+    };
+
     void clearAutosaveError();
 
     builder::BuilderController& controller_;
@@ -96,9 +102,7 @@ private:
     io::SavedFiles& savedFiles_;
     session::DraftWriter draft_;
     std::string origin_;
-    QString autosaveError_;
-    // The thread that writes the latest autosave sets this.
-    std::shared_ptr<std::atomic<bool>> isTooLarge_ = std::make_shared<std::atomic<bool>>(false);
+    std::shared_ptr<Check> lastCheck_ = std::make_shared<Check>();
     bool isOnlyAutosaved_ = false;  // so undoing every change must not remove the autosave
     bool isNew_ = false;
     bool needsAutosave_ = false;

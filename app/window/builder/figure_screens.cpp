@@ -262,8 +262,7 @@ void FigureScreens::editRun() {
     setUp.open(controller.topic());
     // Set up resumes any earlier draft of this run, but editing must start from what the figure
     // shows.
-    while (setUp.view().canUndo)
-        setUp.undo();
+    setUp.showRun();
 }
 
 }  // namespace lockstep::window

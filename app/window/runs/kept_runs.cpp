@@ -1,19 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/runs/kept_runs.h"
 
-#include <QCoreApplication>
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
-#include <QList>
-#include <QLocale>
-#include <QUrl>
+#include <QRegularExpression>
+#include <QSet>
 #include <algorithm>
-#include <set>
 
-#include "base/stable_sort.h"
 #include "script/text.h"
-#include "session/run/autosave.h"
 #include "window/folder_lock.h"
 
 namespace lockstep::window {
@@ -65,112 +60,68 @@ QFileInfoList filesOf(const QString& folder, const QString& pattern) {
     return QDir(folder).entryInfoList({pattern}, QDir::Files);
 }
 
-std::vector<AutosavedRun> runsIn(const QString& folder) {
-    std::vector<AutosavedRun> runs;
-    for (const QFileInfo& file : filesOf(folder, u"left-*.lockstep"_s)) {
-        if (auto run = readKeptFile(file.filePath(), headBytes)) runs.push_back(std::move(*run));
-    }
-    stableSort(runs, [](const AutosavedRun& one, const AutosavedRun& other) {
-        return one.when > other.when;
+// A run that was left is in "left-TIME-PLACE-COUNT.TAG.lockstep". The tag is the topic that resumes
+// the run, so lists need not read the other files. Up to 0.7.0 there was no tag.
+constexpr QStringView unresumableTag = u"other";
+
+QString tagOfFile(const QString& path) {
+    return path.sliced(path.lastIndexOf(u'/') + 1).section(u'.', 1, -2);
+}
+
+QStringList leftFilesIn(const QString& folder) {
+    QStringList paths = QDir(folder).entryList(QDir::Files, QDir::Unsorted);
+    paths.removeIf([](const QString& name) {
+        return !name.startsWith(u"left-") || !name.endsWith(u".lockstep");
     });
-    return runs;
+    for (QString& name : paths)
+        name.prepend(folder + u'/');
+    return paths;
 }
 
-// Removes what is too much, and what the latest run has in it. Another window may do the same.
-void tidy(const QString& folder, const QString& latestFile) {
-    const std::optional<AutosavedRun> latest = readKeptFile(latestFile, headBytes);
-    std::vector<AutosavedRun> runs = runsIn(folder);
-    std::erase_if(runs, [&](const AutosavedRun& run) {
-        if (run.topic.isEmpty()) return true;
-        const bool isIn = latest && run.kept != latestFile && run.steps <= latest->steps &&
-                          areSameByClock(run, *latest);
-        return isIn && QFile::remove(run.kept);
+void sortNewestFirst(QStringList& paths) { std::sort(paths.rbegin(), paths.rend()); }
+
+QByteArray headerOfRecording(const QByteArray& recording) {
+    return recording.left(recording.indexOf("\n\n"));
+}
+
+// If only the clock has played two runs from the same start, the longer contains the shorter.
+bool containsRun(const AutosavedRun& run, const AutosavedRun& part) {
+    return run.recording == part.recording ||
+           (!run.byHand && !part.byHand &&
+            headerOfRecording(run.recording) == headerOfRecording(part.recording));
+}
+
+// Removes the recent runs that the latest one contains. Another window may do the same.
+void removeContainedRuns(const QString& folder, const QString& latestFile) {
+    constexpr qsizetype maxCompared = 20;
+    const std::optional<AutosavedRun> latest = readKeptFile(latestFile);
+    if (!latest || latest->topic.isEmpty()) return;
+    QStringList paths = leftFilesIn(folder);
+    paths.removeIf([&, tag = tagOfFile(latestFile)](const QString& path) {
+        return path == latestFile || tagOfFile(path) != tag;
     });
-    std::vector<session::Autosave::StoredRun> stored;
-    stored.reserve(runs.size());
-    std::set<QString> topics;
-    for (const AutosavedRun& run : runs) {
-        // The run that a topic resumes gives way only to substantial work.
-        const bool isResumed = run.isResumable() && topics.insert(run.topic).second;
-        const int weight = isResumed ? session::Autosave::substantialActions - 1 : 0;
-        stored.push_back({run.kept.toStdString(), QFileInfo(run.kept).size(),
-                          std::max(run.userActions, weight)});
+    sortNewestFirst(paths);
+    for (const QString& path : paths.mid(0, maxCompared)) {
+        const auto summary = readKeptFile(path, headBytes);
+        if (!summary || summary->seed != latest->seed || summary->steps > latest->steps) continue;
+        if (const auto run = readKeptFile(path); run && containsRun(*latest, *run))
+            QFile::remove(path);
     }
-    for (const std::string& path : session::Autosave::keysToDelete(std::move(stored)))
-        QFile::remove(QString::fromStdString(path));
 }
 
-constexpr QByteArrayView keptMark = "# kept ";
-// A head of hundreds of servers has its recording after it all the same.
-constexpr qsizetype longestHeadline = 65'536;
-
-// What the clock does, and how a recording moves about in it. All else was done by hand.
-bool isByClock(QByteArrayView line) {
-    for (const char* word : {"step", "run ", "idle ", "go ", "branch ", "expect ", "#"}) {
-        if (line.startsWith(word)) return true;
-    }
-    return line.isEmpty();
+// Drops a program's latest outputs from the header until the script can be opened. All of the
+// user's commands stay. Empty if that is not enough.
+QByteArray withFewerOutputs(const QByteArray& recording) {
+    constexpr QByteArrayView mark = "\ngiven ";
+    const qsizetype headerEnd = recording.indexOf("\n\n");
+    const qsizetype room = qsizetype{script::longestText} - (recording.size() - headerEnd);
+    qsizetype end = room > 0 ? recording.lastIndexOf(mark, room) : -1;
+    if (end < 0) return {};
+    // The lines of one output begin alike, "given n0 id=8312 ", and are dropped together.
+    const qsizetype idEnd = recording.indexOf(' ', recording.indexOf("id=", end));
+    end = recording.indexOf(recording.mid(end, idEnd + 1 - end));
+    return recording.left(end) + recording.sliced(headerEnd);
 }
-
-// The commands begin after the first empty line of a recording.
-int countManualActions(const QByteArray& recording) {
-    int count = 0;
-    qsizetype from = recording.indexOf("\n\n");
-    while (from >= 0 && from + 1 < recording.size()) {
-        const qsizetype to = recording.indexOf('\n', from + 1);
-        const QByteArrayView rest = QByteArrayView(recording).sliced(from + 1);
-        if (!isByClock(to < 0 ? rest : rest.first(to - from - 1))) ++count;
-        from = to;
-    }
-    return count;
-}
-
-// File names may have line ends in them.
-QByteArray inOneWord(const QString& text) { return QUrl::toPercentEncoding(text, "/"); }
-QString fromOneWord(const QByteArray& word) { return QUrl::fromPercentEncoding(word); }
-
-void take(AutosavedRun& run, const QByteArray& key, const QByteArray& value) {
-    if (key == "topic") run.topic = QString::fromUtf8(value);
-    if (key == "seed") run.seed = value.toULongLong();
-    if (key == "servers") run.servers = value.toInt();
-    if (key == "step") run.step = value.toUInt();
-    if (key == "steps") run.steps = value.toUInt();
-    if (key == "scenario-id") run.scenario = value.toStdString();
-    // Up to 0.6.0, bookmarks counted from 0, and links from 1.
-    if (key == "scenario") run.scenario = std::to_string(qulonglong{value.toUInt()} + 1);
-    if (key == "by-hand") run.byHand = value == "yes";
-    // Older files have no count, which otherwise follows this line.
-    if (key == "by-hand" && run.byHand) run.userActions = session::Autosave::substantialActions;
-    if (key == "user-actions") run.userActions = value.toInt();
-    if (key == "when")
-        run.when = QDateTime::fromString(QString::fromLatin1(value), Qt::ISODateWithMs);
-    if (key == "file") run.file.path = fromOneWord(value).toStdString();
-    if (key == "fingerprint") run.file.fingerprint = value.toStdString();
-    if (key == "lesson") run.lesson = fromOneWord(value);
-    if (key == "draft") run.draftTopic = QString::fromUtf8(value);
-    if (key == "in-lesson") run.inLesson = value == "yes";
-    if (key == "borrowed") run.isBorrowed = value == "yes";
-    if (key == "on-start-page") run.onStartPage = value == "yes";
-}
-
-// Of a recording without comments of its own.
-void takeHead(AutosavedRun& run) {
-    const QByteArray head = run.recording.left(longestHeadline);
-    for (const QByteArray& line : head.left(head.indexOf("\n\n")).split('\n')) {
-        const QList<QByteArray> words = line.simplified().split(' ');
-        if (words.size() < 2) continue;
-        bool isNumber = false;
-        const int count = words[1].toInt(&isNumber);
-        if (words[0] == "topic") run.topic = QString::fromUtf8(words[1]);
-        if (words[0] == "seed") run.seed = words[1].toULongLong();
-        if (words[0] == "servers")
-            run.servers = isNumber ? count : static_cast<int>(words.size()) - 1;
-    }
-    run.userActions = countManualActions(run.recording);
-    run.byHand = run.userActions > 0;
-}
-
-QString sayOfRun(const char* text) { return QCoreApplication::translate("AutosavedRun", text); }
 
 }  // namespace
 
@@ -183,12 +134,16 @@ QString AutosaveStore::openFile(int place) const {
     return folder_ + u"/open-%1.lockstep"_s.arg(place);
 }
 
-QString AutosaveStore::newFile(const QDateTime& when) {
+QString AutosaveStore::newFile(const AutosavedRun& run) {
     takePlace();
-    const QString place = QFileInfo(open_).completeBaseName().mid(5);
+    // The topic may come from a damaged file.
+    static const QRegularExpression topicId(u"^[a-z0-9-]{1,40}$"_s);
+    const bool isResumed = run.isResumable() && topicId.match(run.topic).hasMatch();
     return folder_ +
-           u"/left-%1-%2-%3.lockstep"_s.arg(when.toUTC().toString(u"yyyyMMdd'T'HHmmsszzz"_s), place)
-               .arg(++added_);
+           u"/left-%1-%2-%3.%4.lockstep"_s.arg(run.when.toUTC().toString(u"yyyyMMdd'T'HHmmsszzz"_s),
+                                               QFileInfo(open_).completeBaseName().mid(5),
+                                               QString::number(++added_).rightJustified(4, u'0'),
+                                               isResumed ? run.topic : unresumableTag.toString());
 }
 
 // The first place that no window has, nor has left anything in.
@@ -212,15 +167,24 @@ std::optional<AutosavedRun> AutosaveStore::takeOver() {
         read(file.filePath(), runFormat);
     finish();
     const FolderLock turn(folder_);
-    std::optional<AutosavedRun> latest;
+    std::optional<AutosavedRun> latest =
+        unmoved_.isEmpty() ? std::nullopt : read(unmoved_.front(), runFormat);
     for (const QFileInfo& file : filesOf(folder_, u"open-*.lockstep"_s)) {
         const QString path = file.filePath();
+        if (path == open_ || unmoved_.contains(path)) continue;
         const auto lock = lockOf(path);
-        if (path == open_ || !lock->tryLock(0)) continue;
+        const bool isInUse = !lock->tryLock(0) && lock->error() == QLockFile::LockFailedError;
+        if (isInUse && canWriteIn(folder_)) continue;
         auto run = read(path, runFormat);
         if (!run) continue;
-        run->kept = run->recording.isEmpty() ? QString() : newFile(run->when);
-        if (run->kept.isEmpty() ? !QFile::remove(path) : !QFile::rename(path, run->kept)) continue;
+        if (run->recording.isEmpty()) {
+            run->kept.clear();
+            QFile::remove(path);
+        } else if (const QString left = newFile(*run); QDir().rename(path, left)) {
+            run->kept = left;
+        } else {
+            unmoved_ << path;
+        }
         if (!latest || run->when > latest->when) latest = std::move(run);
     }
     return latest;
@@ -237,7 +201,11 @@ void AutosaveStore::takeOverOld(const QString& recording, const QString& savedTo
         if (!run) return;
         run->file.path = savedTo.toStdString();
         const std::string bytes = io::encodeDocument(runFormat, writeKept(*run).toStdString());
-        if (!io::writeFile(path.toStdString(), bytes)) QFile::remove(recording);
+        if (io::writeFile(path.toStdString(), bytes)) {
+            unmoved_ << recording;
+        } else {
+            QFile::remove(recording);
+        }
         return;
     }
 }
@@ -249,19 +217,47 @@ void AutosaveStore::keepOpen(const AutosavedRun& run, RecordingWriter recording,
 }
 
 QString AutosaveStore::add(AutosavedRun run, RecordingWriter recording, const QString& earlier) {
-    run.kept = newFile(run.when);
+    run.kept = newFile(run);
+    unwritten_ << run.kept;
     write(run.kept, run, std::move(recording), earlier,
-          [folder = folder_, kept = run.kept] { tidy(folder, kept); });
+          [folder = folder_, kept = run.kept] { removeContainedRuns(folder, kept); });
     return run.kept;
 }
 
-std::vector<AutosavedRun> AutosaveStore::list() {
+// Newest first.
+QStringList AutosaveStore::leftFiles() {
     finish();
-    std::vector<AutosavedRun> runs = runsIn(folder_);
-    for (AutosavedRun& run : runs)
-        if (run.topic.isEmpty()) run = read(run.kept, runFormat).value_or(AutosavedRun());
-    std::erase_if(runs, [](const AutosavedRun& run) { return run.topic.isEmpty(); });
+    unwritten_.removeIf(
+        [this](const QString& path) { return !files_->failure(path.toStdWString()); });
+    QStringList paths = leftFilesIn(folder_) + unmoved_;
+    sortNewestFirst(paths);
+    sortNewestFirst(unwritten_);
+    return unwritten_ + paths;
+}
+
+std::optional<AutosavedRun> AutosaveStore::readSummary(const QString& path) {
+    std::optional<AutosavedRun> run = readKeptFile(path, headBytes);
+    if (!run || run->topic.isEmpty()) run = read(path, runFormat);
+    if (!run || run->topic.isEmpty()) return std::nullopt;
+    run->recording.clear();
+    return run;
+}
+
+std::vector<AutosavedRun> AutosaveStore::list(std::size_t count, Kind kind) {
+    std::vector<AutosavedRun> runs;
+    for (const QString& path : leftFiles()) {
+        if (runs.size() == count) break;
+        if (kind == Kind::resumable && tagOfFile(path) == unresumableTag) continue;
+        std::optional<AutosavedRun> run = readSummary(path);
+        if (run && (kind == Kind::any || run->isResumable())) runs.push_back(std::move(*run));
+    }
     return runs;
+}
+
+bool AutosaveStore::remove(const QString& kept) {
+    finish();
+    files_->discardUnsaved(kept.toStdWString());
+    return QFile::remove(kept) || !QFile::exists(kept);
 }
 
 std::optional<AutosavedRun> AutosaveStore::read(const QString& path,
@@ -288,11 +284,17 @@ void AutosaveStore::saveBookmark(const AutosavedRun& run) {
 
 std::map<std::string, AutosavedRun> AutosaveStore::latestOfTopics() {
     std::map<std::string, AutosavedRun> latest;
-    for (const AutosavedRun& run : list())
-        if (run.isResumable()) latest.try_emplace(run.topic.toStdString(), run);
+    QSet<QString> doneTags{unresumableTag.toString()};
+    for (const QString& path : leftFiles()) {
+        if (doneTags.contains(tagOfFile(path))) continue;
+        const std::optional<AutosavedRun> run = readSummary(path);
+        if (!run || !run->isResumable()) continue;
+        latest.try_emplace(run->topic.toStdString(), *run);
+        doneTags << run->topic;
+    }
     for (const QFileInfo& file : filesOf(folder_, u"*.bookmark"_s)) {
         const std::optional<AutosavedRun> bookmark = read(file.filePath(), bookmarkFormat);
-        if (!bookmark || !bookmark->scenario) continue;
+        if (!bookmark || (bookmark->scenario.empty() && !bookmark->scenarioNumber)) continue;
         AutosavedRun& known = latest[bookmark->topic.toStdString()];
         if (!known.when.isValid() || known.when <= bookmark->when) known = *bookmark;
     }
@@ -307,108 +309,27 @@ void AutosaveStore::write(const QString& path, AutosavedRun run, RecordingWriter
     slow.produce = [this, run = std::move(run), recording = std::move(recording),
                     isTooLarge](const std::string& previous) mutable {
         run.recording = QByteArray::fromStdString(recording ? recording() : std::string());
-        *isTooLarge = run.recording.size() > qsizetype{script::longestText};
-        if (!*isTooLarge) return writeKept(run).toStdString();
-        Q_EMIT failed(tr("The run was not autosaved, because it is larger than the 16 MB limit."));
-        return previous;
+        if (run.recording.size() <= qsizetype{script::longestText})
+            return writeKept(run).toStdString();
+        run.recording = run.hasProgramOutput ? withFewerOutputs(run.recording) : QByteArray();
+        *isTooLarge = run.recording.isEmpty();
+        Q_EMIT failed(
+            *isTooLarge
+                ? tr("The run was not autosaved, because it is larger than the 16 MB limit.")
+                : tr("Your actions are autosaved, but only the first 16 MB of your "
+                     "program's output, so the saved run stops replaying there."));
+        return *isTooLarge ? previous : writeKept(run).toStdString();
     };
-    if (!earlier.isEmpty() || afterward) {
-        slow.afterward = [earlier, afterward, isTooLarge] {
-            if (!earlier.isEmpty() && !*isTooLarge) QFile::remove(earlier);
+    // A file that could not be moved may belong to a window that is still running.
+    const QString replaced = unmoved_.removeAll(earlier) > 0 ? QString() : earlier;
+    if (!replaced.isEmpty() || afterward) {
+        slow.afterward = [replaced, afterward, isTooLarge] {
+            if (!replaced.isEmpty() && !*isTooLarge) QFile::remove(replaced);
             if (afterward) afterward();
         };
     }
     if (files_->failure(earlier.toStdWString())) files_->discardUnsaved(earlier.toStdWString());
     files_->writeLater(path.toStdWString(), runFormat, std::move(slow));
-}
-
-AutosavedRun describe(const Timeline& timeline, const session::RunFile& file) {
-    AutosavedRun run;
-    const Scenario& scenario = timeline.setup().scenario;
-    run.topic = QString::fromStdString(scenario.topic);
-    run.seed = scenario.seed;
-    run.servers = scenario.derivedServers ? 0 : static_cast<int>(scenario.servers.size());
-    run.step = timeline.step();
-    run.steps = timeline.stepCount();
-    run.when = QDateTime::currentDateTimeUtc();
-    run.file = file;
-    return run;
-}
-
-QByteArray writeKept(const AutosavedRun& run) {
-    QByteArray text;
-    const auto line = [&](const char* key, const QByteArray& value) {
-        if (!value.isEmpty()) text += keptMark.toByteArray() + key + ' ' + value + '\n';
-    };
-    const auto yes = [](bool is) { return is ? QByteArray("yes") : QByteArray(); };
-    line("topic", run.topic.toUtf8());
-    line("seed", QByteArray::number(run.seed));
-    line("servers", QByteArray::number(run.servers));
-    line("step", QByteArray::number(run.step));
-    line("steps", QByteArray::number(run.steps));
-    if (run.scenario) line("scenario-id", QByteArray::fromStdString(*run.scenario));
-    const int actions = countManualActions(run.recording);
-    line("by-hand", yes(actions > 0));
-    // Outside a scenario, the starting state is the user's work, too.
-    const qsizetype own = run.scriptedActions
-                              ? actions - static_cast<qsizetype>(*run.scriptedActions)
-                              : actions + run.recording.count("\ngiven ");
-    line("user-actions", QByteArray::number(std::max<qsizetype>(own, 0)));
-    line("when", run.when.toUTC().toString(Qt::ISODateWithMs).toLatin1());
-    line("file", inOneWord(QString::fromStdString(run.file.path)));
-    line("fingerprint", QByteArray::fromStdString(run.file.fingerprint));
-    line("lesson", inOneWord(run.lesson));
-    line("draft", run.draftTopic.toUtf8());
-    line("in-lesson", yes(run.inLesson));
-    line("borrowed", yes(run.isBorrowed));
-    line("on-start-page", yes(run.onStartPage));
-    return text + run.recording;
-}
-
-AutosavedRun readKept(const QByteArray& text) {
-    AutosavedRun run;
-    qsizetype at = 0;
-    while (QByteArrayView(text).sliced(at).startsWith(keptMark)) {
-        const qsizetype from = at + keptMark.size();
-        const qsizetype end = text.indexOf('\n', from);
-        const QByteArray line = text.mid(from, end < 0 ? -1 : end - from);
-        const qsizetype space = line.indexOf(' ');
-        take(run, line.left(space), space < 0 ? QByteArray() : line.mid(space + 1));
-        at = end < 0 ? text.size() : end + 1;
-    }
-    run.recording = text.mid(at);
-    if (at == 0) takeHead(run);
-    return run;
-}
-
-bool areSameByClock(const AutosavedRun& one, const AutosavedRun& other) {
-    if (one.byHand || other.byHand) return false;
-    const auto headOf = [](const AutosavedRun& run) {
-        return run.recording.left(run.recording.indexOf("\n\n"));
-    };
-    return headOf(one) == headOf(other);
-}
-
-QString inWords(const AutosavedRun& run, const Catalog& catalog) {
-    const TopicInterface* topic = catalog.find(run.topic.toStdString());
-    QStringList parts;
-    if (!run.file.path.empty())
-        parts << QFileInfo(QString::fromStdString(run.file.path)).completeBaseName();
-    parts << (topic ? QString::fromStdString(topic->info().title) : run.topic);
-    if (run.servers == 1) parts << sayOfRun("1 server");
-    if (run.servers > 1) parts << sayOfRun("%1 servers").arg(run.servers);
-    if (run.steps > run.step) {
-        parts << sayOfRun("step %1 of %2").arg(run.step).arg(run.steps);
-    } else if (run.steps > 0) {
-        parts << sayOfRun("step %1").arg(run.step);
-    }
-    return parts.join(u", "_s);
-}
-
-QString whenInWords(const QDateTime& when, const QDateTime& now) {
-    const QDateTime local = when.toLocalTime();
-    const bool isToday = local.date() == now.toLocalTime().date();
-    return QLocale(QLocale::English).toString(local, isToday ? u"h:mm AP"_s : u"MMM d, h:mm AP"_s);
 }
 
 }  // namespace lockstep::window

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The folder of autosaved runs: the one that each window has open, and those that were replaced.
-// Windows share the folder, and each has a numbered place in it for its open run.
+// Windows share the folder, and each has a numbered place in it for its open run. Only the user
+// deletes a run, unless a newer one contains all of it.
 #pragma once
 
 #include <QByteArray>
@@ -8,7 +9,9 @@
 #include <QLockFile>
 #include <QObject>
 #include <QString>
+#include <QStringList>
 #include <functional>
+#include <limits>
 #include <map>
 #include <memory>
 #include <optional>
@@ -35,10 +38,9 @@ struct AutosavedRun {
     // Whether anything was done besides letting the clock run, which would do the same again. It is
     // read off the recording.
     bool byHand = false;
-    int userActions = 0;  // also read off the recording; see Autosave::keysToDelete()
-    std::optional<std::size_t> scriptedActions;  // see SandboxController::scriptedActions()
-    // Set for a scenario that was only watched, which needs no recording. It is named as in a link.
-    std::optional<std::string> scenario;
+    bool hasProgramOutput = false;      // its header records the user's own nodes; not stored
+    std::string scenario;               // the id of the one that it began with, if any
+    std::optional<int> scenarioNumber;  // from 1, instead of the id in bookmarks up to 0.6.0
     QDateTime when;
     session::RunFile file;
 
@@ -51,6 +53,7 @@ struct AutosavedRun {
     QString draftTopic;  // if Set up was open with an edited draft
 
     bool isResumable() const { return !inLesson && !isBorrowed; }
+    bool isBookmark() const { return kept.endsWith(u".bookmark"); }
 };
 
 // Returns the text of a recording. It is called on a worker thread.
@@ -64,12 +67,9 @@ QByteArray writeKept(const AutosavedRun& run);
 // 0.2 kept, says by its head what it is.
 AutosavedRun readKept(const QByteArray& text);
 
-// Two runs that went by the clock from the same start are the same run, one a little longer.
-bool areSameByClock(const AutosavedRun& one, const AutosavedRun& other);
-
 // "Raft, 5 servers, step 41 of 120"; a run of a file begins with its name.
 QString inWords(const AutosavedRun& run, const Catalog& catalog);
-// "14:05" of today, else "17 Dec, 14:05".
+// "2:05 PM" for today, and otherwise "Dec 17, 2:05 PM", with the year if that differs.
 QString whenInWords(const QDateTime& when, const QDateTime& now);
 
 class AutosaveStore final : public QObject {
@@ -81,7 +81,8 @@ public:
     ~AutosaveStore() override;
 
     // What the windows had open that are gone, closed or killed, joins the runs that were left. Of
-    // the one that was used last it comes back as well; nothing if there was none.
+    // the one that was used last it comes back as well; nothing if there was none. Files that
+    // cannot be moved, as in a read-only folder, are used where they are.
     std::optional<AutosavedRun> takeOver();
     // The same for the one run that releases up to 0.2 kept: its recording, and the file that it
     // had been saved to.
@@ -95,10 +96,16 @@ public:
     // after finish() at the latest.
     QString add(AutosavedRun run, RecordingWriter recording, const QString& earlier = {});
 
-    // The runs that were left, the latest first, without their recordings.
-    std::vector<AutosavedRun> list();
+    // The latest runs that were left, newest first, without their recordings. It reads only the
+    // files that it returns.
+    enum class Kind { any, resumable };
+    static constexpr std::size_t all = std::numeric_limits<std::size_t>::max();
+    std::vector<AutosavedRun> list(std::size_t count = all, Kind kind = Kind::any);
     // With its recording; nothing if it is gone.
     std::optional<AutosavedRun> load(const QString& kept);
+
+    // False if the file could not be deleted.
+    bool remove(const QString& kept);
 
     // Each topic has one bookmark, which says how far one of its scenarios was watched.
     void saveBookmark(const AutosavedRun& run);
@@ -109,13 +116,16 @@ public:
     void finish() { files_->finish(); }
 
 Q_SIGNALS:
-    // A run is too large to keep; one line that says so. It comes from the thread that writes.
+    // A run is too large to keep whole; one line that says so. It comes from the thread that
+    // writes.
     void failed(const QString& why);
 
 private:
     void takePlace();
     QString openFile(int place) const;
-    QString newFile(const QDateTime& when);
+    QString newFile(const AutosavedRun& run);
+    QStringList leftFiles();
+    std::optional<AutosavedRun> readSummary(const QString& path);
     void write(const QString& path, AutosavedRun run, RecordingWriter recording,
                const QString& earlier, const std::function<void()>& afterward = {});
     std::optional<AutosavedRun> read(const QString& path, const io::DocumentFormat& format);
@@ -125,6 +135,8 @@ private:
     std::unique_ptr<QLockFile> place_;
     QString open_;  // this window's file
     int added_ = 0;
+    QStringList unmoved_;    // the files that takeOver() had to leave where they were
+    QStringList unwritten_;  // those from add() that may be only in memory
 };
 
 }  // namespace lockstep::window

@@ -6,11 +6,11 @@
 #include <utility>
 
 #include "lesson/link_ids.h"
-#include "script/recording.h"
 #include "session/playback/story.h"
 #include "window/lesson/panel.h"
 #include "window/runs/bookmarks.h"
 #include "window/runs/run_files.h"
+#include "window/runs/runs_dialog.h"
 #include "window/stage_view.h"
 #include "window/start_page.h"
 #include "window/widgets/plain_text.h"
@@ -64,13 +64,29 @@ void LastRuns::bringBackLast() {
 }
 
 void LastRuns::fillMenu(QMenu& menu) {
+    constexpr std::size_t maxEntries = 15;
     const QDateTime now = QDateTime::currentDateTime();
-    for (const AutosavedRun& run : keeper_.runs()) {
+    for (const AutosavedRun& run : keeper_.runs(maxEntries)) {
         QAction* action = menu.addAction(withoutKey(inWords(run, session_.catalog())) + u'\t' +
                                          whenInWords(run.when, now));
         connect(action, &QAction::triggered, this, [this, kept = run.kept] { bringBack(kept); });
     }
-    if (menu.isEmpty()) menu.addAction(tr("No recent runs"))->setEnabled(false);
+    if (menu.isEmpty()) return menu.addAction(tr("No recent runs"))->setEnabled(false);
+    menu.addSeparator();
+    connect(menu.addAction(tr("All autosaved runs…")), &QAction::triggered, this,
+            &LastRuns::showAllRuns);
+}
+
+void LastRuns::showAllRuns() {
+    auto* dialog = new RunsDialog(
+        keeper_.runs(), session_.catalog(),
+        [this](const QString& kept) { return keeper_.remove(kept); }, banner_.window());
+    connect(dialog, &RunsDialog::runChosen, this, &LastRuns::bringBack);
+    connect(dialog, &RunsDialog::runsDeleted, this, [this] {
+        offer_->clear();
+        showOnStartPage();
+    });
+    dialog->open();
 }
 
 void LastRuns::showOnStartPage() {
@@ -81,11 +97,9 @@ void LastRuns::showOnStartPage() {
     startPage_.setRecentFiles(files);
     std::vector<StartPage::LastRun> runs;
     const QDateTime now = QDateTime::currentDateTime();
-    for (const AutosavedRun& run : keeper_.runs()) {
-        // Runs from lessons and editors can still be recovered from the File menu.
-        if (!run.isResumable()) continue;
+    // Runs from lessons and editors can still be recovered from the File menu.
+    for (const AutosavedRun& run : keeper_.runs(StartPage::maxRows, AutosaveStore::Kind::resumable))
         runs.push_back({run.kept, inWords(run, session_.catalog()), whenInWords(run.when, now)});
-    }
     startPage_.setLastRuns(runs);
 }
 
@@ -149,26 +163,25 @@ RunKeeper::RunKeeper(Session& session, const QString& folder, std::function<Cont
       context_(std::move(context)) {
     connect(&opening_, &RunOpening::opened, this, &RunKeeper::broughtBack);
     connect(&session_, &Session::runLeft, this, &RunKeeper::takeLeft);
-    connect(&session_, &Session::moved, this, [this] {
+    connect(&session_, &Session::moved, this, [this](session::Move move) {
         autosave_.markChanged();
+        if (move == session::Move::jump || !session_.playback().isPlaying()) keepSoon();
         // The user has taken over the run that an editor left behind.
         if (!borrowed_.expired() && !session_.isRunBorrowed()) noteLatestRun();
     });
-    connect(&session_, &Session::runChanged, &soon_, qOverload<>(&QTimer::start));
+    session_.run().acted.subscribe(lifetime_, [this] { keepSoon(); });
+    connect(&session_, &Session::playbackChanged, this, &RunKeeper::keepSoon);
     connect(&session_, &Session::runChanged, this, &RunKeeper::noteLatestRun);
     session_.setUp().storage.emplace(*session.savedFiles(),
                                      std::filesystem::path(folder.toStdWString()) / "draft-",
                                      ".lockstep");
-    connect(&session_, &Session::setUpChanged, &soon_, qOverload<>(&QTimer::start));
+    connect(&session_, &Session::setUpChanged, this, &RunKeeper::keepSoon);
     connect(&runs_, &AutosaveStore::failed, this, [this](const QString& why) {
-        // To be tried again.
-        autosave_.markChanged();
         if (why != std::exchange(toldFailure_, why)) Q_EMIT failed(why);
     });
     connect(&every_, &QTimer::timeout, this, &RunKeeper::keep);
     connect(&soon_, &QTimer::timeout, this, &RunKeeper::keep);
     soon_.setSingleShot(true);
-    soon_.setInterval(Autosave::delayAfterNewRun);
     every_.start(Autosave::interval);
 }
 
@@ -188,7 +201,25 @@ void RunKeeper::noteLatestRun() {
     }
 }
 
+void RunKeeper::keepSoon() {
+    if (!soon_.isActive()) soon_.start(Autosave::delayAfterEdit);
+}
+
+AutosavedRun RunKeeper::describeRun(const Timeline& timeline, const session::RunFile& file) const {
+    AutosavedRun run = describe(timeline, file);
+    run.scenario = session_.sandbox().scenarioIdOf(timeline);
+    return run;
+}
+
 void RunKeeper::keep() {
+    // A large header is written in slices between frames, about a millisecond each.
+    constexpr std::size_t bytesPerSlice = 65'536;
+    if (session_.isOwnWork() && !snapshots_.prepare(session_.timeline(), bytesPerSlice))
+        return soon_.start(0);
+    save();
+}
+
+void RunKeeper::save() {
     soon_.stop();
     Context context = context_();
     context.isEditingDraft = session_.isSettingUp() && session_.setUp().view().canUndo;
@@ -197,13 +228,13 @@ void RunKeeper::keep() {
     AutosavedRun run;
     RecordingWriter recording;
     std::string earlier;
-    if (opening_.isCatchingUp()) {
+    // The run that is being replayed also stays in its own file.
+    if (opening_.isCatchingUp() && session_.timeline().stepCount() == 0) {
         run = coming_;
         recording = [text = run.recording] { return text.toStdString(); };
     } else if (session_.isOwnWork()) {
-        run = describe(session_.timeline(), session_.run().file());
-        run.scriptedActions = session_.sandbox().scriptedActions(session_.timeline());
-        recording = script::snapshotSession(session_.timeline());
+        run = describeRun(session_.timeline(), session_.run().file());
+        recording = snapshots_.take(session_.timeline());
         earlier = autosave_.forget(session_.run().sharedTimeline());
     }
     run.when = QDateTime::currentDateTimeUtc();
@@ -232,19 +263,18 @@ void RunKeeper::saveBookmarks() {
     for (auto& [topic, latest] : latestByTopic_) {
         if (!hasBegun(latest) || !session_.sandbox().isUnchangedScenario(*latest.timeline))
             continue;
-        AutosavedRun bookmark = describe(*latest.timeline, {});
-        if (latest.scenario)
-            bookmark.scenario =
-                lesson::builtInSandbox(topic->info().id).scenarios[*latest.scenario].id;
-        if (std::exchange(latest.bookmarkedStep, bookmark.step) != bookmark.step)
-            runs_.saveBookmark(bookmark);
+        const Step step = latest.timeline->step();
+        if (std::exchange(latest.bookmarkedStep, step) == step) continue;
+        AutosavedRun bookmark = describeRun(*latest.timeline, {});
+        bookmark.recording = sessionOf(*latest.timeline);
+        runs_.saveBookmark(bookmark);
     }
 }
 
 void RunKeeper::keepNow() {
     // Save even if nothing has changed: the window that saved last is the one that is restored.
     autosave_.markChanged();
-    keep();
+    save();
     runs_.finish();
 }
 
@@ -252,11 +282,10 @@ void RunKeeper::takeLeft(const LeftRun& gone) {
     Autosave::LoadedRun& latest = latestByTopic_[&gone.timeline->topic()];
     if (latest.timeline == gone.timeline) latest.file = gone.file;
     if (!Autosave::isWorthKeeping(gone)) return;
-    AutosavedRun run = describe(*gone.timeline, gone.file);
-    run.scriptedActions = session_.sandbox().scriptedActions(*gone.timeline);
+    AutosavedRun run = describeRun(*gone.timeline, gone.file);
     run.inLesson = gone.ofLesson;
     run.isBorrowed = gone.timeline == borrowed_.lock();
-    run.kept = runs_.add(run, script::snapshotSession(*gone.timeline),
+    run.kept = runs_.add(run, snapshots_.take(*gone.timeline),
                          QString::fromStdString(autosave_.forget(gone.timeline)));
     autosave_.rememberLeft(gone, run.kept.toStdString());
     // Where one key leads to and fro, and where a lesson goes on, nothing needs to be said.
@@ -265,19 +294,33 @@ void RunKeeper::takeLeft(const LeftRun& gone) {
 
 // --- Bringing back ------------------------------------------------------------------------------
 
-std::vector<AutosavedRun> RunKeeper::runs() {
-    std::vector<AutosavedRun> runs = runs_.list();
+std::vector<AutosavedRun> RunKeeper::runs(std::size_t count, AutosaveStore::Kind kind) {
+    // One more, because it may be the run on screen.
+    std::vector<AutosavedRun> runs =
+        runs_.list(count == AutosaveStore::all ? count : count + 1, kind);
     std::erase_if(runs, [this](const AutosavedRun& run) {
         const auto loaded = autosave_.find(run.kept.toStdString());
         return loaded && loaded->timeline == session_.run().sharedTimeline();
     });
+    if (runs.size() > count) runs.pop_back();
     return runs;
+}
+
+bool RunKeeper::remove(const QString& kept) {
+    if (!runs_.remove(kept)) return false;
+    if (const auto loaded = autosave_.find(kept.toStdString())) {
+        autosave_.forget(loaded->timeline);
+        std::erase_if(latestByTopic_, [&](const auto& latest) {
+            return latest.second.timeline == loaded->timeline;
+        });
+    }
+    return true;
 }
 
 bool RunKeeper::bringBackLast() {
     QString kept = QString::fromStdString(autosave_.previousKey());
     if (kept.isEmpty()) {
-        const std::vector<AutosavedRun> stored = runs();
+        const std::vector<AutosavedRun> stored = runs(1);
         if (stored.empty()) return false;
         kept = stored.front().kept;
     }
@@ -302,8 +345,8 @@ std::map<std::string, QString> RunKeeper::resumeNotes() {
 bool RunKeeper::resume(const TopicInterface& topic) {
     if (!latestByTopic_[&topic].timeline) {
         const AutosavedRun saved = runs_.latestOfTopics()[topic.info().id];
-        if (saved.scenario) {
-            openBookmark(topic, *saved.scenario, saved.step);
+        if (saved.isBookmark()) {
+            openBookmark(topic, saved);
         } else if (!saved.kept.isEmpty()) {
             bringBack(saved.kept);
         }
@@ -314,25 +357,27 @@ bool RunKeeper::resume(const TopicInterface& topic) {
     return true;
 }
 
-void RunKeeper::openBookmark(const TopicInterface& topic, const std::string& scenario, Step step) {
+// The built-in scenario has milestones and a result, so it is preferred if it still reaches the
+// saved state.
+void RunKeeper::openBookmark(const TopicInterface& topic, const AutosavedRun& bookmark) {
     session::SandboxController& sandbox = session_.sandbox();
-    if (!sandbox.openTopic(topic).empty()) return;
-    const lesson::LinkTarget found = lesson::findScenario(topic.info().id, scenario);
-    if (!found.error.empty()) {
+    BookmarkedRun saved = playBookmark(bookmark, session_.catalog());
+    const lesson::LinkTarget found = saved.scenario.empty()
+                                         ? lesson::LinkTarget{0, "The saved scenario is unknown."}
+                                         : lesson::findScenario(topic.info().id, saved.scenario);
+    if (found.error.empty() && sandbox.openTopic(topic).empty() &&
+        (found.index == 0 || sandbox.openScenario(found.index).empty())) {
+        session_.run().change([&](Timeline& timeline) { goToBookmark(timeline, bookmark.step); });
+        if (!saved.timeline ||
+            saved.timeline->world().digest() == session_.timeline().world().digest())
+            return;
+    }
+    if (!saved.timeline) {
         Q_EMIT failed(tr("Could not resume. %1").arg(QString::fromStdString(found.error)));
         return;
     }
-    if (found.index > 0 && !sandbox.openScenario(found.index).empty()) return;
-    session_.run().change([step](Timeline& timeline) { goToBookmark(timeline, step); });
-
-    // If the scenario has been rewritten since an old bookmark was saved, the old run opens
-    // instead.
-    std::shared_ptr<Timeline> released =
-        playReleasedScenario(session_.catalog(), topic.info().id, lesson::numberInLink(scenario));
-    if (!released || step == 0) return;
-    goToBookmark(*released, step);
-    if (released->world().digest() != session_.timeline().world().digest())
-        sandbox.openEarlierVersion(found.index, std::move(released));
+    sandbox.restoreScenario(saved.timeline, saved.scenario);
+    session_.run().adopt(std::move(saved.timeline), {});
 }
 
 void RunKeeper::bringBack(const QString& kept) {
@@ -342,7 +387,7 @@ void RunKeeper::bringBack(const QString& kept) {
     }
     const std::optional<AutosavedRun> run = runs_.load(kept);
     if (!run) {
-        Q_EMIT failed(tr("This run is already open in another window."));
+        Q_EMIT failed(tr("This run is open in another window, or has been deleted."));
         return;
     }
     coming_ = *run;
@@ -354,6 +399,7 @@ void RunKeeper::noticeOpened(OpenedRun& opened, const AutosavedRun& run) {
     if (!opened.fault.isEmpty()) Q_EMIT failed(opened.fault);
     if (opened.fault.isEmpty() && !opened.remark.isEmpty()) Q_EMIT failed(opened.remark);
     if (!opened.timeline) return;
+    session_.sandbox().restoreScenario(opened.timeline, run.scenario);
     // What opened in part replaces neither what is kept nor a file.
     opened.file = {run.file.path, {}};
     if (!opened.fault.isEmpty()) return;

@@ -12,6 +12,7 @@
 #include <optional>
 #include <vector>
 
+#include "script/recording.h"
 #include "session/run/autosave.h"
 #include "window/runs/kept_runs.h"
 #include "window/runs/run_opening.h"
@@ -44,7 +45,10 @@ public:
     }
 
     // The runs that were left, the latest first; the one on screen is not among them.
-    std::vector<AutosavedRun> runs();
+    std::vector<AutosavedRun> runs(std::size_t count = AutosaveStore::all,
+                                   AutosaveStore::Kind kind = AutosaveStore::Kind::any);
+    // False if it could not be deleted.
+    bool remove(const QString& kept);
     // Opens one of them. The run on screen is left for it, and kept.
     void bringBack(const QString& kept);
     // The run before this one; done twice, it leads back to this one. False if there is none.
@@ -56,7 +60,8 @@ public:
     // False without a run, or if a topic's first scenario is still where it opened.
     bool hasBegunOpenRun() const;
 
-    // Keeps what is on screen, if anything has changed. It happens by itself every 15 s.
+    // Keeps what is on screen, if anything has changed. It happens by itself after each edit,
+    // and at intervals while the run plays.
     void keep();
     // The same, and waits until it is written.
     void keepNow();
@@ -81,7 +86,10 @@ private:
     bool hasBegun(const LatestRun& run) const;
     void noteLatestRun();
     void saveBookmarks();
-    void openBookmark(const TopicInterface& topic, const std::string& scenario, Step step);
+    void openBookmark(const TopicInterface& topic, const AutosavedRun& bookmark);
+    void keepSoon();
+    void save();
+    AutosavedRun describeRun(const Timeline& timeline, const session::RunFile& file) const;
     void takeLeft(const session::LeftRun& gone);
     void noticeOpened(OpenedRun& opened, const AutosavedRun& run);
 
@@ -90,12 +98,14 @@ private:
     RunOpening opening_;
     AutosavedRun coming_;  // whose beginning is on screen
     session::Autosave autosave_;
+    script::SessionSnapshots snapshots_;
     std::map<const TopicInterface*, LatestRun> latestByTopic_;
     std::weak_ptr<Timeline> borrowed_;  // the run on screen, if an editor put it there
     std::function<Context()> context_;
     QString toldFailure_;  // once is enough
-    QTimer every_;
-    QTimer soon_;
+    QTimer every_{this};
+    QTimer soon_{this};
+    session::Lifetime lifetime_;
 };
 
 class LastRuns final : public QObject {
@@ -130,6 +140,7 @@ Q_SIGNALS:
     void draftRestored();
 
 private:
+    void showAllRuns();
     void offerRun(const AutosavedRun& run);
     std::optional<AutosavedRun> takeOver();
 

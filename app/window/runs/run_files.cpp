@@ -27,7 +27,6 @@
 #include "session/library/progress_archive.h"
 #include "window/lesson/panel.h"
 #include "window/runs/deck_dialog.h"
-#include "window/runs/recorded_copy.h"
 #include "window/runs/run_opening.h"
 #include "window/widgets/banner.h"
 #include "window/widgets/plain_text.h"
@@ -195,15 +194,11 @@ OpenedRun openRunFile(const QString& path, const Catalog& catalog, OpeningProgre
 }
 
 QByteArray recordingOf(const Timeline& timeline) {
-    if (hasProgramAttached(timeline)) return recordingOf(*recordedCopyOf(timeline));
     return QByteArray::fromStdString(script::writeRecording(timeline));
 }
 
 QByteArray sessionOf(const Timeline& timeline) {
-    // A snapshot replays the run from its recorded outputs, without executing the program.
-    return QByteArray::fromStdString(hasProgramAttached(timeline)
-                                         ? script::snapshotSession(timeline)()
-                                         : script::writeSession(timeline));
+    return QByteArray::fromStdString(script::writeSession(timeline));
 }
 
 session::RunFile fileOfRun(const QString& path, const Timeline& timeline) {

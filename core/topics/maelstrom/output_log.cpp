@@ -158,6 +158,8 @@ void OutputLog::store(Position position, ServerId node, Reaction reaction) {
 
 void OutputLog::clear() {
     entries_.clear();
+    for (std::size_t at = 0; at < setup_->scenario.givens.size(); ++at)
+        setup_->changedGivens.push_back(at);
     setup_->scenario.givens.clear();
     bytes_ = 0;
 }
@@ -242,6 +244,7 @@ bool OutputLog::lookAhead(Position position) {
     entry.reaction.nextTimer = reaction.nextTimer;
     setup_->scenario.givens[entry.given].settings[1].value =
         timerText(reaction.nextTimer);
+    setup_->changedGivens.push_back(entry.given);
     return true;
 }
 
