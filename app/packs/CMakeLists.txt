@@ -9,7 +9,7 @@ target_link_libraries(lockstep_pack_files PUBLIC lockstep_deck_import lockstep_l
 
 find_library(LOCKSTEP_ZIP zip REQUIRED)
 find_path(LOCKSTEP_ZIP_INCLUDE zip.h REQUIRED)
-add_library(lockstep_packs STATIC archive.cpp install.cpp uploads.cpp)
+add_library(lockstep_packs STATIC archive.cpp install.cpp uploads.cpp versions.cpp)
 target_include_directories(lockstep_packs SYSTEM PRIVATE ${LOCKSTEP_ZIP_INCLUDE})
 target_link_libraries(lockstep_packs PUBLIC lockstep_pack_files PRIVATE lockstep_io ${LOCKSTEP_ZIP})
 set_target_properties(lockstep_pack_files lockstep_packs PROPERTIES AUTOMOC OFF)

@@ -9,9 +9,12 @@
 #include "base/stable_sort.h"
 #include "io/atomic_write.h"
 #include "kernel/unicode.h"
+#include "lesson/front_matter.h"
+#include "lesson/ids.h"
 #include "lesson/reader.h"
 #include "packs/archive.h"
 #include "packs/unpack.h"
+#include "packs/versions.h"
 #include "script/text.h"
 
 namespace lockstep::packs {
@@ -58,6 +61,26 @@ std::optional<std::vector<ArchiveFile>> filesToInstall(const lesson::Pack& pack)
     return files;
 }
 
+// The id of the pack's earlier version, or else one that no installed pack has.
+std::string idToInstall(const lesson::Pack& pack, const fs::path& packsFolder) {
+    const std::string base = lesson::unnumberedId(pack.id);
+    std::string id;
+    std::optional<double> best;
+    for (const lesson::Pack& installed : installedPacks(packsFolder)) {
+        if (lesson::unnumberedId(installed.id) != base) continue;
+        const auto resemblance = Fingerprint(pack).resemblance(Fingerprint(installed));
+        if (resemblance <= best) continue;
+        best = resemblance;
+        id = installed.id;
+    }
+    std::error_code ignored;
+    for (int number = 1; id.empty(); ++number) {
+        if (!fs::exists(packsFolder / lesson::numberedId(base, number) / "course.md", ignored))
+            id = lesson::numberedId(base, number);
+    }
+    return id;
+}
+
 }  // namespace
 
 // The old copy is moved aside only when the new one is complete, and is restored on failure.
@@ -92,7 +115,7 @@ bool isPackPath(const std::string& path) {
 }
 
 std::optional<lesson::Pack> installPack(const std::string& path, const fs::path& packsFolder,
-                                        std::string& error) {
+                                        std::string& error, std::string id) {
     std::error_code ignored;
     TemporaryFolder unzipped;
     fs::path folder = path;
@@ -107,8 +130,11 @@ std::optional<lesson::Pack> installPack(const std::string& path, const fs::path&
     const lesson::PackReading reading = lesson::readPack(folder, unzipped ? path : std::string());
     error = firstErrorIn(reading);
     if (!error.empty()) return std::nullopt;
-    const auto files = filesToInstall(reading.pack);
-    const fs::path target = packsFolder / reading.pack.id;
+    if (id.empty()) id = idToInstall(reading.pack, packsFolder);
+    auto files = filesToInstall(reading.pack);
+    if (files && id != reading.pack.id)
+        files->front().bytes = lesson::withFrontMatterField(reading.pack.file.text, "id", id);
+    const fs::path target = packsFolder / id;
     error = files ? replaceFolder(target, *files) : oversizedPackError(path);
     if (!error.empty()) return std::nullopt;
     return lesson::readPack(target).pack;

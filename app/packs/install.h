@@ -16,12 +16,13 @@ namespace lockstep::packs {
 // Whether `path` is for installPack(): a folder, a course.md or a zip file.
 bool isPackPath(const std::string& path);
 
-// Copies a pack into `packsFolder`, replacing an older copy with the same id, and returns the copy
-// for LessonShelf::addPack(). If the pack is unsafe or has errors, returns nothing, sets `error` to
-// one line and leaves the older copy alone.
+// Copies a pack into `packsFolder` and returns the copy, for LessonShelf::addPack(). It replaces an
+// earlier version of itself, and gets a numbered id if a different pack has its id. A caller that
+// knows which copy this is passes its `id`. If the pack is unsafe or has errors, returns nothing,
+// sets `error` to one line and changes nothing.
 std::optional<lesson::Pack> installPack(const std::string& path,
                                         const std::filesystem::path& packsFolder,
-                                        std::string& error);
+                                        std::string& error, std::string id = {});
 
 // In the order of their ids.
 std::vector<lesson::Pack> installedPacks(const std::filesystem::path& packsFolder);

@@ -9,12 +9,15 @@
 #include "base/text.h"
 #include "deck_import/convert.h"
 #include "kernel/hash.h"
+#include "lesson/ids.h"
 #include "lesson/images.h"
 #include "lesson/limits.h"
 #include "lesson/referenced_file.h"
 #include "packs/install.h"
 #include "packs/selection.h"
 #include "packs/templates.h"
+#include "packs/versions.h"
+#include "session/library/lesson_identity.h"
 
 namespace lockstep::packs {
 namespace {
@@ -23,8 +26,9 @@ namespace fs = std::filesystem;
 
 // The lesson, its glossary and its images. Those that were not selected come from the earlier copy,
 // so an edited lesson can be opened by itself.
-std::vector<ArchiveFile> filesOfLesson(const lesson::LessonFile& file, const fs::path& earlier) {
-    std::vector<ArchiveFile> files{{fs::path(file.name).filename().string(), file.text}};
+std::vector<ArchiveFile> filesOfLesson(const lesson::LessonFile& file, const std::string& name,
+                                       const fs::path& earlier) {
+    std::vector<ArchiveFile> files{{name, file.text}};
     const std::string source = searchableText(file.text);
     std::set<std::string> taken;
     for (const fs::path& folder : {file.folder, earlier}) {
@@ -66,24 +70,26 @@ std::string withoutFolder(std::string error, const fs::path& folder) {
     return error;
 }
 
-OpenResult OpenedFiles::open(const fs::path& selection) {
-    return openPaths(selection, pathsToOpen(selection), {}, {});
+OpenResult OpenedFiles::open(const fs::path& selection, const std::string& id) {
+    return openPaths(pathsToOpen(selection), {selection, id});
 }
 
 OpenResult OpenedFiles::reopenDeck(const fs::path& selection, const std::string& deck,
-                                   deck_import::Tool tool, const std::string& topic) {
-    return openPaths(selection, {(selection / deck).string()}, tool, topic);
+                                   deck_import::Tool tool, const std::string& topic,
+                                   const std::string& id) {
+    return openPaths({(selection / deck).string()}, {selection, id, tool, topic});
 }
 
-OpenResult OpenedFiles::openPaths(const fs::path& selection, const std::vector<std::string>& paths,
-                                  std::optional<deck_import::Tool> tool, const std::string& topic) {
+OpenResult OpenedFiles::openPaths(const std::vector<std::string>& paths, Batch batch) {
+    const fs::path& selection = batch.selection;
     OpenResult result;
     for (const std::string& path : paths) {
         std::string error;
-        const OpenedFile file = isPackPath(path) ? openPack(path, error)
-                                : deck_import::isDeckFile(path)
-                                    ? openDeck(selection, path, tool, topic, error)
-                                    : openLesson(path, error);
+        const OpenedFile file =
+            isPackPath(path) ? openPack(path, batch, error)
+            : deck_import::isDeckFile(path)
+                ? openDeck(path, batch, error)
+                : openLesson(path, fs::path(path).filename().string(), batch, error);
         if (!error.empty()) {
             result.errors.push_back(withoutFolder(error, selection));
             if (path == selection / "course.md")
@@ -92,6 +98,7 @@ OpenResult OpenedFiles::openPaths(const fs::path& selection, const std::vector<s
                     "choose its folder or zip file.";
             continue;
         }
+        batch.opened.insert(file.key());
         const bool isUpdate = !files_.insert_or_assign(file.key(), file).second;
         result.notice =
             isUpdate || file.kind == OpenedFile::Kind::course
@@ -107,8 +114,8 @@ OpenResult OpenedFiles::openPaths(const fs::path& selection, const std::vector<s
     return result;
 }
 
-OpenedFile OpenedFiles::openPack(const std::string& path, std::string& error) {
-    auto pack = installPack(path, folder_ / "packs", error);
+OpenedFile OpenedFiles::openPack(const std::string& path, const Batch& batch, std::string& error) {
+    auto pack = installPack(path, folder_ / "packs", error, batch.id);
     if (!pack) return {};
     OpenedFile file{OpenedFile::Kind::course, pack->id, pack->course.title, pack->file.folder};
     if (const auto earlier = files_.find(file.key()); earlier != files_.end()) {
@@ -124,36 +131,64 @@ OpenedFile OpenedFiles::openPack(const std::string& path, std::string& error) {
     return file;
 }
 
-OpenedFile OpenedFiles::openDeck(const fs::path& selection, const std::string& path,
-                                 std::optional<deck_import::Tool> tool, const std::string& topic,
-                                 std::string& error) {
+OpenedFile OpenedFiles::openDeck(const std::string& path, const Batch& batch, std::string& error) {
     const fs::path lecture = fs::path(path + ".converted") / fs::path(path).filename();
     std::error_code ignored;
     fs::remove_all(lecture.parent_path(), ignored);
     std::vector<std::string> notices;
-    if (!writeTemplate({TemplateKind::lecture, lecture.string(), topic, path, tool}, error,
-                       &notices))
+    if (!writeTemplate({TemplateKind::lecture, lecture.string(), batch.topic, path, batch.tool},
+                       error, &notices))
         return {};
-    OpenedFile file = openLesson(lecture.string(), error);
+    // A download of the lecture must not take the place of the deck.
+    OpenedFile file =
+        openLesson(lecture.string(), lecture.stem().string() + "-lecture.md", batch, error);
     file.warning = withoutFolder(text::join(notices, "\n"), fs::path(path).parent_path());
-    file.deck = fs::path(path).lexically_relative(selection).generic_string();
-    file.tool = tool ? *tool : deck_import::toolOfDeck(path);
+    file.deck = fs::path(path).lexically_relative(batch.selection).generic_string();
+    file.tool = batch.tool ? *batch.tool : deck_import::toolOfDeck(path);
     return file;
 }
 
-OpenedFile OpenedFiles::openLesson(const std::string& path, std::string& error) {
+// The id of the lesson's earlier version, or else one that is not in use.
+std::string OpenedFiles::idFor(const session::ShelfLesson& lesson, const Batch& batch) const {
+    const std::string& base = lesson.lesson.meta.id;
+    const bool hasChosenId = !session::isKnownByFileName(lesson);
+    const Fingerprint fingerprint(lesson.file, hasChosenId);
+    std::string id;
+    std::optional<double> best;
+    for (const auto& [key, file] : files_) {
+        const bool hasSameId = file.id == base || lesson::unnumberedId(file.id) == base;
+        if (file.kind == OpenedFile::Kind::course || !hasSameId || batch.opened.contains(key))
+            continue;
+        const auto resemblance = fingerprint.resemblance({shelf_.find(file.id)->file, hasChosenId});
+        if (resemblance <= best) continue;
+        best = resemblance;
+        id = file.id;
+    }
+    for (int number = 1; id.empty(); ++number) {
+        const OpenedFile next{OpenedFile::Kind::lesson, lesson::numberedId(base, number), {}, {}};
+        if (!files_.contains(next.key()) &&
+            (hasChosenId || !session::hasOtherProgress(shelf_.store(), next.id, lesson)))
+            id = next.id;
+    }
+    return id;
+}
+
+OpenedFile OpenedFiles::openLesson(const std::string& path, const std::string& name,
+                                   const Batch& batch, std::string& error) {
     const auto original = session::LessonShelf::open(path, error);
     if (!original) return {};
     const lesson::Meta& meta = original->lesson.meta;
-    const fs::path folder = folder_ / "lessons" / std::to_string(Digest().add(meta.id).value());
-    error = replaceFolder(folder, filesOfLesson(original->file, folder));
+    const std::string id = batch.id.empty() ? idFor(*original, batch) : batch.id;
+    const fs::path folder = folder_ / "lessons" / std::to_string(Digest().add(id).value());
+    error = replaceFolder(folder, filesOfLesson(original->file, name, folder));
     if (!error.empty()) return {};
-    const auto copy =
-        session::LessonShelf::open((folder / fs::path(path).filename()).string(), error);
+    auto copy = session::LessonShelf::open((folder / name).string(), error);
     if (!copy) return {};
+    if (copy->lesson.meta.id != id) copy = session::withId(*copy, id);
+    if (batch.id.empty() && !shelf_.hasProgress(id)) session::followRenames(shelf_.store(), {copy});
     shelf_.addOpened(copy);
-    return {meta.isLecture ? OpenedFile::Kind::lecture : OpenedFile::Kind::lesson, meta.id,
-            meta.title, folder, imageWarning({copy})};
+    return {meta.isLecture ? OpenedFile::Kind::lecture : OpenedFile::Kind::lesson, id, meta.title,
+            folder, imageWarning({copy})};
 }
 
 std::string OpenedFiles::remove(const std::string& key) {

@@ -7,6 +7,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -46,29 +47,37 @@ public:
     OpenedFiles(session::LessonShelf& shelf, std::filesystem::path folder)
         : shelf_(shelf), folder_(std::move(folder)) {}
 
-    // Puts the packs and lessons in `selection`, an absolute path, on the shelf. Each replaces an
-    // earlier one with the same id, unless it has errors. Errors name files relative to
-    // `selection`.
-    OpenResult open(const std::filesystem::path& selection);
+    // Puts the packs and lessons in `selection`, an absolute path, on the shelf. Each replaces its
+    // earlier version, unless it has errors, and gets a numbered id if another document has its id.
+    // With `id`, the selection is that entry's document. Errors name files relative to `selection`.
+    OpenResult open(const std::filesystem::path& selection, const std::string& id = {});
     // Opens only this deck of the selection, as one that was written for `tool`. An empty `topic`
     // is guessed.
     OpenResult reopenDeck(const std::filesystem::path& selection, const std::string& deck,
-                          deck_import::Tool tool, const std::string& topic = {});
+                          deck_import::Tool tool, const std::string& topic = {},
+                          const std::string& id = {});
     // Deletes the copy, but not the progress. Returns a notice.
     std::string remove(const std::string& key);
 
     const std::map<std::string, OpenedFile>& byKey() const { return files_; }
 
 private:
-    OpenResult openPaths(const std::filesystem::path& selection,
-                         const std::vector<std::string>& paths,
-                         std::optional<deck_import::Tool> tool, const std::string& topic);
+    struct Batch {
+        std::filesystem::path selection;
+        std::string id;
+        std::optional<deck_import::Tool> tool = {};
+        std::string topic = {};
+        std::set<std::string> opened = {};  // keys; two selected files are two documents
+    };
+
+    OpenResult openPaths(const std::vector<std::string>& paths, Batch batch);
     // These set `error` on failure.
-    OpenedFile openPack(const std::string& path, std::string& error);
-    OpenedFile openDeck(const std::filesystem::path& selection, const std::string& path,
-                        std::optional<deck_import::Tool> tool, const std::string& topic,
-                        std::string& error);
-    OpenedFile openLesson(const std::string& path, std::string& error);
+    OpenedFile openPack(const std::string& path, const Batch& batch, std::string& error);
+    OpenedFile openDeck(const std::string& path, const Batch& batch, std::string& error);
+    // The copy gets the file name `name`.
+    OpenedFile openLesson(const std::string& path, const std::string& name, const Batch& batch,
+                          std::string& error);
+    std::string idFor(const session::ShelfLesson& lesson, const Batch& batch) const;
 
     session::LessonShelf& shelf_;
     std::filesystem::path folder_;

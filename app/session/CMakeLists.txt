@@ -24,7 +24,7 @@ add_library(lockstep_session STATIC
     lesson/page_screens.cpp
     lesson/page_timing.cpp
     library/drafts.cpp
-    library/forfeit.cpp
+    library/forfeit.cpp library/lesson_identity.cpp
     library/progress_archive.cpp
     library/shelf.cpp library/shelf_text.cpp
     playback/animation_clock.cpp

@@ -126,6 +126,14 @@ const LessonWork* findWork(const Submission& submission,
             if (work.outline.lesson == id) return &work;
         }
     }
+    // The student or the teacher has another course or lesson with this id.
+    for (const std::string& id : graded.ids) {
+        for (const LessonWork& work : submission.lessons) {
+            if (lesson::unnumberedId(work.outline.lesson) ==
+                lesson::unnumberedId(id))
+                return &work;
+        }
+    }
     return nullptr;
 }
 

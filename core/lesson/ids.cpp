@@ -46,9 +46,26 @@ std::string builtInLessonId(std::string_view path) {
     return (file.parent_path().filename() / file.stem()).generic_string();
 }
 
+std::string numberedId(const std::string& id, int number) {
+    return number == 1 ? id : fmt::format("{}--{}", id, number);
+}
+
+std::string unnumberedId(std::string id) {
+    const std::size_t dashes = id.find("--");
+    if (dashes == std::string::npos) return id;
+    const std::size_t end =
+        std::min(id.find_first_not_of("0123456789", dashes + 2), id.size());
+    if (end > dashes + 2 && (end == id.size() || id[end] == '/'))
+        id.erase(dashes, end - dashes);
+    return id;
+}
+
 std::string qualifiedId(const std::string& id, const std::string& packId) {
-    const bool isQualified = id.find('/') != std::string::npos;
-    return packId.empty() || isQualified ? id : packId + '/' + id;
+    if (packId.empty()) return id;
+    const std::size_t slash = id.find('/');
+    if (slash == std::string::npos) return packId + '/' + id;
+    const bool isOfPack = id.substr(0, slash) == unnumberedId(packId);
+    return isOfPack ? packId + id.substr(slash) : id;
 }
 
 }  // namespace lockstep::lesson

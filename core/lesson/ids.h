@@ -24,7 +24,14 @@ std::string derivedLessonId(const LessonFile& file);
 // "lessons/raft/election.md" has the id "raft/election".
 std::string builtInLessonId(std::string_view path);
 
-// In a pack, an id without a slash gets the pack's id as a prefix.
+// Different documents with one id are told apart on the user's device as "cs",
+// "cs--2" and so on. slugOf() never makes such an id.
+std::string numberedId(const std::string& id, int number);
+// The id that the author gave it: "cs--2/week1" becomes "cs/week1".
+std::string unnumberedId(std::string id);
+
+// In a pack, an id without a slash gets the pack's id as a prefix. An id that
+// has this prefix already gets the pack's number, if there is one.
 std::string qualifiedId(const std::string& id, const std::string& packId);
 
 }  // namespace lockstep::lesson

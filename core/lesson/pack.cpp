@@ -42,6 +42,9 @@ struct Manifest {
 
 std::string readPackId(Fields& fields, const std::string& title) {
     std::string name = fields.textIfAny("id");
+    const std::string base = unnumberedId(name);
+    if (base != name && base == slugOf(base, base.size() + maxPackIdLength))
+        return name;
     if (name.empty()) name = title;
     if (name.empty()) return {};
     const std::string id = slugOf(name, maxPackIdLength);

@@ -6,6 +6,9 @@
 
 #include "session/lesson/lesson_status.h"
 
+#include "lesson/ids.h"
+#include "session/library/lesson_identity.h"
+
 namespace lockstep::session {
 
 void LessonController::load(std::shared_ptr<const ShelfLesson> lesson) {
@@ -104,7 +107,10 @@ void LessonController::finish() {
 }
 
 void LessonController::reload(std::shared_ptr<const ShelfLesson> lesson) {
-    newVersion_ = std::move(lesson);
+    const std::string id = view_.lesson ? view_.lesson->lesson.meta.id : std::string();
+    const std::string& written = lesson->lesson.meta.id;
+    const bool keepsNumber = id != written && lesson::unnumberedId(id) == written;
+    newVersion_ = keepsNumber ? withId(*lesson, id) : std::move(lesson);
     applyUpdates();
 }
 

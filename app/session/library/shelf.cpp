@@ -15,6 +15,7 @@
 #include "lesson/ids.h"
 #include "lesson/images.h"
 #include "lesson/reader.h"
+#include "session/library/lesson_identity.h"
 
 namespace lockstep::session {
 
@@ -301,6 +302,7 @@ std::vector<std::string> LessonShelf::addPack(lesson::Pack pack) {
         if (!entry || !faults.empty()) continue;
         (entry->lesson.meta.isLecture ? course.lectures : course.lessons).push_back(entry);
     }
+    followRenames(store_, course.lessons, pack.id);
     // The pack's lessons take the place of copies that were opened on their own.
     std::erase_if(added_, [&](const auto& one) { return !!findOwn(course, one->lesson.meta.id); });
     std::erase_if(parsed_, [&](const auto& one) { return !!findOwn(course, one.first); });

@@ -9,6 +9,7 @@
 #include "grading/score.h"
 #include "lesson/files.h"
 #include "lesson/pack.h"
+#include "session/library/lesson_identity.h"
 
 namespace lockstep::web {
 
@@ -55,6 +56,7 @@ std::vector<std::string> addPublished(const request::AddPublished& request, Cont
         auto lesson = session::LessonShelf::open(file.name, error);
         lesson ? context.shelf.add(std::move(lesson)) : errors.push_back(error);
     }
+    session::followRenames(context.shelf.store(), context.shelf.added());
     context.shelf.setAssignedCourses(context.publishedCourses);
     context.skills.separatePractice = std::move(opened.practice);
     return errors;

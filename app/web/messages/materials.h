@@ -4,6 +4,7 @@
 
 #include "packs/opened_files.h"
 #include "packs/selection.h"
+#include "web/messages/export.h"
 #include "web/messages/library.h"
 
 namespace lockstep::web::msg {
@@ -92,12 +93,15 @@ struct ClearSelection : Query<std::string> {};
 struct FilesToCopy : Query<msg::FilesToCopy> {
     std::vector<msg::SelectedFile> files;
 };
-struct OpenSelection : Query<msg::OpenResult> {};
+struct OpenSelection : Query<msg::OpenResult> {
+    std::string id = {};  // of the entry that the selection restores or updates, if that is known
+};
 // Opens one deck of the selection, as written for this tool. An empty topic is guessed.
 struct ReopenDeck : Query<msg::OpenResult> {
     std::string deck;
     std::string tool;
     std::string topic;
+    std::string id;
 };
 struct DeckTools : Query<std::vector<msg::Item>> {};
 struct DeckTopics : Query<std::vector<msg::Item>> {};
@@ -109,6 +113,10 @@ struct NewLecture : Query<msg::FileOrFailure> {
 struct TopicReference : Query<Nullable<msg::TopicReference>>, msg::Id {};
 // Plays the lessons, and returns a line for each error and warning.
 struct CheckOwnFile : Query<std::vector<std::string>> {
+    std::string key;
+};
+// A zip file of a lecture's folder. There are no files if the lecture has no images.
+struct ZipOwnFile : Query<msg::Exported> {
     std::string key;
 };
 struct OwnFiles : Query<std::vector<msg::OwnFile>> {};

@@ -12,7 +12,10 @@
 #include "builder/document_file.h"
 #include "builder/sources.h"
 #include "catalog/embedded.h"
+#include "exporting/zip.h"
+#include "io/read_file.h"
 #include "lesson/ids.h"
+#include "lesson/limits.h"
 #include "publish/pictures.h"
 #include "theme/font_files.h"
 
@@ -222,6 +225,23 @@ std::variant<msg::Exported, msg::Failure> exportLectureWith(
                            .type = "application/octet-stream",
                            .path = writeExportFile(lecture.bytes())});
     return exported;
+}
+
+msg::Exported exportFolderWithImages(const lesson::LessonFile& lecture) {
+    const std::string stem = std::filesystem::path(lecture.name).stem().string();
+    std::vector<exporting::ZipEntry> entries;
+    bool hasImages = false;
+    for (const auto& entry : std::filesystem::recursive_directory_iterator(lecture.folder)) {
+        if (!entry.is_regular_file()) continue;
+        const std::filesystem::path& path = entry.path();
+        hasImages = hasImages || (!lesson::hasLessonEnding(path.string()) &&
+                                  path.extension() != ".lockstep-figure");
+        entries.push_back({stem + '/' + path.lexically_relative(lecture.folder).generic_string(),
+                           io::readFile(path.string(), lesson::maxImageBytes).bytes});
+    }
+    const auto zip = hasImages ? exporting::zipped(entries) : std::nullopt;
+    if (!zip) return {};
+    return {{{.name = stem + ".zip", .type = "application/zip", .path = writeExportFile(*zip)}}};
 }
 
 msg::Exported exportFigure(const drawing::Figure& figure, theme::Kind theme,

@@ -21,6 +21,8 @@ msg::Exported exportBuild(const builder::Document& document, const figures::Topi
 std::variant<msg::Exported, msg::Failure> exportLectureWith(
     const builder::Document& figure, const std::optional<std::string>& lectureId,
     const Context& context);
+// A zip file of the lecture's folder, or no file if the folder has no images.
+msg::Exported exportFolderWithImages(const lesson::LessonFile& lecture);
 msg::Exported exportFigure(const drawing::Figure& figure, theme::Kind theme,
                            const std::string& baseName, msg::ExportFormat format);
 

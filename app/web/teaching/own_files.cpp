@@ -189,12 +189,14 @@ void addOwnFiles(Extension extension) {
         return checkOwnFileMessage(found->second, extension.context);
     });
     queries.on<request::FilesToCopy>(filesToCopyMessage);
-    queries.on<request::OpenSelection>(
-        [files, &shelf] { return openResultMessage(files->open(selectionFolder), shelf); });
+    queries.on<request::OpenSelection>([files, &shelf](const auto& request) {
+        return openResultMessage(files->open(selectionFolder, request.id), shelf);
+    });
     queries.on<request::ReopenDeck>([files, &shelf](const auto& request) {
         const auto tool = deck_import::findTool(request.tool).value_or(deck_import::Tool::reveal);
         return openResultMessage(
-            files->reopenDeck(selectionFolder, request.deck, tool, request.topic), shelf);
+            files->reopenDeck(selectionFolder, request.deck, tool, request.topic, request.id),
+            shelf);
     });
     queries.on<request::DeckTools>([] {
         std::vector<msg::Item> tools;
@@ -214,6 +216,10 @@ void addOwnFiles(Extension extension) {
         for (const auto& [key, file] : files->byKey())
             list.push_back(ownFileMessage(file, shelf));
         return list;
+    });
+    queries.on<request::ZipOwnFile>([files, &shelf](const auto& request) {
+        const packs::OpenedFile& file = files->byKey().at(request.key);
+        return exportFolderWithImages(shelf.find(file.id)->file);
     });
     queries.on<request::RemoveOwnFile>(
         [files](const auto& request) { return files->remove(request.key); });

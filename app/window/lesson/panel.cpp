@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "session/lesson/page_list.h"
+#include "session/library/lesson_identity.h"
 #include "window/hand_in/hand_in_dialog.h"
 #include "window/lesson/page.h"
 #include "window/lesson/page_progress.h"
@@ -192,7 +193,8 @@ QString LessonPanel::openFile(const QString& path) {
     std::string error;
     auto lesson = LessonShelf::open(path.toStdString(), error);
     if (!lesson) return QString::fromStdString(error);
-    open(std::move(lesson), QFileInfo(path).absoluteFilePath());
+    open(session::withOwnProgress(shelf_.store(), std::move(lesson)),
+         QFileInfo(path).absoluteFilePath());
     return {};
 }
 
