@@ -148,7 +148,8 @@ void CourseActions::setUpExam(const std::string& course) {
             Q_EMIT studyPageRequested();
             parts_.study.controller().startExam(options, QRandomGenerator::global()->generate64());
         },
-        Qt::QueuedConnection);
+        // A second click can arrive before the first has closed the sheet.
+        static_cast<Qt::ConnectionType>(Qt::QueuedConnection | Qt::SingleShotConnection));
     connect(
         setup, &ExamSetup::examChosen, this,
         [this](const session::StudyAction& action) {

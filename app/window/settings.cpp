@@ -132,6 +132,8 @@ void Settings::setExportChoices(const QStringList& choices) { set(u"files/export
 
 QString Settings::learnerName() const { return store_.value("lesson/name").toString(); }
 void Settings::setLearnerName(const QString& name) { set(u"lesson/name"_s, name); }
+QString Settings::studentId() const { return store_.value("lesson/studentId").toString(); }
+void Settings::setStudentId(const QString& id) { set(u"lesson/studentId"_s, id); }
 
 QString Settings::shuffleSeed() const { return store_.value("lesson/shuffle").toString(); }
 void Settings::setShuffleSeed(const QString& seed) { set(u"lesson/shuffle"_s, seed); }

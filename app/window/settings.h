@@ -62,6 +62,8 @@ public:
     // For reports of lessons; empty if it was never given.
     QString learnerName() const;
     void setLearnerName(const QString& name);
+    QString studentId() const;
+    void setStudentId(const QString& id);
     // Chosen at random on the first start. It decides the order of the learner's choices.
     QString shuffleSeed() const;
     void setShuffleSeed(const QString& seed);

@@ -44,6 +44,52 @@ TEST_F(SavedSets, TwoWindowsKeepTheirOwnExams) {
     EXPECT_THAT(listExams(later.book).unfinished, SizeIs(2));
 }
 
+TEST_F(SavedSets, ANoteOnAnExamMistakeIsSavedAndExported) {
+    const std::string note = "Count\tthe \\ votes";
+    first.study.startExam({{"ring"}}, 1);
+    answer(first, false);
+    finishExam(first);
+    first.study.explain(0);
+    first.page.setNote(note);
+    Student& other = otherDevice();
+    ASSERT_TRUE(importProgress(other.shelf, exportProgress(first.shelf)).succeeded);
+    for (Student* student : {&launch(), &other}) {
+        student->study.start({Kind::openExam, "ring"}, 2);
+        EXPECT_THAT(student->study.summary().mistakes.at(0).detail, HasSubstr(note));
+        student->study.explain(0);
+        EXPECT_EQ(student->page.note(), note);
+    }
+    first.page.setNote("");
+    EXPECT_EQ(listSets(launch().shelf).at(0).entries.at(0).note, "");
+}
+
+TEST_F(SavedSets, ANoteOnAPracticeMistakeOutlivesARetryAndLaterSets) {
+    first.study.start({Kind::practice, "ring"}, 1);
+    const std::string id = first.study.set().id;
+    first.page.skipAnimation();
+    first.submit(first.mistake());
+    first.page.setNote("Go clockwise");
+    first.page.tryAgain();
+    answer(first);
+    first.study.stop();
+    for (std::uint64_t seed = 2; seed < 15; ++seed) {
+        first.study.start({Kind::practice, "ring"}, seed);
+        answer(first);
+        first.study.stop();
+    }
+    EXPECT_EQ(loadSet(launch().shelf, false, id).value_or(ProblemSet()).entries.at(0).note,
+              "Go clockwise");
+}
+
+TEST_F(SavedSets, AnArchiveCarriesTheStudentsName) {
+    first.study.startExam({{"ring"}}, 1);
+    const ImportResult result =
+        importProgress(otherDevice().shelf, exportProgress(first.shelf, "Zoë O'Neil", "1001"));
+    EXPECT_EQ(result.message, "Imported your progress in 1 exam.");
+    EXPECT_EQ(result.studentName, "Zoë O'Neil");
+    EXPECT_EQ(result.studentId, "1001");
+}
+
 TEST_F(SavedSets, AnExamThatIsFinishedInBothWindowsCountsOnce) {
     first.study.startExam({{"ring"}}, 1);
     answer(first, false);

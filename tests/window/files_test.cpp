@@ -147,6 +147,15 @@ TEST_F(ProgressFiles, AreImportedAndExportedOnTheLearnPage) {
     EXPECT_EQ(read(u"out.txt"_s).toStdString(), session::exportProgress(shelf()));
 }
 
+TEST_F(ProgressFiles, CarryTheStudentsNameToADeviceWithoutOne) {
+    for (const char* name : {"Ada", "Grace"}) {
+        const std::string archive = session::exportProgress(shelf(), name, "1001");
+        choose(u"importProgress"_s, write(u"in.txt"_s, QByteArray::fromStdString(archive)));
+    }
+    choose(u"exportProgress"_s, path(u"out"_s));
+    EXPECT_EQ(read(u"out.txt"_s).toStdString(), session::exportProgress(shelf(), "Ada", "1001"));
+}
+
 TEST_F(ProgressFiles, AnOpenLessonShowsTheImportedAnswers) {
     ASSERT_EQ(window->lessonPanel().openLesson(election), QString());
     window->enterWorkspace();

@@ -202,6 +202,16 @@ TEST_F(StudyScreens, AnExamLeadsFromItsOptionsToTheExplanationOfAMistake) {
     EXPECT_EQ(window->focusWidget()->objectName(), name);
 }
 
+TEST_F(StudyScreens, TwoClicksOnStartMakeOneExam) {
+    showRaft();
+    press(u"Practice exam…"_s);
+    QPushButton* start = buttonIn(window->sheet(), u"Start exam"_s);
+    start->click();
+    start->click();
+    settle();
+    EXPECT_EQ(session::listExams(screen().book()).unfinished.size(), 1U);
+}
+
 TEST_F(StudyScreens, TheStartPageContinuesTheLatestWork) {
     QPushButton* resume = window->startPage().continueButton();
     EXPECT_FALSE(resume->isVisible());

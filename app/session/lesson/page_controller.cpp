@@ -328,10 +328,10 @@ void PageController::tryAgain() {
     open(*owner_, lesson_, page_, {screens_->section(), true, isOnlySection_});
 }
 
+std::string PageController::note() const { return screens_ ? owner_->noteAt(taskKey()) : ""; }
+
 void PageController::setNote(const std::string& note) {
-    if (!screens_ || !owner_->progress().answers.contains(taskKey())) return;
-    owner_->progress().answers[taskKey()].note = note;
-    owner_->saveProgress();
+    if (screens_) owner_->saveNote(taskKey(), note);
 }
 
 void PageController::replay() {

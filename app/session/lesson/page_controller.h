@@ -52,6 +52,15 @@ public:
     virtual TaskDrafts drafts() const { return {}; }
     // In an exam, submitting only calls nextPage(), and the owner reads the answer from task().
     virtual bool defersFeedback() const { return false; }
+    // What the learner has written about their answer. By default, it is part of progress().
+    virtual std::string noteAt(lesson::PieceKey task) const {
+        return progress_.answers.contains(task) ? progress_.answers.at(task).note : std::string();
+    }
+    virtual void saveNote(lesson::PieceKey task, const std::string& note) {
+        if (!progress_.answers.contains(task)) return;
+        progress_.answers[task].note = note;
+        saveProgress();
+    }
 
 private:
     lesson::Progress progress_;
@@ -135,6 +144,7 @@ public:
     void reveal();
     void showHint();
     void tryAgain();
+    std::string note() const;
     void setNote(const std::string& note);
     void replay();
 

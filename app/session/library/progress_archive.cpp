@@ -11,6 +11,7 @@
 //
 // The skills (skill_log.h), exams and practice sets (set_store.h) follow "end", where older
 // releases stop reading. Two more lines, "study" and "end study", show that this part is complete.
+// A "student" record with the name and ID comes last.
 #include "session/library/progress_archive.h"
 
 #include <algorithm>
@@ -21,6 +22,7 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "io/record_file.h"
 #include "lesson/review.h"
 #include "session/lesson/lesson_status.h"
 #include "session/study/set_store.h"
@@ -103,7 +105,8 @@ bool isProgressFileName(std::string_view name, std::string_view prefix) {
            name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789.-") == name.npos;
 }
 
-std::string exportProgress(const LessonShelf& shelf) {
+std::string exportProgress(const LessonShelf& shelf, const std::string& studentName,
+                           const std::string& studentId) {
     std::ostringstream archive;
     archive << archiveHeading << '\n';
     for (const std::filesystem::path& path : shelf.files().list(shelf.progressFolder())) {
@@ -116,6 +119,7 @@ std::string exportProgress(const LessonShelf& shelf) {
     archive << "end\n";
     const std::string study = exportEvidence(shelf) + exportSets(shelf);
     if (!study.empty()) archive << "study\n" << study << "end study\n";
+    if (!studentName.empty()) archive << io::encodeRecords({{"student", studentName, studentId}});
     return archive.str();
 }
 
@@ -156,7 +160,13 @@ ImportResult importProgress(const LessonShelf& shelf, std::string_view archive) 
         return {false, text::message("The imported progress is not saved yet. {error}",
                                      {{"error", failure->message()}})};
     }
-    return {true, describeImport(count, sets, hasSkills)};
+    ImportResult result{true, describeImport(count, sets, hasSkills)};
+    for (const io::Record& record : io::decodeRecords(study)) {
+        if (record.size() != 3 || record[0] != "student") continue;
+        result.studentName = record[1];
+        result.studentId = record[2];
+    }
+    return result;
 }
 
 }  // namespace lockstep::session

@@ -36,6 +36,7 @@ struct SetEntry {
     bool isSubmitted = false;    // it is part of the score
     bool isClosed = false;       // the page shows its feedback
     practice::Findings findings = {};
+    std::string note = {};  // what the student wrote about a mistake
 
     bool operator==(const SetEntry&) const = default;
     bool isLost() const { return skill.empty(); }

@@ -161,6 +161,7 @@ private:
             const auto findings = practice::parseFindings(fields.hasMore() ? fields.raw() : "0");
             if (!findings) return false;
             entry.findings = *findings;
+            if (fields.hasMore()) entry.note = fields.word();
         }
         if (!fields.isValid() || fields.hasMore() || index >= maxSetEntries) return false;
         set_.entries.resize(std::max(index + 1, set_.entries.size()));
@@ -255,7 +256,6 @@ template <class... Fields>
 void appendSetEntry(std::string& text, const Fields&... fields) {
     text += "entry";
     (appendSetField(text, fields), ...);
-    text += '\n';
 }
 
 // A finished exam can gain an answer that it lacks from another copy. That answer is not closed,
@@ -277,6 +277,9 @@ void mergeSameProblem(const ProblemSet& set, SetEntry& saved, const SetEntry& ot
         saved.isSubmitted = true;
         saved.day = other.day;
     }
+    // Two devices can reach the same revision, and only one of them may have a note.
+    const bool isTie = other.revision == latest.revision && latest.note.empty();
+    saved.note = isTie ? other.note : latest.note;
     saved.revision = latest.revision;
     if (set.isExam) return;
     // In practice, the student can go on working after the answer that counts.
@@ -307,6 +310,8 @@ std::string encodeSet(const ProblemSet& set) {
                        entry.verdict, entry.blamed, entry.emptyBlanks, at, entry.skillText,
                        entry.blamedSkill, entry.draft, entry.revision, entry.day, entry.isSubmitted,
                        entry.isClosed, formatFindings(entry.findings));
+        if (!entry.note.empty()) appendSetField(text, entry.note);
+        text += '\n';
     }
     return text;
 }

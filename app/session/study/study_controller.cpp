@@ -70,8 +70,7 @@ void StudyController::start(const StudyAction& action, std::uint64_t seed) {
 
 void StudyController::startExam(const ExamOptions& options, std::uint64_t seed) {
     Random random(seed);
-    ProblemSet exam = createExam(book_, options, random);
-    reset(std::move(exam), {}, random);
+    reset(createExam(book_, options, random), {}, random);
     show(0);
 }
 
@@ -395,10 +394,19 @@ void StudyController::saveProgress() {
         adoptBlanks(theirs);
         entry = withWorkOnPage();
     }
+    entry.note = theirs.note;
     entry.revision = std::max(entry.revision, theirs.revision) + 1;
     current_ = mergeEntry(set_, current_, entry);
     entry_ = set_.entries[current_].isSameProblem(entry) ? set_.entries[current_] : entry;
     if (!set_.isFinished) set_.moveTo(current_);
+    save();
+}
+
+void StudyController::saveNote(lesson::PieceKey, const std::string& note) {
+    if (!problem_) return;
+    load();
+    set_.entries[current_].note = entry_.note = note;
+    entry_.revision = ++set_.entries[current_].revision;
     save();
 }
 

@@ -67,6 +67,8 @@ private:
         return TaskDrafts(set_.isFinished ? entry_.answer : entry_.draft);
     }
     bool defersFeedback() const override { return set_.isExam && !set_.isFinished; }
+    std::string noteAt(lesson::PieceKey) const override { return entry_.note; }
+    void saveNote(lesson::PieceKey, const std::string& note) override;
 
     void reset(ProblemSet set, const std::string& course, const Random& random);
     void startPractice(const StudyAction& action, std::uint64_t seed);

@@ -146,6 +146,8 @@ ProblemRow problemRowOf(const SkillBook& book, const std::vector<SkillProgress>&
         row.detail +=
             text::message("{stop} Perhaps you {habit}.",
                           {{"stop", row.detail.ends_with('.') ? "" : "."}, {"habit", rule->habit}});
+    if (!entry.note.empty())
+        row.detail += text::message(" Your note: {note}", {{"note", entry.note}});
     const practice::Source* source = findSource(skills, counted);
     if (const ShelfLesson* teaching =
             skill && source ? book.findListed(source->lessonId) : nullptr) {

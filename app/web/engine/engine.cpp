@@ -50,9 +50,10 @@ Engine::Engine() {
     addSetupQueries();
     addOpenCommands();
     addRunFileRequests();
-    queries_.on<request::ExportProgress>([this] {
-        return msg::TextFile{.name = session::archiveFileName,
-                             .text = session::exportProgress(context_.shelf)};
+    queries_.on<request::ExportProgress>([this](const auto& request) {
+        return msg::TextFile{
+            .name = session::archiveFileName,
+            .text = session::exportProgress(context_.shelf, request.name, request.id)};
     });
     queries_.on<request::ImportProgress>([this](const auto& request) {
         context_.hasSaved = true;

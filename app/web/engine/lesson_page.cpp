@@ -169,6 +169,7 @@ msg::Page LessonPage::pageView() {
         view.goal = goalCard(*screens, page_.task());
     } else if (shown.card == session::PageView::Card::feedback) {
         view.feedback = feedbackCard(*screens, page_.task());
+        view.feedback->note = page_.note();
         if (page_.task().isNodeDecision()) view.feedback->sheetToggle = shown.sheetToggle;
     } else if (screens->question()) {
         view.question = questionCard(*screens, page_.task());

@@ -95,7 +95,6 @@ msg::Feedback feedbackCard(const session::PageScreens& screens, const session::T
     if (!task.isNodeDecision()) card.text = richText(question.ask->text);
     card.misconception =
         session::feedbackOn(*question.ask, *question.key, question.given).misconception;
-    card.note = question.given.note;
     return card;
 }
 

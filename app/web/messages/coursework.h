@@ -72,7 +72,7 @@ struct ResultsFile : Query<msg::FileOrFailure>, msg::Student {
     std::size_t scope;
     std::int64_t savedAt;
 };
-struct ExportProgress : Query<msg::TextFile> {};
+struct ExportProgress : Query<msg::TextFile>, msg::Student {};
 struct ImportProgress : Query<msg::ImportResult>, msg::Text {};
 struct ScormResume : Query<Nullable<msg::ScormStart>> {
     std::string suspendData;

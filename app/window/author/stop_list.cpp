@@ -20,6 +20,7 @@
 #include "window/call_later.h"
 #include "window/look.h"
 #include "window/session.h"
+#include "window/widgets/double_click_guard.h"
 #include "window/widgets/menu_button.h"
 #include "window/widgets/roles.h"
 
@@ -191,6 +192,7 @@ StopList::StopList(Editor& editor, Files& files)
     add->setAccessibleName(tr("Add stop here"));
     add->setToolTip(tr("Capture the moment that the diagram shows (Ctrl+Enter)"));
     setRole(add, "quiet");
+    ignoreDoubleClicks(*add);
     auto* addSlide = new MenuButton(tr("+ Add slide"), editor.parts().look, this);
     addSlide->setObjectName(u"addSlide"_s);
     addSlide->setAccessibleName(tr("Add slide"));

@@ -9,6 +9,7 @@
 #include "figures/view.h"
 #include "window/widgets/choice_box.h"
 #include "window/widgets/dial_editor.h"
+#include "window/widgets/double_click_guard.h"
 #include "window/widgets/icons.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
@@ -79,6 +80,7 @@ ControlGroup::Update ControlGroup::addButton(const CompareControl& control, QWid
     QPushButton* button = control.kind == ControlKind::menu && style_ != Style::links
                               ? new ChooserButton(context_.look, &cell)
                               : makeButton({}, style_ == Style::links ? "link" : nullptr, &cell);
+    ignoreDoubleClicks(*button);
     rowIn(&cell)->addWidget(button);
     connect(button, &QPushButton::clicked, this,
             [this, button, id = control.id] { press(id, *button); });

@@ -11,7 +11,6 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QRadioButton>
-#include <QSettings>
 #include <algorithm>
 #include <utility>
 
@@ -27,12 +26,6 @@ namespace lockstep::window {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr auto studentIdKey = "lesson/studentId";
-
-QSettings handInSettings() {
-    return {QSettings::IniFormat, QSettings::UserScope, u"lockstep"_s, u"lockstep"_s};
-}
 
 HandInDialog::Scope scopeOfCourse(const session::ShelfCourse& course) {
     return {QString::fromStdString(course.course.title), course.lessons};
@@ -55,7 +48,7 @@ HandInDialog::HandInDialog(const session::LessonShelf& shelf, std::vector<Scope>
       scopes_(std::move(scopes)),
       scopeButtons_(new QButtonGroup(this)),
       name_(new QLineEdit(Settings().learnerName(), this)),
-      id_(new QLineEdit(handInSettings().value(studentIdKey).toString(), this)),
+      id_(new QLineEdit(Settings().studentId(), this)),
       summary_(plainLabel({}, "body", nullptr, this)),
       error_(new MessageLabel(this, "no")) {
     setWindowTitle(tr("Hand in"));
@@ -191,7 +184,7 @@ bool HandInDialog::saveAs(QString path) {
             return showError(tr("%1 already exists. Choose another name.").arg(path));
     }
     Settings().setLearnerName(QString::fromStdString(student().name));
-    handInSettings().setValue(studentIdKey, QString::fromStdString(student().id));
+    Settings().setStudentId(QString::fromStdString(student().id));
     const std::string results = grading::writeResults(submission());
     if (const std::string problem = grading::checkResults(results); !problem.empty())
         return showError(QString::fromStdString(problem));

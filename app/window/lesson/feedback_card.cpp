@@ -59,7 +59,7 @@ void LessonFeedbackCard::addLinks(const PagePlayer::Question& question, bool can
                 [this] { Q_EMIT beliefAsked(QString::fromStdString(feedback_.misconception)); });
     }
     if (question.given.state == lesson::AnswerState::wrong && !sheetToggle_)
-        addNoteField(question.given.note, *row);
+        addNoteField(page_.note(), *row);
 }  // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): the widget owns its layout.
 
 // Learners who put their mistake into words remember it. The note appears in the report.

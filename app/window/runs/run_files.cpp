@@ -397,7 +397,9 @@ void FileActions::exportProgress() {
         QDir(settings_.lastFolder()).filePath(QString::fromUtf8(session::archiveFileName)));
     if (dialog.exec() != QDialog::Accepted || dialog.selectedFiles().isEmpty()) return;
     const QString path = dialog.selectedFiles().front();
-    const QByteArray archive = QByteArray::fromStdString(session::exportProgress(lessons_.shelf()));
+    const QByteArray archive = QByteArray::fromStdString(
+        session::exportProgress(lessons_.shelf(), settings_.learnerName().toStdString(),
+                                settings_.studentId().toStdString()));
     if (archive.size() > qsizetype{session::maxArchiveMegabytes << 20}) {
         return banner_.complain(
             tr("Your progress was not exported, because it is larger than the %1 MB that can be "
@@ -428,6 +430,10 @@ void FileActions::importProgress() {
     if (!error.isEmpty()) return complain(error);
     const session::ImportResult result =
         session::importProgress(lessons_.shelf(), archive.toStdString());
+    if (settings_.learnerName().isEmpty() && !result.studentName.empty()) {
+        settings_.setLearnerName(QString::fromStdString(result.studentName));
+        settings_.setStudentId(QString::fromStdString(result.studentId));
+    }
     // Even after an error: a failed write may have come after some that succeeded.
     Q_EMIT progressImported();
     const QString message = QString::fromStdString(result.message);

@@ -13,7 +13,7 @@ class QAbstractButton;
 
 namespace lockstep::window {
 
-// For a button that leads to another screen, where it may have the same label.
+// For a button that creates something, or leads to a screen where it may have the same label.
 void ignoreDoubleClicks(QAbstractButton& button);
 
 // Filters the events of the whole application.

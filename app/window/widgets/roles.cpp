@@ -4,6 +4,9 @@
 #include <QApplication>
 #include <QStyle>
 #include <QVariant>
+#include <string_view>
+
+#include "window/widgets/double_click_guard.h"
 
 namespace lockstep::window {
 
@@ -45,6 +48,8 @@ QPushButton* makeButton(const QString& text, const char* role, QWidget* parent,
                         const QString& tooltip) {
     auto* button = new QPushButton(text, parent);
     if (role) setRole(button, role);
+    // A primary button starts or creates something.
+    if (role && std::string_view(role) == "primary") ignoreDoubleClicks(*button);
     button->setToolTip(tooltip);
     return button;
 }
