@@ -21,6 +21,16 @@
 
 namespace lockstep::web {
 
+// A run that the sandbox can open: from a link, a file or an autosave, or one that the user left.
+struct OpenedRun {
+    std::shared_ptr<Timeline> timeline = {};
+    std::string fileName = {};  // empty unless it is from a file
+    std::string warning = {};
+    bool isChanged = false;     // the user has acted in it
+    std::string id = {};        // of its autosave; empty for a run that is new to the sandbox
+    std::string scenario = {};  // the id of the one that it started from
+};
+
 struct Context {
     Catalog catalog = allTopics();
     figures::FigureCatalog figures = figures::allFigures();
@@ -33,12 +43,11 @@ struct Context {
     std::string lastLesson;     // the id of the lesson that was saved last
     // By topic: the sandbox's latest run, and the last one of the user's own that it replaced.
     struct TopicRuns {
-        std::shared_ptr<Timeline> latest;
-        std::shared_ptr<Timeline> previous;
+        OpenedRun latest;
+        OpenedRun previous;
         bool isLatestWorthKeeping = false;
     };
     std::map<std::string, TopicRuns> runs;
-    int runNumber = 0;  // see msg::SandboxUpdate
 
     theme::Palette palette;
     bool reducesMotion = false;

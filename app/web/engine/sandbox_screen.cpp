@@ -2,6 +2,7 @@
 #include "web/engine/sandbox_screen.h"
 
 #include <algorithm>
+#include <random>
 #include <utility>
 
 #include "base/message.h"
@@ -23,37 +24,41 @@
 
 namespace lockstep::web {
 
+namespace {
+
+// Other tabs and earlier visits save their runs in the same storage.
+std::string newRunId() {
+    std::random_device random;
+    return std::to_string(std::uint64_t{random()} << 32U | random());
+}
+
+}  // namespace
+
 SandboxScreen::SandboxScreen(Context& context)
-    : context_(context), stage_(context, 0), setUp_(context, stage_, *this), track_(stage_, *this) {
-    ++context_.runNumber;  // the last sandbox's run was left when that screen closed
+    : context_(context),
+      stage_(context, 0),
+      setUp_(context, stage_, *this),
+      track_(stage_, *this),
+      runId_(newRunId()) {
     stage_.addCommands(commands);
     addSettingCommands(*this, context, stage_);
     addPlaybackCommands();
     addRunCommands();
-    stage_.run.replaced.subscribe([this] {
-        settings_ = session::listSettings(stage_.sandbox.content(), stage_.timeline());
-        opened_.reset();
-        Context::TopicRuns& runs = context_.runs[stage_.topic().id];
-        // Every link opens a new screen, whose flow never saw the run that it replaces.
-        const bool isFirstRun = !std::exchange(hasHadRun_, true);
-        if (std::exchange(runs.isLatestWorthKeeping, false) && isFirstRun &&
-            runs.latest != stage_.run.sharedTimeline())
-            runs.previous = runs.latest;
-        runs.latest = stage_.run.sharedTimeline();
-        sentControls_.clear();
-        if (tab_ == msg::Tab::rules && stage_.sandbox.content().rules.empty())
-            tab_ = msg::Tab::invariants;
-    });
+    stage_.run.replaced.subscribe([this] { noteReplacedRun(); });
     stage_.flow.runLeft.subscribe([this](const session::LeftRun& left) {
         if (!session::Autosave::isWorthKeeping(left) ||
             stage_.sandbox.isUnchangedScenario(*left.timeline))
             return;
-        context_.runs[left.timeline->topic().info().id].previous = left.timeline;
-        ++context_.runNumber;
+        Context::TopicRuns& runs = context_.runs[left.timeline->topic().info().id];
+        runs.previous = runs.latest;
+        runs.previous.timeline = left.timeline;
+        runId_ = newRunId();
     });
     stage_.run.acted.subscribe([this] {
         if (opened_) opened_->isChanged = true;
+        ++edits_;
     });
+    stage_.run.invariantsChanged.subscribe([this] { ++edits_; });
     commands.on<request::Tab>([this](const auto& request) { tab_ = request.name; });
     commands.on<request::Action>([this](const auto& request) {
         const session::SandboxView shown = stage_.sandbox.view();
@@ -70,6 +75,23 @@ SandboxScreen::SandboxScreen(Context& context)
     commands.on<request::RemoveInvariant>([this](const auto& request) {
         context_.tell(session::removeInvariant(stage_, request.index));
     });
+}
+
+void SandboxScreen::noteReplacedRun() {
+    settings_ = session::listSettings(stage_.sandbox.content(), stage_.timeline());
+    opened_.reset();
+    ++edits_;
+    Context::TopicRuns& runs = context_.runs[stage_.topic().id];
+    // Every link opens a new screen, whose flow never saw the run that it replaces.
+    const bool isFirstRun = !std::exchange(hasHadRun_, true);
+    if (std::exchange(runs.isLatestWorthKeeping, false) && isFirstRun && runs.latest.id != runId_)
+        runs.previous = runs.latest;
+    // A scenario must not take over the autosave of the run before it.
+    if (stage_.sandbox.isUnchangedScenario(stage_.timeline())) runId_ = newRunId();
+    runs.latest = currentRun();
+    sentControls_.clear();
+    if (tab_ == msg::Tab::rules && stage_.sandbox.content().rules.empty())
+        tab_ = msg::Tab::invariants;
 }
 
 void SandboxScreen::addPlaybackCommands() {
@@ -101,7 +123,8 @@ void SandboxScreen::addRunCommands() {
         [this](const auto& request) { context_.tell(stage_.sandbox.toggleFlaw(request.index)); });
     commands.on<request::RestoreRules>([this] { stage_.run.restoreRules(); });
     commands.on<request::PreviousRun>([this] {
-        if (auto previous = previousRun()) stage_.run.adopt(std::move(previous), {});
+        if (const OpenedRun* previous = previousRun())
+            adopt(std::make_shared<OpenedRun>(*previous));
     });
     commands.on<request::Servers>([this](const auto& request) {
         context_.tell(stage_.sandbox.changeServerCount(std::clamp<int>(
@@ -143,8 +166,14 @@ Nullable<msg::SearchOptions> SandboxScreen::searchOptions() {
 
 std::string SandboxScreen::open(const request::OpenSandbox& request) {
     if (request.resumes && resumeTopic(request.topic)) return {};
-    std::string error =
-        request.script ? openScript(*request.script) : openTopic(request.topic, request.scenario);
+    std::string error;
+    if (!request.script) {
+        error = openTopic(request.topic, request.scenario);
+    } else if (!request.saved) {
+        error = openScript(*request.script);
+    } else if (auto run = playSavedRun(*request.script, *request.saved, context_.catalog, error)) {
+        openRun(std::move(run));
+    }
     if (!request.resumes) return error;
     // The page saved this run in an earlier visit, so it may no longer be valid.
     if (!error.empty()) {
@@ -152,7 +181,7 @@ std::string SandboxScreen::open(const request::OpenSandbox& request) {
             context_.tell(text::message("Could not resume. {reason}", {{"reason", error}}));
         return openTopic(request.topic);
     }
-    if (request.script) resumeTopic(request.topic);
+    if (request.script) stage_.sandbox.resume(stage_.run.sharedTimeline(), {});
     return {};
 }
 
@@ -169,14 +198,45 @@ std::string SandboxScreen::openTopic(const std::string& id, const std::string& s
 
 bool SandboxScreen::resumeTopic(const std::string& id) {
     const auto found = context_.runs.find(id);
-    if (found == context_.runs.end() || !found->second.latest) return false;
-    stage_.sandbox.resume(found->second.latest, {});
+    if (found == context_.runs.end() || !found->second.latest.timeline) return false;
+    adopt(std::make_shared<OpenedRun>(found->second.latest));
+    stage_.sandbox.resume(stage_.run.sharedTimeline(), {});
     return true;
 }
 
-std::shared_ptr<Timeline> SandboxScreen::previousRun() const {
-    const std::shared_ptr<Timeline>& previous = context_.runs[stage_.topic().id].previous;
-    return previous == stage_.run.sharedTimeline() ? nullptr : previous;
+const OpenedRun* SandboxScreen::previousRun() const {
+    const OpenedRun& previous = context_.runs[stage_.topic().id].previous;
+    return previous.timeline && previous.timeline != stage_.run.sharedTimeline() ? &previous
+                                                                                 : nullptr;
+}
+
+OpenedRun SandboxScreen::currentRun() const {
+    const lesson::Sandbox::Example* example = stage_.sandbox.example();
+    return {.timeline = stage_.run.sharedTimeline(),
+            .fileName = opened_ ? opened_->fileName : std::string(),
+            .isChanged = opened_ ? opened_->isChanged
+                                 : !stage_.sandbox.isUnchangedScenario(stage_.timeline()),
+            .id = runId_,
+            .scenario = example ? example->id : std::string()};
+}
+
+void SandboxScreen::adopt(std::shared_ptr<OpenedRun> opened) {
+    const std::string& topic = opened->timeline->topic().info().id;
+    if (opened->id.empty()) opened->id = newRunId();
+    if (!hasHadRun_) runId_ = opened->id;
+    const auto scenario = lesson::findScenario(topic, opened->scenario);
+    // A run that this screen has shown before still has its scenario.
+    if (opened->scenario.empty() || !scenario.error.empty() ||
+        stage_.sandbox.scriptedActions(*opened->timeline)) {
+        stage_.run.adopt(opened->timeline, {});
+    } else {
+        stage_.sandbox.openEarlierVersion(scenario.index, opened->timeline);
+    }
+    runId_ = opened->id;
+    opened_ = std::move(opened);
+    // An older state of this run would overwrite its autosave.
+    OpenedRun& previous = context_.runs[topic].previous;
+    if (previous.id == runId_) previous = {};
 }
 
 std::string SandboxScreen::openScript(const std::string& source) {
@@ -187,8 +247,7 @@ std::string SandboxScreen::openScript(const std::string& source) {
 }
 
 void SandboxScreen::openRun(std::shared_ptr<OpenedRun> opened) {
-    stage_.run.adopt(opened->timeline, {});
-    opened_ = std::move(opened);
+    adopt(std::move(opened));
     context_.tell(opened_->warning);
     if (stage_.timeline().brokenSoFar() > 0) tab_ = msg::Tab::invariants;
 }
@@ -290,15 +349,17 @@ msg::SandboxUpdate SandboxScreen::update() {
     for (const BranchInfo& branch : timeline.branches())
         branches.push_back(branch.name);
     const bool isUnchanged = stage_.sandbox.isUnchangedScenario(timeline);
-    context_.runs[stage_.topic().id].isLatestWorthKeeping =
-        !isUnchanged && timeline.stepCount() > 0;
+    Context::TopicRuns& runs = context_.runs[stage_.topic().id];
+    runs.latest = currentRun();
+    runs.isLatestWorthKeeping = !isUnchanged && timeline.stepCount() > 0;
     msg::SandboxUpdate view{
         .topic = stage_.topic().id,
         .title = stage_.topic().title,
         .isUnchanged = isUnchanged,
         .isAsOpened = opened_ && !opened_->isChanged,
         .hasPreviousRun = previousRun() != nullptr,
-        .runNumber = context_.runNumber,
+        .runId = runId_,
+        .edits = edits_ + timeline.revision(),
         .fileName = opened_ ? opened_->fileName : std::string(),
         .stage = stage_.view(),
         .status = statusView(),

@@ -34,7 +34,11 @@ private:
     bool resumeTopic(const std::string& id);
     void addPlaybackCommands();
     void addRunCommands();
-    std::shared_ptr<Timeline> previousRun() const;
+    void noteReplacedRun();
+    // Puts a run on screen with its scenario, and continues its autosave.
+    void adopt(std::shared_ptr<OpenedRun> opened);
+    const OpenedRun* previousRun() const;
+    OpenedRun currentRun() const;
     Nullable<msg::SearchOptions> searchOptions();
     std::optional<msg::SandboxControls> changedControls();
     std::vector<msg::Rule> shownRules();
@@ -48,6 +52,8 @@ private:
     std::vector<std::string> sentControls_;
     session::SettingList settings_;
     std::shared_ptr<OpenedRun> opened_;  // null once another run has replaced it
+    std::string runId_;
+    std::size_t edits_ = 0;
     bool hasHadRun_ = false;
     msg::Tab tab_ = msg::Tab::rules;
 };

@@ -68,6 +68,29 @@ std::shared_ptr<Timeline> playUntrusted(const std::string& source, const Catalog
     return replay.timeline;
 }
 
+std::shared_ptr<OpenedRun> playSavedRun(const std::string& source, const msg::SavedRun& saved,
+                                        const Catalog& catalog, std::string& error) {
+    std::vector<Fault> faults;
+    const auto script = script::readScript(source, catalog, faults);
+    if (!script) {
+        error = text::message("The saved run has an error in {detail}.",
+                              {{"detail", withLine(faults.front())}});
+        return nullptr;
+    }
+    auto run = std::make_shared<OpenedRun>(OpenedRun{.timeline = script::open(*script),
+                                                     .fileName = saved.fileName,
+                                                     .isChanged = saved.isChanged,
+                                                     .id = saved.id,
+                                                     .scenario = saved.scenario});
+    script::Listener listener;
+    if (script::Player(*run->timeline, listener).play(script->commands) ==
+        script::Outcome::refused) {
+        run->warning = "Only the first part of the saved run could be replayed.";
+        run->id.clear();  // so that the part does not replace the whole
+    }
+    return run;
+}
+
 std::shared_ptr<OpenedRun> playRunFile(const std::string& path, const std::string& name,
                                        const Catalog& catalog, std::string& error) {
     const io::ReadResult file = io::readFile(path, script::longestText + 1);

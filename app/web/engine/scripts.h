@@ -13,13 +13,10 @@ namespace lockstep::web {
 std::shared_ptr<Timeline> playUntrusted(const std::string& source, const Catalog& catalog,
                                         std::string& error);
 
-// A run that the user has opened from a link or a file.
-struct OpenedRun {
-    std::shared_ptr<Timeline> timeline;
-    std::string fileName = {};  // empty for a link
-    std::string warning = {};
-    bool isChanged = false;  // the user has acted in it
-};
+// Plays one of this browser's autosaves, however long that takes. If a command is refused, the run
+// ends there, with a warning. Returns null and sets `error` if the script cannot be read.
+std::shared_ptr<OpenedRun> playSavedRun(const std::string& source, const msg::SavedRun& saved,
+                                        const Catalog& catalog, std::string& error);
 
 // Plays a file from the module's file system. Returns null and sets `error` if that fails.
 std::shared_ptr<OpenedRun> playRunFile(const std::string& path, const std::string& name,

@@ -150,7 +150,8 @@ struct SandboxUpdate {
     bool isUnchanged;      // the run is a scenario in which the user has not acted
     bool isAsOpened;       // the run is from a link or a file, and the user has not acted in it
     bool hasPreviousRun;   // the user has started over, and the run before that can be restored
-    int runNumber;         // changes when the user leaves a run that is worth keeping
+    std::string runId;     // changes when the user leaves a run that is worth keeping
+    std::size_t edits;     // changes whenever the user changes the run
     std::string fileName;  // empty unless the run is from a file
     Stage stage;
     SandboxStatus status;
@@ -195,6 +196,14 @@ struct ViolationResult {
     std::optional<std::string> script = {};
 };
 
+// What an autosave holds besides its script.
+struct SavedRun {
+    std::string id;
+    std::string scenario;
+    std::string fileName;
+    bool isChanged;
+};
+
 struct RunFile {
     std::string name;
     std::string script;
@@ -208,6 +217,7 @@ namespace lockstep::web::request {
 // Opens the script if there is one, or else the topic.
 struct OpenSandbox : Command {
     std::optional<std::string> script;
+    std::optional<msg::SavedRun> saved;  // if the script is an autosave
     std::string topic = {};
     std::string scenario = {};  // as in a link; by default, the first
     bool resumes = false;       // prefers the topic's latest run to `script` and `scenario`
