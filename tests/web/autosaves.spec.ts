@@ -82,3 +82,18 @@ for (const [kind, key, damaged, link] of [
         await expect(page.getByRole('alert')).toHaveCount(0);
     });
 }
+
+test('a double click adds one lane, and downloads one file', async ({ page }) => {
+    await compare(page, 'balance');
+    await button(page, 'Add a lane').dblclick();
+    await expect(button(page, /^Close lane/)).toHaveCount(3);
+
+    const downloads: string[] = [];
+    page.on('download', (file) => downloads.push(file.suggestedFilename()));
+    await page.goto('#/figure/raft/figure-8-logs');
+    await button(page, 'Save for editing').dblclick();
+    await page.goto('#/');
+    await button(page, 'Menu').click();
+    await button(page, 'Export progress').dblclick();
+    await expect.poll(() => downloads).toEqual([expect.any(String), 'lockstep-progress.txt']);
+});

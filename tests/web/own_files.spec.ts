@@ -4,6 +4,7 @@ import { readFileSync, truncateSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { diagram } from './support/diagram';
+import { unzip } from './support/exports';
 import { expect, expectAccessible, reducedMotion, test } from './support/fixtures';
 import {
     choose,
@@ -259,4 +260,62 @@ test('a missing item is a warning, and its callout keeps its text', async ({ pag
         "crowns.md:10:10: warning: the diagram has no item 'crown/S1'",
     );
     await expect(page.locator('svg text').getByText('Look here', { exact: true })).toBeVisible();
+});
+
+const deckOn = (subject: string) =>
+    `---\nmarp: true\n---\n# ${subject}\n\n---\n## Why ${subject} matters\n\n![A rack](rack.png)\n\n- How ${subject} works\n- When ${subject} fails\n`;
+
+test('decks with one file name are all kept, also from two tabs', async ({ page, context }) => {
+    const other = await context.newPage();
+    for (const tab of [page, other]) await tab.goto('#/teach');
+    const open = async (tab: Page, text: string, notice: string) => {
+        await choose(tab, [write('slides.md', text), write('rack.png', picture)]);
+        await expect(tab.locator('.notice').last()).toContainText(notice);
+    };
+    await expect(other.getByRole('region', { name: 'Your files' })).toBeVisible();
+    await open(page, deckOn('Raft'), 'Added “Raft”');
+    await open(page, deckOn('Sharding'), 'Added “Sharding”');
+    await open(other, deckOn('Gossip'), 'Added “Gossip”');
+    await page.reload();
+    await open(page, `${deckOn('Sharding')}- One more point\n`, 'Updated “Sharding”');
+    await page.reload();
+    await expect(rows(page)).toHaveText([/^Raft/, /^Sharding/, /^Gossip/]);
+});
+
+test('a pack with another’s id is kept beside it', async ({ page }) => {
+    await page.goto('#/teach');
+    for (const title of ['Systems', 'Databases']) {
+        const files = {
+            'course.md': course.replace('Systems', title),
+            'one.md': lessonText(`${title} 1`, `All about ${title}.`),
+        };
+        await choose(page, write('course.zip', zipOf(files)));
+        await expect(page.locator('.notice').last()).toContainText(`Added “${title}”`);
+    }
+    await page.reload();
+    await expect(rows(page)).toHaveText([/^Systems/, /^Databases/]);
+});
+
+test('a deck with an added figure downloads under its own name, with its images', async ({
+    page,
+}) => {
+    await page.goto('#/teach');
+    await choose(page, [write('slides.md', deckOn('Raft')), write('rack.png', picture)]);
+    await expect(rows(page)).toHaveCount(1);
+    await page.goto('#/figure/raft/figure-8-logs');
+    await page.reload();
+    await press(page, 'Add to lecture…');
+    const download = page.waitForEvent('download');
+    await page.getByRole('dialog').getByRole('button', { name: /^Raft/ }).click();
+    expect((await download).suggestedFilename()).toBe('slides-lecture.zip');
+    const files = unzip(await (await download).path());
+    expect([...files.keys()].sort()).toEqual([
+        expect.stringMatching(/\.lockstep-figure$/),
+        'slides-lecture/slides-images/rack.png',
+        'slides-lecture/slides-lecture.md',
+    ]);
+    for (const [name, bytes] of files) write(name, bytes);
+    expect(nativeErrors('slides-lecture/slides-lecture.md')).not.toContain('error:');
+    await page.goto('#/teach');
+    await expect(rows(page).filter({ hasText: 'slides-lecture.md' })).toHaveCount(1);
 });

@@ -219,3 +219,19 @@ test.describe('on a phone', () => {
         await expect(page.getByRole('dialog', { name: 'sharding' })).toBeVisible();
     });
 });
+
+test('exported progress carries the student’s name to another browser', async ({ page }) => {
+    const student = { 'lockstep/name': 'Zoë O’Neil', 'lockstep/student-id': '1001' };
+    await page.goto('#/');
+    await page.evaluate((items) => Object.assign(localStorage, items).length, student);
+    await button(page, 'Menu').click();
+    const download = page.waitForEvent('download');
+    await button(page, 'Export progress').click();
+    await page.evaluate(() => {
+        localStorage.clear();
+    });
+    await page.locator('input[type=file]').setInputFiles(await (await download).path());
+    await expect
+        .poll(() => page.evaluate(() => Object.fromEntries(Object.entries<string>(localStorage))))
+        .toMatchObject(student);
+});

@@ -2,7 +2,8 @@
 // The progress and links that released versions saved in the browser still open in full.
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { item } from './support/diagram';
+import { chooseFrom } from './support/commands';
+import { item, position } from './support/diagram';
 import { button, expect, reducedMotion, test } from './support/fixtures';
 import { root } from './support/programs';
 import { Student } from './support/student';
@@ -154,6 +155,46 @@ test('the skills and the exam of 0.6.0 are restored', async ({ page }) => {
     await expect(page.locator('header')).toContainText('1 of 5');
     await expect(page.getByRole('timer')).toHaveCount(0);
     await expect(page.getByLabel('Your answer')).toHaveValue('12');
+});
+
+async function expectSystemOf070(page: Page) {
+    await expect(position(page)).toContainText('Step 95 ');
+    await expect(item(page, 'part/cache')).toBeAttached();
+    await expect(page.getByRole('log')).toContainText('Request 30 succeeds after 11 ms.');
+}
+
+test('the links of 0.7.0 open', async ({ page }) => {
+    await page.goto(read('0.7.0', 'share-fragment.txt').trim());
+    await expectSystemOf070(page);
+    await page.goto(read('0.7.0', 'scenario-fragment.txt').trim());
+    await expect(page.getByTitle('Choose a topic or scenario')).toContainText('A late proposer');
+    await page.goto(read('0.7.0', 'lesson-fragment.txt').trim());
+    await expect(page.getByRole('heading', { name: 'Collecting promises' })).toBeVisible();
+});
+
+test('the progress and the runs of 0.7.0 are restored', async ({ page }) => {
+    await useStorageOf(page, '0.7.0');
+    await page.goto('#/lesson/paxos/one-proposer');
+    await expect(page.getByRole('heading', { name: 'Collecting promises' })).toBeVisible();
+    await page.goto('#/');
+    await button(page, 'Menu').click();
+    expect((await download(page, 'Export progress')).match(/^answer .*/gm)).toEqual([
+        'answer right 2',
+        'answer wrong 3',
+    ]);
+    await page.goto('#/sandbox/paxos?resume');
+    await chooseFrom(page, 'Menu', 'File', 'Recent runs', /^Run left on/);
+    await expect(position(page)).toContainText('Step 5 ');
+    await expect(page.getByRole('log')).toContainText('A2 crashes.');
+    await page.goto('#/sandbox/design?resume');
+    await expectSystemOf070(page);
+});
+
+test('opening a scenario keeps the latest run of 0.7.0', async ({ page }) => {
+    await useStorageOf(page, '0.7.0');
+    await page.goto('#/sandbox/design/a-lost-cache-server');
+    await chooseFrom(page, 'More', 'Restore previous run');
+    await expectSystemOf070(page);
 });
 
 test('each learner keeps an order of choices of their own', async ({ page }) => {

@@ -68,7 +68,7 @@ test('a saved run opens at its violation, and refuses what it did not record', a
     await expect(button(page, / is violated$/)).toBeVisible();
 });
 
-test('a run that is too large for a link says so, and can be downloaded', async ({ page }) => {
+test('a run that is too large for a link is autosaved, and can be downloaded', async ({ page }) => {
     await page.goto('#/sandbox');
     await choose(page, recordLargeRun());
     await chooseFrom(page, 'Export', 'Share as a link…');
@@ -79,10 +79,10 @@ test('a run that is too large for a link says so, and can be downloaded', async 
     await timeline(page).fill('40');
     await page.locator('[data-i="server/n0"]').click();
     await button(page, 'Crash').click();
-    await expect(page.getByRole('alert')).toContainText('too large to autosave');
-    await expectAccessible(page);
+    await expect(page).toHaveURL(/#\/saved\//);
+    await expect(page.getByRole('alert')).toHaveCount(0);
     const download = page.waitForEvent('download');
-    await button(page, 'Download the run').click();
+    await chooseFrom(page, 'Export', 'Download the run');
     expect((await download).suggestedFilename()).toBe('random-run.lockstep');
     const saved = await (await download).path();
     expect(lockstep('run', saved)).toContain('crash n0');
@@ -92,7 +92,9 @@ test('a run that is too large for a link says so, and can be downloaded', async 
     await page.goBack();
     await expect(position(page)).toContainText('Step 41 ');
     await page.reload();
-    await expect(page.getByRole('main')).toContainText('open the file again');
+    await expect(page).toHaveTitle(/^random\.lockstep/);
+    await expect(position(page)).toContainText('Step 41 ');
+    await page.goto('#/sandbox');
     await choose(page, saved);
     await expect(position(page)).toContainText('Step 41 ');
 });

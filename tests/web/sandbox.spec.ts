@@ -214,7 +214,7 @@ test('runs that were left for a scenario survive a reload and a closed tab', asy
         await expect(position(page)).toContainText(`Step ${steps} `);
         await expect
             .poll(() => page.evaluate(() => localStorage.getItem('lockstep/latest-run/raft')))
-            .toContain('#/run/');
+            .toContain('#/saved/');
         await page.goto('#/sandbox/raft/split-vote');
         await expect(server(page, 'S5')).toBeVisible();
     }

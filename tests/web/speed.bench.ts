@@ -256,6 +256,34 @@ test('a system that loses a cache server animates', async ({ page }) => {
     report('Animation of a lost cache server', rate, 'frames/s').toBeGreaterThanOrEqual(58);
 });
 
+test('a long run is autosaved while it plays', async ({ page }) => {
+    // An autosave is a timer that writes a run to local storage.
+    await page.addInitScript(() => {
+        const schedule = setTimeout;
+        const latest = () => {
+            const link = localStorage.getItem('lockstep/latest-run/design') ?? '';
+            return localStorage.getItem(link.replace('#/saved/', 'lockstep/runs/'));
+        };
+        const timed = (work: () => void) => () => {
+            const [before, start] = [latest(), performance.now()];
+            work();
+            const end = performance.now();
+            if (latest() !== before) performance.measure('autosave', { start, end });
+        };
+        Object.assign(window, {
+            setTimeout: (work: () => void, delay: number) => schedule(timed(work), delay),
+        });
+    });
+    await page.goto(linkTo(`${LOST_CACHE_SERVER}step 100000\n`));
+    await button(page, 'Play').click();
+    await page.waitForTimeout(15_000);
+    const times = await page.evaluate(() =>
+        performance.getEntriesByName('autosave').map(({ duration }) => duration),
+    );
+    expect(times.length).toBeGreaterThan(10);
+    report('Slowest autosave', Math.max(...times), 'ms').toBeLessThanOrEqual(4);
+});
+
 test('a point is dragged on a ring with 1,000 keys', async ({ page }) => {
     await page.goto(linkTo('topic ring\nservers A B C D\nvnodes 1\nkeys 1000\n'));
     const point = item(page, 'point/A/0');

@@ -283,3 +283,41 @@ test.describe('on a phone', () => {
         await expect(page.getByText(/^Solve 3 in a row/)).toBeVisible();
     });
 });
+
+for (const input of ['clicks', 'presses of Enter']) {
+    test(`two quick ${input} start one exam`, async ({ page }) => {
+        await page.goto('#/new-exam/raft');
+        // Both arrive before the page has changed.
+        await button(page, 'Start exam').evaluate(
+            (start, details) => {
+                for (const detail of details)
+                    start.dispatchEvent(
+                        new MouseEvent('click', { detail, bubbles: true, cancelable: true }),
+                    );
+            },
+            input === 'clicks' ? [1, 2] : [0, 0],
+        );
+        await expect(page.locator('header')).toContainText('1 of');
+        await page.goto('#/new-exam/raft');
+        await expect(button(page, 'Discard…')).toHaveCount(1);
+    });
+}
+
+test('a note on an exam’s mistake survives a reload', async ({ page }) => {
+    await page.goto('#/new-exam/scale');
+    await press(page, 'Start exam');
+    await new Student(page, 'mouse').continueToTask();
+    await page.getByLabel('Your answer').fill('987654');
+    await press(page, 'Next', 'Finish or pause', 'Finish and see results');
+    const explain = async () => {
+        await button(page, 'Explain and run').first().click();
+        await new Student(page, 'mouse').continueToTask();
+    };
+    await explain();
+    await press(page, 'Add a note');
+    await page.getByLabel('What did you miss?').fill('Check the units');
+    await page.reload();
+    await expect(page.getByText('Your note: Check the units')).toBeVisible();
+    await explain();
+    await expect(page.getByLabel('What did you miss?')).toHaveValue('Check the units');
+});

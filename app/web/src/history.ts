@@ -169,6 +169,7 @@ export const pushEntry = (state: unknown, link: string) =>
 /** Opens a link, even if it is the current one. */
 export function openLink(link: string, { replaces = false } = {}): void {
     fromPageEntry(() => {
+        isChangingPage = true;
         if (location.hash === link) dispatchEvent(new HashChangeEvent('hashchange'));
         else if (replaces) location.replace(link);
         else location.hash = link;
@@ -181,6 +182,9 @@ export function goToPreviousPage(): void {
         history.back();
     });
 }
+
+/** A link has been followed, but the previous page is still on screen. */
+export const isPageChanging = () => isChangingPage || waiting.length > 0;
 
 /** Call this once a link's page is on screen, and the previous page's overlays are gone. */
 export function finishPageChange(): void {

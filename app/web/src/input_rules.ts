@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Rules for the mouse and the keyboard that hold on every screen.
+import { isPageChanging } from './history';
 
 const CONTROLS = 'button, a, label, summary';
+/** These create a document, a part of one or a download. Steppers and toggles can be repeated. */
+const SINGLE_CLICK_CONTROLS = `[type=submit], .compare-button, .figure-save,
+    :is(dialog, .page, .figure-footer) button:not([aria-label], [aria-pressed], [aria-expanded])`;
 const ACTION_AREAS = 'main.sandbox, .lesson .stage, .what-if-panel';
 /** A keyboard user keeps their place among a goal's controls. */
 const POINTER_AREAS = `${ACTION_AREAS}, .sandbox-bar, [aria-label=Goal] [data-controls]`;
@@ -10,8 +14,9 @@ const closest = (target: EventTarget | null, selector: string) =>
     target instanceof Element ? target.closest(selector) : null;
 
 /**
- * Drops the second click of a double click if the first one has changed what is under the pointer.
- * Otherwise a double click on Continue would also press the button that takes its place.
+ * Drops the second click of a double click if the first one has changed what is under the pointer,
+ * or has created something. Otherwise a double click on Continue would also press the button that
+ * takes its place, and one on Start exam would make two exams.
  */
 function guardDoubleClicks() {
     let first: { control: Element | null; label: string | null | undefined } | undefined;
@@ -29,12 +34,20 @@ function guardDoubleClicks() {
             first = { control, label };
         } else if (control && first) {
             const leadsOn = isMouse && control.matches('.lesson-footer button:not([aria-label])');
-            if (control === first.control && label === first.label && !leadsOn) return;
+            const isRepeatable = !leadsOn && !control.matches(SINGLE_CLICK_CONTROLS);
+            if (control === first.control && label === first.label && isRepeatable) return;
             event.preventDefault();
             event.stopPropagation();
         }
     };
     addEventListener('click', onClick, true);
+    // A form stays on screen for a moment after it has opened the next page.
+    const onSubmit = (event: Event) => {
+        if (!isPageChanging()) return;
+        event.preventDefault();
+        event.stopPropagation();
+    };
+    addEventListener('submit', onSubmit, true);
     // Holding Enter would go on to press whichever button comes next.
     addEventListener('keydown', (event) => {
         if (event.repeat && event.key === 'Enter' && closest(event.target, '.lesson'))

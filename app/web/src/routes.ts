@@ -5,7 +5,7 @@ import { fromBase64, toBase64, transform } from './bytes';
 import { holdRun, readHeldRun } from './held_runs';
 import { entryLink, entryState, openLink, replaceEntry } from './history';
 import type { Command, LessonBookmark, SearchHit, StudyAction } from './protocol';
-import { readLatestRun } from './saved_runs';
+import { isSavedRunLink, loadRun, readLatestRun } from './saved_runs';
 
 const MAX_LINK_LENGTH = 64_000;
 const MAX_SCRIPT_BYTES = 1_000_000;
@@ -14,6 +14,8 @@ const DAMAGED = 'This link is damaged or incomplete. Check that you copied all o
 const TOO_LARGE = `This link is too large. A link can have at most ${MAX_LINK_LENGTH.toLocaleString('en-US')} characters and 1 MB of script.`;
 const NOT_HELD =
     'This run was too large for a link, so it was kept only in the tab that it came from. Open the run again.';
+const NOT_SAVED_HERE =
+    'This link is to a run that another browser has saved. Download the run there, and open the file.';
 
 // A link to a held run has this, followed by its key, in place of the packed script.
 const HELD = '~';
@@ -105,7 +107,7 @@ export async function packScript(script: string): Promise<string> {
 export async function unpackScript(packed: string): Promise<string> {
     if (isHeldRun(packed)) {
         const held = readHeldRun(packed.slice(HELD.length));
-        if (held === null) throw new MissingRun();
+        if (held === null) throw new MissingRun(NOT_HELD);
         return held;
     }
     const bytes = fromBase64(packed.replaceAll('-', '+').replaceAll('_', '/'));
@@ -125,9 +127,14 @@ function lessonCommand(id: string, page: string | null): Command {
     return { call: 'openLesson', id, page: checkedName(page), bookmark };
 }
 
-/** The history entry of a draft holds a link to the run that Cancel returns to. */
-async function runCommand(script: string, isSetUp: boolean): Promise<Command> {
-    const earlier = entryState();
+/**
+ * The history entry of a run holds the link to its autosave. That of a draft holds a link to the
+ * run that Cancel returns to.
+ */
+async function runCommand(packed: string, isSetUp: boolean, earlier: unknown): Promise<Command> {
+    const saved = !isSetUp && isSavedRunLink(earlier) && (await loadRun(earlier));
+    if (saved) return { call: 'openSandbox', ...saved };
+    const script = await unpackScript(packed);
     if (isSetUp && typeof earlier === 'string') {
         const route = await routeOf(earlier.replace(/\?.*/, ''));
         if (route.page === 'screen' && route.open.call === 'openSandbox')
@@ -192,8 +199,16 @@ async function parse(fragment: string, teachingPage?: TeachingPage): Promise<Rou
             );
         case 'file':
             return screen({ call: 'openRunFile' });
-        case 'run':
-            return screen(await runCommand(await unpackScript(name), `?${query ?? ''}` === SET_UP));
+        case 'saved': {
+            const saved = await loadRun(`#/${location}`);
+            if (!saved) throw new MissingRun(NOT_SAVED_HERE);
+            return screen({ call: 'openSandbox', ...saved });
+        }
+        case 'run': {
+            // A link from storage or from a draft's entry has no history entry of its own.
+            const state = fragment === window.location.hash ? entryState() : null;
+            return screen(await runCommand(name, `?${query ?? ''}` === SET_UP, state));
+        }
         default:
             throw new SyntaxError(page);
     }
@@ -204,14 +219,15 @@ export async function routeOf(fragment: string, teachingPage?: TeachingPage): Pr
     try {
         return await parse(fragment, teachingPage);
     } catch (error) {
-        if (error instanceof MissingRun) return { page: 'error', message: NOT_HELD };
+        if (error instanceof MissingRun) return { page: 'error', message: error.message };
         return { page: 'error', message: error instanceof RangeError ? TOO_LARGE : DAMAGED };
     }
 }
 
 /** Updates the address bar without opening anything. */
-export function showInAddressBar(link: string, earlierRun: string | null = null): void {
-    if (entryLink() !== link) replaceEntry(earlierRun, link);
+export function showInAddressBar(link: string, run: string | null = null): void {
+    const hasOtherRun = (run !== null || isSavedRunLink(entryState())) && entryState() !== run;
+    if (entryLink() !== link || hasOtherRun) replaceEntry(run, link);
 }
 
 let nextNotice = '';

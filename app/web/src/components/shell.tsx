@@ -23,7 +23,7 @@ export function ProgressEntries() {
     const fileInput = useRef<HTMLInputElement>(null);
     const [result, setResult] = useState({ succeeded: true, message: '' });
     const exportProgress = () => {
-        const { name, text } = store.query('exportProgress', {});
+        const { name, text } = store.query('exportProgress', store.storage.student);
         saveFile(name, text);
         setResult({
             succeeded: true,
@@ -35,9 +35,10 @@ export function ProgressEntries() {
         if (text === undefined) return;
         input.value = '';
         const message = await store.loadCourses();
-        setResult(
-            message ? { succeeded: false, message } : store.query('importProgress', { text }),
-        );
+        const imported = message ? null : store.query('importProgress', { text });
+        if (imported?.studentName && !store.storage.student.name)
+            store.storage.saveStudent({ name: imported.studentName, id: imported.studentId });
+        setResult(imported ?? { succeeded: false, message });
         store.refresh();
     };
     return (

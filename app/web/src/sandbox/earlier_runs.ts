@@ -14,14 +14,14 @@ interface EarlierRuns {
 const timeFormat = new Intl.DateTimeFormat('en-US', { dateStyle: 'medium', timeStyle: 'medium' });
 
 export function earlierRuns(store: Store, view: SandboxView, offersSaved: boolean): EarlierRuns {
-    const saved = offersSaved && !store.platform ? recentRuns(view.topic) : [];
+    const saved = offersSaved && !store.platform ? recentRuns(view.topic, view.runId) : [];
     const recent = saved.map(({ link, time }) => ({
         label: `Run left on ${timeFormat.format(time)}`,
         run: () => {
             navigate(link);
         },
     }));
-    // The engine's copy is complete even if the run is too large for a link.
+    // The engine's copy needs no replay.
     const restoreFromMemory = () => {
         store.send({ call: 'previousRun' });
     };

@@ -1,87 +1,157 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Turns the sandbox's run into a link, and keeps that link in the address bar.
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { entryLink, entryState } from '../history';
+// Turns the sandbox's run into a link, and autosaves it in storage and in the address bar.
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { entryLink, isPageChanging } from '../history';
 import type { SandboxView } from '../protocol';
 import { links, packScript, runLink, SET_UP, showInAddressBar } from '../routes';
-import { saveLatestRun } from '../saved_runs';
+import { saveRun, writeLatestRun } from '../saved_runs';
 import { type Store, useStore } from '../store';
 
-// Writing a link replays the whole run, so longer runs wait for a pause, or for Share.
-const MAX_STEPS_WHILE_PLAYING = 2000;
-const MAX_STEPS_IN_ADDRESS_BAR = 20_000;
-const LINK_DELAY_MS = 700;
+// Browsers limit how often a page may change its address.
+const SAVE_INTERVAL_MS = 500;
+// Only a run that records a program's output gets this long. Writing it can take a whole frame.
+const MAX_QUICK_SCRIPT_LENGTH = 100_000;
 
 const linkToScenario = ({ topic, scenarios, scenario = 0 }: SandboxView) =>
     links.sandbox(topic, scenarios[scenario]?.id);
 
-async function linkToRun(view: SandboxView, store: Store): Promise<string | null> {
-    const isAtStart = view.isUnchanged && view.stage.step === 0;
-    return isAtStart
-        ? linkToScenario(view)
-        : runLink(store.query('script', { ignoresDraft: true }));
-}
+const scriptOfRun = (store: Store) => store.query('script', { ignoresDraft: true });
+
+export const isChanged = (view: SandboxView) => !view.isUnchanged && !view.isAsOpened;
+
+const linkToRun = async (view: SandboxView, script: string) =>
+    view.isUnchanged && view.stage.step === 0 ? linkToScenario(view) : runLink(script);
 
 export const linkTo = (view: SandboxView, store: Store) =>
-    view.setUp ? runLink(store.query('script', {}), SET_UP) : linkToRun(view, store);
+    view.setUp ? runLink(store.query('script', {}), SET_UP) : linkToRun(view, scriptOfRun(store));
+
+/** Returns the link to the saved run, or null. A large file is not copied until it is changed. */
+async function storeRun(view: SandboxView, script: string): Promise<string | null> {
+    if (script.length > MAX_QUICK_SCRIPT_LENGTH && !isChanged(view)) return null;
+    const { topic, runId: id, fileName, scenarios, scenario = -1 } = view;
+    const run = {
+        id,
+        fileName,
+        scenario: scenarios[scenario]?.id ?? '',
+        isChanged: isChanged(view),
+    };
+    return saveRun(topic, run, script);
+}
 
 /**
- * Keeps the user's own run in the address bar, so that it survives a reload, and saves its link
- * for the next visit to the topic. Returns false if the run is too large for that.
+ * The address bar gets a link that anyone can open. The history entry gets the link to the saved
+ * run, which a reload prefers: it can be newer, and has the run's scenario and file name.
  */
-export function useRunInAddressBar(view: SandboxView, isEmbedded: boolean): boolean {
+class RunAutosave {
+    private timer: ReturnType<typeof setTimeout> | undefined;
+    private lastTime = -Infinity;
+    private saves = 0;
+    /** The state in which a slow run was last saved. */
+    private slowRun: { edits: string; position: string } | null = null;
+    private readonly listeners = new AbortController();
+
+    constructor(
+        private readonly store: Store,
+        private readonly isEmbedded: boolean,
+        private readonly onSaved: (isSaved: boolean) => void,
+    ) {}
+
+    get usesStorage(): boolean {
+        return !this.isEmbedded && !this.store.platform;
+    }
+
+    start() {
+        const options = { signal: this.listeners.signal, capture: true };
+        for (const type of ['hashchange', 'pagehide', 'visibilitychange'])
+            addEventListener(type, () => void this.save(true), options);
+    }
+
+    stop() {
+        clearTimeout(this.timer);
+        this.listeners.abort();
+    }
+
+    /** After a quiet moment, an edit is saved at once. */
+    schedule() {
+        this.timer ??= setTimeout(
+            () => {
+                this.timer = undefined;
+                void this.save(false);
+            },
+            this.lastTime + SAVE_INTERVAL_MS - performance.now(),
+        );
+    }
+
+    private async save(isLeaving: boolean) {
+        const { store } = this;
+        const { view } = store;
+        if (view.kind !== 'sandbox' || store.hasCrashed) return;
+        // After Cancel or Undo, the address bar may still hold what was discarded.
+        if (view.isUnchanged && !view.setUp && !/\/(run|saved)\//.test(entryLink())) return;
+        const edits = `${view.runId} ${view.edits} ${!view.setUp}`;
+        const position = `${view.branch} ${view.stage.step}`;
+        const isMoving = view.stage.isPlaying && !isLeaving;
+        if (this.slowRun?.edits === edits && (isMoving || this.slowRun.position === position))
+            return;
+
+        this.lastTime = performance.now();
+        const turn = ++this.saves;
+        const script = scriptOfRun(store);
+        const draft = view.setUp && store.query('script', {});
+        const isSlow = script.length > MAX_QUICK_SCRIPT_LENGTH && !draft;
+        this.slowRun = isSlow ? { edits, position } : null;
+        const saved = this.usesStorage && !view.isUnchanged ? await storeRun(view, script) : null;
+        const keepsAddress = isSlow && !isChanged(view);
+        const run =
+            isSlow && (saved || keepsAddress) ? saved : ((await linkToRun(view, script)) ?? saved);
+        const link = draft ? await runLink(draft, SET_UP) : run;
+        if (turn !== this.saves || this.listeners.signal.aborted) return;
+        this.onSaved((this.usesStorage ? saved : link) !== null);
+        // The user may have followed another link that has not opened yet.
+        if (!link || isPageChanging()) return;
+        showInAddressBar(
+            this.isEmbedded ? links.embedded(link) : link,
+            saved ?? (draft ? run : null),
+        );
+    }
+}
+
+/** Keeps the user's run for a reload and for later visits. Returns false if that has failed. */
+export function useRunAutosave(view: SandboxView, isEmbedded: boolean): boolean {
     const store = useStore();
-    // Once a run has been too large for a link, it is not written again until it is shorter.
-    const [maxSteps, setMaxSteps] = useState(MAX_STEPS_IN_ADDRESS_BAR);
-    const { isPlaying, steps } = view.setUp ? { isPlaying: false, steps: 0 } : view.stage;
-    // After Cancel or Undo, the address bar may still hold what was discarded.
-    const isDue =
-        (view.setUp !== undefined || !view.isUnchanged || location.hash.includes('/run/')) &&
-        steps <= Math.min(maxSteps, isPlaying ? MAX_STEPS_WHILE_PLAYING : Infinity);
-    // The run cannot change while Set up is open, so its link is written only once.
-    const earlierRun = useRef<Promise<string | null> | null>(null);
-    if (!view.setUp) earlierRun.current = null;
-    const isResumable = !isEmbedded && !store.platform;
+    const [isSaved, setSaved] = useState(true);
+    const autosave = useMemo(
+        () => new RunAutosave(store, isEmbedded, setSaved),
+        [store, isEmbedded],
+    );
     const scenarioLink = view.isUnchanged && linkToScenario(view);
     useLayoutEffect(() => {
-        if (isResumable && scenarioLink) saveLatestRun(view, scenarioLink, entryLink());
+        if (autosave.usesStorage && scenarioLink) writeLatestRun(view.topic, scenarioLink);
         // An older link's number or alias gives way to the id.
         if (scenarioLink && !store.isOpeningLink && /\/sandbox\/[^/?]+\/./.test(entryLink()))
             showInAddressBar(isEmbedded ? links.embedded(scenarioLink) : scenarioLink);
     }, [scenarioLink]);
-    const pausedView = isPlaying ? null : view;
     useLayoutEffect(() => {
-        if (!isDue) return;
-        let isCurrent = true;
-        let address = entryLink();
-        const update = async () => {
-            const latest = store.view;
-            if (latest.kind !== 'sandbox' || (pausedView && pausedView !== latest)) return;
-            if (latest.setUp && latest.stage.steps <= MAX_STEPS_IN_ADDRESS_BAR)
-                earlierRun.current ??= linkToRun(latest, store);
-            const [link, earlier] = await Promise.all([linkTo(latest, store), earlierRun.current]);
-            if (!link) setMaxSteps(latest.stage.steps - 1);
-            // The user may have followed another link that has not opened yet.
-            if (!link || !isCurrent || store.isOpeningLink || entryLink() !== address) return;
-            if (isResumable && !latest.setUp) saveLatestRun(latest, link, address);
-            address = isEmbedded ? links.embedded(link) : link;
-            showInAddressBar(address, earlier);
-        };
-        const timer = (pausedView ? setTimeout : setInterval)(() => void update(), LINK_DELAY_MS);
+        autosave.start();
         return () => {
-            isCurrent = false;
-            clearTimeout(timer);
+            autosave.stop();
         };
-    }, [store, pausedView, isEmbedded, isDue]);
-    return steps <= maxSteps;
+    }, [autosave]);
+    useLayoutEffect(() => {
+        autosave.schedule();
+    }, [autosave, view, store.revision]);
+    return isSaved;
 }
 
-/** Packs the run for another screen. The way back then leads to this step, even without an autosave. */
+/** Packs the run for another screen. The way back then leads to this step, even in a scenario. */
 export async function packRun(store: Store): Promise<string> {
     const { view } = store;
-    const packed = await packScript(store.query('script', {}));
-    if (view.kind !== 'sandbox') return packed;
-    if (view.setUp) showInAddressBar(links.run(packed) + SET_UP, entryState() as string | null);
-    else if (!view.fileName || location.hash !== links.runFile) showInAddressBar(links.run(packed));
+    const script = store.query('script', {});
+    if (view.kind !== 'sandbox') return packScript(script);
+    const run = view.setUp ? scriptOfRun(store) : script;
+    const saved = await storeRun(view, run);
+    const packed = await packScript(script);
+    if (view.setUp) showInAddressBar(links.run(packed) + SET_UP, saved ?? (await runLink(run)));
+    else if (saved || location.hash !== links.runFile) showInAddressBar(links.run(packed), saved);
     return packed;
 }

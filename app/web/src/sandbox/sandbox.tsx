@@ -16,7 +16,7 @@ import { SandboxDialog } from './dialogs';
 import { SandboxFooter } from './footer';
 import { SandboxHeader } from './header';
 import { SidePanel } from './panels';
-import { useRunInAddressBar } from './run_link';
+import { isChanged, useRunAutosave } from './run_link';
 import { SetUpFooter, SetUpTools } from './set_up';
 import { QuickSettings } from './settings';
 import { DownloadButton } from './share';
@@ -46,12 +46,12 @@ function useTeaching(): CommandHost['withTeaching'] {
     };
 }
 
-const TOO_LARGE = 'This run is too large to autosave, so reloading the page loses your changes.';
+const NOT_SAVED = 'This run could not be saved in your browser. To keep your changes, download it.';
 
 /** They take their space from the diagram, so no control moves. */
 function Banners({ view, isEmbedded }: { view: SandboxView; isEmbedded: boolean }) {
-    const isSaved = useRunInAddressBar(view, isEmbedded) || view.isUnchanged || view.isAsOpened;
-    useWarning(isSaved ? '' : TOO_LARGE, {
+    const isSaved = useRunAutosave(view, isEmbedded) || !isChanged(view);
+    useWarning(isSaved ? '' : NOT_SAVED, {
         action: <DownloadButton view={view} kind="link" />,
         asksBeforeLeaving: true,
     });

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import type { VNode } from 'preact';
 import { Problem } from '../../components/shell';
-import { entryLink, pushEntry } from '../../history';
-import { isHeldRun, links, unpackScript } from '../../routes';
-import { saveLatestRun } from '../../saved_runs';
+import { entryLink, entryState, pushEntry } from '../../history';
+import { unpackScript } from '../../routes';
 import { packRun } from '../../sandbox/run_link';
 import type { Store } from '../../store';
 import { linkToComparison } from './files';
@@ -25,16 +24,15 @@ export async function compareRun(store: Store, onClose: () => void): Promise<VNo
     if (view.kind !== 'sandbox') return null;
     const error = store.query('loadCompare', { source: { screen: true } });
     if (error) throw new Error(error);
-    const [run, link] = await Promise.all([packRun(store), linkToComparison(store)]);
-    // After a reload, Run finds it here.
-    if (!isHeldRun(run)) saveLatestRun(view, links.run(run), entryLink());
+    const [, link] = await Promise.all([packRun(store), linkToComparison(store)]);
     const runAddress = entryLink();
+    const runState = entryState();
     // Unlike navigating, this leaves the sandbox open.
     await pushEntry(null, link);
     return (
         <ComparePage
             onReturn={() => {
-                void pushEntry(null, runAddress).then(onClose);
+                void pushEntry(runState, runAddress).then(onClose);
             }}
         />
     );

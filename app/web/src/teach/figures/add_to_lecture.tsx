@@ -11,9 +11,15 @@ async function addFigure(store: Store, lecture: { id?: string }): Promise<string
     const exported = store.query('addFigureToLecture', lecture);
     if ('error' in exported) return exported.error;
     const files = await takeFiles(store, exported);
-    const { key, title } = await keepLecture(store, files);
-    await saveFiles(store, files);
-    const notice = `Added the figure to “${title}” on the Teach page. Keep the downloaded files in the lecture’s folder.`;
+    const { key, title } = await keepLecture(store, files, lecture.id);
+    // Separate downloads would lose the images' folders.
+    const zip = await takeFiles(store, store.query('zipOwnFile', { key }));
+    await saveFiles(store, zip.length > 0 ? zip : files);
+    const advice =
+        zip.length > 0
+            ? 'The downloaded zip file has the lecture and its images.'
+            : 'Keep the downloaded files in the lecture’s folder.';
+    const notice = `Added the figure to “${title}” on the Teach page. ${advice}`;
     return unsaved.has(key) ? `${notice} ${NOT_SAVED}` : notice;
 }
 

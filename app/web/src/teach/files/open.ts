@@ -58,6 +58,8 @@ export async function openFiles(store: Store, chosen: Chosen[]): Promise<string[
     let result: OpenResult;
     try {
         const selection = await listFiles(chosen);
+        // What another tab has opened since may have the same id.
+        await restoreOwnFiles(store);
         result = await openInEngine(store, selection);
         for (const { key, deck } of result.opened) if (deck) deckSelections.set(key, selection);
     } catch (error) {
@@ -88,11 +90,11 @@ export async function openFiles(store: Store, chosen: Chosen[]): Promise<string[
 }
 
 /** Converts a deck again, with this tool and topic. */
-export async function reconvertDeck(store: Store, { key, deck, tool, topic }: OwnFile) {
+export async function reconvertDeck(store: Store, { key, id, deck, tool, topic }: OwnFile) {
     const selection = deckSelections.get(key);
     if (!selection) return;
     try {
-        const result = await openInEngine(store, selection, { deck, tool, topic });
+        const result = await openInEngine(store, selection, id, { deck, tool, topic });
         problemsByKey.set(key, store.query('checkOwnFile', { key }));
         await keepCopies(store, result);
         if (result.errors[0]) store.complain(result.errors[0]);
@@ -105,8 +107,9 @@ export async function reconvertDeck(store: Store, { key, deck, tool, topic }: Ow
 }
 
 /** Adds or updates a lecture without leaving the page. It keeps the images that it already has. */
-export async function keepLecture(store: Store, files: File[]): Promise<OwnFile> {
-    const result = await openInEngine(store, await listFiles(files));
+export async function keepLecture(store: Store, files: File[], id = ''): Promise<OwnFile> {
+    await restoreOwnFiles(store);
+    const result = await openInEngine(store, await listFiles(files), id);
     const [lecture] = result.opened;
     if (!lecture) throw new Error(result.errors[0] ?? NO_LESSONS);
     problemsByKey.set(lecture.key, store.query('checkOwnFile', { key: lecture.key }));
@@ -114,12 +117,15 @@ export async function keepLecture(store: Store, files: File[]): Promise<OwnFile>
     return lecture;
 }
 
+/** Opens the saved files that this tab does not have yet. */
 export async function restoreOwnFiles(store: Store): Promise<void> {
     for (const { key, contents, problems = [] } of await loadSaved()) {
+        if (store.query('ownFiles', {}).some((file) => file.key === key)) continue;
         problemsByKey.set(key, problems);
         const files = new Map([...contents].map(([path, bytes]) => [path, new Blob([bytes])]));
+        const id = key.slice(key.indexOf('/') + 1);
         // Reading can be cut short by a reload, which is no reason to delete the copy.
-        const error = (await openInEngine(store, files).catch(() => null))?.errors[0];
+        const error = (await openInEngine(store, files, id).catch(() => null))?.errors[0];
         if (!error) continue;
         // A copy that is not listed could never be removed.
         await deleteSaved(key);

@@ -59,6 +59,8 @@ export async function listFiles(chosen: Chosen[]): Promise<Map<string, Blob>> {
 async function copyAndOpen(
     store: Store,
     selection: Map<string, Blob>,
+    /** The id of the entry that the selection restores or updates, if that is known. */
+    id = '',
     only?: { deck: string; tool: string; topic: string },
 ): Promise<OpenResult> {
     const folder = store.query('clearSelection', {});
@@ -68,7 +70,9 @@ async function copyAndOpen(
             const { files, error } = store.query('filesToCopy', { files: sizes });
             if (error) throw new SelectionError(error);
             if (files.length === 0)
-                return only ? store.query('reopenDeck', only) : store.query('openSelection', {});
+                return only
+                    ? store.query('reopenDeck', { ...only, id })
+                    : store.query('openSelection', { id });
             for (const { path, size } of files) {
                 const bytes = await selection
                     .get(path)
