@@ -115,7 +115,7 @@ test.describe('without motion', () => {
         };
         await page.goto('#/sandbox/balance/a-backup-server');
         const chart = await expectScenario(page);
-        await act(page, 'server/b', 'Crash');
+        await act(page, 'server/b', /^Crash/);
         await expect(page).toHaveURL(/#\/run\//);
         await page.reload();
         expect(await expectScenario(page)).toBe(chart);
@@ -153,6 +153,7 @@ test.describe('without motion', () => {
         await expect(page).toHaveURL(/#\/run\//);
         const other = await context.newPage();
         await other.goto('#/sandbox/raft?resume');
+        await expect(position(other)).toBeVisible();
         const tabs = [
             [page, 'S2', 'S3'],
             [other, 'S3', 'S2'],
@@ -164,6 +165,30 @@ test.describe('without motion', () => {
             expect(script).toContain(`crash ${own}`);
             expect(script).not.toContain(`crash ${foreign}`);
         }
+    });
+
+    test('a reload right after an edit keeps it, and idle tabs write nothing', async ({
+        page,
+        context,
+    }) => {
+        await page.goto('#/sandbox/raft/split-vote');
+        for (const name of ['S1', 'S2']) await act(page, `server/${name}`, 'Crash');
+        await page.reload();
+        expect(await scriptOf(page)).toContain('crash S2');
+        await expect(page.getByTitle('Choose a topic or scenario')).toContainText('Split vote');
+
+        const other = await context.newPage();
+        await other.goto(page.url());
+        await expect(position(other)).toBeVisible();
+        await pause(other, 1000);
+        const hasWritten = await page.evaluate(
+            () =>
+                new Promise((resolve) => {
+                    addEventListener('storage', resolve.bind(null, true));
+                    setTimeout(resolve, 2000, false);
+                }),
+        );
+        expect(hasWritten).toBe(false);
     });
 
     test('a run that storage refuses is still in the address bar', async ({ page }) => {

@@ -16,6 +16,7 @@ import {
 import { isKnownOnDemand } from './on_demand';
 import { fitToPlatformFrame } from './platform_frame';
 import { isTeachingLink, links, routeOf, showInAddressBar } from './routes';
+import { runBeforeReload, setOpenRun } from './saved_runs';
 import { ScormStorage } from './scorm';
 import { hasSavedProgress, readPreference } from './storage';
 import { Store } from './store';
@@ -76,6 +77,9 @@ async function prefetchCourses(store: Store) {
 }
 
 async function start() {
+    const run = runBeforeReload();
+    if (run) showInAddressBar(location.hash, run);
+    setOpenRun(null);
     const [{ engine, teaching }, published] = await Promise.all([startEngine(), loadPublished()]);
     const platform = published.isScorm ? ScormStorage.connect() : null;
     const store = new Store(engine, published, platform, startTeaching);

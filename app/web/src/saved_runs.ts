@@ -7,6 +7,7 @@ import { readPreference, writePreference } from './storage';
 
 const PREFIX = 'lockstep/runs/';
 const LINK_PREFIX = '#/saved/';
+const OPEN_RUN = 'lockstep/open-run';
 const LONG_SCRIPTS = 'scripts';
 // Local storage is written at once, even while the page closes. But it is small, and the user's
 // progress needs it too, so longer scripts go to IndexedDB.
@@ -38,6 +39,9 @@ export interface RecentRun {
 /** By the engine's id of the run. */
 const slots = new Map<string, Slot>();
 
+/** The link that this tab made a topic's latest run most recently. */
+let ownLatestRun = '';
+
 const newId = () => crypto.getRandomValues(new Uint32Array(2)).join('-');
 
 function parseItem(item: string | null): RunItem | null {
@@ -61,10 +65,30 @@ const newestFirst = (a: { time: number }, b: { time: number }) => b.time - a.tim
 export const isSavedRunLink = (link: unknown): link is string =>
     typeof link === 'string' && link.startsWith(LINK_PREFIX);
 
+/** A history entry forgets its run if the address changes during a reload, so the tab keeps it too. */
+export function setOpenRun(link: string | null): void {
+    try {
+        sessionStorage.setItem(OPEN_RUN, link ?? '');
+    } catch {
+        // The history entry is then all there is.
+    }
+}
+
+/** The link to the saved run that was on screen, if this page is a reload. */
+export function runBeforeReload(): string {
+    const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+    try {
+        return visit?.type === 'reload' ? (sessionStorage.getItem(OPEN_RUN) ?? '') : '';
+    } catch {
+        return '';
+    }
+}
+
 /** A link to a saved run or to a scenario. */
 export const readLatestRun = (topic: string): string => readPreference(`latest-run/${topic}`);
 
 export function writeLatestRun(topic: string, link: string): void {
+    ownLatestRun = link;
     const latest = readLatestRun(topic);
     if (latest === link) return;
     if (latest.startsWith('#/run/')) {
@@ -123,6 +147,7 @@ function slotFor(topic: string, { id, isChanged }: SavedRun, script: string): Sl
     const own = slots.get(id);
     // If another tab has continued the run, each keeps its own version.
     if (own && readItem(PREFIX + own.name) === own.item) return own;
+    if (own?.script === script && !isChanged) return own;
     if (!isChanged) pruneUnchangedRuns(script);
     const slot = { name: `${topic}/${newId()}`, item: null, script: '' };
     slots.set(id, slot);
@@ -138,11 +163,11 @@ export async function saveRun(
     run: SavedRun,
     script: string,
 ): Promise<string | null> {
-    const own = slots.get(run.id);
-    const slot = own?.script === script && own.item ? own : slotFor(topic, run, script);
+    const slot = slotFor(topic, run, script);
     const { name } = slot;
     const before = parseItem(slot.item);
-    if (slot.script !== script || !before) {
+    const isNew = slot.script !== script || !before;
+    if (isNew) {
         slot.script = script;
         const isLong = script.length > MAX_ITEM_SCRIPT_LENGTH;
         if (
@@ -167,6 +192,7 @@ export async function saveRun(
         if (!isLong && before && before.script === undefined) void deleteLongScript(name);
     }
     if (isUnsaved(PREFIX + name)) return null;
-    writeLatestRun(topic, LINK_PREFIX + name);
+    // Two idle tabs would otherwise take turns.
+    if (isNew || ownLatestRun !== LINK_PREFIX + name) writeLatestRun(topic, LINK_PREFIX + name);
     return LINK_PREFIX + name;
 }

@@ -4,7 +4,7 @@ import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { entryLink, isPageChanging } from '../history';
 import type { SandboxView } from '../protocol';
 import { links, packScript, runLink, SET_UP, showInAddressBar } from '../routes';
-import { saveRun, writeLatestRun } from '../saved_runs';
+import { saveRun, setOpenRun, writeLatestRun } from '../saved_runs';
 import { type Store, useStore } from '../store';
 
 // Browsers limit how often a page may change its address.
@@ -64,11 +64,13 @@ class RunAutosave {
         const options = { signal: this.listeners.signal, capture: true };
         for (const type of ['hashchange', 'pagehide', 'visibilitychange'])
             addEventListener(type, () => void this.save(true), options);
+        addEventListener('hashchange', setOpenRun.bind(null, null), options);
     }
 
     stop() {
         clearTimeout(this.timer);
         this.listeners.abort();
+        setOpenRun(null);
     }
 
     /** After a quiet moment, an edit is saved at once. */
@@ -80,6 +82,11 @@ class RunAutosave {
             },
             this.lastTime + SAVE_INTERVAL_MS - performance.now(),
         );
+    }
+
+    /** False after a later save, or once the user has followed a link that may not have opened yet. */
+    private ownsEntry(turn: number) {
+        return turn === this.saves && !this.listeners.signal.aborted && !isPageChanging();
     }
 
     private async save(isLeaving: boolean) {
@@ -101,14 +108,14 @@ class RunAutosave {
         const isSlow = script.length > MAX_QUICK_SCRIPT_LENGTH && !draft;
         this.slowRun = isSlow ? { edits, position } : null;
         const saved = this.usesStorage && !view.isUnchanged ? await storeRun(view, script) : null;
+        if (this.ownsEntry(turn)) setOpenRun(saved);
         const keepsAddress = isSlow && !isChanged(view);
         const run =
             isSlow && (saved || keepsAddress) ? saved : ((await linkToRun(view, script)) ?? saved);
         const link = draft ? await runLink(draft, SET_UP) : run;
-        if (turn !== this.saves || this.listeners.signal.aborted) return;
+        if (!this.ownsEntry(turn)) return;
         this.onSaved((this.usesStorage ? saved : link) !== null);
-        // The user may have followed another link that has not opened yet.
-        if (!link || isPageChanging()) return;
+        if (!link) return;
         showInAddressBar(
             this.isEmbedded ? links.embedded(link) : link,
             saved ?? (draft ? run : null),
