@@ -107,7 +107,7 @@ void addGlossary(const LessonFile& file, Surroundings& around,
 
 std::vector<Fault> checkReading(const LessonFile& file, Reading& reading,
                                 const Surroundings& around,
-                                const CheckOptions& options) {
+                                const CheckOptions& options, Faults& warnings) {
     Faults faults;
     std::vector<Node> images;
     faults.addAll(loadImages(reading.lesson, file, &images));
@@ -136,7 +136,8 @@ void checkFile(const LessonFile& file, Reading reading,
                const Surroundings& around, const CheckOptions& options,
                CheckResult& result) {
     Faults warnings;
-    std::vector<Fault> found = checkReading(file, reading, around, options);
+    std::vector<Fault> found =
+        checkReading(file, reading, around, options, warnings);
     const Lesson& lesson = reading.lesson;
     warnAboutMarkup(lesson, warnings);
     warnAboutPageIds(lesson, warnings);
@@ -294,8 +295,9 @@ Surroundings embeddedSurroundings(const Catalog& catalog) {
 std::vector<Fault> checkLesson(const LessonFile& file,
                                const Surroundings& around,
                                const CheckOptions& options) {
+    Faults ignored;
     Reading reading = readLesson(file);
-    return checkReading(file, reading, around, options);
+    return checkReading(file, reading, around, options, ignored);
 }
 
 CheckResult check(const std::vector<std::string>& paths,

@@ -275,7 +275,7 @@ private:
             link && checkLink(name, link.mapped(), usedIds))
             attributes.insert(std::move(link));
         std::string& markup = image_.markup;
-        const std::size_t tagStart = markup.size();
+        const std::size_t startOfTag = markup.size();
         markup += '<' + name;
         for (const auto& [key, value] : attributes) {
             if (key != "xlink:href") addUrlIds(value, usedIds);
@@ -285,7 +285,7 @@ private:
         }
         markup += '>';
         return graph_.add(open_.empty() ? 0 : open_.back().index,
-                          markup.size() - tagStart, attributes["id"],
+                          markup.size() - startOfTag, attributes["id"],
                           std::move(usedIds));
     }
 
