@@ -138,6 +138,7 @@ test.describe('without motion', () => {
             await expect(server(page, 'A1').first()).toBeVisible();
         }
         await page.goto('#/sandbox/raft/split-vote');
+        await expect(server(page, 'S5')).toBeVisible();
         await page.reload();
         await chooseFrom(page, 'Menu', 'File', 'Recent runs');
         await expect(button(page, /^Run left on/)).toHaveCount(count);
