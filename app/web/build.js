@@ -52,6 +52,20 @@ function readCourses() {
     return /** @type {Record<string, Record<string, string>>} */ (parsed);
 }
 
+function listNumberedScenarios() {
+    const archive = readFileSync(join(webFolder, '../window/runs/released_scenarios.json'), 'utf8');
+    /** @type {(text: string) => Record<string, {'0.6.0'?: [number, string]}[]>} */
+    const parse = JSON.parse;
+    return Object.fromEntries(
+        Object.entries(parse(archive)).map(([topic, entries]) => {
+            /** @type {string[]} */
+            const ids = [];
+            for (const { '0.6.0': saved } of entries) if (saved) ids[saved[0] - 1] = saved[1];
+            return [topic, ids];
+        }),
+    );
+}
+
 /** The topics that on_demand.cmake leaves out of the student's module, and their lessons. */
 function listOnDemand() {
     const folder = join(webFolder, '../../core/topics');
@@ -134,6 +148,7 @@ const notes = Object.values(courses)
     .filter(Boolean);
 const { js, css } = await bundleStudent(teachingBundle.borrowed, {
     ASSETS: { student, teaching, rules, licenses, courses, onDemand: listOnDemand() },
+    NUMBERED_SCENARIOS: listNumberedScenarios(),
 });
 const loading = await bundle({ entryPoints: ['src/styles/loading.css'] });
 const loader = await bundle({

@@ -33,6 +33,9 @@ declare module 'lockstep-engine' {
 
 declare module '*.css';
 
+/** By topic, the ids of the scenarios that version 0.6.0 saved by number, in its order. */
+declare const NUMBERED_SCENARIOS: Record<string, string[] | undefined>;
+
 /** The paths of the files whose names contain a hash of their contents. */
 declare const ASSETS: {
     student: { engine: string; worker: string };

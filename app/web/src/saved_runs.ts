@@ -85,7 +85,13 @@ export function runBeforeReload(): string {
 }
 
 /** A link to a saved run or to a scenario. */
-export const readLatestRun = (topic: string): string => readPreference(`latest-run/${topic}`);
+export function readLatestRun(topic: string): string {
+    return readPreference(`latest-run/${topic}`).replace(
+        /^(#\/sandbox\/\w+\/)(\d+)$/,
+        (_, path: string, number: string) =>
+            path + (NUMBERED_SCENARIOS[topic]?.[Number(number) - 1] ?? number),
+    );
+}
 
 export function writeLatestRun(topic: string, link: string): void {
     ownLatestRun = link;
