@@ -126,6 +126,16 @@ TEST_F(DocumentIdentity, ARenamedLessonKeepsItsProgress) {
     EXPECT_FALSE(isDone(idOf({{"other.md", lessonOn("gossip")}})));
 }
 
+TEST_F(DocumentIdentity, ALessonKeepsItsProgressWhenItJoinsAPack) {
+    finish(*openInPlace({"week1.md", lessonOn("Raft")}));
+    finish(*openInPlace({"week2.md", lessonOn("clocks")}));
+    open({{"course.md", courseNamed("Systems")},
+          {"week1.md", lessonOn("Raft")},
+          {"week2.md", lessonOn("gossip")}});
+    EXPECT_TRUE(isDone("cs/week1"));
+    EXPECT_FALSE(isDone("cs/week2"));
+}
+
 TEST_F(DocumentIdentity, TheDesktopTellsLessonFilesApartByTheirQuestions) {
     finish(*openInPlace({"week1.md", lessonOn("Raft")}));
     const auto other = openInPlace({"week1.md", lessonOn("gossip")});

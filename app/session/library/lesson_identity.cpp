@@ -134,6 +134,19 @@ void followRenames(const lesson::ProgressStore& store, const ShelfLessons& lesso
     }
 }
 
+void followIntoPack(const lesson::ProgressStore& store, const ShelfLessons& lessons,
+                    const std::string& packId) {
+    for (const auto& one : lessons) {
+        const std::string& id = one->outline.lesson;
+        if (!id.starts_with(packId + '/') || store.files().exists(store.fileOf(id))) continue;
+        const std::string saved =
+            store.files().read(store.fileOf(id.substr(packId.size() + 1)), lesson::progressFormat);
+        if (!saved.empty() &&
+            !areDifferentLessons(hashesInProgress(saved), LessonHashes(one->outline)))
+            store.files().write(store.fileOf(id), lesson::progressFormat, saved);
+    }
+}
+
 std::shared_ptr<const ShelfLesson> withOwnProgress(const lesson::ProgressStore& store,
                                                    std::shared_ptr<const ShelfLesson> lesson) {
     if (!isKnownByFileName(*lesson)) return lesson;

@@ -24,6 +24,11 @@ bool hasOtherProgress(const lesson::ProgressStore& store, const std::string& id,
 void followRenames(const lesson::ProgressStore& store, const ShelfLessons& lessons,
                    const std::string& packId = {});
 
+// Gives each of a pack's own lessons the progress that it had before it joined the pack, whose id
+// has become a prefix of its own.
+void followIntoPack(const lesson::ProgressStore& store, const ShelfLessons& lessons,
+                    const std::string& packId);
+
 // Prepares a lesson that was opened by itself: it keeps its progress after a rename, and gets a
 // numbered id if a different lesson has used its file name.
 std::shared_ptr<const ShelfLesson> withOwnProgress(const lesson::ProgressStore& store,

@@ -303,6 +303,7 @@ std::vector<std::string> LessonShelf::addPack(lesson::Pack pack) {
         (entry->lesson.meta.isLecture ? course.lectures : course.lessons).push_back(entry);
     }
     followRenames(store_, course.lessons, pack.id);
+    followIntoPack(store_, course.lessons, pack.id);
     // The pack's lessons take the place of copies that were opened on their own.
     std::erase_if(added_, [&](const auto& one) { return !!findOwn(course, one->lesson.meta.id); });
     std::erase_if(parsed_, [&](const auto& one) { return !!findOwn(course, one.first); });
