@@ -2,7 +2,7 @@
 #include "web/engine/sandbox_screen.h"
 
 #include <algorithm>
-#include <random>
+#include <chrono>
 #include <utility>
 
 #include "base/message.h"
@@ -26,10 +26,11 @@ namespace lockstep::web {
 
 namespace {
 
-// Other tabs and earlier visits save their runs in the same storage.
+// The time tells apart the runs of the two engines that one page can load.
 std::string newRunId() {
-    std::random_device random;
-    return std::to_string(std::uint64_t{random()} << 32U | random());
+    static int count = 0;
+    const auto time = std::chrono::steady_clock::now().time_since_epoch().count();
+    return std::to_string(time) + '/' + std::to_string(++count);
 }
 
 }  // namespace
