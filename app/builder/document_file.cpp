@@ -81,7 +81,7 @@ private:
         if (!errors_.none()) return {};
         for (const lesson::YamlNode& frame : frames)
             document_.frames.push_back(readFrame(frame));
-        migrateStartingStateWording(document_);
+        if (document_.run) migrateStartingStateWording(document_);
         return std::move(document_);
     }
 

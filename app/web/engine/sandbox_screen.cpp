@@ -225,14 +225,10 @@ void SandboxScreen::adopt(std::shared_ptr<OpenedRun> opened) {
     const std::string& topic = opened->timeline->topic().info().id;
     if (opened->id.empty()) opened->id = newRunId();
     if (!hasHadRun_) runId_ = opened->id;
-    const auto scenario = lesson::findScenario(topic, opened->scenario);
     // A run that this screen has shown before still has its scenario.
-    if (opened->scenario.empty() || !scenario.error.empty() ||
-        stage_.sandbox.scriptedActions(*opened->timeline)) {
-        stage_.run.adopt(opened->timeline, {});
-    } else {
-        stage_.sandbox.openEarlierVersion(scenario.index, opened->timeline);
-    }
+    if (stage_.sandbox.scenarioIdOf(*opened->timeline).empty())
+        stage_.sandbox.restoreScenario(opened->timeline, opened->scenario);
+    stage_.run.adopt(opened->timeline, {});
     runId_ = opened->id;
     opened_ = std::move(opened);
     // An older state of this run would overwrite its autosave.
