@@ -165,5 +165,14 @@ TEST(BuiltInGoals, AreNotWonByTheirMisconceptions) {
     EXPECT_TRUE(winsBuiltIn("design/lost-server", "add db"));
 }
 
+// A crash empties a queue, and every server's menu offers one.
+TEST(BuiltInGoals, AreNotWonByCrashingTheServers) {
+    EXPECT_FALSE(winsBuiltIn("design/bottleneck", "crash web\nrestart web"));
+    EXPECT_FALSE(winsBuiltIn("design/lost-server", "crash db"));
+    EXPECT_FALSE(winsBuiltIn("outages/dynamodb", "add meta\ncrash meta1"));
+    EXPECT_FALSE(
+        winsBuiltIn("outages/slack", "crash db\narrivals users 300\nrun 1 s\narrivals users 100"));
+}
+
 }  // namespace
 }  // namespace lockstep::lesson
