@@ -14,7 +14,7 @@ namespace lockstep::testing {
 namespace {
 
 namespace fs = std::filesystem;
-using std::string_literals::operator""s;
+using namespace std::string_literals;
 
 struct Command {
     std::string line;     // after "lockstep"

@@ -19,7 +19,7 @@ namespace lockstep::testing {
 namespace {
 
 namespace fs = std::filesystem;
-using std::string_literals::operator""s;
+using namespace std::string_literals;
 
 // Each is followed by a number that tells which place it was in.
 const std::string commentWord = "Zcomment";

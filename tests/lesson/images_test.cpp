@@ -201,12 +201,14 @@ TEST(SvgImages, AreReadInEveryCommonSpelling) {
     std::string utf16 = "\xFF\xFE";
     for (const char byte : plain)
         utf16 += {byte, '\0'};
+    const std::string withEntity =
+        "<!DOCTYPE svg SYSTEM 'svg11.dtd' [<!ENTITY e 'a'>]>"
+        "<svg viewBox='0 0 4 3'><text>&e;</text></svg>";
+    const std::string withPrefix =
+        "<s:svg xmlns:s='http://www.w3.org/2000/svg' viewBox='0 0 4 3'>"
+        "<s:text><![CDATA[a]]></s:text></s:svg>";
     for (const std::string& file :
-         std::vector<std::string>{expected, utf16, "\xEF\xBB\xBF\n<?xml version='1.0'?>" + plain,
-                                  "<!DOCTYPE svg SYSTEM 'svg11.dtd' [<!ENTITY e 'a'>]>"
-                                  "<svg viewBox='0 0 4 3'><text>&e;</text></svg>",
-                                  "<s:svg xmlns:s='http://www.w3.org/2000/svg' viewBox='0 0 4 3'>"
-                                  "<s:text><![CDATA[a]]></s:text></s:svg>"})
+         {expected, utf16, "\xEF\xBB\xBF\n<?xml version='1.0'?>" + plain, withEntity, withPrefix})
         EXPECT_EQ(markupOf(file), expected) << file;
 }
 
