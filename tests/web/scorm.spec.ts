@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import { readFileSync, writeFileSync } from 'node:fs';
-import type { Page } from '@playwright/test';
+import type { FrameLocator, Page } from '@playwright/test';
 import { expect, expectAccessible, reducedMotion, test } from './support/fixtures';
 import { advance, answer, press, reachGoal, writePack } from './support/pack';
 import { launch, openPlatform, servePackage, setOffline, stateOf } from './support/platform';
@@ -136,6 +136,30 @@ test('each learner’s practice stays in the browser, and is not graded', async 
     expect((await stateOf(page)).committed['cmi.core.score.raw']).toBeUndefined();
     await expect((await launchAs('grace')).locator('.skills')).not.toContainText('Needs work');
     await expect((await launchAs('ada')).locator('.skills')).toContainText('Needs work');
+});
+
+test('a lesson outside the package keeps its progress, and a reset attempt starts over', async ({
+    page,
+}) => {
+    const ada = { 'cmi.core.student_id': 'ada' };
+    const goTo = (frame: FrameLocator, link: string) =>
+        frame.locator('body').evaluate((_, hash) => (location.hash = hash), link);
+    let frame = await launch(page, site, ada);
+    await goTo(frame, '#/lesson/raft/election?page=counting-votes');
+    await expect(frame.getByRole('heading', { name: 'Counting votes' })).toBeVisible();
+    await goTo(frame, '#/lesson/cs451/week-1-quorums');
+    await answer(frame, 'Two');
+    await expect
+        .poll(async () => (await stateOf(page)).committed)
+        .toHaveProperty(['cmi.core.score.raw']);
+    const { committed } = await stateOf(page);
+
+    await launch(page, site, committed);
+    await expect.poll(async () => (await stateOf(page)).calls).toContain('set cmi.core.score.raw');
+    frame = await launch(page, site, ada);
+    await expect(frame.getByText('0% (0 of 3 points)')).toBeVisible();
+    await goTo(frame, '#/lesson/raft/election');
+    await expect(frame.getByRole('heading', { name: 'Counting votes' })).toBeVisible();
 });
 
 test('damaged data does not cost the student their score', async ({ page }) => {

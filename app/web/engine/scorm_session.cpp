@@ -101,35 +101,60 @@ Nullable<msg::ScormStart> ScormSession::resume(const request::ScormResume& reque
     }
     for (auto& listed : lessons_)
         listed = shelf.find(listed->lesson.meta.id);
-    std::vector<grading::LessonWork> lessons = workOn(lessons_, shelf);
-    const std::string& data = request.suspendData;
-    if (!decodeSuspendData(data, lessons)) return std::nullopt;
-
     const std::string& location = request.location;
-    for (std::size_t at = 0; at < lessons.size(); ++at) {
-        grading::LessonWork& work = lessons[at];
-        const std::string drafts = decodeDrafts(data, work.outline.lesson);
-        if (work.progress == lesson::Progress() && drafts.empty()) continue;
-        shelf.files().write(session::draftFileOf(shelf, work.outline.lesson),
-                            session::taskDraftFormat, drafts);
+    std::string current;
+    for (const auto& one : lessons_) {
+        if (scormIdentifier(one->outline.lesson) ==
+            location.substr(0, location.find(pageInLocation)))
+            current = one->outline.lesson;
+    }
+    // This browser's copy also has what did not fit in the platform's data.
+    const bool isUpToDate = suspendDataOf(workOn(lessons_, shelf), current) == request.suspendData;
+    if (!isUpToDate && !restore(request, current)) return std::nullopt;
+    for (const grading::LessonWork& work : workOn(lessons_, shelf)) {
         for (const lesson::AskedMark& task : work.outline.asked)
             if (isAttempted(task, work.progress))
                 reported_.emplace(work.outline.lesson, task.place);
-        const bool isCurrent = scormIdentifier(work.outline.lesson) ==
-                               location.substr(0, location.find(pageInLocation));
-        if (isCurrent) goToLocation(location, *lessons_[at], work.progress);
-        lesson::Progress nothing;
-        context_.tell(shelf.keep(*lessons_[at], nothing, work.progress));
-        if (isCurrent) {
-            context_.lastLesson = work.outline.lesson;
-        } else {
-            // Continue leads to the lesson whose file is the newest.
-            std::error_code ignored;
-            std::filesystem::last_write_time(shelf.store().fileOf(work.outline.lesson), {},
-                                             ignored);
-        }
+        if (work.outline.lesson == current &&
+            (work.progress != lesson::Progress() ||
+             shelf.files().exists(session::draftFileOf(shelf, current))))
+            context_.lastLesson = current;
     }
     return startOf(context_.lastLesson);
+}
+
+// Replaces this browser's work on the package's lessons. Returns false if the data is unreadable.
+bool ScormSession::restore(const request::ScormResume& request, const std::string& current) {
+    const session::LessonShelf& shelf = context_.shelf;
+    std::vector<grading::LessonWork> lessons = workOn(lessons_, shelf);
+    for (grading::LessonWork& work : lessons)
+        work.progress = {};
+    if (!decodeSuspendData(request.suspendData, lessons)) return false;
+    for (std::size_t at = 0; at < lessons.size(); ++at) {
+        const std::string& id = lessons[at].outline.lesson;
+        lesson::Progress& progress = lessons[at].progress;
+        const std::string drafts = decodeDrafts(request.suspendData, id);
+        shelf.files().write(session::draftFileOf(shelf, id), session::taskDraftFormat, drafts);
+        shelf.files().remove(shelf.store().fileOf(id), lesson::progressFormat);
+        if (progress == lesson::Progress() && drafts.empty()) continue;
+        if (id == current) goToLocation(request.location, *lessons_[at], progress);
+        lesson::Progress nothing;
+        context_.tell(shelf.keep(*lessons_[at], nothing, progress));
+        // Continue leads to the lesson whose file is the newest.
+        std::error_code ignored;
+        if (id != current) std::filesystem::last_write_time(shelf.store().fileOf(id), {}, ignored);
+    }
+    return true;
+}
+
+std::string ScormSession::suspendDataOf(const std::vector<grading::LessonWork>& lessons,
+                                        const std::string& current) const {
+    DraftFiles drafts;
+    for (const grading::LessonWork& work : lessons) {
+        drafts[work.outline.lesson] = context_.shelf.files().read(
+            session::draftFileOf(context_.shelf, work.outline.lesson), session::taskDraftFormat);
+    }
+    return encodeSuspendData(lessons, current, drafts);
 }
 
 msg::ScormStart ScormSession::startOf(const std::string& location) const {
@@ -153,7 +178,6 @@ msg::ScormReport ScormSession::report() {
     bool isComplete = true;
     std::string current;
     std::string location;
-    DraftFiles drafts;
     std::vector<msg::ScormInteraction> interactions;
     for (std::size_t at = 0; at < lessons.size(); ++at) {
         const grading::LessonWork& work = lessons[at];
@@ -161,8 +185,6 @@ msg::ScormReport ScormSession::report() {
             current = context_.lastLesson;
             location = locationOf(lessons_[at]->lesson, work.progress.page);
         }
-        drafts[work.outline.lesson] = context_.shelf.files().read(
-            session::draftFileOf(context_.shelf, work.outline.lesson), session::taskDraftFormat);
         if (lessons_[at]->lesson.meta.isLecture && !hasOnlyLectures) continue;
         const grading::Score own = grading::scoreOf(work.outline, work.progress);
         score += own;
@@ -177,7 +199,7 @@ msg::ScormReport ScormSession::report() {
     }
     const std::string percentage = text::decimal(100 * score.fraction());
     return {
-        .suspendData = encodeSuspendData(lessons, current, drafts),
+        .suspendData = suspendDataOf(lessons, current),
         .location = location,
         .isComplete = isComplete,
         .score = score.attempted > 0 ? percentage : "",

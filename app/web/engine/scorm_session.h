@@ -5,7 +5,9 @@
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
+#include "grading/results_file.h"
 #include "web/engine/context.h"
 #include "web/messages/coursework.h"
 
@@ -19,7 +21,10 @@ public:
 
 private:
     Nullable<msg::ScormStart> resume(const request::ScormResume& request);
+    bool restore(const request::ScormResume& request, const std::string& current);
     msg::ScormReport report();
+    std::string suspendDataOf(const std::vector<grading::LessonWork>& lessons,
+                              const std::string& current) const;
     msg::ScormStart startOf(const std::string& location) const;
 
     Context& context_;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Keeps progress in a learning platform through the SCORM 1.2 API. The engine decides what to send
-// (engine/scorm_session.cpp). Students may share a browser, so graded work stays in local storage
-// only until it is delivered.
+// (engine/scorm_session.cpp). Students may share a browser, so local storage is kept by student ID.
 import type { ScormReport, Student } from './protocol';
 import { type ScormApi, ScormChannel, succeeds } from './scorm_channel';
 import { type PlatformProgress, ScormOutbox } from './scorm_outbox';
@@ -61,7 +60,7 @@ export class ScormStorage implements ProgressStorage {
     /** Null until the platform's progress has been restored, so that it is never overwritten. */
     private report: (() => ScormReport) | null = null;
     private readonly channel: ScormChannel;
-    private skills: FolderMirror | null = null;
+    private mirrors: FolderMirror[] = [];
     private readonly outbox: ScormOutbox | null = null;
     private wasComplete = false;
     private error = '';
@@ -134,26 +133,30 @@ export class ScormStorage implements ProgressStorage {
         return start;
     }
 
-    /** Skills and the exam do not fit in the platform's data, so they stay in this browser. */
-    keepSkillsOf(owner: FileOwner): void {
+    /** The platform has no room for skills, exams, other lessons, or every answer in a long course. */
+    keepFilesOf(owner: FileOwner): void {
         if (!this.learner) return;
-        const prefix = `lockstep/learner/${encodeURIComponent(this.learner)}/`;
-        this.skills = new FolderMirror(owner, {
-            folder: PROGRESS_FOLDER,
-            prefix,
-            names: /^(skill\.|exam|practice)[\w.-]*$/,
-            isOptional: true,
-        });
+        const learner = `lockstep/learner/${encodeURIComponent(this.learner)}/`;
+        const mirror = (prefix: string, names: RegExp) =>
+            new FolderMirror(owner, { folder: PROGRESS_FOLDER, prefix, names, isOptional: true });
+        this.mirrors = [
+            mirror(learner, /^(skill\.|exam|practice)[\w.-]*$/),
+            // Two packages can grade the same lesson, so each has its own copy.
+            mirror(
+                `${learner}${encodeURIComponent(location.pathname)}/`,
+                /^(work\.)?lesson\.[\w.-]*$/,
+            ),
+        ];
     }
 
     /** Only this page changes the platform's data during a session. */
     pull(): void {
-        this.skills?.pull();
+        for (const mirror of this.mirrors) mirror.pull();
     }
 
     /** A commit blocks the page in some platforms, so it waits for a pause in typing. */
     push(isTyping: boolean): void {
-        this.skills?.push();
+        for (const mirror of this.mirrors) mirror.push();
         clearTimeout(this.timer);
         if (!this.report || this.hasFinished) return;
         if (isTyping) {

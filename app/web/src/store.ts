@@ -112,7 +112,7 @@ export class Store {
             platform.onChange = () => {
                 this.onChange();
             };
-        platform?.keepSkillsOf(this);
+        platform?.keepFilesOf(this);
         // A timer can save without a command, and must not undo what another tab has saved.
         addEventListener('storage', () => {
             this.storage.pull();
