@@ -103,8 +103,8 @@ std::string svgWithoutStyleComments(std::string_view markup) {
     std::string result(markup);
     for (auto at = result.find("<style"); at != result.npos;
          at = result.find("<style", at + 1)) {
-        for (auto start = result.find("/*", at); start != result.npos;
-             start = result.find("/*", start)) {
+        for (auto start = result.find("/*", result.find('>', at));
+             start != result.npos; start = result.find("/*", start)) {
             const std::size_t end = result.find("*/", start + 2);
             if (end >= result.find('<', at + 1)) break;
             result.erase(start, end + 2 - start);

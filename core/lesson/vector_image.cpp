@@ -9,16 +9,13 @@
 #include <expat.h>
 
 #include <algorithm>
-#include <array>
-#include <cmath>
-#include <cstdint>
 #include <map>
 #include <memory>
+#include <set>
 #include <utility>
 #include <vector>
 
 #include "base/base64.h"
-#include "base/decimal.h"
 #include "base/message.h"
 #include "base/text.h"
 #include "kernel/characters.h"
@@ -26,11 +23,10 @@
 #include "lesson/image_metadata.h"
 #include "lesson/limits.h"
 #include "lesson/reuse_graph.h"
+#include "lesson/vector_size.h"
 
 namespace lockstep::lesson {
 namespace {
-
-using XmlAttributes = std::map<std::string, std::string>;
 
 constexpr std::string_view xmlSpace = " \t\r\n";
 constexpr const char* svgNamespace = "http://www.w3.org/2000/svg";
@@ -43,6 +39,9 @@ constexpr const char* tooComplexSvg =
 constexpr const char* lostPathText =
     "only browsers draw its text on a path (textPath); convert that text to "
     "outlines, or save the image as a PNG file";
+constexpr const char* lostEmoji =
+    "only browsers draw its emoji in color; replace them with shapes, or save "
+    "the image as a PNG file";
 constexpr const char* lostFlowedText =
     "only Inkscape draws its flowed text (flowRoot); choose Text > Convert to "
     "Text there, or save the image as a PNG file";
@@ -53,6 +52,24 @@ constexpr const char* shortenedHtmlText =
     "only browsers draw all of its HTML text (foreignObject), and long labels "
     "are shortened elsewhere; export it with plain text (in draw.io, turn off "
     "Word Wrap and Formatted Text), or as a PNG file";
+
+// Unicode's emoji blocks, the older symbols that are emoji by default, and the
+// selector that makes any other one an emoji. librsvg draws only outlines.
+bool hasColorEmoji(std::string_view text) {
+    constexpr std::u32string_view ranges =
+        U"⌚⌛⏩⏬⏰⏰⏳⏳◽◾☔☕♈♓♿♿⚓⚓⚡⚡⚪⚫⚽⚾⛄⛅⛎⛎⛔⛔⛪⛪"
+        U"⛲⛳⛵⛵⛺⛺⛽⛽✅✅✊✋✨✨❌❌❎❎❓❕❗❗➕➗➰➰➿➿⬛⬜⭐⭐"
+        U"⭕⭕\uFE0F\uFE0F🆎🆚\U0001F1E6🙏🚀\U0001F6FF🟠🟰🤌"
+        U"\U0001FAFF";
+    while (!text.empty()) {
+        const Character next = firstCharacter(text);
+        text.remove_prefix(std::max<std::size_t>(next.length, 1));
+        for (std::size_t at = 0; at < ranges.size(); at += 2)
+            if (ranges[at] <= next.code && next.code <= ranges[at + 1])
+                return true;
+    }
+    return false;
+}
 
 void appendXmlText(std::string& markup, std::string_view text) {
     for (const char byte : text) {
@@ -79,62 +96,33 @@ void addUrlIds(std::string_view value, std::vector<std::string>& ids) {
     }
 }
 
-// In pixels, or 0 for a length that is missing or relative.
-double svgLength(std::string_view length) {
-    static constexpr std::array<std::pair<std::string_view, double>, 9> units{
-        {{"px", 1},
-         {"pt", 96.0 / 72},
-         {"pc", 16},
-         {"mm", 96 / 25.4},
-         {"cm", 96 / 2.54},
-         {"in", 96},
-         {"em", 16},
-         {"ex", 8},
-         {"", 1}}};
-    for (const auto& [unit, pixels] : units) {
-        if (!length.ends_with(unit)) continue;
-        length.remove_suffix(unit.size());
-        const double value = parseDouble(length).value_or(0) * pixels;
-        return std::isfinite(value) && value > 0 ? value : 0;
-    }
-    return 0;
-}
-
-// Gives the root a view box and a size in pixels, which every renderer reads
-// in the same way.
-std::optional<PixelSize> settleSize(XmlAttributes& root) {
-    constexpr double maxSide = 2560;
-    constexpr const char* separators = ", \t\r\n";
-    std::vector<double> box;
-    const std::string& numbers = root["viewBox"];
-    for (std::size_t at = numbers.find_first_not_of(separators);
-         at < numbers.size(); at = numbers.find_first_not_of(separators, at)) {
-        const std::size_t end = numbers.find_first_of(separators, at);
-        box.push_back(parseDouble(numbers.substr(at, end - at)).value_or(0));
-        at = end;
-    }
-    double width = svgLength(root["width"]);
-    double height = svgLength(root["height"]);
-    if (box.size() == 4 && box[2] > 0 && box[3] > 0) {
-        if (width == 0) width = height > 0 ? height * box[2] / box[3] : box[2];
-        height = width * box[3] / box[2];
-    } else {
-        root["viewBox"] =
-            "0 0 " + text::decimal(width) + ' ' + text::decimal(height);
-    }
-    if (!std::isnormal(width) || !std::isnormal(height)) return {};
-    const double scale = std::min(1.0, maxSide / std::max(width, height));
-    const auto pixels = [scale](double side) {
-        return static_cast<std::uint64_t>(
-            std::max(1.0, std::round(side * scale)));
+// A hidden layer often holds a solution, which students must not receive.
+bool isHiddenLayer(const std::string& name, const XmlAttributes& attributes) {
+    const auto valueOf = [&](const char* key) {
+        std::string value = attributes.contains(key) ? attributes.at(key) : "";
+        std::erase(value, ' ');
+        return value;
     };
-    root["width"] = std::to_string(pixels(width));
-    root["height"] = std::to_string(pixels(height));
-    return PixelSize{pixels(width), pixels(height)};
+    return name == "g" &&
+           (valueOf("display") == "none" ||
+            valueOf("style").find("display:none") != std::string::npos);
 }
 
 class SvgReader {
 public:
+    // Hidden layers, by their position among the file's elements.
+    using Layers = std::set<std::size_t>;
+
+    explicit SvgReader(Layers kept) : keptLayers_(std::move(kept)) {}
+
+    // Those that were kept, and those that the rest of the drawing refers to.
+    Layers neededLayers() const {
+        Layers needed = keptLayers_;
+        for (const auto& [id, layer] : hiddenIds_)
+            if (usedIds_.contains(id)) needed.insert(layer);
+        return needed;
+    }
+
     std::optional<VectorImage> read(std::string_view file, std::string& error) {
         constexpr float maxEntityGrowth = 3;
         XML_Parser parser = parser_.get();
@@ -162,6 +150,7 @@ private:
         std::size_t index = 0;      // in the graph
         std::size_t textStart = 0;  // in letters_
         std::string html = {};  // of a <switch>: the text of its foreignObject
+        std::size_t hiddenLayer = 0;  // that it is in, or 0
     };
 
     // Expat may report more events after it has been stopped.
@@ -226,9 +215,9 @@ private:
             image_.markup.size() > 2 * maxImageBytes)
             return refuse(tooComplexSvg);
         const bool isRoot = open_.empty();
-        if (!isRoot && open_.back().name.empty()) return open_.push_back({});
         XmlAttributes attributes = readAttributes(pairs);
         auto [space, name] = resolve(qualifiedName);
+        if (!isRoot && leavesOut(name, attributes)) return;
         if (const auto declared = attributes.extract("xmlns");
             declared && space.empty())
             space = declared.mapped();
@@ -252,6 +241,21 @@ private:
         // A picture counts as content, and may stand in for any HTML text.
         if (name == "img") letters_ += name;
         if (name == "image") open_[open_.size() - 2].html.clear();
+    }
+
+    // Opens a hidden layer, or the child of any element that is left out.
+    bool leavesOut(const std::string& name, const XmlAttributes& attributes) {
+        std::size_t layer = open_.back().hiddenLayer;
+        if (!open_.back().name.empty()) {
+            if (!isHiddenLayer(name, attributes) ||
+                keptLayers_.contains(elementCount_))
+                return false;
+            layer = elementCount_;
+        }
+        if (layer > 0 && attributes.contains("id"))
+            hiddenIds_.emplace(attributes.at("id"), layer);
+        open_.emplace_back().hiddenLayer = layer;
+        return true;
     }
 
     void prepareRoot(XmlAttributes& attributes) {
@@ -284,6 +288,7 @@ private:
             markup += '"';
         }
         markup += '>';
+        usedIds_.insert(usedIds.begin(), usedIds.end());
         return graph_.add(open_.empty() ? 0 : open_.back().index,
                           markup.size() - startOfTag, attributes["id"],
                           std::move(usedIds));
@@ -357,6 +362,8 @@ private:
                             : lose({shortenedHtmlText, true});
         if (letters.empty()) return;
         if (element.name == "textPath") lose({lostPathText});
+        if (element.name == "text" && hasColorEmoji(letters))
+            lose({lostEmoji, true});
         if (element.name == "flowRoot") lose({lostFlowedText});
         if (element.name != "foreignObject") return;
         if (open_.back().name != "switch") return lose({lostHtmlText});
@@ -376,6 +383,9 @@ private:
     std::vector<OpenElement> open_;
     std::string letters_;  // the text so far, without spaces
     ReuseGraph graph_;
+    Layers keptLayers_;
+    std::map<std::string, std::size_t> hiddenIds_;  // with their layers
+    std::set<std::string> usedIds_;
     std::size_t elementCount_ = 0;
     double embeddedMegapixels_ = 0;
     VectorImage image_;
@@ -396,7 +406,16 @@ bool looksLikeSvg(std::string_view file) {
 }
 
 std::optional<VectorImage> readSvg(std::string_view file, std::string& error) {
-    return SvgReader().read(withoutXmlPadding(file), error);
+    constexpr int maxPasses = 8;
+    SvgReader::Layers kept;
+    for (int pass = 0; pass < maxPasses; ++pass) {
+        SvgReader reader(kept);
+        auto image = reader.read(withoutXmlPadding(file), error);
+        if (!image || reader.neededLayers() == kept) return image;
+        kept = reader.neededLayers();
+    }
+    error = tooComplexSvg;
+    return {};
 }
 
 TextLoss textLossOf(std::string_view file, std::string_view name) {

@@ -13,12 +13,13 @@ namespace lockstep::lesson {
 // Text in an SVG file that librsvg does not draw in full.
 struct TextLoss {
     std::string message;       // says how to fix it; empty if nothing is lost
-    bool isShortened = false;  // the start of the text still appears
+    bool isShortened = false;  // only its end or its color is lost
 };
 
 struct VectorImage {
     // The same drawing in UTF-8, starting with "<svg". It has no comments,
-    // metadata, editor data, links or scripts, because it gets published.
+    // metadata, editor data, hidden layers, links or scripts, because it gets
+    // published.
     std::string markup;
     PixelSize size;
     TextLoss textLoss;

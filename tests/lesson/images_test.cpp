@@ -121,6 +121,21 @@ TEST(SvgImages, KeepTheirDrawingAndLoseWhateverIsActiveOrPrivate) {
     }
 }
 
+TEST(SvgImages, LoseHiddenLayersUnlessTheDrawingRefersToThem) {
+    for (const char* content :
+         {"<g style='fill:red; display : none'><g><text>SECRET</text></g></g>",
+          "<g display='none'><text display='inline'>SECRET</text></g>",
+          "<style a='/*'>*/ /* SECRET */</style>"}) {
+        EXPECT_THAT(cleanedSvg(content), ::testing::StartsWith("<svg")) << content;
+        EXPECT_THAT(cleanedSvg(content), ::testing::Not(HasSubstr("SECRET"))) << content;
+    }
+    const std::string cloned = cleanedSvg(
+        "<use href='#a'/><g display='none'><use id='a' href='#b'/></g>"
+        "<g display='none'><text>SECRET</text></g><g display='none'><text id='b'>KEPT</text></g>");
+    EXPECT_THAT(cloned, HasSubstr("KEPT"));
+    EXPECT_THAT(cloned, ::testing::Not(HasSubstr("SECRET")));
+}
+
 TEST(SvgImages, AreRefusedIfTheyNeedAnotherFileOrNeverEnd) {
     for (const char* content : {"<image href='a.png'/>", "<use xlink:href='a.svg#b'/>",
                                 "<image href='data:image/png;base64,PHN2Zz4='/>"})
@@ -233,6 +248,10 @@ TEST(SvgImages, ReportOnlyTextThatIsReallyLost) {
     EXPECT_STREQ(lossIn("<!-- <textPath>a</textPath> --><text>foreignObject</text>"), "none");
     EXPECT_STREQ(lossIn("<text><textPath>a</textPath></text>"), "missing");
     EXPECT_STREQ(lossIn("<flowRoot><flowPara>a</flowPara></flowRoot>"), "missing");
+    for (const std::string emoji : {"🟢", "✅", "❌", "⚠\uFE0F", "🇺🇸", "<tspan>🚀</tspan>"})
+        EXPECT_STREQ(lossIn("<text>S1 " + emoji + "</text>"), "shortened") << emoji;
+    EXPECT_STREQ(lossIn("<text>✓ ✗ → ● ★ ≤ © 日本 𝑥 12</text>"), "none");
+    EXPECT_EQ(textLossOf(svgWith("<g display='none'><text>🟢</text></g>"), "a.svg").message, "");
 }
 
 TEST_F(ImageLoading, ALessonGetsItsPacksBrandingAndEachBadValueGetsOneError) {
