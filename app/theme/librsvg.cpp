@@ -66,12 +66,19 @@ const Librsvg& librsvg() {
 
 // librsvg 2.54 drops the space at the start of a <tspan>, which joins Mermaid's words. It also
 // sizes the contents of a <symbol> against the whole drawing, which enlarges Excalidraw's images.
+// An emoji font in a list of fonts would supply the digits and spaces, which are very wide in it.
+// Helvetica takes its place, because it is narrow enough for labels measured in a missing font.
 QByteArray withLibrsvgWorkarounds(const std::string& markup) {
     static const QRegularExpression leadingSpace(uR"(</tspan>(<tspan(?![^>]* x=)[^>]*>) )"_s);
     static const QRegularExpression imageSymbol(
         uR"re((<symbol id="[^"]*")>\s*<image height="100%")re"
         uR"(( preserveAspectRatio="none")? width="100%")"_s);
+    static const QRegularExpression emojiFont(
+        uR"((?:font(?:-family)?\s*[:=]|\G(?!^))[^<>{}=]{0,400}?\K)"
+        uR"((?:(?:Segoe UI|(?:Apple|Noto|Twitter) Color|Noto|Android) )?\bemoji\b)"_s,
+        QRegularExpression::CaseInsensitiveOption);
     return QString::fromStdString(markup)
+        .replace(emojiFont, u"Helvetica"_s)
         .replace(leadingSpace, uR"(</tspan> \1)"_s)
         .replace(imageSymbol,
                  uR"(\1 viewBox="0 0 1 1" preserveAspectRatio="none">)"

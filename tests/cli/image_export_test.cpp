@@ -95,6 +95,17 @@ TEST_F(ImageExport, KeepsTheSpacesBetweenMermaidsWords) {
                 pictureOf("<tspan>a</tspan><tspan>b</tspan>"));
 }
 
+TEST_F(ImageExport, TakesNoDigitsFromAnEmojiFont) {
+    const auto pictureOf = [&](const std::string& font) {
+        writeDrawing("<text y='50' " + font + ">Node 12</text>");
+        return run("lockstep export a.md -o a.png && cat a.png").output;
+    };
+    const std::string expected = pictureOf("font-family='Helvetica'");
+    for (const char* font : {"font-family='Excalifont, Xiaolai, Segoe UI Emoji'",
+                             R"(style='font-family: X, "Apple Color Emoji", "Noto Color Emoji"')"})
+        EXPECT_TRUE(pictureOf(font) == expected) << font;
+}
+
 TEST_F(ImageExport, OpensNoFileThatAnSvgNames) {
     if (!isInstalled("pdftoppm")) GTEST_SKIP() << "pdftoppm is not installed";
     const std::string css = folder.write("green.css", "rect { fill: #0f0 }");
