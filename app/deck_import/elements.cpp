@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <cstdlib>
+#include <array>
+#include <charconv>
+#include <utility>
 
 #include "deck_import/escaping.h"
 #include "deck_import/markup_reducer.h"
 #include "kernel/characters.h"
+#include "kernel/suggestion.h"
 
 namespace lockstep::deck_import {
 namespace {
@@ -46,6 +49,52 @@ std::string inlineMarkdown(InlineStyle style, const std::string& content, const 
 
 bool isScript(InlineStyle style) {
     return style == InlineStyle::subscript || style == InlineStyle::superscript;
+}
+
+bool readListNumber(const HtmlAttributes& attributes, const char* name, int& number) {
+    const std::string digits = attributeIn(attributes, name).substr(0, 6);
+    return std::from_chars(digits.data(), digits.data() + digits.size(), number).ec == std::errc();
+}
+
+constexpr int maxListDepth = 6;
+
+// `rest` follows the start tag of a list.
+int countListItems(std::string_view rest) {
+    int items = 0;
+    int depth = 1;
+    for (auto at = rest.find('<'); at < rest.size() && depth > 0 && depth <= maxListDepth;
+         at = rest.find('<', at + 1)) {
+        const auto tag = htmlTagAt(rest.substr(at));
+        if (tag && isOneOf(tag->name, "ol ul")) depth += tag->isClosing() ? -1 : 1;
+        if (tag && tag->name == "li" && !tag->isClosing() && depth == 1) ++items;
+    }
+    return items;
+}
+
+std::string listLabel(int number, char type) {
+    static constexpr std::array<std::pair<int, const char*>, 9> numerals{{{100, "C"},
+                                                                          {90, "XC"},
+                                                                          {50, "L"},
+                                                                          {40, "XL"},
+                                                                          {10, "X"},
+                                                                          {9, "IX"},
+                                                                          {5, "V"},
+                                                                          {4, "IV"},
+                                                                          {1, "I"}}};
+    constexpr int letters = 26;
+    constexpr int maxRoman = 399;
+    const bool isRoman = type == 'i' || type == 'I';
+    if (type == '1' || number < 1 || (isRoman && number > maxRoman)) return std::to_string(number);
+    std::string label;
+    if (isRoman) {
+        for (const auto& [value, numeral] : numerals)
+            for (; number >= value; number -= value)
+                label += numeral;
+        return type == 'i' ? inSmallLetters(label) : label;
+    }
+    for (; number > 0; number = (number - 1) / letters)
+        label.insert(0, 1, static_cast<char>(type + (number - 1) % letters));
+    return label;
 }
 
 }  // namespace
@@ -104,6 +153,7 @@ bool MarkupReducer::takeTag() {
     const HtmlAttributes attributes = tag->attributes();
     const ElementRole role = roleOf(tag->name, attributes, deckStyles_, slideStyles_);
     if (tag->name == "section" && tool_ == Tool::reveal) takeSlideAttributes(attributes, number);
+    if (!role.isHidden && !role.isNotes) reportLostEffects(role, number);
     if (!takeWholeElement(*tag, role, number) && !takeSlot(*tag, attributes))
         openElement(*tag, attributes, role, number);
     return true;
@@ -206,17 +256,15 @@ MarkupReducer::OpenTag MarkupReducer::elementOf(const HtmlTag& tag,
                                              (name == "details" && !attributes.contains("open")));
     inner.isInTable = inner.isInTable || name == "table";
     inner.joinsLines = inner.joinsLines || isOneOf(name, "table li h1 h2 h3 h4 h5 h6");
-    if (name == "ul" || name == "ol") {
-        constexpr int maxListDepth = 6;
-        inner.listDepth = std::min(inner.listDepth + 1, maxListDepth);
-        const long start =
-            std::strtol(attributeIn(attributes, "start").substr(0, 6).c_str(), nullptr, 10);
-        inner.listStart = name == "ul" ? -1 : static_cast<int>(std::max(start, 1L));
-    }
+    if (name == "ul" || name == "ol") inner.listDepth = std::min(inner.listDepth + 1, maxListDepth);
+    if (name == "ol") element.numbering = numberingOf(attributes);
     InlineStyle style = role.isStruck ? InlineStyle::struck : inlineStyleOf(name);
-    if (style == InlineStyle::none && role.isColored && isOneOf(name, "span font")) {
+    if (style == InlineStyle::none &&
+        (role.isHighlighted || (role.isColored && isOneOf(name, "span font")))) {
         style = InlineStyle::bold;
         report_(lineNumber(), "made colored or marked text bold");
+    } else if (role.isColored && !role.isHighlighted) {
+        report_(lineNumber(), "left out a color");
     }
     const auto hasStyle = [&](const OpenTag& one) { return one.style == style; };
     if (isScript(style) || std::none_of(open_.begin(), open_.end(), hasStyle))
@@ -224,6 +272,35 @@ MarkupReducer::OpenTag MarkupReducer::elementOf(const HtmlTag& tag,
     element.followsText = !isLineEmpty();
     inner.joinsLines = inner.joinsLines || (isScript(style) && element.followsText);
     return element;
+}
+
+MarkupReducer::Numbering MarkupReducer::numberingOf(const HtmlAttributes& attributes) const {
+    Numbering numbering;
+    if (const std::string type = attributeIn(attributes, "type");
+        !type.empty() && isOneOf(type, "a A i I"))
+        numbering.type = type[0];
+    if (attributes.contains("reversed")) {
+        numbering.next = countListItems(rest());
+        numbering.step = -1;
+    }
+    readListNumber(attributes, "start", numbering.next);
+    numbering.isLabeled = numbering.type != '1' || numbering.step < 0 || numbering.next < 0;
+    return numbering;
+}
+
+std::string MarkupReducer::nextItemMarker(const HtmlAttributes& attributes) {
+    const auto list = std::find_if(open_.rbegin(), open_.rend(), [](const OpenTag& one) {
+        return one.tag.name == "ol" || one.tag.name == "ul";
+    });
+    if (list == open_.rend() || list->tag.name == "ul") return "- ";
+    Numbering& numbering = list->numbering;
+    int number = numbering.next;
+    if (readListNumber(attributes, "value", number) && number != numbering.next)
+        numbering.isLabeled = true;
+    numbering.next = number + numbering.step;
+    if (!numbering.isLabeled) return std::to_string(number) + ". ";
+    report_(lineNumber(), "wrote a list's letters or numbers into the text of its items");
+    return "- " + listLabel(number, numbering.type) + "\\. ";
 }
 
 void MarkupReducer::writeImage(const HtmlAttributes& attributes) {
@@ -273,8 +350,7 @@ void MarkupReducer::openElement(const HtmlTag& tag, const HtmlAttributes& attrib
         writeImage(attributes);
     } else if (name == "li" && !context().isInTable) {
         const auto depth = static_cast<std::size_t>(std::max(context().listDepth, 1));
-        write('\n' + std::string(4 * (depth - 1), ' ') +
-              (context().listStart < 0 ? "- " : std::to_string(context().listStart) + ". "));
+        write('\n' + std::string(4 * (depth - 1), ' ') + nextItemMarker(attributes));
     } else if (isOneOf(name, "h1 h2 h3 h4 h5 h6") && !wasJoining) {
         write(std::string(static_cast<std::size_t>(name[1] - '0'), '#') + ' ');
     } else if (isOneOf(name, "code kbd") && slide_.body.back().text.ends_with('`')) {
@@ -339,7 +415,7 @@ void MarkupReducer::applyStyle(const OpenTag& element) {
     for (std::size_t at = element.line; at < slide_.body.size(); ++at) {
         std::string& line = slide_.body[at].text;
         std::size_t start = std::min(element.offset, line.size());
-        if (at > element.line) {
+        if (at > element.line || element.offset == std::string::npos) {
             if (isFenced(line, fence) || stripped(line).starts_with('|')) continue;
             start = line.find_first_not_of("#> ");
             if (start < line.size()) start += listMarkerOf(line.substr(start)).size();

@@ -24,6 +24,13 @@ ElementRole roleOfDeclarations(std::string_view css) {
             role.row = std::max(role.row, Row::flexible);
         const std::string_view property = rule.substr(0, rule.find(':'));
         role.isColored = role.isColored || isOneOf(property, "color background-color");
+        if (isOneOf(property,
+                    "list-style list-style-type text-transform content filter direction "
+                    "animation counter-reset clip-path") ||
+            isOneOf(rule,
+                    "color:transparent font-size:0 text-decoration:underline "
+                    "text-decoration:overline vertical-align:super vertical-align:sub"))
+            role.lostEffects.emplace(property);
         if (isOneOf(rule, "grid-template-columns:1fr columns:1 column-count:1")) continue;
         if (isOneOf(property, "columns column-count grid-template grid-template-areas") ||
             rule == "grid-auto-flow:column")
@@ -41,7 +48,10 @@ ElementRole roleOfClass(std::string_view name) {
     ElementRole role;
     role.isNotes = isOneOf(name, "notes speaker-notes");
     role.isHidden = isOneOf(name, "hidden invisible sr-only d-none");
-    role.isStruck = name == "line-through";
+    role.isStruck = isOneOf(name, "line-through strike");
+    role.isHighlighted = name.starts_with("highlight-");
+    if (isOneOf(name, "r-stack opacity-0 blur underline uppercase lowercase text-transparent"))
+        role.lostEffects.emplace(name);
     const std::string_view hue = name.substr(name.find('-') + 1);
     role.isColored = isOneOf(hue.substr(0, hue.find('-')),
                              "red orange amber yellow green emerald teal blue purple pink");
@@ -62,9 +72,25 @@ bool isVisibleFragment(std::string_view name) {
            isOneOf(name, "grow shrink strike fade-out semi-fade-out");
 }
 
+// A step can only appear, so any other class on a fragment may be an effect that is lost.
+bool isEntranceClass(std::string_view name) {
+    return isOneOf(name, "fragment fade-in fade-up fade-down fade-left fade-right zoom-in");
+}
+
+// Every Vue directive and binding counts, except those that only make a step or an image.
+bool isLostAttribute(const std::string& key, std::string_view value) {
+    if (isOneOf(key, "v-click v-clicks v-after")) return value.starts_with('[');  // a range
+    if (key.starts_with("v-slot") || key == ":src") return false;
+    return key.starts_with("v-") || key.starts_with(':') || key.starts_with('@') ||
+           isOneOf(key, "hide every title dir data-ln-start-from data-line-numbers");
+}
+
 void addVueDirectives(ElementRole& role, std::string_view name, const HtmlAttributes& attributes) {
     bool appears = isOneOf(name, "v-click v-clicks v-after vclick vclicks vafter");
     for (const auto& [key, value] : attributes) {
+        if (isLostAttribute(key, value))
+            role.lostEffects.insert(value.empty() ? key : key + '=' + std::string(value));
+        role.isHighlighted = role.isHighlighted || key.starts_with("v-mark");
         const bool isCondition = key == "v-if" || key == "v-show";
         role.isHidden = role.isHidden || (isCondition && value == "false");
         role.isStruck = role.isStruck || (key.starts_with("v-mark") &&
@@ -162,7 +188,9 @@ void ElementRole::add(const ElementRole& other) {
     isHidden = isHidden || other.isHidden;
     isStruck = isStruck || other.isStruck;
     isColored = isColored || other.isColored;
+    isHighlighted = isHighlighted || other.isHighlighted;
     isFragment = isFragment || other.isFragment;
+    lostEffects.insert(other.lostEffects.begin(), other.lostEffects.end());
 }
 
 void StyleClasses::addSheet(std::string_view css) {
@@ -221,7 +249,9 @@ ElementRole roleOf(std::string_view name, const HtmlAttributes& attributes,
     if (attributes.empty()) return role;
     const std::string classes = attributeIn(attributes, "class");
     const std::vector<std::string_view> names = partsOf(classes, " ");
+    const bool isRevealFragment = isOneOf("fragment", classes);
     for (const std::string_view one : names) {
+        if (isRevealFragment && !isEntranceClass(one)) role.lostEffects.emplace(one);
         role.add(roleOfClass(one));
         for (const StyleClasses* styles : {&deckStyles, &slideStyles}) {
             const auto found = styles->roles.find('.' + std::string(one));
@@ -239,7 +269,7 @@ ElementRole roleOf(std::string_view name, const HtmlAttributes& attributes,
                     attributeIn(attributes, "data-visibility") == "hidden" ||
                     attributeIn(attributes, "visibility") == "hidden";
     if (std::any_of(names.begin(), names.end(), isVisibleFragment) && !isOneOf("fade-in", classes))
-        role.isFragment = role.isFragment && !isOneOf("fragment", classes);
+        role.isFragment = role.isFragment && !isRevealFragment;
     return role;
 }
 

@@ -4,6 +4,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -41,9 +42,11 @@ struct ElementRole {
     bool isNotes = false;
     bool isHidden = false;
     bool isStruck = false;
-    bool isColored = false;  // or circled, which cannot be drawn either
+    bool isColored = false;      // or circled, which cannot be drawn either
+    bool isHighlighted = false;  // on a click
     bool isFragment = false;
-    int step = 0;  // of a fragment, if the deck numbers it
+    int step = 0;                            // of a fragment, if the deck numbers it
+    std::set<std::string> lostEffects = {};  // classes, attributes and styles that a lesson lacks
 
     void add(const ElementRole& other);
 };

@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "deck_import/markup_reducer.h"
+#include "kernel/characters.h"
 #include "lesson/math.h"
 #include "lesson/math_spans.h"
 #include "script/text.h"
@@ -268,14 +269,39 @@ void MarkupReducer::noteStep(const ElementRole& role, int number) {
     lastStep_ = role.step;
 }
 
+void MarkupReducer::reportLostEffects(const ElementRole& role, int number) {
+    for (const std::string& effect : role.lostEffects)
+        report_(number, "cannot reproduce " + shown(effect) +
+                            "; check that the slide still means the same");
+}
+
+// If the lines have inline markup, reveal.js styles only the last such element.
+void MarkupReducer::styleLinesFrom(std::size_t first, const ElementRole& role, int number) {
+    if (!role.isStruck && !role.isHighlighted && !role.isColored) return;
+    for (std::size_t at = first; at < slide_.body.size(); ++at) {
+        if (stripped(slide_.body[at].text, " *").find_first_of("*`[<~") != std::string_view::npos)
+            return report_(number, "left out the color or strikethrough of a part of the text");
+    }
+    if (!role.isStruck) report_(number, "made colored or marked text bold");
+    applyStyle({.tag = {},
+                .context = {},
+                .style = role.isStruck ? InlineStyle::struck : InlineStyle::bold,
+                .line = first,
+                .offset = std::string::npos});
+}
+
 // reveal.js applies the attributes to the item or paragraph that the comment is in. After a
 // blank line, they apply to the whole block above.
 void MarkupReducer::takeElementAttributes(const HtmlAttributes& attributes, int number) {
-    const ElementRole role = roleOf("", attributes, deckStyles_, slideStyles_);
-    if (!role.isFragment && !role.isHidden && !role.isNotes) return;
+    ElementRole role = roleOf("", attributes, deckStyles_, slideStyles_);
+    for (const char* numbering : {"type", "start", "reversed", "value"})
+        if (attributes.contains(numbering)) role.lostEffects.emplace(numbering);
+    reportLostEffects(role, number);
     Lines& body = slide_.body;
     const bool isApart = isLineEmpty() && body.size() > 1 && body[body.size() - 2].text.empty();
     const std::size_t first = std::min(isApart ? blockStart_ : itemStart_, body.size() - 1);
+    styleLinesFrom(first, role, number);
+    if (!role.isFragment && !role.isHidden && !role.isNotes) return;
     blockStart_ = itemStart_ = body.size() - 1;
     noteStep(role, number);
     if (!role.isFragment) report_(number, "left out hidden text");

@@ -35,7 +35,6 @@ private:
     struct Context {
         LinePlace place = {};
         int listDepth = 0;
-        int listStart = -1;  // of a numbered list
         bool isFragment = false;
         bool isInGrid = false;
         bool isInTable = false;
@@ -43,13 +42,21 @@ private:
         Slot slot = Slot::main;
     };
 
+    struct Numbering {
+        char type = '1';  // as in <ol type="A">
+        int next = 1;
+        int step = 1;
+        bool isLabeled = false;  // Markdown cannot count this way, so the items spell it out
+    };
+
     struct OpenTag {
         HtmlTag tag;
         Context context;
         ElementRole::Row row = ElementRole::Row::none;
         InlineStyle style = InlineStyle::none;
-        std::size_t line = 0;  // where its content starts in the output
-        std::size_t offset = 0;
+        std::size_t line = 0;      // where its content starts in the output
+        std::size_t offset = 0;    // npos stands for the end of the line's Markdown markers
+        Numbering numbering = {};  // of an <ol>
         bool followsText = false;  // on its line
     };
 
@@ -74,6 +81,8 @@ private:
     void takeSlideAttributes(const HtmlAttributes& attributes, int number);
     void takeSlideClass(int number);
     void noteStep(const ElementRole& role, int number);
+    void reportLostEffects(const ElementRole& role, int number);
+    void styleLinesFrom(std::size_t first, const ElementRole& role, int number);
     void takeElementAttributes(const HtmlAttributes& attributes, int number);
     bool takeComment();
     void takeNotesOrDirectives(const Lines& lines);
@@ -88,6 +97,8 @@ private:
     void assignColumn(OpenTag& element, const ElementRole& role);
     OpenTag elementOf(const HtmlTag& tag, const HtmlAttributes& attributes,
                       const ElementRole& role);
+    Numbering numberingOf(const HtmlAttributes& attributes) const;
+    std::string nextItemMarker(const HtmlAttributes& attributes);
     void writeImage(const HtmlAttributes& attributes);
     void writeTablePart(const HtmlTag& tag, int number);
     void openElement(const HtmlTag& tag, const HtmlAttributes& attributes, const ElementRole& role,

@@ -218,8 +218,44 @@ TEST_F(DeckImport, OnlyTheFragmentsOfAListAreSteps) {
         "e <!-- .element: class=\"fragment highlight-red\" -->\n");
     EXPECT_THAT(
         lecture,
-        HasSubstr("```\n\n1. a\n\n{.incremental}\n\n2. b\n\n3) c\n\n{.incremental}\n\nd\n\ne\n"));
+        HasSubstr(
+            "```\n\n1. a\n\n{.incremental}\n\n2. b\n\n3) c\n\n{.incremental}\n\nd\n\n**e**\n"));
     EXPECT_THAT(notices, Contains(HasSubstr(":7: changed the order of the steps")));
+}
+
+TEST_F(DeckImport, StruckAndHighlightedFragmentsKeepTheirMarks) {
+    convert(
+        "# A\n\n<p class=\"fragment strike\">a</p>\n<p class=\"fragment highlight-red\">b</p>\n\n"
+        "- c\n- d <!-- .element: class=\"fragment strike\" -->\n");
+    EXPECT_THAT(lecture, HasSubstr("~~a~~\n\n**b**\n\n- c\n- ~~d~~\n"));
+}
+
+TEST_F(DeckImport, ListsKeepTheirLettersAndNumbers) {
+    for (const auto& [list, expected] :
+         {std::pair{"<ol type=\"A\"><li>x<li>y</ol>", "- A. x\n- B. y\n"},
+          {"<ol type=\"i\" start=\"4\"><li>x<li>y</ol>", "- iv. x\n- v. y\n"},
+          {"<ol reversed><li>x<ul><li>z</li></ul></li><li>y</li></ol>",
+           "- 2\\. x\n  - z\n- 1\\. y\n"},
+          {"<ol><li value=\"7\">x<li>y</ol>", "- 7\\. x\n- 8\\. y\n"},
+          {"<ol start=\"0\"><li>x<li>y</ol>", "0. x\n1. y\n"}}) {
+        convert(std::string("# A\n\n") + list + '\n');
+        EXPECT_THAT(lecture, HasSubstr(expected));
+    }
+}
+
+TEST_F(DeckImport, EffectsThatALessonLacksAreListed) {
+    for (const auto& [markup, effect] :
+         {std::pair{"<p class=\"fragment fade-out\">a</p>", "fade-out"},
+          {"a <!-- .element: class=\"fragment current-visible\" -->", "current-visible"},
+          {"<div v-click.hide>a</div>", "v-click.hide"},
+          {"<div v-click=\"[1,2]\">a</div>", "v-click=[1,2]"},
+          {"<p v-for=\"n in 3\">a</p>", "v-for"},
+          {"<ol style=\"list-style-type: upper-alpha\"><li>a</li></ol>", "list-style-type"},
+          {"<p style=\"color: red\">a</p>", "color"}}) {
+        notices.clear();
+        convert(std::string("# A\n\n") + markup + '\n');
+        EXPECT_THAT(notices, Contains(::testing::AllOf(HasSubstr(":3: "), HasSubstr(effect))));
+    }
 }
 
 TEST_F(DeckImport, MarkupIsNotPrinted) {
