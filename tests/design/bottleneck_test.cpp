@@ -126,6 +126,44 @@ TEST(DesignBottleneck, CountsRetriesHotKeysAndCacheHits) {
     EXPECT_EQ(bottleneckOf(cached + "size mem 20\nrun 20 s"), "db");
 }
 
+TEST(DesignBottleneck, CountsTheCallsThatABreakerSheds) {
+    for (const char* change :
+         {"timeout web->db 100 ms\nbreaker web->db on",
+          "timeout web->db 100 ms\nbreaker web->db on\nattempts web->db 3\nbase web->db 0 ms",
+          "timeout users->web 300 ms\nbreaker users->web on"}) {
+        testing::Lab lab("topic design\n" + shop + "workers web 100\n" + change + "\nrun 3 s",
+                         {false, false});
+        for (int second = 0; second < 30; ++second) {
+            lab.plays("run 1 s");
+            EXPECT_EQ(lab.fact("bottleneck"), "db") << change << ' ' << second;
+        }
+    }
+    EXPECT_EQ(
+        bottleneckOf(shop + "arrivals users 20\nerrors db 100%\nbreaker web->db on\nrun 20 s"),
+        "none");
+}
+
+TEST(DesignBottleneck, IsAPartWhoseServersAreAllDown) {
+    const std::string calm = shop + "arrivals users 5\nservers db 2\nrun 2 s\n";
+    const std::pair<const char*, const char*> cases[] = {{"crash db", "db"},
+                                                         {"breaker web->db on\ncrash db", "db"},
+                                                         {"crash web", "web"},
+                                                         {"crash db\ncrash web", "web"},
+                                                         {"crash db1", "none"},
+                                                         {"crash db\narrivals users none", "none"},
+                                                         {"crash db\nrun 5 s\nrestart db", "none"}};
+    for (const auto& [change, expected] : cases)
+        EXPECT_EQ(bottleneckOf(calm + change + "\nrun 10 s"), expected) << change;
+}
+
+TEST(DesignBottleneck, IsACrashedCacheOnlyIfThePartBehindItKeepsUp) {
+    const std::string cached =
+        "part users clients arrivals=60\npart web service workers=100\npart mem cache\n"
+        "part db database service=50ms\narrow users->web\narrow web->mem\narrow mem->db\n";
+    EXPECT_EQ(bottleneckOf(cached + "workers db 10\ncrash mem\nrun 10 s"), "mem");
+    EXPECT_EQ(bottleneckOf(cached + "workers db 2\ncrash mem\nrun 10 s"), "db");
+}
+
 TEST(DesignBottleneck, IsBehindTheQueueThatHoldsTheBacklog) {
     const std::string jobs =
         "part users clients arrivals=20\npart q queue\npart work service workers=4\n"
@@ -134,7 +172,8 @@ TEST(DesignBottleneck, IsBehindTheQueueThatHoldsTheBacklog) {
     for (const char* change :
          {"workers work 1", "workers work 1\nlimit q 2", "crash work", "errors db 70%"})
         EXPECT_EQ(bottleneckOf(jobs + change + "\nrun 20 s"), "work") << change;
-    EXPECT_EQ(bottleneckOf(jobs + "workers db 1\nrun 20 s"), "db");
+    for (const char* change : {"workers db 1", "crash db"})
+        EXPECT_EQ(bottleneckOf(jobs + change + "\nrun 20 s"), "db") << change;
 }
 
 }  // namespace

@@ -58,6 +58,7 @@ public:
     // share, such as a hot shard.
     Utilization utilizationOf(PartIndex index) {
         const Part& part = world_.parts[index];
+        if (isDown(part)) return utilizationWhileDown(index);
         const double demand = demandOn(index);
         const double calls = costOfCalls(index).seconds;
         const Shares shares = sharesOf(part);
@@ -75,9 +76,6 @@ public:
             capacity.working += part.settings.workers / own;
             running += shares.of(i);
         }
-        // A crashed part fails calls at once, but messages wait for it.
-        if (capacity.held == 0)
-            return consumesBacklog(index) ? Utilization{unbounded} : worst;
         return {std::max(worst.held, demand * running / capacity.held),
                 std::max(worst.working, demand * running / capacity.working)};
     }
@@ -109,6 +107,13 @@ public:
         return std::any_of(world_.arrows.begin(), world_.arrows.end(), feeds);
     }
 
+    bool isDown(const Part& part) const {
+        return !part.servers.empty() &&
+               std::none_of(
+                   part.servers.begin(), part.servers.end(),
+                   [&](const Server& one) { return world_.isUp(one); });
+    }
+
 private:
     // Of a request or call that waits nowhere.
     struct Cost {
@@ -135,6 +140,29 @@ private:
 
     double recent(const TimeLog& log) const {
         return static_cast<double>(log.since(since_));
+    }
+
+    // Whether traffic is on its way to the part, even if a breaker sheds it.
+    bool isAsked(PartIndex index) {
+        const Part& part = world_.parts[index];
+        if (part.kind == Kind::clients)
+            return part.settings.arrivals.has_value();
+        if (part.messages.waiting > 0) return true;
+        for (ArrowIndex i = 0; i < world_.arrows.size(); ++i) {
+            const Arrow& arrow = world_.arrows[i];
+            if (arrow.to == index && callsPerRequest(i) > 0 &&
+                (recent(arrow.attempts) > 0 || isAsked(arrow.from)))
+                return true;
+        }
+        return false;
+    }
+
+    // Any demand is too much. Callers go around a cache, though, so every other
+    // overload outranks it.
+    Utilization utilizationWhileDown(PartIndex index) {
+        if (!isAsked(index)) return {};
+        const bool isCache = world_.parts[index].kind == Kind::cache;
+        return {isCache ? std::nextafter(1.0, unbounded) : unbounded};
     }
 
     Shares sharesOf(const Part& part) const {
@@ -168,9 +196,10 @@ private:
         return 0;
     }
 
+    // A half-open breaker rejects all but its probe.
     static bool isOpen(const Arrow& arrow) {
         return arrow.settings.hasBreaker &&
-               arrow.breaker.state == breaker::State::open;
+               arrow.breaker.state != breaker::State::closed;
     }
 
     double attemptsPerCall(const Arrow& arrow) {
@@ -178,7 +207,9 @@ private:
         if (from.kind == Kind::queue)
             return meanAttempts(costOfRequest(arrow.to).success,
                                 from.settings.receives);
-        if (isOpen(arrow)) return 0;
+        // A call that the breaker sheds is still demand, but the retries that
+        // its rejections cause are not.
+        if (isOpen(arrow)) return 1;
         return std::clamp<double>(
             recent(arrow.attempts) / std::max(recent(arrow.calls), 1.0), 1,
             arrow.settings.attempts);
@@ -236,7 +267,8 @@ private:
     double callsPerRequest(ArrowIndex index) {
         const PartIndex from = world_.arrows[index].from;
         const Part& part = world_.parts[from];
-        if (part.kind == Kind::cache) return missRate(part);
+        if (part.kind == Kind::cache) return isDown(part) ? 1 : missRate(part);
+        if (isDown(part)) return 0;
         std::size_t earlier = 0;
         while (part.settings.calls == CallOrder::sequential &&
                part.arrows[earlier] != index)
@@ -299,6 +331,19 @@ std::uint64_t waitingOrRejected(const World& world, PartIndex part) {
            });
 }
 
+// A circuit breaker or an outage turns requests away before they can wait. An
+// outage counts once it has lasted longer than the second that rates cover.
+bool isCutOff(const World& world, const LoadModel& model, PartIndex part) {
+    const bool isNewFault = world.lastFault && world.now() - *world.lastFault <=
+                                                   std::chrono::seconds(1);
+    if (model.isDown(world.parts[part]) && !isNewFault) return true;
+    const auto hasTripped = [&](const Arrow& arrow) {
+        return arrow.to == part && arrow.settings.hasBreaker &&
+               arrow.breaker.period > 0;
+    };
+    return std::any_of(world.arrows.begin(), world.arrows.end(), hasTripped);
+}
+
 // At a utilization u below 1, a random queue has n or more requests for about
 // u^n of the time.
 bool isBeyondChance(std::uint64_t waiting, double utilization) {
@@ -344,7 +389,9 @@ std::optional<Bottleneck> findBottleneck(const World& world) {
     LoadModel model(world);
     std::optional<Suspect> worst;
     for (PartIndex part = 0; part < world.parts.size(); ++part) {
-        if (waitingOrRejected(world, part) < minBacklog) continue;
+        if (waitingOrRejected(world, part) < minBacklog &&
+            !isCutOff(world, model, part))
+            continue;
         const auto cause = causeOfBacklog(world, model, part);
         if (cause && cause->isWorseThan(worst)) worst = cause;
     }

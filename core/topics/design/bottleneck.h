@@ -18,9 +18,10 @@ struct Bottleneck {
 // what its workers can do. It does not depend on how much of that traffic gets
 // through, or on where the rest waits.
 //
-// Starting from each backlog, this follows the calls to the part with the
-// highest utilization above 1. If there is none, only a backlog that is too
-// long to be chance has a bottleneck, as after a burst.
+// Starting from each backlog, tripped circuit breaker and outage, this follows
+// the calls to the part with the highest utilization above 1. If there is none,
+// only a backlog that is too long to be chance has a bottleneck, as after a
+// burst.
 std::optional<Bottleneck> findBottleneck(const World& world);
 
 }  // namespace lockstep::design

@@ -109,7 +109,7 @@ std::vector<DeclaredFact<World>> systemFacts() {
          "",
          {"The bottleneck",
           ": the part that is asked for the most beyond what it can do, once "
-          "six requests have had to wait or been rejected."},
+          "requests have had to wait or been turned away."},
          [](const World& world) {
              const auto found = findBottleneck(world);
              return found ? Value(world.nameOf(world.parts[found->part]))
