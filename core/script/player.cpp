@@ -20,6 +20,22 @@ std::vector<MessageId> messagesOf(const AnyWorld& world) {
     return ids;
 }
 
+// A command that plays the clock. It may exceed the guard's budget if its end
+// is near, as in a short outage during which messages are redelivered.
+struct ClockSpan {
+    Step firstStep = 0;
+    Time start{};
+    Time end{};
+
+    // At the pace so far.
+    bool endsSoon(const Timeline& run) const {
+        constexpr double maxSteps = 2'000'000;
+        const auto steps = static_cast<double>(run.step() - firstStep);
+        return steps * static_cast<double>((end - start).count()) <
+               maxSteps * static_cast<double>((run.time() - start).count());
+    }
+};
+
 }  // namespace
 
 Outcome Player::play(const Command& command) {
@@ -178,11 +194,12 @@ Outcome Player::run(const Command&, const NoteCommand& what) {
 }
 
 Outcome Player::runUntil(const Command& command, Time until) {
+    const ClockSpan span{timeline_.step(), timeline_.time(), until};
     RunawayGuard guard;
     while (timeline_.stepClock(until)) {
         const Outcome outcome = acted(command);
         if (outcome != Outcome::done) return outcome;
-        if (guard.isExceeded(timeline_))
+        if (guard.isExceeded(timeline_) && !span.endsSoon(timeline_))
             return refuse(command, guard.error(timeline_));
     }
     timeline_.wait(until);
@@ -197,12 +214,13 @@ Outcome Player::run(const Command& command, const RunCommand& what) {
 // Looks before the first step and after each.
 Outcome Player::run(const Command& command, const RunUntilCommand& what) {
     const Time limit = timeline_.time() + what.within;
+    const ClockSpan span{timeline_.step(), timeline_.time(), limit};
     for (RunawayGuard guard;;) {
         if (what.expression.holds(timeline_)) return Outcome::done;
         if (!timeline_.stepClock(limit)) break;
         const Outcome outcome = acted(command);
         if (outcome != Outcome::done) return outcome;
-        if (guard.isExceeded(timeline_))
+        if (guard.isExceeded(timeline_) && !span.endsSoon(timeline_))
             return refuse(command, guard.error(timeline_));
     }
     timeline_.wait(limit);

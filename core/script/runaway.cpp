@@ -14,24 +14,28 @@
 namespace lockstep::script {
 namespace {
 
-constexpr double maxExcess = 20'000;
-constexpr double stepsPerArrivalOrEnd = 1000;
+// About a second of computing. A bounded storm of retries can take that long.
+constexpr double maxExcess = 500'000;
+// A request earns most of its steps by ending, which endless redeliveries never
+// do.
+constexpr double stepsPerArrival = 20;
+constexpr double stepsPerEnd = 1000;
 
-// 0 in a topic without that fact.
-double countIn(const Timeline& run, const char* fact) {
-    const FactList found = readFacts(run, Glob(fact));
-    if (found.empty()) return 0;
-    return static_cast<double>(wholeNumber(found.front().second).value_or(0));
+// The sum of the matching facts, of which a topic may have none.
+double countIn(const Timeline& run, const char* facts) {
+    double sum = 0;
+    for (const auto& fact : readFacts(run, Glob(facts)))
+        sum += static_cast<double>(wholeNumber(fact.second).value_or(0));
+    return sum;
 }
 
 // Links can be busy without any request, as with heartbeats.
-double stepsPerSecond(const Timeline& run, double openRequests) {
+double stepsPerSecond(const Timeline& run) {
     constexpr double base = 2000;
-    constexpr double perOpenRequest = 100;
     constexpr double perLink = 1000;
     const auto servers = static_cast<double>(run.world().serverCount());
     const double links = run.topic().info().network ? servers * servers : 0;
-    return base + perOpenRequest * openRequests + perLink * links;
+    return base + perLink * links;
 }
 
 }  // namespace
@@ -41,20 +45,24 @@ bool RunawayGuard::checkSample(const Timeline& run) {
         run.step(), run.time(), countIn(run, "overall.requests"),
         countIn(run, "overall.open") + countIn(run, "overall.queued")};
     const Sample before = std::exchange(previous_, now);
-    const double rate = stepsPerSecond(run, std::max(before.open, now.open));
+    const double rate = stepsPerSecond(run);
     if (before.step > 0) {
         const std::chrono::duration<double> elapsed = now.time - before.time;
         const double arrived = now.arrived - before.arrived;
         const double ended = std::max(before.open + arrived - now.open, 0.0);
         excess_ += sampleEvery - rate * elapsed.count() -
-                   stepsPerArrivalOrEnd * (arrived + ended);
+                   stepsPerArrival * arrived - stepsPerEnd * ended;
     }
     if (excess_ <= 0) {
         excess_ = 0;
         withinBudget_ = now;
     }
-    // A second's work may all come at one instant.
-    return excess_ > maxExcess + rate;
+    // Fan-out queues work far faster than it takes steps, and each waiting
+    // request is a step to come.
+    const double waiting =
+        std::max(countIn(run, "queue.*") - stepsPerEnd * now.arrived, 0.0);
+    // A second's work may all come at one instant, as may a burst's.
+    return excess_ + waiting > maxExcess + rate + stepsPerArrival * now.open;
 }
 
 std::string RunawayGuard::error(const Timeline& run) const {

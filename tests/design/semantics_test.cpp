@@ -195,14 +195,30 @@ TEST(DesignLimits, WorkOutOfAllProportionStopsEarly) {
          {chainOf(10, "servers=8 workers=1000", "fan-out=all") + "burst users 1",
           chainOf(5, "", "attempts=100 base=0ms") + "errors e 100%\nburst users 1",
           poisonedQueue + "burst users 1", poisonedQueue + "arrivals users 50",
-          poisonedQueue + "burst users 500", poisonedQueue + "service w 100 us\nburst users 1"}) {
-        for (const char* command : {"run 600 s", "run until goodput < 0"}) {
+          poisonedQueue + "burst users 500", poisonedQueue + "service w 100 us\nburst users 1",
+          poisonedQueue + "service w 10 ms\nworkers w 100\narrivals users 10"}) {
+        for (const char* command : {"run 600 s", "run until goodput < 0 within 600 s"}) {
             auto lab = withClients(system);
             EXPECT_NE(lab.tries(command).find("than its requests explain"), std::string::npos)
                 << system;
-            EXPECT_LT(lab.timeline().step(), 100'000U) << system;
+            EXPECT_LT(lab.timeline().step(), 750'000U) << system;
         }
     }
+}
+
+TEST(DesignLimits, ExplosiveFanOutStopsBeforeItFillsTheMemory) {
+    auto lab = withClients(chainOf(10, "servers=8 workers=1000", "fan-out=all") + "burst users 1");
+    EXPECT_NE(lab.tries("run 1 ms").find("than its requests explain"), std::string::npos);
+    EXPECT_LT(lab.timeline().step(), 100'000U);
+}
+
+TEST(DesignLimits, StormsThatEndAreNotStopped) {
+    withClients(
+        "part q queue\npart w service service=1ms servers=8\npart db database service=5ms\n"
+        "arrow users->q\narrow q->w\narrow w->db\narrivals users 20")
+        .plays("crash db\nrun 15 s\nrestart db\nrun 5 s\nexpect step > 700000 and queue.q = 0");
+    withClients(chainOf(5, "", "attempts=10 base=0ms") + "errors e 100%\nburst users 1")
+        .plays("run 600 s\nexpect requests.e = 100000 and overall.failed = 1");
 }
 
 TEST(DesignLimits, HeavyTrafficAndGivenNumbersOfStepsAreNotStopped) {

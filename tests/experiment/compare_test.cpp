@@ -305,9 +305,9 @@ TEST_F(CompareModel, PlaybackOfARunawayRunPausesAndSaysWhy) {
     std::string told;
     Lifetime lifetime;
     simulation.run.message.subscribe(lifetime, [&](const std::string& text) { told = text; });
-    simulation.run.advance(Time::max(), 200'000);
+    simulation.run.advance(Time::max(), 750'000);
     EXPECT_THAT(told, HasSubstr("than its requests explain"));
-    EXPECT_LT(simulation.run.timeline().step(), 200'000U);
+    EXPECT_LT(simulation.run.timeline().step(), 750'000U);
 }
 
 TEST_F(CompareModel, AScenariosComparisonAgreesWithItsLesson) {
