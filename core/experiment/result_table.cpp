@@ -149,12 +149,24 @@ bool isFlatteredByQueue(const ResultCell& cell, const ResultCell& other,
         (cell.unprocessed() > ResultCell::toleratedShare || cell.isGrowing ||
          cell.isStuck))
         return true;
+    // Even a healthy queue holds a few messages, but it loses none.
+    const double dead = std::min(cell.deadShare, other.deadShare + excess);
+    if (clearlyExceeds(cell, dead, other, other.deadShare)) return true;
     // A few messages are enough if they make up half of a lead in a count.
     const double lead = std::abs(cell.center - other.center);
     if (lead == 0) return false;
     if (measure.better == Measure::Better::higher)
         return 2 * excess * cell.center >= lead;
     return measure.countsWork() && 2 * excess * cell.requestsPerRun >= lead;
+}
+
+// More traffic raises a count of successes, even if most of it only piles up.
+bool owesCountToOverload(const ResultCell& cell, const ResultCell& other,
+                         const Measure& measure) {
+    return measure.better == Measure::Better::higher &&
+           (cell.isGrowing || cell.isStuck) &&
+           cell.openShare > other.openShare + negligibleShare &&
+           cell.withoutLatency > other.withoutLatency + negligibleShare;
 }
 
 std::size_t runsPerValue(const SweepPlan& plan) {
@@ -175,6 +187,7 @@ bool isFlattered(const ResultCell& cell, const ResultCell& other,
         measure.role == Measure::Role::latency && cell.center < other.center;
     return ((cell.isGrowing || cell.isStuck) && dependsOnLength) ||
            isFlatteredByQueue(cell, other, measure) ||
+           owesCountToOverload(cell, other, measure) ||
            (isFaster && (hidesStuckRequests(cell, other, measure) ||
                          owesMeanToFailures(cell, other, measure))) ||
            (cell.unanswered > tolerated &&
@@ -257,7 +270,8 @@ ResultTable tabulate(const Sweep& sweep, Statistic statistic,
 std::string whyFlattered(const ResultTable& table, const ResultCell& cell,
                          const ResultCell& other) {
     const bool isQueue = isFlatteredByQueue(cell, other, table.measure());
-    const bool isDead = isQueue && cell.deadShare > cell.queuedShare;
+    const bool isDead = isQueue && cell.deadShare - other.deadShare >
+                                       cell.queuedShare - other.queuedShare;
     if (!isDead && cell.isStuck) return "some of its requests are stuck";
     if (!isDead && cell.isGrowing) return "its queue is still growing";
     if (!isQueue)

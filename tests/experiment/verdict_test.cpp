@@ -260,6 +260,11 @@ TEST(Verdicts, WorkThatWaitsOrDiesInAQueueDoesNotWin) {
         {queuedWorker("", "") + "\\ncrash work", directWorker(""), "overall.p99", "stuck"},
         {queuedWorker("receives=1", "errors=100%"), directWorker(""), "overall.p99", "loses"},
         {queuedWorker("receives=1", "errors=3%"), directWorker("errors=3%"), "goodput", "loses"},
+        {queuedWorker("receives=1", "errors=3%"), directWorker(""), "overall.p99", "loses"},
+        {queuedWorker("receives=1", "errors=0.5%") + "\\nservice web 5 ms", queuedWorker("", ""),
+         "overall.mean", "loses"},
+        {directWorker("workers=3 service=100ms") + "\\narrivals users 100",
+         directWorker("workers=3 service=100ms"), "goodput", "still growing"},
         {queuedWorker("receives=1", "errors=3%"), directWorker("errors=3%"), "overall.failed",
          "loses"},
         {queuedWorker("receives=1", "errors=100%"), queuedWorker("", "errors=100%"),
@@ -284,6 +289,15 @@ TEST(Verdicts, AQueueThatKeepsUpCanWin) {
     EXPECT_EQ(
         judgeDesigns(queuedWorker("", "errors=20%"), directWorker("errors=20%"), "goodput").winner,
         "A");
+}
+
+TEST(Verdicts, TheFasterOfTwoOverloadedLanesWinsOnGoodput) {
+    for (const std::string other : {"", " queue=2"})
+        EXPECT_EQ(judgeDesigns(directWorker("workers=1 service=70ms"),
+                               directWorker("workers=1 service=200ms" + other), "goodput")
+                      .winner,
+                  "A")
+            << other;
 }
 
 TEST(Verdicts, OrdersThatPileUpBehindAQueueDoNotWin) {
