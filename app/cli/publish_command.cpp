@@ -152,6 +152,7 @@ int publishSite(const Words& words) {
     if (!error.empty()) return refusePublishing(error);
     Output console;
     console.write(publishedMessage(*output, publication.describeContent()));
+    if (!publication.practiceFiles.empty()) console.write(publication.describePractice() + '\n');
     return console.finish(succeeded);
 }
 

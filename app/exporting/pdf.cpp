@@ -13,7 +13,7 @@ public:
     explicit Pages(const SeriesOptions& options)
         : options_(options),
           theme_(theme::makeTheme(options.theme)),
-          file_(QString::fromStdString(options.title)) {}
+          file_(QString::fromStdString(options.title), "slides") {}
 
     bool add(const Frame& frame) override {
         if (options_.goesOn && !options_.goesOn(0)) return false;
@@ -40,12 +40,13 @@ private:
 
 QByteArray pagePdf(drawing::Size size, double scale, const QString& title,
                    const std::function<void(QPainter&)>& paint) {
-    PdfFile file(title);
+    PdfFile file(title, "summary");
     return file.addPage(size, scale, paint) ? file.finish() : QByteArray();
 }
 
 QByteArray toPdf(const drawing::Figure& figure, const ExportOptions& options) {
-    PdfFile file(QString::fromStdString(figure.title));
+    // One diagram counts as one slide, so that a command can be repeated with --each.
+    PdfFile file(QString::fromStdString(figure.title), "slides");
     const auto paint = [&](QPainter& painter) {
         const theme::Theme theme = theme::makeTheme(options.theme);
         theme::FigurePainter brush(painter, theme);

@@ -34,12 +34,12 @@ void settleDates(QByteArray& bytes) {
 SteadyHashing::SteadyHashing() { QHashSeed::setDeterministicGlobalSeed(); }
 SteadyHashing::~SteadyHashing() { QHashSeed::resetRandomGlobalSeed(); }
 
-PdfFile::PdfFile(const QString& title)
+PdfFile::PdfFile(const QString& title, const char* kind)
     : buffer_(&bytes_), writer_(std::make_unique<QPdfWriter>(&buffer_)) {
     buffer_.open(QIODevice::WriteOnly);
     writer_->setResolution(dotsPerInch);
     writer_->setTitle(title);
-    writer_->setCreator(u"Lockstep"_s);
+    writer_->setCreator(u"Lockstep "_s + QString::fromLatin1(kind));
 #if QT_VERSION >= QT_VERSION_CHECK(6, 8, 0)
     writer_->setDocumentId(QUuid::fromString(u"{6c6f636b-7374-4570-8000-000000000000}"_s));
 #endif

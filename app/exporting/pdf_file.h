@@ -24,7 +24,8 @@ public:
 
 class PdfFile {
 public:
-    explicit PdfFile(const QString& title);
+    // A command replaces only a PDF of the same `kind`, such as "exam" (see io/output_guard.h).
+    PdfFile(const QString& title, const char* kind);
 
     // Painted in pixels of the size; the page is `scale` times as large. False if it cannot be.
     bool addPage(drawing::Size size, double scale, const std::function<void(QPainter&)>& paint);

@@ -5,4 +5,4 @@ target_link_libraries(lockstep_grades
     PUBLIC lockstep_grading lockstep_pack_files
     PRIVATE lockstep_io)
 set_target_properties(lockstep_grades PROPERTIES AUTOMOC OFF)
-target_sources(lockstep_grades PRIVATE saved_decisions.cpp)
+target_sources(lockstep_grades PRIVATE replacement.cpp saved_decisions.cpp)

@@ -2,13 +2,17 @@
 #include "grades/controller.h"
 
 #include <algorithm>
+#include <filesystem>
+#include <system_error>
 #include <utility>
 
 #include "base/message.h"
 #include "base/text.h"
 #include "grades/regrading.h"
+#include "grades/replacement.h"
 #include "io/atomic_write.h"
 #include "io/output_guard.h"
+#include "io/read_file.h"
 
 namespace lockstep::grades {
 
@@ -84,20 +88,38 @@ std::string GradeController::optionsError() const {
 std::string GradeController::save(const std::string& path) {
     if (std::string error = optionsError(); !error.empty()) return error;
     if (std::string error = checkOutput(graded_.request, path); !error.empty()) return error;
-    if (isUpload(graded_, path)) {
-        return text::message(graded_.request.wording == Wording::window
-                                 ? "Saving as {file} would overwrite an input in the submissions "
-                                   "folder. Choose another name."
-                                 : "writing {file} would overwrite an input in the submissions "
-                                   "folder; give -o another name",
-                             {{"file", grading::singleLine(path)}});
-    }
-    // Grades for other lessons, or in a roster, have different columns.
-    std::optional<io::OutputGuard> earlierGrades;
-    if (holdsGradesTable(path)) earlierGrades.emplace(std::vector{path});
-    if (const auto failure = io::writeFile(path, contents())) return failure->message();
+    std::string bytes = contents();
+    if (std::string error = checkReplacement(path, bytes); !error.empty()) return error;
+    const io::OutputGuard checked({path});
+    if (const auto failure = io::writeFile(path, bytes)) return failure->message();
+    savedContents_ = std::move(bytes);
     savedDecisions_ = decisions_;
     return {};
+}
+
+std::string GradeController::checkReplacement(const std::string& path,
+                                              const std::string& bytes) const {
+    std::error_code ignored;
+    if (!std::filesystem::is_regular_file(path, ignored)) return {};
+    const io::ReadResult old =
+        io::inspectFile(path, bytes.size() + (grading::maxRosterMegabytes << 20U));
+    if (old.error.empty() && old.bytes == savedContents_) return {};
+    const bool isWhole = old.bytes.size() == std::filesystem::file_size(path, ignored);
+    const auto line = isWhole ? findLostLine(graded_, old.bytes, bytes) : 1;
+    if (!line) return {};
+    const bool isWindow = graded_.request.wording == Wording::window;
+    if (isAmongSubmissions(graded_, path)) {
+        return text::message(isWindow ? "Saving as {file} would overwrite an input in the "
+                                        "submissions folder. Choose another name."
+                                      : "writing {file} would overwrite an input in the "
+                                        "submissions folder; give -o another name",
+                             {{"file", grading::singleLine(path)}});
+    }
+    return text::message(isWindow ? "Line {line} of {file} has data that would be lost. Choose "
+                                    "another name, or delete the file first."
+                                  : "{file}: cannot be written: line {line} has data that would "
+                                    "be lost; choose another name, or delete the file first",
+                         {{"file", grading::singleLine(path)}, {"line", std::to_string(*line)}});
 }
 
 std::string GradeController::contents() const {

@@ -26,7 +26,8 @@ public:
     // Repeats the decisions whose file and student are still here. Returns how many are not.
     std::size_t keepDecisionsOf(const GradeController& earlier);
     void setOptions(Options options);
-    // Returns an error as one line, or an empty string. Never overwrites an input.
+    // Returns an error as one line, or an empty string. Never overwrites an input, or data
+    // other than the grades being replaced.
     std::string save(const std::string& path);
 
     // As it was before any decision.
@@ -65,12 +66,14 @@ private:
 
     void rebuildEntry(std::optional<std::size_t> student);
     std::string contents() const;
+    std::string checkReplacement(const std::string& path, const std::string& bytes) const;
 
     GradedClass graded_;
     Options options_;
     std::string columnError_;
     Decisions decisions_;
     Decisions savedDecisions_;
+    std::string savedContents_;
     std::map<std::size_t, std::optional<grading::GradebookEntry>> changedEntries_;  // by student
     std::map<std::size_t, grading::GradebookEntry> unplaced_;                       // by file
     mutable std::map<std::size_t, grading::Score> scores_;                          // by file

@@ -3,12 +3,8 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <set>
-#include <string_view>
 #include <system_error>
 #include <vector>
-
-#include "io/read_file.h"
 
 namespace lockstep::grades {
 namespace {
@@ -46,42 +42,6 @@ bool folderContains(const fs::path& folder, const fs::path& file) {
     return false;
 }
 
-// These columns are part of the released format, and survive being saved by a spreadsheet.
-bool hasGradesHeader(std::string_view bytes) {
-    const std::string_view header = bytes.substr(0, bytes.find_first_of("\r\n"));
-    return header.find("After retries") != std::string_view::npos &&
-           header.find("Unverified goals") != std::string_view::npos;
-}
-
-std::size_t countListed(const std::vector<RosterStudent>& students, const grading::Roster& roster) {
-    std::set<std::string> keys;
-    std::set<grading::NameWords> names;
-    for (const RosterStudent& listed : roster.students()) {
-        keys.insert(listed.label);
-        keys.insert(listed.ids.begin(), listed.ids.end());
-        names.insert(listed.names.begin(), listed.names.end());
-    }
-    std::size_t count = 0;
-    for (const RosterStudent& student : students) {
-        const bool hasName = !student.names.empty() && names.contains(student.names.front());
-        const bool hasId = !student.ids.empty() && keys.contains(student.ids.front());
-        if (hasName || hasId || keys.contains(student.label)) ++count;
-    }
-    return count;
-}
-
-// A filled roster carries no mark of ours, but unlike a student's table it lists most of the class.
-bool isFilledRoster(const GradedClass& graded, const std::string& path, std::string_view bytes) {
-    table::TableFault ignored;
-    const auto saved = grading::Roster::read(bytes, ignored);
-    if (!saved) return false;
-    const std::size_t listed = countListed(graded.students, *saved);
-    if (listed * 2 <= graded.students.size()) return false;
-    if (graded.roster && graded.roster->identifyingColumns() == saved->identifyingColumns())
-        return true;
-    return listed > 1 && !saved->gradeColumns().empty() && !grading::uploaderOf(path).isKnown();
-}
-
 }  // namespace
 
 std::optional<std::size_t> findFileAgain(const GradedClass& before, std::size_t file,
@@ -117,20 +77,10 @@ std::optional<std::size_t> findStudentAgain(const GradedClass& before, std::size
     return findOnly(after.students, isSamePerson);
 }
 
-bool holdsGradesTable(const std::string& path) {
-    std::error_code ignored;
-    return fs::is_regular_file(path, ignored) &&
-           hasGradesHeader(io::inspectFile(path, grading::maxRosterMegabytes << 20U).bytes);
-}
-
-bool isUpload(const GradedClass& graded, const std::string& path) {
-    std::error_code ignored;
-    if (!fs::is_regular_file(path, ignored) || fs::is_empty(path, ignored)) return false;
+bool isAmongSubmissions(const GradedClass& graded, const std::string& path) {
     const std::vector<std::string>& inputs = graded.request.submissions;
-    const auto containsPath = [&](const std::string& input) { return folderContains(input, path); };
-    if (std::none_of(inputs.begin(), inputs.end(), containsPath)) return false;
-    const std::string bytes = io::inspectFile(path, grading::maxRosterMegabytes << 20U).bytes;
-    return !hasGradesHeader(bytes) && !isFilledRoster(graded, path, bytes);
+    return std::any_of(inputs.begin(), inputs.end(),
+                       [&](const std::string& input) { return folderContains(input, path); });
 }
 
 }  // namespace lockstep::grades

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Recognizes the files, students and output of an earlier round of grading.
+// Recognizes the files and students of an earlier round of grading.
 #pragma once
 
 #include <cstddef>
@@ -16,10 +16,7 @@ std::optional<std::size_t> findFileAgain(const GradedClass& before, std::size_t 
 std::optional<std::size_t> findStudentAgain(const GradedClass& before, std::size_t student,
                                             const GradedClass& after);
 
-// Whether the file is Lockstep's own table of grades, as opposed to a filled roster.
-bool holdsGradesTable(const std::string& path);
-
-// Whether the file is in a folder of submissions, and holds anything other than saved grades.
-bool isUpload(const GradedClass& graded, const std::string& path);
+// Whether the file is in a folder of submissions.
+bool isAmongSubmissions(const GradedClass& graded, const std::string& path);
 
 }  // namespace lockstep::grades

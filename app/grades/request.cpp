@@ -6,6 +6,7 @@
 
 #include "base/message.h"
 #include "io/atomic_write.h"
+#include "io/output_guard.h"
 #include "io/read_file.h"
 #include "kernel/characters.h"
 #include "table/number.h"
@@ -82,6 +83,8 @@ std::string checkOutput(const Request& request, const std::string& output) {
                      : "cannot write grades to {file}; give -o a name that ends in .csv",
             {{"file", shown(isWindow ? fs::path(output).filename().string() : output)}});
     }
+    // Whether an existing file may be replaced is known only after grading.
+    const io::OutputGuard undecided({output});
     const auto failure = io::checkWritable(output);
     return failure ? failure->message() : std::string();
 }

@@ -172,7 +172,8 @@ public:
           paper_(QPageSize(paper).sizePoints()),
           width_(paper_.width() - 2 * pageMargin),
           height_(paper_.height() - 2 * pageMargin),
-          file_(QString::fromStdString(isKey ? quiz.title + ": answer key" : quiz.title)) {}
+          file_(QString::fromStdString(isKey ? quiz.title + ": answer key" : quiz.title),
+                isKey ? "answer key" : "exam") {}
 
     Document write(const AddEntry& addEntry, const Progress& progress) {
         for (std::size_t version = 0; version < quiz_.versions; ++version) {

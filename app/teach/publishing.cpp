@@ -39,6 +39,21 @@ publish::SiteSources siteSourcesOf(const std::vector<LessonSource>& opened) {
     return sources;
 }
 
+std::vector<std::string> ownPracticeFiles(const publish::SiteSources& sources) {
+    std::vector<std::string> names;
+    const auto add = [&](const std::vector<lesson::LessonFile>& files) {
+        for (const lesson::LessonFile& file : files) {
+            if (file.embedded) continue;
+            names.push_back(file.pathInPack.empty() ? fs::path(file.name).filename().string()
+                                                    : file.pathInPack);
+        }
+    };
+    add(sources.practice);
+    for (const lesson::Pack& pack : sources.courses)
+        add(pack.practice);
+    return names;
+}
+
 std::vector<CheckedPath> pathsToCheck(const std::vector<LessonSource>& opened) {
     std::vector<CheckedPath> paths;
     for (const LessonSource& source : opened) {
@@ -114,6 +129,12 @@ std::string Publication::describeContent() const {
     return lessonCount == 0 ? "the built-in courses" : text::count(lessonCount, "lesson");
 }
 
+std::string Publication::describePractice() const {
+    if (practiceFiles.empty()) return {};
+    return text::message("Students can see the practice questions and answers in {files}.",
+                         {{"files", text::join(practiceFiles, ", ")}});
+}
+
 Publication preparePublication(const std::vector<LessonSource>& opened, const SiteOutput& output,
                                const fs::path& player, const CheckProgress& progress) {
     Publication result{output, player};
@@ -129,6 +150,7 @@ Publication preparePublication(const std::vector<LessonSource>& opened, const Si
     // Checking the lessons takes the longest, so every other reason to refuse comes first.
     error = checkSiteOutput(output, opened, player);
     if (!error.empty()) return result;
+    result.practiceFiles = ownPracticeFiles(sources);
     auto content = publish::collectContent(sources, error);
     if (!content) return result;
     result.content = std::move(*content);

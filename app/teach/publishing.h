@@ -26,6 +26,7 @@ struct Publication {
     publish::SiteContent content = {};
     publish::ScormTitle title = {};
     std::size_t lessonCount = 0;
+    std::vector<std::string> practiceFiles = {};  // the teacher's own
 
     lesson::CheckResult problems = {};
     std::string error = {};
@@ -34,6 +35,8 @@ struct Publication {
     bool isReady() const { return error.empty() && problems.exitCode() == 0; }
     // "3 lessons", or "the built-in courses".
     std::string describeContent() const;
+    // A sentence that names the practice files, or an empty string.
+    std::string describePractice() const;
 };
 
 // Collects and checks the lessons. Without sources, the site has only the built-in courses. The

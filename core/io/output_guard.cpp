@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <initializer_list>
+#include <set>
 #include <system_error>
 #include <utility>
 
@@ -58,10 +59,20 @@ std::string kindOfPdfOutput(std::string_view bytes) {
     std::erase_if(text, [](char byte) {  // of UTF-16 strings
         return byte == '\0' || byte == '\xfe' || byte == '\xff';
     });
-    if (!hasEveryPart(text, {"/Creator (Lockstep)", "/Producer (Qt "}) ||
+    constexpr std::string_view creator = "\n/Creator (Lockstep";
+    if (!hasEveryPart(text, {creator, "/Producer (Qt "}) ||
         text.find("%%EOF") != text.rfind("%%EOF"))
         return {};
-    return hasEveryPart(text, {"nswer key)\n/Creator"}) ? "answer key" : "PDF";
+    const std::size_t end = text.find(creator) + creator.size();
+    if (text[end] == ' ')
+        return "PDF" + text.substr(end, text.find(')', end) - end);
+    // Up to 0.7.0, the creator does not name the kind. On A4 or Letter paper,
+    // an exam cannot be told from other documents.
+    if (hasEveryPart(text, {"nswer key)\n/Creator"})) return "PDF answer key";
+    if (hasEveryPart(text, {"/MediaBox [0 0 595"}) ||
+        hasEveryPart(text, {"/MediaBox [0 0 612"}))
+        return {};
+    return "PDF slides";
 }
 
 // These have the fields and settings that app/exporting writes.
@@ -100,13 +111,58 @@ std::string kindOfDataOutput(std::string_view bytes) {
         return std::string(bytes.substr(0, bytes.find(':')));
     const std::string_view header = bytes.substr(0, bytes.find('\n'));
     if (hasEveryPart(header, {",Question,Name,Answer,", ",Points,Seed"}))
-        return "answer key table";
+        return "key" + std::string(header.substr(header.find(',')));
     if (hasEveryPart(header, {",seed,"}) || header.starts_with("seed,"))
         return "sweep";
     if (header.starts_with("time_ms,")) return "chart";
     if (header.starts_with("lane,time_ms,") || header.starts_with("lane,step,"))
         return "curves";
     return "header " + std::string(header);
+}
+
+// The fields of each line, with their quotes.
+std::vector<std::vector<std::string>> outputRecords(std::string_view csv) {
+    std::vector<std::vector<std::string>> records;
+    bool isQuoted = false;
+    bool startsRecord = true;
+    for (const char byte : csv) {
+        if (byte == '"') isQuoted = !isQuoted;
+        if (!isQuoted && (byte == '\r' || byte == '\n')) {
+            startsRecord = true;
+            continue;
+        }
+        if (std::exchange(startsRecord, false)) records.emplace_back(1);
+        if (!isQuoted && byte == ',') {
+            records.back().emplace_back();
+        } else {
+            records.back().back() += byte;
+        }
+    }
+    return records;
+}
+
+// Anyone's table can have a header like an output's. Its values may be
+// calculated again, but it must keep its columns, and a table of rows its keys.
+bool losesTableData(const std::string& kind, std::string_view before,
+                    std::string_view after) {
+    const bool hasKeys = kind.starts_with("header key,value");
+    if (!hasKeys && kind != "sweep" && kind != "chart" && kind != "curves")
+        return false;
+    const auto old = outputRecords(before);
+    const auto next = outputRecords(after);
+    const std::set<std::string> columns(next[0].begin(), next[0].end());
+    std::set<std::string> keys;
+    for (const auto& record : next)
+        keys.insert(record[0]);
+    const auto isLostColumn = [&](const std::string& name) {
+        return !columns.contains(name);
+    };
+    const auto isLostRecord = [&](const std::vector<std::string>& record) {
+        return record.size() > old[0].size() ||
+               (hasKeys && !keys.contains(record[0]));
+    };
+    return std::any_of(old[0].begin(), old[0].end(), isLostColumn) ||
+           std::any_of(old.begin(), old.end(), isLostRecord);
 }
 
 // Empty for a file that is certainly not an output.
@@ -153,7 +209,8 @@ bool OutputGuard::protects(const std::string& path,
     if (bytes.value_or("").starts_with(old.bytes)) return false;
     const std::string kind = kindOfOutput(old.bytes);
     if (kind.empty() || !bytes) return kind.empty();
-    return kind != kindOfOutput(*bytes);
+    return kind != kindOfOutput(*bytes) ||
+           losesTableData(kind, old.bytes, *bytes);
 }
 
 std::string withOutputMark(std::string text, std::string_view commentStart) {

@@ -102,6 +102,61 @@ TEST_F(CliOutputs, OfExport) {
     expectRefusal(command + "a.lockstep-figure", "a.lockstep-figure");
 }
 
+TEST_F(CliOutputs, EachKindOfPdfReplacesOnlyItself) {
+    const std::vector<std::string> commands{
+        "quiz ring/mod-n --questions 1 -o ", "quiz ring/mod-n --questions 1 -o exam.pdf --key ",
+        "export run.lockstep --each step -o ", "export raft/summary -o "};
+    for (const std::string& first : commands) {
+        fs::remove(folder_.path("a.pdf"));
+        ASSERT_EQ(run(first + "a.pdf").status, 0) << first;
+        for (const std::string& second : commands)
+            if (second != first) expectRefusal(second + "a.pdf", "a.pdf");
+        EXPECT_EQ(run(first + "a.pdf").status, 0) << first;
+    }
+}
+
+TEST_F(CliOutputs, ATableWithAnOutputsHeaderKeepsItsRowsAndColumns) {
+    const std::string save = "rows shop.lockstep --load new.csv --save r.csv";
+    folder_.write("new.csv", "key,value\r\na,1\r\n\"b,c\",2\r\n");
+    for (const char* rows : {"mine,1\r\n", "a,1,my note\r\n", "\"b,d\",2\r\n"}) {
+        folder_.write("r.csv", "key,value\r\n"s + rows);
+        expectRefusal(save, "r.csv");
+    }
+    folder_.write("r.csv", "key,value\r\na,0\r\n");
+    EXPECT_EQ(run(save).status, 0);
+    folder_.write("s.csv", "team,seed,wins\nOwls,1,12\n");
+    expectRefusal(
+        "sweep shop.lockstep --vary loss=0%,5% --seeds 2 --measure messages-sent -o s.csv",
+        "s.csv");
+}
+
+TEST_F(CliOutputs, PublishNamesItsPracticeFiles) {
+    const auto question = [](const std::string& id, const std::string& lesson) {
+        return "## Question " + id + "\n\n```vary\nid: " + id + '\n' + lesson +
+               "parameters:\n  n: 3..5\n```\n\n```lockstep\ntopic raft\nservers ${n}\n```\n\n"
+               "```ask\nkind: number\ntext: How many servers are there?\nanswer: ${n}\n"
+               "otherwise: Count them.\nexplain: There are ${n}.\n```\n\n";
+    };
+    fs::create_directory(folder_.path("p"));
+    folder_.write("p/course.md", "---\ntitle: Mine\nlessons:\n  - week1.md\n---\n");
+    for (const std::string name : {"week1", "final"}) {
+        folder_.write("p/" + name + ".md", "---\ntitle: The " + name +
+                                               "\ntopic: raft\n---\n\n## Start\n\n"
+                                               "```lockstep\ntopic raft\n```\n\nText.\n");
+    }
+    folder_.write("p/midterm.practice.md", question("exam", "lesson: week1\n"));
+    folder_.write("p/practice.md", question("general", ""));
+    const std::string options = " --player player -o site";
+    EXPECT_THAT(run("publish p" + options).output,
+                ::testing::HasSubstr("answers in midterm.practice.md, practice.md.\n"));
+    const Ended single = run("publish p/week1.md" + options);
+    EXPECT_EQ(single.status, 0) << single.errors;
+    EXPECT_THAT(single.output, ::testing::Not(::testing::HasSubstr("practice")));
+    // The questions of a lesson that the pack does not list are never published.
+    folder_.write("p/final.practice.md", question("final", "lesson: final\n"));
+    EXPECT_EQ(run("publish p" + options).status, 1);
+}
+
 TEST_F(CliOutputs, OfTablesAndScripts) {
     const std::string sweep = "sweep shop.lockstep --vary latency=5ms,50ms --seeds 5 ";
     check({{"import history.edn -o h.lockstep", "h.lockstep", "--initial 1", "topic raft\n"},

@@ -62,7 +62,9 @@ protected:
         const Ended ended = run(line);
         EXPECT_EQ(ended.status, 0) << line;
         EXPECT_EQ(ended.errors, "") << line;
-        EXPECT_EQ(std::count(ended.output.begin(), ended.output.end(), '\n'), 1) << ended.output;
+        EXPECT_EQ(std::count(ended.output.begin(), ended.output.end(), '\n'),
+                  ended.output.find("answers in ") == std::string::npos ? 1 : 2)
+            << ended.output;
     }
 
     // A refusal is one line on standard error, and it changes no file.

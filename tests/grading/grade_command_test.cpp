@@ -78,6 +78,8 @@ TEST_F(GradeCommand, FillsARosterAndListsWhoIsUnmatched) {
     EXPECT_EQ(contentOf(output), head + "\"Lovelace, Ada\",1,A,10\nBo,2,A,\n");
     EXPECT_THAT(ended.output, HasSubstr("without results (left unchanged):\n  Bo\n"));
 
+    output = folder.path("another section.csv");
+    std::filesystem::remove(folder.path("in/grades.csv"));
     ended = grade({"--roster", folder.write("roster.csv", head + "Bo,2,A,\n")});
     EXPECT_EQ(ended.status, 1);
     EXPECT_THAT(ended.output, HasSubstr("yourself):\n  Ada Lovelace: 10 (" + results));
@@ -172,6 +174,55 @@ TEST_F(GradeCommand, ReplacesItsOwnOutputAfterTheRosterChanges) {
         EXPECT_EQ(grade({"--roster", folder.write("roster.csv", rows), "--points", "3"}).status, 0);
         EXPECT_THAT(contentOf(output), HasSubstr(student));
     }
+}
+
+TEST_F(GradeCommand, ReplacesAGradebookOnlyIfNothingButItsGradesIsLost) {
+    const std::string header = "Name,ID,HW1,Midterm\n";
+    const std::string roster =
+        folder.write("roster.csv", header + "Ada Lovelace,1,,\nBo Berg,2,,70\n");
+    const auto replace = [&](const std::string& name, const std::string& old) {
+        output = folder.write(name, old);
+        return grade({"--roster", roster, "--column", "HW1", "--points", "3"}).status;
+    };
+    for (const char* name : {"outside.csv", "in/inside.csv"}) {
+        for (const std::string& old :
+             {header + "Zed Orr,7,9,\n", header + "Bo Berg,2,3,70\n",
+              header + "Ada Lovelace,1,,88\nBo Berg,2,,70\n",
+              header + "Ada Lovelace,1,,70\nBo Berg,2,,\n", header + "Ada Lovelace,1,,,late\n",
+              "Curved by 5\n" + header + "Ada Lovelace,1,,\n",
+              std::string("Name,ID,HW0\nAda Lovelace,1,2\nBo Berg,2,3\n"),
+              std::string("HW1\n9\n8\n"), std::string("My notes\n")}) {
+            EXPECT_EQ(replace(name, old), 2) << old;
+            EXPECT_EQ(contentOf(output), old);
+        }
+        for (const std::string& old :
+             {header + "Bo Berg,2,,70\nAda Lovelace,1,2,\n",
+              std::string("ID;Name;HW1\r\n1;Ada Lovelace;2\r\n"),
+              std::string("Name,ID,Old title\nAda Lovelace,1,1\nBo Berg,2,\n")}) {
+            EXPECT_EQ(replace(name, old), 0) << old;
+            EXPECT_EQ(contentOf(output), header + "Ada Lovelace,1,1,\nBo Berg,2,,70\n");
+        }
+        std::filesystem::remove(output);
+    }
+}
+
+TEST_F(GradeCommand, ReplacesItsOwnTableOnlyIfNothingButItsGradesIsLost) {
+    output = folder.path("grades.csv");
+    ASSERT_EQ(grade().status, 0);
+    const std::string table = contentOf(output);
+    const auto edited = [&](const std::string& from, const std::string& to) {
+        return std::string(table).replace(table.rfind(from), from.size(), to);
+    };
+    for (const std::string& old : {edited("Ada Lovelace,", "Zed Orr,"), edited("\r\n", ",late\r\n"),
+                                   edited("Files\r\n", "Files\r\nAverage,,2\r\n")}) {
+        folder.write("grades.csv", old);
+        EXPECT_EQ(grade().status, 2) << old;
+        EXPECT_EQ(contentOf(output), old);
+    }
+    folder.write("grades.csv", edited(" (out of", " as first titled (out of"));
+    handIn("Bo.txt", {"Bo Berg"});
+    EXPECT_EQ(grade({"--points", "5"}).status, 0);
+    EXPECT_THAT(contentOf(output), HasSubstr("Bo Berg"));
 }
 
 TEST_F(GradeCommand, WritesNothingAfterABadArgument) {

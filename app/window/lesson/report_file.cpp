@@ -79,7 +79,7 @@ QByteArray toPdf(const session::Report& report) {
     QPdfWriter pages(&buffer);
     pages.setPageSize(QPageSize(QPageSize::A4));
     pages.setTitle(QString::fromStdString(report.meta.title));
-    pages.setCreator(u"Lockstep"_s);
+    pages.setCreator(u"Lockstep report"_s);
     document.print(&pages);
     return bytes;
 }

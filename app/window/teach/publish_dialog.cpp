@@ -207,6 +207,8 @@ void PublishDialog::showResult() {
     if (target.isFile())
         details +=
             u" · "_s + locale().formattedDataSize(target.size(), 1, QLocale::DataSizeSIFormat);
+    if (!publication_->practiceFiles.empty())
+        details += u'\n' + QString::fromStdString(publication_->describePractice());
     auto* card = new QFrame(page);
     setRole(card, "callout");
     QLabel* path = plainLabel(QDir::toNativeSeparators(target.filePath()), "body", "active", card);
