@@ -14,7 +14,7 @@ namespace lockstep::testing {
 namespace {
 
 namespace fs = std::filesystem;
-using namespace std::string_literals;
+using std::string_literals::operator""s;  // NOLINT(misc-unused-using-decls): it is used
 
 struct Command {
     std::string line;     // after "lockstep"

@@ -19,7 +19,7 @@ namespace lockstep::testing {
 namespace {
 
 namespace fs = std::filesystem;
-using namespace std::string_literals;
+using std::string_literals::operator""s;  // NOLINT(misc-unused-using-decls): it is used
 
 // Each is followed by a number that tells which place it was in.
 const std::string commentWord = "Zcomment";

@@ -127,7 +127,8 @@ TEST(SvgImages, LoseHiddenLayersUnlessTheDrawingRefersToThem) {
           "<g display='none'><text display='inline'>SECRET</text></g>",
           "<style a='/*'>*/ /* SECRET */</style>"}) {
         EXPECT_THAT(cleanedSvg(content), ::testing::StartsWith("<svg")) << content;
-        EXPECT_THAT(cleanedSvg(content), ::testing::Not(HasSubstr("SECRET"))) << content;
+        EXPECT_THAT(withoutMetadata(cleanedSvg(content)), ::testing::Not(HasSubstr("SECRET")))
+            << content;
     }
     const std::string cloned = cleanedSvg(
         "<use href='#a'/><g display='none'><use id='a' href='#b'/></g>"

@@ -21,14 +21,32 @@ std::vector<std::string> toTexts(const CheckResult& result) {
     return texts;
 }
 
-TEST(Lessons, InTheProgramAreExcellent) {
-    const Catalog catalog = allTopics();
-    const CheckResult result = check({}, {true}, catalog);
+void expectNoFindings(const CheckResult& result) {
     EXPECT_THAT(toTexts(result), IsEmpty());
     EXPECT_GE(result.lessons, 3U);
     for (const FileFault& warning : result.warnings)
         ADD_FAILURE() << toText(warning);
 }
+
+TEST(Lessons, InTheProgramPassTheCheck) { expectNoFindings(check({}, {}, allTopics())); }
+
+std::set<std::string> builtInCourseFolders() {
+    std::set<std::string> names;
+    for (const LessonFile& file : embeddedLessonFiles())
+        names.insert(file.folder.filename().string());
+    return names;
+}
+
+// One test per course, because the strict check plays each goal many times.
+class BuiltInCourse : public ::testing::TestWithParam<std::string> {};
+
+TEST_P(BuiltInCourse, IsExcellent) {
+    const auto folder = lockstep::testing::sourceFolder() / "lessons" / GetParam();
+    expectNoFindings(check({folder.string()}, {true}, allTopics()));
+}
+
+INSTANTIATE_TEST_SUITE_P(Lessons, BuiltInCourse, ::testing::ValuesIn(builtInCourseFolders()),
+                         [](const auto& course) { return course.param; });
 
 // Each file's name and a hash of its text.
 std::set<std::string> fingerprintsOf(const std::vector<LessonFile>& files) {

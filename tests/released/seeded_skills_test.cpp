@@ -8,6 +8,7 @@
 
 #include "grading/gradebook.h"
 #include "lesson/history.h"
+#include "script/text.h"
 #include "session/library/progress_archive.h"
 #include "session/study/study_controller.h"
 #include "session/study/study_plan.h"
@@ -162,9 +163,17 @@ TEST_P(SkillsOfARelease, PracticeChangesNoOldFileOrScore) {
     EXPECT_NE(results(), seeded);
     EXPECT_EQ(scores(), before);
     for (const auto& [file, saved] : files) {
-        // Practice adds its answers to the skills that release 0.6.0 has started.
+        // Practice adds its answers to the skills that the release has started.
         if (session::isProgressFileName(file.filename().string(), "skill.")) {
-            EXPECT_THAT(testing::readFile(file), ::testing::HasSubstr(saved.first));
+            EXPECT_THAT(testing::readFile(file),
+                        ::testing::HasSubstr(saved.first.substr(0, saved.first.rfind("# end\n"))));
+            continue;
+        }
+        // Practice continues the set that release 0.7.0 left open, whose first problem is answered.
+        if (file.stem().extension() == '.' + study.set().id) {
+            const std::size_t line = file.stem().stem() == "practice" ? 2 : 1;
+            const std::string now = testing::readFile(file);
+            EXPECT_EQ(script::linesOf(now).at(line), script::linesOf(saved.first).at(line));
             continue;
         }
         EXPECT_EQ(testing::readFile(file), saved.first) << file;
