@@ -279,7 +279,8 @@ protected:
         std::string result;
         for (std::size_t at = 0; at < text.size(); ++at) {
             const char mark = text[at];
-            const bool endsLine = text.substr(at + 1).starts_with('\n') && text[at - 1] != '~';
+            const bool endsLine =
+                text.substr(at + 1).starts_with('\n') && !text.substr(0, at).ends_with('~');
             if (mark == '@' || mark == '%') {
                 result += (mark == '@' ? commentWord : noteWord) + std::to_string(++count_);
             } else if (mark == '!' && text.substr(0, at).ends_with("# ")) {
