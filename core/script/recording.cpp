@@ -43,7 +43,7 @@ class Recorder {
 public:
     explicit Recorder(const Timeline& timeline) : timeline_(timeline) {}
 
-    // `now` is where the clock stands at the start of the stretch.
+    // `now` is the time at the start of the stretch.
     void write(const Stretch& stretch, Time now) {
         branch_ = stretch.branch;
         step_ = stretch.first;

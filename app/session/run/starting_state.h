@@ -43,7 +43,7 @@ bool buildsOtherSystem(const Scenario& one, const Scenario& other, const TopicIn
 Step stepAt(const Timeline& run, Time time);
 
 // A new run with an edit's header that takes the actions of the current branch at the same times,
-// including those that are still ahead, and stands at `now`. Returns null, with an error, if the
+// including those that are still ahead, and its time is `now`. Returns null, with an error, if the
 // header is invalid or the run exceeds a limit.
 std::shared_ptr<Timeline> replayedWith(const figures::Edit& edit, Timeline& run, Time now,
                                        std::vector<std::string>& skipped, std::string& error);

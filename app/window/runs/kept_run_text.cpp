@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr QByteArrayView keptMark = "# kept ";
-// A head of hundreds of servers has its recording after it all the same.
+// Enough for the header of a run with hundreds of servers.
 constexpr qsizetype longestHeadline = 65'536;
 
 // What the clock does, and how a recording moves about in it. All else was done by hand.
