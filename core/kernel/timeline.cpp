@@ -93,13 +93,13 @@ void Timeline::wait(Time until) {
     tipTime = std::max(tipTime, until);
 }
 
-void Timeline::note(std::string text) {
+void Timeline::note(std::string text, NoteOptions options) {
     int branch = branch_;
     while (step_ < branches_[at(branch)].info.fork) {
         branch = branches_[at(branch)].info.parent;
     }
     branches_[at(branch)].notes[step_].push_back(
-        {world_->now(), std::move(text)});
+        {world_->now(), std::move(text), std::move(options)});
 }
 
 void Timeline::runUntil(Time until) {

@@ -10,6 +10,7 @@
 
 #include "kernel/action_list.h"
 #include "kernel/moment.h"
+#include "kernel/note.h"
 #include "kernel/topic.h"
 
 namespace lockstep {
@@ -35,14 +36,6 @@ struct Break {
     int invariant = 0;
     std::string explanation;
     std::string summary = {};  // the explanation's first sentence
-};
-
-// Words at a moment, for whoever plays the run again.
-struct Note {
-    Time time{};
-    std::string text;
-
-    bool operator==(const Note&) const = default;
 };
 
 // One line of history. Steps up to `fork` are its parent's.
@@ -111,7 +104,7 @@ public:
     void runUntil(Time until);
 
     // Says something about this moment; the world does not notice.
-    void note(std::string text);
+    void note(std::string text, NoteOptions options = {});
     // What was said on a branch after this step and before the next; `onPath`
     // with what had been said there before the branch was opened.
     std::vector<Note> notesOn(int branch, Step step, bool onPath = false) const;

@@ -21,7 +21,7 @@ add_library(lockstep_script STATIC
   line_reader.cpp
   lines.cpp
   message_selector.cpp
-  newcomers.cpp
+  newcomers.cpp note_line.cpp
   operand_reader.cpp
   part_lines.cpp
   player.cpp

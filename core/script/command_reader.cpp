@@ -10,6 +10,7 @@
 #include "script/check_values.h"
 #include "script/line_reader.h"
 #include "script/newcomers.h"
+#include "script/note_line.h"
 #include "script/part_lines.h"
 #include "script/text.h"
 #include "script/vocabulary.h"
@@ -171,12 +172,9 @@ private:
         if (words_.size() < 2) {
             return fault(0, "note needs a caption; write note \"a caption\"");
         }
-        NoteCommand command;
-        for (; next_ < words_.size(); ++next_) {
-            if (next_ > 1) command.text += ' ';
-            command.text += words_[next_].text;
-        }
-        return command;
+        auto note = readNoteLine(words_, number_, timeline_, faults_);
+        if (!note) return std::nullopt;
+        return std::move(*note);
     }
 
     std::optional<AnyCommand> readRun() {

@@ -188,7 +188,7 @@ Outcome Player::run(const Command& command, const BranchCommand& what) {
 }
 
 Outcome Player::run(const Command&, const NoteCommand& what) {
-    timeline_.note(what.text);
+    timeline_.note(what.text, what.options);
     listener_.noted(timeline_, what.text);
     return Outcome::done;
 }

@@ -11,6 +11,7 @@
 #include "kernel/user_invariant.h"
 #include "script/action_text.h"
 #include "script/expression.h"
+#include "script/note_line.h"
 #include "script/part_lines.h"
 #include "script/servers.h"
 #include "script/words.h"
@@ -109,7 +110,7 @@ private:
         for (const Note& note :
              timeline_.notesOn(branch_, step_, stretch.hasInheritedNotes)) {
             passTime(std::min(note.time, latest));
-            line("note " + inQuotes(note.text));
+            line(noteLine(note));
         }
     }
 

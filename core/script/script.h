@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "kernel/moment.h"
+#include "kernel/note.h"
 #include "kernel/topic.h"
 #include "script/expression.h"
 
@@ -33,6 +34,7 @@ struct BranchCommand {
 };
 struct NoteCommand {
     std::string text;
+    NoteOptions options = {};
 };
 struct RunCommand {
     Duration duration{};
