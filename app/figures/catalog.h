@@ -47,6 +47,7 @@ struct TopicFigures {
     StepTimer timeStep = nullptr;
     // Whether any text depends on the clock. The diagram is then rebuilt between steps as well.
     bool followsClock = false;
+    std::vector<std::string> notation = {};  // the names that ViewState::hiddenNotation may have
 };
 
 // Whether the run's first step uses one of a topic's verbs.

@@ -116,6 +116,8 @@ struct ViewState {
     // What an author has hidden or reworded (edits.h), or null.
     std::shared_ptr<const Edits> edits = {};
     Instant instant = {};
+    // Notation that a scenario has not introduced yet, such as "term". Its space stays reserved.
+    std::vector<std::string> hiddenNotation = {};
 };
 
 }  // namespace lockstep::figures
