@@ -4,6 +4,8 @@
 #include <gmock/gmock.h>
 
 #include <algorithm>
+#include <functional>
+#include <map>
 #include <string>
 #include <utility>
 #include <vector>
@@ -157,6 +159,74 @@ TEST(SuspendData, FollowsQuestionsAndLessonsThatMoved) {
     EXPECT_TRUE(restored[1].progress.attemptsAt({0, 0}).isEmpty());
     EXPECT_EQ(restored[1].progress.attemptsAt({1, 0}).first.state, AnswerState::wrong);
     EXPECT_TRUE(restored[1].progress.attemptsAt({2, 0}).isRightFirstTry());
+}
+
+// Puts the lesson's tasks on one page each again.
+void renumber(lesson::Outline& outline) {
+    outline.headings.resize(outline.asked.size());
+    for (std::size_t at = 0; at < outline.asked.size(); ++at)
+        outline.asked[at].place = {at, 0};
+}
+
+TEST(SuspendData, EditingEveryLessonCostsNoPointsInACourseOfAnySize) {
+    using Tasks = std::vector<lesson::AskedMark>;
+    const std::map<std::string, std::function<void(Tasks&)>> edits{
+        {"new answer", [](Tasks& tasks) { ++tasks[2].sense; }},
+        {"reworded", [](Tasks& tasks) { tasks[2].words += 9000; }},
+        {"given an id", [](Tasks& tasks) { tasks[2].id = "quorum"; }},
+        {"reversed", [](Tasks& tasks) { std::reverse(tasks.begin(), tasks.end()); }},
+        {"inserted", [](Tasks& tasks) { tasks.emplace(tasks.begin())->words = 9000; }}};
+    for (const auto& [lessons, tasks] : {std::pair<std::size_t, std::size_t>{4, 50},
+                                         {60, 800},
+                                         {maxScormLessons(maxScormTasks), maxScormTasks}}) {
+        Course course = makeCourse(lessons, tasks);
+        answerEverything(course);
+        const std::string data = encodeSuspendData(course, "");
+        for (const auto& [name, edit] : edits) {
+            Course edited = course;
+            for (LessonWork& work : edited) {
+                edit(work.outline.asked);
+                renumber(work.outline);
+            }
+            grading::Score expected = totalOf(course);
+            expected.possible = totalOf(edited).possible;
+            EXPECT_EQ(totalOf(restoredFrom(data, edited)), expected) << name << ", " << tasks;
+        }
+    }
+}
+
+TEST(SuspendData, WithoutKeysOutcomesStayInPlaceAndPointsOutlastRemovedTasks) {
+    Course course = makeCourse(maxScormLessons(maxScormTasks), maxScormTasks);
+    answerEverything(course);
+    const std::string data = encodeSuspendData(course, "");
+    const LessonWork before = course[0];
+    std::vector<lesson::AskedMark>& tasks = course[0].outline.asked;
+    ++tasks[0].sense;
+    const lesson::Progress restored = restoredFrom(data, course)[0].progress;
+    for (const lesson::AskedMark& task : tasks) {
+        EXPECT_EQ(restored.attemptsAt(task.place).first.state,
+                  before.progress.attemptsAt(task.place).first.state);
+    }
+    const std::size_t points = totalOf({before}).firstTry;
+    ASSERT_GT(points, 1u);
+    while (tasks.size() > points) {
+        tasks.erase(tasks.begin());
+        renumber(course[0].outline);
+        EXPECT_EQ(totalOf({restoredFrom(data, course)[0]}).firstTry, points) << tasks.size();
+    }
+}
+
+TEST(SuspendData, ARemovedQuestionOrANewIdPassesNoOutcomeOn) {
+    Course course = makeCourse(1, 3);
+    course[0].progress.submit({0, 0}, {AnswerState::wrong, "0", {}});
+    const std::string data = encodeSuspendData(course, "");
+    std::vector<lesson::AskedMark>& tasks = course[0].outline.asked;
+    tasks[0].words = 99;
+    tasks[0].id = "replacement";
+    EXPECT_EQ(totalOf(restoredFrom(data, course)).attempted, 0u);
+    tasks.erase(tasks.begin());
+    renumber(course[0].outline);
+    EXPECT_EQ(totalOf(restoredFrom(data, course)).attempted, 0u);
 }
 
 TEST(SuspendData, RefusesDamagedDataAndIgnoresForeignData) {

@@ -13,7 +13,8 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <set>
+#include <optional>
+#include <utility>
 
 #include "kernel/hash.h"
 #include "lesson/history.h"
@@ -43,6 +44,11 @@ static_assert(fitsWithMostLessons(0) && fitsWithMostLessons(maxScormTasks));
 
 // Stands in for the script of a goal that earned its point in an earlier session.
 constexpr const char* restoredScript = "step 0\n";
+
+// No question has either of these states, because a first attempt is also a latest one.
+constexpr std::size_t unverifiedGoal = 1;
+constexpr std::size_t verifiedGoal = 2;
+constexpr std::size_t rightFirstTry = 4;  // the state of such a question while it is open
 
 // Each level includes the ones before it.
 enum class Detail { states, keys, answers, notes };
@@ -103,12 +109,14 @@ std::string unescapeField(std::string_view field) {
     return text;
 }
 
-std::string keyOf(const AskedMark& task) {
+std::string keyOf(const AskedMark& task, const std::string& id) {
     Digest digest;
     digest.add(task.isGoal ? 0 : 1 + static_cast<std::uint64_t>(task.kind));
-    task.id.empty() ? digest.add(task.words) : digest.add(task.id);
+    id.empty() ? digest.add(task.words) : digest.add(id);
     return toDigits(digest.value(), keyWidth);
 }
+
+std::string keyOf(const AskedMark& task) { return keyOf(task, task.id); }
 
 // Changes with any edit that could give a stored position or choice another meaning.
 std::string layoutOf(const lesson::Outline& outline) {
@@ -143,7 +151,7 @@ AnswerState fromTernary(std::size_t digit) {
 std::size_t stateOf(const AskedMark& task, const lesson::Progress& progress) {
     if (task.isGoal) {
         if (!progress.goals.contains(task.place)) return 0;
-        return progress.goalScripts.contains(task.place) ? 2 : 1;
+        return progress.goalScripts.contains(task.place) ? verifiedGoal : unverifiedGoal;
     }
     const lesson::Attempts attempts = progress.attemptsAt(task.place);
     const auto answer = progress.answers.find(task.place);
@@ -216,7 +224,7 @@ void restoreTask(const AskedMark& task, std::size_t state, std::string_view answ
                  lesson::Progress& progress) {
     if (task.isGoal) {
         progress.goals.insert(task.place);
-        if (state == 2) progress.goalScripts[task.place] = restoredScript;
+        if (state == verifiedGoal) progress.goalScripts[task.place] = restoredScript;
         return;
     }
     const std::vector<std::string_view> fields = splitAt(answer, '!');
@@ -239,6 +247,86 @@ void restoreTask(const AskedMark& task, std::size_t state, std::string_view answ
     progress.setAttempts(task.place, attempts);
 }
 
+// What a record says about a task that the student has worked on.
+struct StoredOutcome {
+    std::size_t position = 0;  // among the lesson's tasks at that time
+    std::size_t state = 0;
+    std::string_view key;  // empty if there was no room for it
+
+    bool isGoal() const { return state <= verifiedGoal; }
+    bool earnsPoint() const {
+        return isGoal() ? state == verifiedGoal
+                        : state < 27 && fromTernary(state % 3) == AnswerState::right;
+    }
+};
+
+// Restores the outcomes in a lesson that has been edited. The choices may have moved, so the
+// answers themselves are not restored.
+class OutcomeMatcher {
+public:
+    OutcomeMatcher(const std::vector<AskedMark>& tasks, lesson::Progress& progress)
+        : tasks_(tasks), progress_(progress), isTaken_(tasks.size()) {}
+
+    // An outcome that no key identifies goes to the nearest free task, so its point is kept. A
+    // lesson that has lost tasks loses as many outcomes, starting with those that earned nothing.
+    void restore(const std::vector<StoredOutcome>& outcomes, std::size_t earlierTaskCount) {
+        std::vector<StoredOutcome> rest;
+        for (const StoredOutcome& outcome : outcomes)
+            if (!restoreByKey(outcome)) rest.push_back(outcome);
+        std::stable_partition(rest.begin(), rest.end(),
+                              [](const StoredOutcome& one) { return one.earnsPoint(); });
+        for (std::size_t count = earlierTaskCount; count > tasks_.size() && !rest.empty();
+             --count) {
+            // Without a key, nothing shows that the point belonged to a removed task.
+            if (rest.back().key.empty() && rest.back().earnsPoint()) break;
+            rest.pop_back();
+        }
+        for (const StoredOutcome& outcome : rest)
+            restoreNearby(outcome);
+    }
+
+private:
+    bool restoreByKey(const StoredOutcome& outcome) {
+        for (std::size_t at = 0; at < tasks_.size() && !outcome.key.empty(); ++at) {
+            // The task may have been given its id since.
+            if (isTaken_[at] ||
+                (keyOf(tasks_[at]) != outcome.key && keyOf(tasks_[at], {}) != outcome.key))
+                continue;
+            take(at, outcome.state);
+            return true;
+        }
+        return false;
+    }
+
+    void restoreNearby(const StoredOutcome& outcome) {
+        const auto distanceTo = [&](std::size_t at) {
+            return std::pair(tasks_[at].isGoal != outcome.isGoal(),
+                             std::max(at, outcome.position) - std::min(at, outcome.position));
+        };
+        std::optional<std::size_t> nearest;
+        for (std::size_t at = 0; at < tasks_.size(); ++at)
+            if (!isTaken_[at] && (!nearest || distanceTo(at) < distanceTo(*nearest))) nearest = at;
+        if (!nearest) return;
+        const AskedMark& task = tasks_[*nearest];
+        // Rewording changes the key only of a task without an id, and a new id means a new task.
+        if (!outcome.key.empty() && !task.id.empty()) return;
+        if (task.isGoal == outcome.isGoal()) {
+            take(*nearest, outcome.state);
+        } else if (outcome.key.empty() && outcome.earnsPoint()) {
+            take(*nearest, task.isGoal ? verifiedGoal : rightFirstTry);
+        }
+    }
+
+    void take(std::size_t at, std::size_t state) {
+        isTaken_[at] = true;
+        restoreTask(tasks_[at], state, {}, progress_);
+    }
+
+    const std::vector<AskedMark>& tasks_;
+    lesson::Progress& progress_;
+    std::vector<bool> isTaken_;
+};
+
 lesson::Progress decodeRecord(std::string_view record, const lesson::History& history,
                               bool isUnchanged) {
     const std::vector<AskedMark> tasks = storedTasks(history);
@@ -257,25 +345,21 @@ lesson::Progress decodeRecord(std::string_view record, const lesson::History& hi
                                                            : lesson::firstGradedRelease;
     }
     const std::string_view keys = parts.size() > 1 ? parts[1] : std::string_view();
-    std::set<lesson::PieceKey> matched;
+    std::vector<StoredOutcome> displaced;
     std::size_t rank = 0;  // among the tasks whose state is not zero
     for (std::size_t at = 0; at < states.size(); ++at) {
         const std::size_t state = fromDigits(states.substr(at, 1));
         if (state == 0) continue;
+        const std::string_view key = keys.substr(std::min(rank * keyWidth, keys.size()), keyWidth);
         if (isUnchanged && at < tasks.size()) {
             restoreTask(tasks[at], state,
                         rank + 2 < parts.size() ? parts[rank + 2] : std::string_view(), progress);
-        } else if (rank * keyWidth < keys.size()) {
-            // The choices may have moved, so only the outcome is restored.
-            for (const AskedMark& task : tasks) {
-                if (keyOf(task) != keys.substr(rank * keyWidth, keyWidth)) continue;
-                if (!matched.insert(task.place).second) continue;
-                restoreTask(task, state, {}, progress);
-                break;
-            }
+        } else if (!isUnchanged) {
+            displaced.push_back({at, state, key});
         }
         ++rank;
     }
+    OutcomeMatcher(tasks, progress).restore(displaced, states.size());
     return progress;
 }
 

@@ -3,9 +3,10 @@
 //
 // The score, the position in each lesson and the outcome of every first attempt always fit. If the
 // rest does not, it is dropped in this order: notes, the answers themselves, and the keys that find
-// a question again after its lesson was edited. A question whose answer was dropped is open again,
-// but its first attempt still stands. The scripts of reached goals are never stored. Drafts of
-// unfinished tasks get only the space that is left.
+// a question again after its lesson was edited. Without its key, an outcome goes to the nearest
+// task, so its point is kept. A question whose answer was dropped is open again, but its first
+// attempt still stands. The scripts of reached goals are never stored. Drafts of unfinished tasks
+// get only the space that is left.
 #pragma once
 
 #include <cstddef>
