@@ -101,7 +101,7 @@ std::string BuilderController::reminder() const {
     if (!state_.runNotice.empty()) sentences.push_back(state_.runNotice);
     if (state_.lostItems > 0) {
         sentences.push_back(text::count(state_.lostItems, "edited item is", "edited items are") +
-                            " no longer in the run.");
+                            " no longer in the run. An item that returns gets its edits back.");
     }
     if (state_.hasReplacedText)
         sentences.emplace_back(

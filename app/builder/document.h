@@ -27,6 +27,19 @@ struct Bracket {
     bool operator==(const Bracket&) const = default;
 };
 
+// Edits of messages and events that a change has removed from the run. They are saved but not
+// drawn, and followItems() puts them back when their items return. The fields are a frame's, except
+// that each key starts with the item's fingerprint and a colon.
+struct AbsentEdits {
+    std::vector<std::string> highlights = {};
+    std::vector<figures::Callout> callouts = {};
+    std::set<std::string> hidden = {};
+    Wording labels = {};
+    std::map<std::string, drawing::Point> offsets = {};
+
+    bool operator==(const AbsentEdits&) const = default;
+};
+
 struct Frame {
     lesson::RunPosition at;
     std::optional<std::string> heading = {};   // after the label; by default, the topic's
@@ -44,6 +57,7 @@ struct Frame {
     // With Document::showsOnlyCauses, lesser milestones are explained up to this many steps.
     std::size_t maxCauses = 24;
     std::vector<Bracket> brackets = {};
+    AbsentEdits absent = {};
 
     bool operator==(const Frame&) const = default;
 };
@@ -79,6 +93,7 @@ struct Document {
     std::uint32_t firstColumn = 0;
     std::uint32_t lastColumn = 0;
     bool showsCommitMarks = true;
+    std::set<std::string> absentHidden = {};  // see AbsentEdits
 
     bool operator==(const Document&) const = default;
 };

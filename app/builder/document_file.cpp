@@ -29,6 +29,7 @@ namespace lockstep::builder {
 namespace {
 
 constexpr int figureFormat = 1;
+constexpr const char* absentPrefix = "absent-";
 // In the order of theme::Kind.
 constexpr const char* figureThemes[] = {"light", "dark", "projector", "print"};
 constexpr std::pair<const char*, bool Document::*> figureSwitches[] = {
@@ -89,7 +90,7 @@ private:
         return !limit_ || std::chrono::steady_clock::now() - started_ < *limit_;
     }
 
-    Wording readWording(lesson::Fields& fields, const char* name) {
+    Wording readWording(lesson::Fields& fields, const std::string& name) {
         Wording wording;
         for (const lesson::YamlNode& item : fields.list(name)) {
             lesson::Fields label(item, "a label", errors_);
@@ -125,6 +126,8 @@ private:
             if (!fields.textIfAny(name).empty()) document_.*member = fields.yesNo(name);
         for (const lesson::YamlNode& name : fields.texts("hide"))
             document_.hidden.insert(name.text);
+        for (const lesson::YamlNode& name : fields.texts("absent-hide"))
+            document_.absentHidden.insert(name.text);
         if (const std::string range = fields.textIfAny("columns"); !range.empty()) {
             errors_.require(
                 readColumnRange(document_, range), fields.placeOf("columns"),
@@ -164,6 +167,29 @@ private:
         return {};
     }
 
+    // `edits` is a Frame or its AbsentEdits.
+    template <class Edits>
+    void readItemEdits(lesson::Fields& fields, const std::string& prefix, Edits& edits) {
+        for (const lesson::YamlNode& item : fields.texts(prefix + "highlight"))
+            edits.highlights.push_back(item.text);
+        for (const lesson::YamlNode& name : fields.texts(prefix + "hide"))
+            edits.hidden.insert(name.text);
+        edits.labels = readWording(fields, prefix + "labels");
+        for (const lesson::YamlNode& item : fields.list(prefix + "offsets")) {
+            constexpr int maxOffset = 10'000;
+            lesson::Fields offset(item, "an offset", errors_);
+            drawing::Point& point = edits.offsets[offset.text("item")];
+            point.x = offset.number("x", -maxOffset, maxOffset);
+            point.y = offset.number("y", -maxOffset, maxOffset);
+            offset.finish();
+        }
+        for (const lesson::YamlNode& item : fields.list(prefix + "callouts")) {
+            lesson::Fields callout(item, "a callout", errors_);
+            edits.callouts.push_back({callout.textIfAny("item"), callout.text("text")});
+            callout.finish();
+        }
+    }
+
     Frame readFrame(const lesson::YamlNode& node) {
         lesson::Fields fields(node, "a frame", errors_);
         Frame frame{readPosition(fields)};
@@ -186,24 +212,8 @@ private:
         frame.heading = optionalText("heading");
         frame.caption = optionalText("caption");
         frame.question = fields.textIfAny("question");
-        for (const lesson::YamlNode& item : fields.texts("highlight"))
-            frame.highlights.push_back(item.text);
-        for (const lesson::YamlNode& name : fields.texts("hide"))
-            frame.hidden.insert(name.text);
-        frame.labels = readWording(fields, "labels");
-        for (const lesson::YamlNode& item : fields.list("offsets")) {
-            constexpr int maxOffset = 10'000;
-            lesson::Fields offset(item, "an offset", errors_);
-            drawing::Point& point = frame.offsets[offset.text("item")];
-            point.x = offset.number("x", -maxOffset, maxOffset);
-            point.y = offset.number("y", -maxOffset, maxOffset);
-            offset.finish();
-        }
-        for (const lesson::YamlNode& item : fields.list("callouts")) {
-            lesson::Fields callout(item, "a callout", errors_);
-            frame.callouts.push_back({callout.textIfAny("item"), callout.text("text")});
-            callout.finish();
-        }
+        readItemEdits(fields, "", frame);
+        readItemEdits(fields, absentPrefix, frame.absent);
         frame.brackets = readBrackets(fields);
         fields.finish();
         return frame;
@@ -240,11 +250,35 @@ std::string yamlList(std::vector<std::string> items) {
     return '[' + text::join(items, ", ") + ']';
 }
 
-std::string wordingYaml(const char* name, const Wording& wording, const std::string& indent = {}) {
+std::string wordingYaml(const std::string& name, const Wording& wording,
+                        const std::string& indent = {}) {
     std::string yaml = wording.empty() ? "" : indent + name + ":\n";
     for (const auto& [item, label] : wording)
         yaml += fmt::format("{0}  - item: {1}\n{0}    text: {2}\n", indent, yamlQuoted(item),
                             yamlQuoted(label));
+    return yaml;
+}
+
+// `edits` is a Frame or its AbsentEdits.
+template <class Edits>
+std::string itemEditsYaml(const std::string& prefix, const Edits& edits) {
+    const std::string start = "    " + prefix;
+    std::string yaml;
+    if (!edits.highlights.empty())
+        yaml += start + "highlight: " + yamlList(edits.highlights) + '\n';
+    if (!edits.hidden.empty())
+        yaml += start + "hide: " + yamlList({edits.hidden.begin(), edits.hidden.end()}) + '\n';
+    yaml += wordingYaml(prefix + "labels", edits.labels, "    ");
+    if (!edits.offsets.empty()) yaml += start + "offsets:\n";
+    for (const auto& [item, offset] : edits.offsets) {
+        yaml += fmt::format("      - item: {}\n        x: {}\n        y: {}\n", yamlQuoted(item),
+                            std::lround(offset.x), std::lround(offset.y));
+    }
+    if (!edits.callouts.empty()) yaml += start + "callouts:\n";
+    for (const figures::Callout& callout : edits.callouts) {
+        yaml += fmt::format("      - item: {}\n        text: {}\n", yamlQuoted(callout.item),
+                            yamlQuoted(callout.text));
+    }
     return yaml;
 }
 
@@ -262,19 +296,7 @@ std::string frameYaml(const Frame& frame, const Timeline& run) {
     if (frame.heading) add("heading", yamlQuoted(*frame.heading));
     if (frame.caption) add("caption", yamlQuoted(*frame.caption));
     if (!frame.question.empty()) add("question", yamlQuoted(frame.question));
-    if (!frame.highlights.empty()) add("highlight", yamlList(frame.highlights));
-    if (!frame.hidden.empty()) add("hide", yamlList({frame.hidden.begin(), frame.hidden.end()}));
-    yaml += wordingYaml("labels", frame.labels, "    ");
-    if (!frame.offsets.empty()) yaml += "    offsets:\n";
-    for (const auto& [item, offset] : frame.offsets) {
-        yaml += fmt::format("      - item: {}\n        x: {}\n        y: {}\n", yamlQuoted(item),
-                            std::lround(offset.x), std::lround(offset.y));
-    }
-    if (!frame.callouts.empty()) yaml += "    callouts:\n";
-    for (const figures::Callout& callout : frame.callouts) {
-        yaml += fmt::format("      - item: {}\n        text: {}\n", yamlQuoted(callout.item),
-                            yamlQuoted(callout.text));
-    }
+    yaml += itemEditsYaml("", frame) + itemEditsYaml(absentPrefix, frame.absent);
     if (!frame.brackets.empty()) yaml += "    brackets:\n";
     for (const Bracket& bracket : frame.brackets) {
         yaml +=
@@ -296,6 +318,8 @@ std::string figureFrontMatter(const Document& document) {
             text += fmt::format("{}: {}\n", name, document.*member);
     if (!document.hidden.empty())
         text += "hide: " + yamlList({document.hidden.begin(), document.hidden.end()}) + '\n';
+    if (const std::set<std::string>& absent = document.absentHidden; !absent.empty())
+        text += "absent-hide: " + yamlList({absent.begin(), absent.end()}) + '\n';
     if (document.lastColumn > 0)
         text += fmt::format("columns: {}..{}\n", document.firstColumn, document.lastColumn);
     text += wordingYaml("wording", document.wording);

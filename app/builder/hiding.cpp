@@ -33,13 +33,16 @@ void setHidden(Wording& wording, const std::string& key, bool isHidden) {
 void showEverything(Document& document) {
     const auto isEmpty = [](const auto& entry) { return entry.second.empty(); };
     document.hidden.clear();
+    document.absentHidden.clear();
     document.firstColumn = document.lastColumn = 0;
     document.showsCommitMarks = true;
     std::erase_if(document.wording, isEmpty);
     std::erase_if(document.worksheetWording, isEmpty);
     for (Frame& frame : document.frames) {
         frame.hidden.clear();
+        frame.absent.hidden.clear();
         std::erase_if(frame.labels, isEmpty);
+        std::erase_if(frame.absent.labels, isEmpty);
     }
 }
 

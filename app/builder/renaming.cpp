@@ -56,10 +56,12 @@ bool replaceNames(Document& document, const Labels& replacements) {
         if (frame.heading) texts.push_back(&*frame.heading);
         if (frame.caption) texts.push_back(&*frame.caption);
         texts.push_back(&frame.question);
-        for (figures::Callout& callout : frame.callouts)
-            texts.push_back(&callout.text);
-        for (auto& label : frame.labels)
-            texts.push_back(&label.second);
+        for (auto* callouts : {&frame.callouts, &frame.absent.callouts})
+            for (figures::Callout& callout : *callouts)
+                texts.push_back(&callout.text);
+        for (Wording* labels : {&frame.labels, &frame.absent.labels})
+            for (auto& label : *labels)
+                texts.push_back(&label.second);
     }
     for (Wording* wording : {&document.wording, &document.worksheetWording}) {
         for (const auto& [generated, own] : std::exchange(*wording, {})) {

@@ -13,6 +13,7 @@
 #include "builder/story.h"
 #include "drawing/bounds.h"
 #include "figures/frame_traits.h"
+#include "kernel/hash.h"
 #include "kernel/network_events.h"
 #include "kernel/step_words.h"
 #include "script/action_text.h"
@@ -79,6 +80,8 @@ std::string eventIdentity(const Event& event, const Setup& setup) {
     return identity;
 }
 
+std::string fingerprintOf(const Digest& digest) { return fmt::format("{:016x}", digest.value()); }
+
 // Identifies the messages and steps of a branch by their contents, and equal ones by their order.
 class ItemIdentities {
 public:
@@ -95,21 +98,24 @@ public:
             });
     }
 
-    // The number that "message/12" or "event/41" has in the other run, or 0 if it is not there.
-    // Returns nothing for a key that is not one of this run's.
-    std::optional<std::uint32_t> numberIn(const ItemIdentities& other,
-                                          const std::string& key) const {
-        const auto identity = identities_.find(key);
-        if (identity == identities_.end()) return std::nullopt;
-        const auto number = other.numbers_.find(identity->second);
-        return number == other.numbers_.end() ? 0 : number->second;
+    // Returns nothing unless the key, such as "message/12" or "event/41", is one of this run's.
+    std::optional<std::string> identityOf(const std::string& key) const {
+        const auto found = identities_.find(key);
+        return found == identities_.end() ? std::nullopt : std::optional(found->second);
+    }
+
+    // Returns 0 if the item is not in this run.
+    std::uint32_t numberOf(const std::string& identity) const {
+        const auto found = numbers_.find(identity);
+        return found == numbers_.end() ? 0 : found->second;
     }
 
 private:
     void add(const char* kind, std::uint32_t number, const std::string& contents) {
         const auto [entry, isNew] = identities_.try_emplace(drawing::ItemId(kind, number).key());
         if (!isNew) return;
-        entry->second = fmt::format("{} {} {}", kind, contents, ++repeats_[kind + contents]);
+        entry->second = fingerprintOf(
+            Digest().add(fmt::format("{} {} {}", kind, contents, ++repeats_[kind + contents])));
         numbers_[entry->second] = number;
     }
 
@@ -172,13 +178,15 @@ std::optional<NumberedKey> splitNumberedKey(const std::string& key) {
     return NumberedKey{kind->first, kind->second + key.substr(begin, end - begin), key.substr(end)};
 }
 
-bool haveSameGivens(const Scenario& first, const Scenario& second) {
-    const std::vector<Given>& old = first.givens;
-    const std::vector<Given>& next = second.givens;
-    return std::equal(old.begin(), old.end(), next.begin(), next.end(),
-                      [](const Given& a, const Given& b) {
-                          return a.server == b.server && a.settings == b.settings;
-                      });
+// The starting state can have numbered items of its own, which only that state identifies.
+std::string fingerprintOfGivens(const Scenario& scenario) {
+    Digest digest;
+    for (const Given& given : scenario.givens) {
+        digest.add(given.server).add(given.settings.size());
+        for (const Setting& setting : given.settings)
+            digest.add(setting.name).add(setting.value);
+    }
+    return fingerprintOf(digest);
 }
 
 class ItemFollower {
@@ -190,7 +198,7 @@ public:
         for (frame_ = 0; frame_ < changed_.frames.size(); ++frame_)
             followFrame(changed_.frames[frame_]);
         --frame_;
-        followHidden(changed_.hidden);
+        followHidden(changed_.hidden, changed_.absentHidden);
         return lost_.size();
     }
 
@@ -203,20 +211,48 @@ private:
                std::none_of(original_.panels.begin(), original_.panels.end(), isSequencePanel);
     }
 
-    // Empty if the item no longer exists.
-    std::string follow(const std::string& key) {
+    struct Followed {
+        std::string key;  // as AbsentEdits has it, if the item is absent
+        bool isAbsent = false;
+    };
+
+    // Finds an item of AbsentEdits in the changed run.
+    Followed find(const std::string& absentKey) {
+        const std::size_t colon = absentKey.find(':');
+        const std::string fingerprint = absentKey.substr(0, colon);
+        const std::string key = absentKey.substr(colon + 1);
+        if (fingerprint == fingerprintOfGivens(changed_.run->setup().scenario)) return {key};
         const auto numbered = splitNumberedKey(key);
-        if (!numbered || isNumberedByTopic(numbered->prefix)) return key;
-        const auto number =
-            identitiesOf(original_).numberIn(identitiesOf(changed_), numbered->item);
-        // The starting state can have numbered items of its own.
-        if (!number &&
-            haveSameGivens(original_.run->setup().scenario, changed_.run->setup().scenario))
-            return key;
-        if (number && *number > 0)
-            return numbered->prefix + std::to_string(*number) + numbered->suffix;
-        lost_.insert(numbered->item);
-        return {};
+        const std::uint32_t number = identitiesOf(changed_).numberOf(fingerprint);
+        if (!numbered || number == 0) return {absentKey, true};
+        return {numbered->prefix + std::to_string(number) + numbered->suffix};
+    }
+
+    // Finds an item of the original run in the changed one.
+    Followed follow(const std::string& key) {
+        const auto numbered = splitNumberedKey(key);
+        if (!numbered || isNumberedByTopic(numbered->prefix)) return {key};
+        const auto identity = identitiesOf(original_).identityOf(numbered->item);
+        return find((identity ? *identity : fingerprintOfGivens(original_.run->setup().scenario)) +
+                    ':' + key);
+    }
+
+    // Empties both collections, and passes each edit to `add` with the one where it now belongs and
+    // its new key. Stock text is not set aside, because it describes only the original run.
+    template <class Edits, class KeyAndText, class Add>
+    void followEdits(Edits& shown, Edits& absent, KeyAndText keyAndText, Add add) {
+        const Edits wereAbsent = std::exchange(absent, {});
+        for (const auto& edit : std::exchange(shown, {})) {
+            const auto [key, text] = keyAndText(edit);
+            const Followed item = follow(key);
+            if (item.isAbsent && !text.empty() && isStock(original_, text)) continue;
+            if (item.isAbsent) lost_.insert(splitNumberedKey(key)->item);
+            add(item.isAbsent ? absent : shown, item.key, edit);
+        }
+        for (const auto& edit : wereAbsent) {
+            const Followed item = find(keyAndText(edit).first);
+            add(item.isAbsent ? absent : shown, item.key, edit);
+        }
     }
 
     const ItemIdentities& identitiesOf(const Document& document) {
@@ -224,29 +260,38 @@ private:
         return branches_.try_emplace({&document, at.branch}, *document.run, at).first->second;
     }
 
-    void followHidden(std::set<std::string>& hidden) {
-        for (const std::string& key : std::exchange(hidden, {}))
-            hidden.insert(follow(key));
-        hidden.erase("");
+    void followHidden(std::set<std::string>& shown, std::set<std::string>& absent) {
+        followEdits(
+            shown, absent, [](const std::string& key) { return std::pair(key, std::string()); },
+            [](auto& hidden, const std::string& key, const auto&) { hidden.insert(key); });
     }
 
     void followFrame(Frame& frame) {
-        followHidden(frame.hidden);
-        for (const auto& [key, text] : std::exchange(frame.labels, {}))
-            frame.labels[follow(key)] = text;
-        frame.labels.erase("");
-        for (const auto& [key, offset] : std::exchange(frame.offsets, {}))
-            frame.offsets[follow(key)] = offset;
-        frame.offsets.erase("");
-        for (figures::Callout& callout : frame.callouts)
-            callout.item = follow(callout.item);
-        for (std::string& item : frame.highlights) {
-            const bool wasStock = isStock(original_, item);
-            item = follow(item);
-            if (wasStock && !item.empty() && !isStock(changed_, item))
-                changed_.stockText.push_back(item);
-        }
-        std::erase(frame.highlights, "");
+        AbsentEdits& absent = frame.absent;
+        const auto addEntry = [](auto& entries, const std::string& key, const auto& entry) {
+            entries.emplace(key, entry.second);
+        };
+        followHidden(frame.hidden, absent.hidden);
+        followEdits(
+            frame.labels, absent.labels, [](const auto& label) { return label; }, addEntry);
+        followEdits(
+            frame.offsets, absent.offsets,
+            [](const auto& offset) { return std::pair(offset.first, std::string()); }, addEntry);
+        followEdits(
+            frame.callouts, absent.callouts,
+            [](const figures::Callout& one) { return std::pair(one.item, one.text); },
+            [](auto& callouts, const std::string& key, figures::Callout callout) {
+                callout.item = key;
+                callouts.push_back(std::move(callout));
+            });
+        followEdits(
+            frame.highlights, absent.highlights,
+            [](const std::string& item) { return std::pair(item, item); },
+            [&](auto& highlights, const std::string& key, const std::string& before) {
+                highlights.push_back(key);
+                if (isStock(original_, before) && !isStock(changed_, key))
+                    changed_.stockText.push_back(key);
+            });
     }
 
     const Document& original_;
@@ -318,7 +363,8 @@ bool comparesSetting(const Timeline& run, const lesson::RunPosition& at) {
 
 bool differOnlyInSettings(const Scenario& first, const Scenario& second) {
     return first.servers == second.servers && first.flaws == second.flaws &&
-           first.labels == second.labels && haveSameGivens(first, second);
+           first.labels == second.labels &&
+           fingerprintOfGivens(first) == fingerprintOfGivens(second);
 }
 
 void followMilestones(const Document& original, Timeline& run, std::vector<Frame>& frames) {

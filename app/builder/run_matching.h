@@ -22,8 +22,8 @@ bool differOnlyInSettings(const Scenario& first, const Scenario& second);
 // comes after the end.
 void followMilestones(const Document& original, Timeline& run, std::vector<Frame>& frames);
 
-// Renumbers the edits, highlights and callouts of `changed`. Returns how many of their items no
-// longer exist. Those edits are dropped, except that a callout only loses its leader line.
+// Renumbers the edits, highlights and callouts of `changed`. Sets aside those whose items no longer
+// exist, and restores those whose items have returned. Returns how many items it has set aside.
 std::size_t followItems(const Document& original, Document& changed);
 
 // Whether the same milestones lead to the frame in both documents, and it shows the same values.

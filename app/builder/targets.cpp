@@ -272,6 +272,8 @@ figures::Form frameMenu(BuilderController& controller) {
                        [](Frame& frame) {
                            frame.highlights.clear();
                            frame.brackets.clear();
+                           frame.absent.highlights.clear();
+                           frame.absent.callouts.clear();
                            while (!frame.callouts.empty())
                                removeCallout(frame, frame.callouts.size() - 1);
                        }),
@@ -279,6 +281,8 @@ figures::Form frameMenu(BuilderController& controller) {
                        [](Frame& frame) {
                            frame.labels.clear();
                            frame.offsets.clear();
+                           frame.absent.labels.clear();
+                           frame.absent.offsets.clear();
                        }),
         commandEntry(
             "Add a frame at the same step", count < maxFrames,

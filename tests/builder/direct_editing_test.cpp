@@ -59,6 +59,11 @@ protected:
         EXPECT_TRUE(compose(read(writeDocument(editor->document())), editor->topic()).figure ==
                     editor->composition().figure);
     }
+    void reopen() {
+        const Document saved = read(writeDocument(editor->document()));
+        preview.reset();
+        preview.emplace(editor.emplace(saved, *drawn.find("raft")));
+    }
     void setServers(int count) {
         Scenario header = editor->document().run->setup().scenario;
         header.servers = numberedServers(count);
@@ -135,14 +140,49 @@ TEST_F(DirectEditing, EditedTextIsSavedButStaysOffTheWorksheet) {
     EXPECT_FALSE(shows("Secret"));
 }
 
-TEST_F(DirectEditing, EditsFollowTheirMessageAndAreDroppedWithIt) {
+TEST_F(DirectEditing, EditsFollowTheirMessageAndReturnWithIt) {
     // Message 4 is S3's vote. With five servers, it follows four requests and S2's vote.
-    open("space-time", "    hide: [message/4]\n");
+    open("space-time", "    hide: [message/4]\n", "timeout S1\nrun 25 ms\n");
+    editor->edit([](Document& next) { next.hidden = {"message/4"}; });
     setServers(5);
     EXPECT_THAT(editor->selectedFrame().hidden, ::testing::ElementsAre("message/6"));
     setServers(2);
     EXPECT_THAT(editor->selectedFrame().hidden, ::testing::IsEmpty());
+    EXPECT_THAT(editor->document().hidden, ::testing::IsEmpty());
     EXPECT_THAT(editor->reminder(), ::testing::HasSubstr("1 edited item is"));
+    reopen();
+    setServers(5);
+    EXPECT_THAT(editor->selectedFrame().hidden, ::testing::ElementsAre("message/6"));
+    EXPECT_THAT(editor->document().hidden, ::testing::ElementsAre("message/6"));
+}
+
+TEST_F(DirectEditing, TheEditsOfAnAbsentMessageAreSavedButNotDrawn) {
+    open("space-time", {}, "timeout S1\nrun 25 ms\n");
+    setServers(2);
+    const drawing::Figure unedited = editor->composition().figure;
+    setServers(3);
+    editor->edit([](Document& next) {
+        Frame& frame = next.frames[0];
+        frame.highlights = {"message/4"};
+        frame.callouts = {{"message/4", "My callout"}, {"message/4", "My other callout"}};
+        frame.labels = {{"message/4/label", "My label"}};
+        frame.offsets = {{"message/4#callout2", {30, 20}}, {"message/4/label", {8, 0}}};
+    });
+    ASSERT_TRUE(shows("My callout") && shows("My label"));
+    const Frame edited = editor->selectedFrame();
+    // The edits must outlast more than one run without their message.
+    for (const int servers : {2, 1, 2}) {
+        setServers(servers);
+        reopen();
+        EXPECT_FALSE(shows("My "));
+        EXPECT_THAT(editor->composition().missing, ::testing::IsEmpty());
+    }
+    EXPECT_TRUE(editor->composition().figure == unedited);
+    setServers(3);
+    Frame restored = editor->selectedFrame();
+    restored.at = edited.at;
+    EXPECT_TRUE(restored == edited);
+    EXPECT_TRUE(shows("My callout") && shows("My label"));
 }
 
 TEST_F(DirectEditing, AFrameKeepsItsMilestoneAndACaptionThatIsStillTrue) {
