@@ -52,7 +52,7 @@ MarkupReducer::MarkupReducer(SourceSlide& slide, Tool tool, const StyleClasses& 
     : slide_(slide), tool_(tool), deckStyles_(deckStyles), report_(report) {
     slideStyles_.addSheetsOf(slide, tool, true);
     input_ = std::exchange(slide.body, {});
-    expandShorthand(input_, tool);
+    expandShorthand(input_, tool, report);
     source_ = joinedLines(input_);
     masked_ = lesson::maskMath(source_);
     contentEnd_ = source_.find_last_not_of(" \n") + 1;

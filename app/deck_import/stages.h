@@ -119,7 +119,8 @@ void arrangeSlots(SourceSlide& slide);
 // --- shorthand.cpp ---
 
 // Rewrites Pandoc's and Slidev's shorthand, such as "::: notes" and "{.fragment}", as HTML.
-void expandShorthand(Lines& lines, Tool tool);
+// Reports the attributes that it leaves out.
+void expandShorthand(Lines& lines, Tool tool, const Report& report);
 
 // --- markup.cpp ---
 

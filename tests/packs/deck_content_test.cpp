@@ -17,6 +17,7 @@ namespace {
 
 using deck_import::hasPart;
 using deck_import::Tool;
+using ::testing::AllOf;
 using ::testing::Contains;
 using ::testing::EndsWith;
 using ::testing::HasSubstr;
@@ -54,6 +55,44 @@ TEST_F(DeckContent, ANoteWithALineLikeADirectiveIsKeptWhole) {
                         "# A\n<!--\n_footer: Lecture #3\npaginate: true\n-->\n"
                         "<!-- style: |\n  h1 { color: red }\n-->\n"),
                 EndsWith("\nLecture #3\n"));
+}
+
+TEST_F(DeckContent, StylingAfterEmphasisCodeOrALinkIsReported) {
+    for (const std::string element :
+         {"*word*", "**word**", "`word`", "[word](https://a.org/(b))"}) {
+        for (const std::string list :
+             {"{.big}", "{.big #one}", "{style=\"top: 0\"}", "{v-click}"}) {
+            EXPECT_THAT(convert(Tool::reveal, "# A\n\nA " + element + list + " here\n"),
+                        Not(HasSubstr(list)));
+            EXPECT_THAT(result.lecture, AllOf(HasSubstr("word"), HasSubstr(" here")));
+            EXPECT_THAT(result.notices,
+                        Contains(AllOf(HasSubstr(":3: left out the styling"), HasSubstr(list))))
+                << element;
+        }
+    }
+}
+
+TEST_F(DeckContent, BracesThatHoldNoAttributesAreText) {
+    for (const std::string text :
+         {"**Planes**{data-plane, control-plane}", "`run`{background jobs}", "*Views*{v-1}",
+          "*Tags*{#raft and friends}", "`ls`{.md, .txt}", "Put(x){id=3}", "`row`{id=3, age=4}",
+          "[a]{.b or c}", "``a{.b}``", "## Queues {background jobs}"}) {
+        const std::size_t brace = text.find('{');
+        EXPECT_THAT(convert(Tool::reveal, "# A\n\n" + text + "\n\nEnd\n"),
+                    HasSubstr(text.substr(brace, text.find('}') + 1 - brace)));
+        EXPECT_THAT(result.notices, Not(Contains(HasSubstr("styling")))) << text;
+    }
+}
+
+TEST_F(DeckContent, EmphasisOrCodeThatIsMarkedPrivateStaysOffTheSlide) {
+    for (const std::string element : {"**secret**", "`secret`", "[secret](https://a.org)"}) {
+        EXPECT_THAT(convert(Tool::slidev, "# A\n\n*Open* " + element + "{.hidden} text\n"),
+                    AllOf(HasSubstr("Open"), Not(HasSubstr("secret"))));
+        EXPECT_THAT(result.notices, Contains(HasSubstr(":3: left out hidden text")));
+        const std::string lecture = convert(Tool::reveal, "# A\n\nText " + element + "{.notes}\n");
+        ASSERT_THAT(lecture, AllOf(HasSubstr("secret"), HasSubstr("```notes")));
+        EXPECT_GT(lecture.find("secret"), lecture.find("```notes"));
+    }
 }
 
 TEST_F(DeckContent, ARulerStartsASlideWhereCommonMarkHasOneAtTheTopLevel) {
