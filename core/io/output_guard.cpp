@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "io/read_file.h"
+#include "table/records.h"
 
 namespace lockstep::io {
 namespace {
@@ -120,24 +121,13 @@ std::string kindOfDataOutput(std::string_view bytes) {
     return "header " + std::string(header);
 }
 
-// The fields of each line, with their quotes.
-std::vector<std::vector<std::string>> outputRecords(std::string_view csv) {
-    std::vector<std::vector<std::string>> records;
-    bool isQuoted = false;
-    bool startsRecord = true;
-    for (const char byte : csv) {
-        if (byte == '"') isQuoted = !isQuoted;
-        if (!isQuoted && (byte == '\r' || byte == '\n')) {
-            startsRecord = true;
-            continue;
-        }
-        if (std::exchange(startsRecord, false)) records.emplace_back(1);
-        if (!isQuoted && byte == ',') {
-            records.back().emplace_back();
-        } else {
-            records.back().back() += byte;
-        }
-    }
+// Empty if the text is not valid CSV.
+std::vector<table::Record> outputRecords(std::string_view csv) {
+    std::vector<table::Record> records;
+    table::TableFault ignored;
+    const bool isValid = table::readRecords(csv, {.allowsInnerQuotes = true},
+                                            csv.size(), records, ignored);
+    if (!isValid) records.clear();
     return records;
 }
 
@@ -150,18 +140,21 @@ bool losesTableData(const std::string& kind, std::string_view before,
         return false;
     const auto old = outputRecords(before);
     const auto next = outputRecords(after);
-    const std::set<std::string> columns(next[0].begin(), next[0].end());
+    if (old.empty() || next.empty()) return true;
+    const std::vector<std::string>& header = old[0].cells;
+    const std::set<std::string> columns(next[0].cells.begin(),
+                                        next[0].cells.end());
     std::set<std::string> keys;
-    for (const auto& record : next)
-        keys.insert(record[0]);
+    for (const table::Record& record : next)
+        keys.insert(record.cells[0]);
     const auto isLostColumn = [&](const std::string& name) {
         return !columns.contains(name);
     };
-    const auto isLostRecord = [&](const std::vector<std::string>& record) {
-        return record.size() > old[0].size() ||
-               (hasKeys && !keys.contains(record[0]));
+    const auto isLostRecord = [&](const table::Record& record) {
+        return record.cells.size() > header.size() ||
+               (hasKeys && !keys.contains(record.cells[0]));
     };
-    return std::any_of(old[0].begin(), old[0].end(), isLostColumn) ||
+    return std::any_of(header.begin(), header.end(), isLostColumn) ||
            std::any_of(old.begin(), old.end(), isLostRecord);
 }
 
