@@ -16,5 +16,6 @@ set_target_properties(lockstep_pack_files lockstep_packs PROPERTIES AUTOMOC OFF)
 
 # What the browser version opens. A native build needs it only for the tests.
 add_library(lockstep_opened_files STATIC EXCLUDE_FROM_ALL opened_files.cpp selection.cpp)
-target_link_libraries(lockstep_opened_files PUBLIC lockstep_packs lockstep_session PRIVATE lockstep_io)
+target_link_libraries(lockstep_opened_files PUBLIC lockstep_packs lockstep_session
+    PRIVATE lockstep_io lockstep_student_copy)
 set_target_properties(lockstep_opened_files PROPERTIES AUTOMOC OFF)

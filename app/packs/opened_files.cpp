@@ -17,6 +17,7 @@
 #include "packs/selection.h"
 #include "packs/templates.h"
 #include "packs/versions.h"
+#include "publish/student_copy.h"
 #include "session/library/lesson_identity.h"
 
 namespace lockstep::packs {
@@ -68,6 +69,24 @@ std::string withoutFolder(std::string error, const fs::path& folder) {
     for (auto at = error.find(prefix); at != std::string::npos; at = error.find(prefix, at))
         error.erase(at, prefix.size());
     return error;
+}
+
+std::map<std::string, std::string> textsWithoutNotes(const OpenedFile& file) {
+    std::map<std::string, std::string> texts;
+    std::error_code code;
+    for (fs::recursive_directory_iterator at(file.folder, code), end; !code && at != end;
+         at.increment(code)) {
+        const std::string path = at->path().lexically_relative(file.folder).generic_string();
+        if (!lesson::hasLessonEnding(path)) continue;
+        // A UTF-16 file can be larger than its text.
+        const lesson::ReferencedFile source =
+            lesson::readReferencedFile(file.folder, path, 4 * lesson::maxLessonBytes);
+        if (!source.isRead()) continue;
+        const lesson::LessonFile original{path, source.bytes, false, at->path().parent_path()};
+        std::string text = publish::studentCopy(original).text;
+        if (text != publish::studentCopy(original, true).text) texts[path] = std::move(text);
+    }
+    return texts;
 }
 
 OpenResult OpenedFiles::open(const fs::path& selection, const std::string& id) {

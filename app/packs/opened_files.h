@@ -42,6 +42,10 @@ struct OpenResult {
 // Makes the paths in a message relative, since the user has never seen the folder of copies.
 std::string withoutFolder(std::string error, const std::filesystem::path& folder);
 
+// The student copy of each text in the file's folder that has speaker notes, by relative path. A
+// browser stores these instead of the originals, because the computer may be shared.
+std::map<std::string, std::string> textsWithoutNotes(const OpenedFile& file);
+
 class OpenedFiles {
 public:
     OpenedFiles(session::LessonShelf& shelf, std::filesystem::path folder)

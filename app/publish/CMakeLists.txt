@@ -5,6 +5,11 @@ add_library(lockstep_decks STATIC
     pictures.cpp screen_view.cpp)
 set_target_properties(lockstep_decks PROPERTIES AUTOMOC OFF)
 target_link_libraries(lockstep_decks PUBLIC lockstep_builder lockstep_slides lockstep_writers)
+
+# Removes what is private from a teacher's files. No Qt.
+add_library(lockstep_student_copy STATIC student_copy.cpp)
+set_target_properties(lockstep_student_copy PROPERTIES AUTOMOC OFF)
+target_link_libraries(lockstep_student_copy PUBLIC lockstep_lesson PRIVATE lockstep_practice)
 if(LOCKSTEP_CORE_ONLY)
   return()
 endif()
@@ -14,9 +19,8 @@ add_library(lockstep_publish STATIC save.cpp save_document.cpp summary_pdf.cpp)
 target_link_libraries(lockstep_publish PUBLIC lockstep_decks lockstep_exporting PRIVATE lockstep_io)
 
 # Writes the browser version with a teacher's lessons. It does not use Qt.
-add_library(lockstep_site STATIC site.cpp site_folder.cpp site_lessons.cpp site_scorm.cpp
-    student_copy.cpp)
+add_library(lockstep_site STATIC site.cpp site_folder.cpp site_lessons.cpp site_scorm.cpp)
 set_target_properties(lockstep_site PROPERTIES AUTOMOC OFF)
 target_link_libraries(lockstep_site
-    PUBLIC lockstep_lesson lockstep_zip
+    PUBLIC lockstep_lesson lockstep_student_copy lockstep_zip
     PRIVATE lockstep_io lockstep_practice lockstep_svg)

@@ -69,6 +69,28 @@ TEST_F(Opening, CopiesOnlyTextsAndTheImagesThatTheyName) {
     EXPECT_EQ(files_.byKey().size(), 1U);
 }
 
+TEST_F(Opening, TheStoredCopyHasNoNotesAndIsReplacedByItsOriginal) {
+    const std::string talk = titled("Talk", "Some words to show.\n\n~~~notes\nPRIVATE remark\n~~~");
+    using Files = std::map<std::string, std::string>;
+    for (const Files& original :
+         {Files{{"talk.md", talk}},
+          Files{{"course.md", manifest}, {"plain.md", titled("Plain")}, {"week/TALK.MD", talk}}}) {
+        const OpenedFile file = open(original).opened.at(0);
+        Files stored = textsWithoutNotes(file);
+        ASSERT_EQ(stored.size(), 1U);
+        EXPECT_EQ(original.at(stored.begin()->first), talk);
+        EXPECT_THAT(stored.begin()->second, HasSubstr("Some words to show."));
+        EXPECT_THAT(stored.begin()->second, ::testing::Not(HasSubstr("PRIVATE")));
+
+        files_.remove(file.key());
+        stored.insert(original.begin(), original.end());
+        const OpenedFile restored = open(stored).opened.at(0);
+        EXPECT_EQ(restored.key(), file.key());
+        EXPECT_THAT(textsWithoutNotes(restored), IsEmpty());
+        EXPECT_EQ(open(original).opened.at(0).key(), file.key());
+    }
+}
+
 TEST_F(Opening, CopiesADecksImagesHoweverTheirNamesAreWritten) {
     std::map<std::string, std::string> chosen{
         {"d/deck.md",

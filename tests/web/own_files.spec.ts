@@ -282,6 +282,34 @@ test('decks with one file name are all kept, also from two tabs', async ({ page,
     await expect(rows(page)).toHaveText([/^Raft/, /^Sharding/, /^Gossip/]);
 });
 
+test('speaker notes stay in the tab that opened them', async ({ page, context }) => {
+    const talk = write('talk.md', lectureText('Talk'));
+    const notesIn = async (tab: Page) => {
+        await rows(tab).getByRole('link', { name: 'Present Talk' }).click();
+        await expect(tab.locator('.slide-position')).toHaveText('Title slide');
+        await tab.keyboard.press('ArrowRight');
+        await expect(tab.locator('.slide-position')).toHaveText(/^1 of/);
+        const [presenter] = await Promise.all([tab.waitForEvent('popup'), tab.keyboard.press('n')]);
+        return presenter.locator('.speaker-notes');
+    };
+    await page.goto('#/teach');
+    await choose(page, talk);
+    await expect(page.locator('.notice').last()).toContainText('Added “Talk”');
+    await page.reload();
+    await expect(await notesIn(page)).toContainText('PRIVATE remark');
+
+    const next = await context.newPage();
+    await next.goto('#/teach');
+    await expect(rows(next)).toContainText('again to get its speaker notes');
+    const notes = await notesIn(next);
+    await expect(notes).toBeVisible();
+    await expect(notes).not.toContainText('PRIVATE');
+    await next.goto('#/teach');
+    await choose(next, talk);
+    await expect(next.locator('.notice').last()).toContainText('Updated “Talk”');
+    await expect(rows(next)).not.toContainText('speaker notes');
+});
+
 test('a pack with another’s id is kept beside it', async ({ page }) => {
     await page.goto('#/teach');
     for (const title of ['Systems', 'Databases']) {

@@ -115,6 +115,10 @@ struct TopicReference : Query<Nullable<msg::TopicReference>>, msg::Id {};
 struct CheckOwnFile : Query<std::vector<std::string>> {
     std::string key;
 };
+// The texts to store instead of those with speaker notes, by their paths in OpenedFile::paths.
+struct TextsWithoutNotes : Query<std::map<std::string, std::string>> {
+    std::string key;
+};
 // A zip file of a lecture's folder. There are no files if the lecture has no images.
 struct ZipOwnFile : Query<msg::Exported> {
     std::string key;

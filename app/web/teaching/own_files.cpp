@@ -188,6 +188,11 @@ void addOwnFiles(Extension extension) {
         if (found == files->byKey().end()) return std::vector<std::string>();
         return checkOwnFileMessage(found->second, extension.context);
     });
+    queries.on<request::TextsWithoutNotes>([files](const auto& request) {
+        const auto found = files->byKey().find(request.key);
+        if (found == files->byKey().end()) return std::map<std::string, std::string>();
+        return packs::textsWithoutNotes(found->second);
+    });
     queries.on<request::FilesToCopy>(filesToCopyMessage);
     queries.on<request::OpenSelection>([files, &shelf](const auto& request) {
         return openResultMessage(files->open(selectionFolder, request.id), shelf);

@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { Dialog, MenuEntry } from '../../components/dialog';
 import type { Store } from '../../store';
 import { failureOf, saveFiles, takeFiles } from '../export/files';
-import { keepLecture, NOT_SAVED, unsaved } from '../files/open';
+import { keepLecture, lackingNotes, NOT_SAVED, unsaved } from '../files/open';
 import type { FigureSession } from './session';
 
 async function addFigure(store: Store, lecture: { id?: string }): Promise<string> {
@@ -52,7 +52,8 @@ export function AddToLecture({ session }: { session: FigureSession }) {
                 <Dialog title="Add to lecture" isNarrow onClose={close}>
                     {store
                         .query('ownFiles', {})
-                        .filter(({ kind }) => kind !== 'course')
+                        // A download without the notes could replace the original.
+                        .filter(({ kind, key }) => kind !== 'course' && !lackingNotes.has(key))
                         .map(({ id, title, line }) => (
                             <MenuEntry
                                 key={id}

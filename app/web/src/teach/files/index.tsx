@@ -8,7 +8,7 @@ import { useStore } from '../../store';
 import { savedFigures } from '../figures/saved';
 import { MaterialActions } from '../material_actions';
 import { NewLectureDialog } from './new_lecture';
-import { NOT_SAVED, problemsOf, reconvertDeck, removeFiles, unsaved } from './open';
+import { lackingNotes, NOT_SAVED, problemsOf, reconvertDeck, removeFiles, unsaved } from './open';
 import type { OwnFile } from './protocol';
 import './files.css';
 
@@ -81,6 +81,9 @@ function FileRow({ file, onRemove }: { file: OwnFile; onRemove: () => void }) {
                 {file.deck && <DeckChoices file={file} />}
                 {file.warning && <p class="small lines">{file.warning}</p>}
                 {unsaved.has(file.key) && <p class="small">{NOT_SAVED}</p>}
+                {lackingNotes.has(file.key) && (
+                    <p class="small">Open the original file again to get its speaker notes.</p>
+                )}
             </div>
             <div class="row">
                 <button
@@ -210,7 +213,7 @@ export function OwnFiles({ hidesIfEmpty = false }: { hidesIfEmpty?: boolean }) {
                     )}
                     <span class="muted small">
                         {files.length > 0
-                            ? 'Nothing is uploaded, but this browser keeps a copy. On a shared computer, remove your files before you leave.'
+                            ? 'Nothing is uploaded, but this browser keeps a copy. Speaker notes stay only until you close this tab.'
                             : 'Or drop a lesson, course pack, run or figure on any page. Nothing is uploaded.'}
                     </span>
                 </div>

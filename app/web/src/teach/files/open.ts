@@ -5,7 +5,7 @@ import type { Chosen } from '../../teaching_tools';
 import type { Store } from '../../store';
 import { openCompareFile } from '../compare/files';
 import { openFigureFile } from '../figures/open';
-import { deleteSaved, loadSaved, save } from './database';
+import { contentsWithNotes, deleteSaved, loadSaved, save } from './database';
 import type { OpenResult, OwnFile } from './protocol';
 import { listFiles, openInEngine, SelectionError } from './selection';
 
@@ -18,6 +18,9 @@ const UNREADABLE =
 
 /** The keys of the files that last only until the next reload. */
 export const unsaved = new Set<string>();
+
+/** The keys of the files that were restored without their speaker notes. */
+export const lackingNotes = new Set<string>();
 
 const problemsByKey = new Map<string, string[]>();
 /** The errors and warnings that were found when the file was opened. */
@@ -38,7 +41,10 @@ async function keepCopies(store: Store, { opened }: OpenResult) {
         const contents = new Map(
             paths.map((path) => [path, store.files.readFile(`${folder}/${path}`)]),
         );
-        if (await save({ key, contents, problems: problemsOf(key) })) unsaved.delete(key);
+        const withoutNotes = store.query('textsWithoutNotes', { key });
+        lackingNotes.delete(key);
+        if (await save({ key, contents, problems: problemsOf(key) }, withoutNotes))
+            unsaved.delete(key);
         else unsaved.add(key);
     }
 }
@@ -119,13 +125,19 @@ export async function keepLecture(store: Store, files: File[], id = ''): Promise
 
 /** Opens the saved files that this tab does not have yet. */
 export async function restoreOwnFiles(store: Store): Promise<void> {
-    for (const { key, contents, problems = [] } of await loadSaved()) {
+    for (const saved of await loadSaved()) {
+        const { key, problems = [] } = saved;
         if (store.query('ownFiles', {}).some((file) => file.key === key)) continue;
         problemsByKey.set(key, problems);
+        const complete = contentsWithNotes(saved);
+        if (!complete) lackingNotes.add(key);
+        const contents = complete ?? saved.contents;
         const files = new Map([...contents].map(([path, bytes]) => [path, new Blob([bytes])]));
         const id = key.slice(key.indexOf('/') + 1);
         // Reading can be cut short by a reload, which is no reason to delete the copy.
-        const error = (await openInEngine(store, files, id).catch(() => null))?.errors[0];
+        const result = await openInEngine(store, files, id).catch(() => null);
+        if (result && saved.originalsId === undefined) await keepCopies(store, result);
+        const error = result?.errors[0];
         if (!error) continue;
         // A copy that is not listed could never be removed.
         await deleteSaved(key);
